@@ -26,7 +26,8 @@ function runEvents(nodes: number, events: number, isTraced: boolean): number {
     kernel.observe({ trace, facts: [], onStep: null });
   }
   while (kernel.events < events && kernel.step());
-  if (kernel.view.leaderships.length !== 1) throw new Error(`no leader after ${kernel.events} events`);
+  if (kernel.view.leaderships.length !== 1)
+    throw new Error(`no leader after ${kernel.events} events`);
   return kernel.events;
 }
 

@@ -8,9 +8,9 @@ const SHARED_TYPES = '^src/(engine/protocol|scenario/types)\\.ts$';
 const SESSION_TYPES = '^src/session/types\\.ts$';
 const REGISTRY = '^src/algorithms/registry\\.ts$';
 /** A pure view of a run from inside an embedded protocol, for its checkers and captions. */
-const EMBEDDED_VIEW = '^src/engine/inside\\.ts$';
+const EMBEDDED_VIEW = '^src/engine/embeddedView\\.ts$';
 /** Explains why a command had no effect. */
-const NO_EFFECT_REASONS = '^src/engine/missed\\.ts$';
+const NO_EFFECT_REASONS = '^src/engine/skipReasons\\.ts$';
 const WORKLOAD_TYPES = '^src/workloads/[^/]+/protocol/types\\.ts$';
 const ALGORITHM_TYPES = '^src/algorithms/[^/]+/protocol/.*types\\.ts$';
 /** The folders that check an algorithm or workload. They have separate rules. */

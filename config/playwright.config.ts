@@ -39,7 +39,11 @@ const TESTS: Config = {
 /** Screenshots and benchmarks run the page at its real speed. */
 const REAL_SPEED: Config = {
   reporter: [['list']],
-  use: { speedFactor: 1, runsIdleCallbacks: true, launchOptions: { executablePath, args: LAUNCH_ARGS } },
+  use: {
+    speedFactor: 1,
+    runsIdleCallbacks: true,
+    launchOptions: { executablePath, args: LAUNCH_ARGS },
+  },
 };
 
 const SCREENSHOTS: Config = {

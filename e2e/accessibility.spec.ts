@@ -19,9 +19,10 @@ async function enableLargeText(page: Page): Promise<void> {
   });
 }
 
-const getTextAlternative = (page: Page) => page.getByRole('region', { name: 'Text description of the run' });
+const getTextAlternative = (page: Page) =>
+  page.getByRole('region', { name: 'Text description of the run' });
 
-test("the text alternative describes a leader crash and the new election", async ({ page }) => {
+test('the text alternative describes a leader crash and the new election', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const description = getTextAlternative(page);
@@ -29,11 +30,15 @@ test("the text alternative describes a leader crash and the new election", async
     /At [\d,.]+ ms, after event \d+\. The run is paused\. Leader: n\d\./,
   );
   const old = /Leader: (n\d)\./.exec((await description.textContent()) ?? '')?.[1] ?? '';
-  await expect(description.getByRole('list', { name: 'Network links' })).toHaveText('All links are up.');
+  await expect(description.getByRole('list', { name: 'Network links' })).toHaveText(
+    'All links are up.',
+  );
 
   await page.keyboard.press('c');
   await expect(description).toContainText('There is no leader.');
-  await expect(description.getByRole('list', { name: 'Node states' })).toContainText(`${old}: crashed`);
+  await expect(description.getByRole('list', { name: 'Node states' })).toContainText(
+    `${old}: crashed`,
+  );
 
   const messageLines: string[] = [];
   const messageList = description.getByRole('list', { name: 'Messages in flight' });
@@ -51,7 +56,7 @@ test("the text alternative describes a leader crash and the new election", async
 });
 
 test(
-  "the text alternative is not a live region, reports partitions and holds, and matches the node labels",
+  'the text alternative is not a live region, reports partitions and holds, and matches the node labels',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -124,7 +129,7 @@ for (const [how, prepare] of [
   );
 }
 
-test("200% text size also enlarges the text in the cluster view", SLOW, async ({ page }) => {
+test('200% text size also enlarges the text in the cluster view', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const sizes = async (): Promise<readonly number[]> => {
     const name = conclave.stage.getByText('n1', { exact: true }).first();
@@ -151,9 +156,7 @@ test("200% text size also enlarges the text in the cluster view", SLOW, async ({
   after.forEach((px, index) => expect(px / (before[index] ?? 0)).toBeGreaterThan(1.6));
 });
 
-test("selection, focus and marks are distinguishable in forced colors", async ({
-  page,
-}) => {
+test('selection, focus and marks are distinguishable in forced colors', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
@@ -199,7 +202,7 @@ test("selection, focus and marks are distinguishable in forced colors", async ({
 test.describe('reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-  test("starts paused and moves nodes without animation", SLOW, async ({ page }) => {
+  test('starts paused and moves nodes without animation', SLOW, async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
     await conclave.expectPlaying(false);
@@ -233,7 +236,7 @@ test.describe('reduced motion', () => {
   });
 });
 
-test("the theme follows the system until the user chooses one, and can follow it again", async ({
+test('the theme follows the system until the user chooses one, and can follow it again', async ({
   page,
 }) => {
   await page.emulateMedia({ colorScheme: 'light' });

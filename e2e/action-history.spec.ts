@@ -3,9 +3,7 @@ import { expect, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 import { findStateMoment } from './support/clusterStates';
 
-test("reschedules, adds and removes actions, and undoes a removal", async ({
-  page,
-}) => {
+test('reschedules, adds and removes actions, and undoes a removal', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const rest = await findStateMoment('rest', 'raft', 5);
   await conclave.open(rest.fragment);
@@ -22,7 +20,8 @@ test("reschedules, adds and removes actions, and undoes a removal", async ({
   });
   await expect(list).toHaveCount(1);
   await expect(list).toContainText(`${first}, the leader`);
-  const getActionTimes = (): readonly unknown[] => conclave.getUserCommands().map(({ atMs }) => atMs);
+  const getActionTimes = (): readonly unknown[] =>
+    conclave.getUserCommands().map(({ atMs }) => atMs);
   await expect.poll(getActionTimes).toEqual([rest.us / 1000]);
 
   await crash.fill('soon');

@@ -2,7 +2,12 @@
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
-import { INJECTED_ERROR_PATTERN, injectRenderError, installErrorInjection, injectRenderErrorOnLoad } from './support/errorInjection';
+import {
+  INJECTED_ERROR_PATTERN,
+  injectRenderError,
+  installErrorInjection,
+  injectRenderErrorOnLoad,
+} from './support/errorInjection';
 import { createBrokenLinks } from './support/brokenLinks';
 import { ConclavePage } from './support/conclavePage';
 import { openLesson, openSpeakerNotes } from './support/lessonPresentation';
@@ -37,42 +42,54 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await getAxeViolations(page), 'two leaders').toEqual([]);
     });
 
-    test(`the comparison view and the Guarantees dialog have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new ConclavePage(page);
-      await conclave.open();
-      await page.keyboard.press('v');
-      await conclave.button('Compare Raft with Bully').click();
-      await expect(conclave.stage).toHaveCount(2);
-      await page.keyboard.press('c');
-      await page.keyboard.press('n');
-      expect(await getAxeViolations(page)).toEqual([]);
-      await conclave.button('Guarantees').click();
-      await expect(conclave.dialog).toBeVisible();
-      expect(await getAxeViolations(page), 'promises').toEqual([]);
-    });
+    test(
+      `the comparison view and the Guarantees dialog have no violations, ${theme}`,
+      SLOW,
+      async ({ page }) => {
+        const conclave = new ConclavePage(page);
+        await conclave.open();
+        await page.keyboard.press('v');
+        await conclave.button('Compare Raft with Bully').click();
+        await expect(conclave.stage).toHaveCount(2);
+        await page.keyboard.press('c');
+        await page.keyboard.press('n');
+        expect(await getAxeViolations(page)).toEqual([]);
+        await conclave.button('Guarantees').click();
+        await expect(conclave.dialog).toBeVisible();
+        expect(await getAxeViolations(page), 'promises').toEqual([]);
+      },
+    );
 
-    test(`the embed form and the embedded view have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new ConclavePage(page);
-      await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
-      await page.keyboard.press('s');
-      await conclave.dialog.getByText('Embed', { exact: true }).click();
-      const code = conclave.dialog.getByRole('textbox', { name: 'Embed code' });
-      await expect(code).toBeVisible();
-      expect(await getAxeViolations(page), 'the code').toEqual([]);
-      await page.goto(/src="([^"]+)"/.exec(await code.inputValue())?.[1] ?? '');
-      await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
-      expect(await getAxeViolations(page)).toEqual([]);
-    });
+    test(
+      `the embed form and the embedded view have no violations, ${theme}`,
+      SLOW,
+      async ({ page }) => {
+        const conclave = new ConclavePage(page);
+        await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+        await page.keyboard.press('s');
+        await conclave.dialog.getByText('Embed', { exact: true }).click();
+        const code = conclave.dialog.getByRole('textbox', { name: 'Embed code' });
+        await expect(code).toBeVisible();
+        expect(await getAxeViolations(page), 'the code').toEqual([]);
+        await page.goto(/src="([^"]+)"/.exec(await code.inputValue())?.[1] ?? '');
+        await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+        expect(await getAxeViolations(page)).toEqual([]);
+      },
+    );
 
-    test(`an election, a crash and 25 nodes have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new ConclavePage(page);
-      for (const state of ['election', 'crashed'] as const) {
-        await conclave.openWithFullLoad((await findStateMoment(state, 'raft', 5)).fragment);
-        expect(await getAxeViolations(page), state).toEqual([]);
-      }
-      await conclave.openWithFullLoad((await findStateMoment('rest', 'bully', 25)).fragment);
-      expect(await getAxeViolations(page), '25 nodes').toEqual([]);
-    });
+    test(
+      `an election, a crash and 25 nodes have no violations, ${theme}`,
+      SLOW,
+      async ({ page }) => {
+        const conclave = new ConclavePage(page);
+        for (const state of ['election', 'crashed'] as const) {
+          await conclave.openWithFullLoad((await findStateMoment(state, 'raft', 5)).fragment);
+          expect(await getAxeViolations(page), state).toEqual([]);
+        }
+        await conclave.openWithFullLoad((await findStateMoment('rest', 'bully', 25)).fragment);
+        expect(await getAxeViolations(page), '25 nodes').toEqual([]);
+      },
+    );
 
     test(`the ring and two-tier layouts have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new ConclavePage(page);
@@ -140,41 +157,45 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await getAxeViolations(page)).toEqual([]);
     });
 
-    test(`pending events, menus, the command palette and settings have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new ConclavePage(page);
-      await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
-      await page.keyboard.press('2');
-      await page.keyboard.press('m');
-      await expect(page.getByRole('menu')).toBeVisible();
-      expect(await getAxeViolations(page), 'menu of a node').toEqual([]);
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('e');
-      await expect(page.getByRole('button', { name: 'Deliver now' })).toBeVisible();
-      expect(await getAxeViolations(page), 'acts on a message').toEqual([]);
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('w');
-      const lines = page.getByRole('list', { name: /^Pending events/ }).getByRole('button');
-      await expect(lines.first()).toBeFocused();
-      await page.keyboard.press('5');
-      await expect(lines.first()).toContainText('overdue');
-      expect(await getAxeViolations(page), 'choosing').toEqual([]);
-      await page.keyboard.press('d');
-      await expect(page.getByRole('list', { name: 'Actions in this run' })).toBeVisible();
-      expect(await getAxeViolations(page), 'what you did').toEqual([]);
-      for (const [key, name] of [
-        ['Control+k', 'Search commands'],
-        ['a', 'Network settings'],
-      ] as const) {
-        await page.keyboard.press(key);
-        await expect(conclave.dialog.getByRole('heading', { name })).toBeVisible();
-        expect(await getAxeViolations(page), name).toEqual([]);
+    test(
+      `pending events, menus, the command palette and settings have no violations, ${theme}`,
+      SLOW,
+      async ({ page }) => {
+        const conclave = new ConclavePage(page);
+        await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+        await page.keyboard.press('2');
+        await page.keyboard.press('m');
+        await expect(page.getByRole('menu')).toBeVisible();
+        expect(await getAxeViolations(page), 'menu of a node').toEqual([]);
         await page.keyboard.press('Escape');
-        await expect(conclave.dialog).toHaveCount(0);
-      }
-      await conclave.button('Settings').click();
-      await expect(conclave.dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
-      expect(await getAxeViolations(page), 'set-up').toEqual([]);
-    });
+        await page.keyboard.press('e');
+        await expect(page.getByRole('button', { name: 'Deliver now' })).toBeVisible();
+        expect(await getAxeViolations(page), 'acts on a message').toEqual([]);
+        await page.keyboard.press('Escape');
+        await page.keyboard.press('w');
+        const lines = page.getByRole('list', { name: /^Pending events/ }).getByRole('button');
+        await expect(lines.first()).toBeFocused();
+        await page.keyboard.press('5');
+        await expect(lines.first()).toContainText('overdue');
+        expect(await getAxeViolations(page), 'choosing').toEqual([]);
+        await page.keyboard.press('d');
+        await expect(page.getByRole('list', { name: 'Actions in this run' })).toBeVisible();
+        expect(await getAxeViolations(page), 'what you did').toEqual([]);
+        for (const [key, name] of [
+          ['Control+k', 'Search commands'],
+          ['a', 'Network settings'],
+        ] as const) {
+          await page.keyboard.press(key);
+          await expect(conclave.dialog.getByRole('heading', { name })).toBeVisible();
+          expect(await getAxeViolations(page), name).toEqual([]);
+          await page.keyboard.press('Escape');
+          await expect(conclave.dialog).toHaveCount(0);
+        }
+        await conclave.button('Settings').click();
+        await expect(conclave.dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
+        expect(await getAxeViolations(page), 'set-up').toEqual([]);
+      },
+    );
 
     test(`the lesson editor has no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new ConclavePage(page);
@@ -221,17 +242,21 @@ for (const theme of ['paper', 'night'] as const) {
       },
     );
 
-    test(`a presented lesson and its speaker notes have no violations, ${theme}`, SLOW, async ({ page, context }) => {
-      await openLesson(page, 'ring');
-      const notes = await openSpeakerNotes(page, context);
-      expect(await getAxeViolations(notes), 'notes').toEqual([]);
-      await page.keyboard.press('f');
-      await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
-      expect(await getAxeViolations(page), 'question').toEqual([]);
-      for (const answer = page.getByText('Correct.'); (await answer.count()) === 0;)
-        await page.keyboard.press('PageDown');
-      expect(await getAxeViolations(page), 'answer').toEqual([]);
-    });
+    test(
+      `a presented lesson and its speaker notes have no violations, ${theme}`,
+      SLOW,
+      async ({ page, context }) => {
+        await openLesson(page, 'ring');
+        const notes = await openSpeakerNotes(page, context);
+        expect(await getAxeViolations(notes), 'notes').toEqual([]);
+        await page.keyboard.press('f');
+        await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
+        expect(await getAxeViolations(page), 'question').toEqual([]);
+        for (const answer = page.getByText('Correct.'); (await answer.count()) === 0;)
+          await page.keyboard.press('PageDown');
+        expect(await getAxeViolations(page), 'answer').toEqual([]);
+      },
+    );
 
     test(`the error fallbacks have no violations, ${theme}`, SLOW, async ({ page }) => {
       await installErrorInjection(page);
@@ -246,36 +271,44 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await getAxeViolations(page), 'the page').toEqual([]);
     });
 
-    test(`the 320 px and landscape phone layouts have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new ConclavePage(page);
-      for (const [width, height] of [
-        [320, 640],
-        [844, 390],
-      ] as const) {
-        await page.setViewportSize({ width, height });
-        await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 5)).fragment);
-        expect(await getAxeViolations(page), `${width}`).toEqual([]);
+    test(
+      `the 320 px and landscape phone layouts have no violations, ${theme}`,
+      SLOW,
+      async ({ page }) => {
+        const conclave = new ConclavePage(page);
+        for (const [width, height] of [
+          [320, 640],
+          [844, 390],
+        ] as const) {
+          await page.setViewportSize({ width, height });
+          await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 5)).fragment);
+          expect(await getAxeViolations(page), `${width}`).toEqual([]);
+          await conclave.button('Why').click();
+          await expect(page.getByRole('tabpanel')).not.toBeEmpty();
+          expect(await getAxeViolations(page), `${width}, panel`).toEqual([]);
+        }
+      },
+    );
+
+    test(
+      `the phone layout, its settings and its bottom sheet have no violations, ${theme}`,
+      SLOW,
+      async ({ page }) => {
+        await page.setViewportSize({ width: 390, height: 844 });
+        const conclave = new ConclavePage(page);
+        await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+        expect(await getAxeViolations(page)).toEqual([]);
+        await conclave.button('Settings and more').click();
+        await expect(conclave.dialog).toBeVisible();
+        expect(await getAxeViolations(page), 'more').toEqual([]);
+        await conclave.dialog.getByRole('button', { name: 'Settings', exact: true }).click();
+        await expect(conclave.dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
+        expect(await getAxeViolations(page), 'set-up').toEqual([]);
+        await page.keyboard.press('Escape');
         await conclave.button('Why').click();
         await expect(page.getByRole('tabpanel')).not.toBeEmpty();
-        expect(await getAxeViolations(page), `${width}, panel`).toEqual([]);
-      }
-    });
-
-    test(`the phone layout, its settings and its bottom sheet have no violations, ${theme}`, SLOW, async ({ page }) => {
-      await page.setViewportSize({ width: 390, height: 844 });
-      const conclave = new ConclavePage(page);
-      await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
-      expect(await getAxeViolations(page)).toEqual([]);
-      await conclave.button('Settings and more').click();
-      await expect(conclave.dialog).toBeVisible();
-      expect(await getAxeViolations(page), 'more').toEqual([]);
-      await conclave.dialog.getByRole('button', { name: 'Settings', exact: true }).click();
-      await expect(conclave.dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
-      expect(await getAxeViolations(page), 'set-up').toEqual([]);
-      await page.keyboard.press('Escape');
-      await conclave.button('Why').click();
-      await expect(page.getByRole('tabpanel')).not.toBeEmpty();
-      expect(await getAxeViolations(page), 'sheet').toEqual([]);
-    });
+        expect(await getAxeViolations(page), 'sheet').toEqual([]);
+      },
+    );
   });
 }

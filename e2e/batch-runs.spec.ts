@@ -17,7 +17,7 @@ async function openBatchRunDialog(page: Page): Promise<ConclavePage> {
   return conclave;
 }
 
-test("100 runs plot 100 dots, and the slowest run opens by keyboard", async ({ page }) => {
+test('100 runs plot 100 dots, and the slowest run opens by keyboard', async ({ page }) => {
   const conclave = await openBatchRunDialog(page);
   const { dialog } = conclave;
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
@@ -27,7 +27,8 @@ test("100 runs plot 100 dots, and the slowest run opens by keyboard", async ({ p
   await page.keyboard.press('End');
   const valuePattern = /^([\d,.]+ m?s): run 100 of 100, seed (\d+)$/;
   await expect(dots).toHaveAttribute('aria-valuetext', valuePattern);
-  const [, , seed = ''] = valuePattern.exec((await dots.getAttribute('aria-valuetext')) ?? '') ?? [];
+  const [, , seed = ''] =
+    valuePattern.exec((await dots.getAttribute('aria-valuetext')) ?? '') ?? [];
   await page.keyboard.press('Enter');
   await expect(dialog).toHaveCount(0);
   await expect(page.getByRole('textbox', { name: 'Seed' })).toHaveValue(seed);
@@ -36,7 +37,7 @@ test("100 runs plot 100 dots, and the slowest run opens by keyboard", async ({ p
   await expect(dots).toHaveAttribute('aria-valuemax', '100');
 });
 
-test("a parameter sweep is plotted next to the published curve", SLOW, async ({ page }) => {
+test('a parameter sweep is plotted next to the published curve', SLOW, async ({ page }) => {
   test.slow();
   const { dialog } = await openBatchRunDialog(page);
   await dialog.getByLabel('Parameter sweep').selectOption('electionTimeoutMs');
@@ -57,22 +58,26 @@ test("a parameter sweep is plotted next to the published curve", SLOW, async ({ 
   );
 });
 
-test("stopping early keeps the results so far, which can be saved as CSV", SLOW, async ({ page }) => {
-  const { dialog } = await openBatchRunDialog(page);
-  await dialog.getByLabel('Runs').selectOption('10000');
-  await dialog.getByRole('button', { name: 'Run', exact: true }).click();
-  const progress = dialog.getByRole('progressbar');
-  await expect
-    .poll(() => progress.evaluate((one: HTMLProgressElement) => one.value))
-    .toBeGreaterThan(0);
-  await dialog.getByRole('button', { name: 'Stop' }).click();
-  await expect(dialog.getByRole('status')).toContainText(/^Stopped after [\d,]+ runs/);
-  const [file] = await Promise.all([
-    page.waitForEvent('download'),
-    dialog.getByRole('button', { name: 'Save as CSV' }).click(),
-  ]);
-  expect(file.suggestedFilename()).toBe('runs.csv');
-});
+test(
+  'stopping early keeps the results so far, which can be saved as CSV',
+  SLOW,
+  async ({ page }) => {
+    const { dialog } = await openBatchRunDialog(page);
+    await dialog.getByLabel('Runs').selectOption('10000');
+    await dialog.getByRole('button', { name: 'Run', exact: true }).click();
+    const progress = dialog.getByRole('progressbar');
+    await expect
+      .poll(() => progress.evaluate((one: HTMLProgressElement) => one.value))
+      .toBeGreaterThan(0);
+    await dialog.getByRole('button', { name: 'Stop' }).click();
+    await expect(dialog.getByRole('status')).toContainText(/^Stopped after [\d,]+ runs/);
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      dialog.getByRole('button', { name: 'Save as CSV' }).click(),
+    ]);
+    expect(file.suggestedFilename()).toBe('runs.csv');
+  },
+);
 
 test('split brain that never ends is shown as never recovered', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);

@@ -31,7 +31,7 @@ async function openAtStart(conclave: ConclavePage, scenario: Scenario): Promise<
   await conclave.expectPlaying(false);
 }
 
-test("pauses each time a leader is established, at the highest speed", async ({ page }) => {
+test('pauses each time a leader is established, at the highest speed', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await openAtStart(conclave, CRASH);
   const dialog = await openBreakpointsDialog(conclave);
@@ -64,7 +64,7 @@ test("pauses each time a leader is established, at the highest speed", async ({ 
 });
 
 test(
-  "pauses on a vote and on a message delivery, until the breakpoints are removed",
+  'pauses on a vote and on a message delivery, until the breakpoints are removed',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -110,7 +110,7 @@ test(
 );
 
 test(
-  "pauses on a property violation, and offers no vote breakpoint for Bully",
+  'pauses on a property violation, and offers no vote breakpoint for Bully',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);

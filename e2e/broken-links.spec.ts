@@ -57,13 +57,13 @@ for (const kind of KINDS) {
   });
 }
 
-test("every kind of broken link has a distinct fixture", async () => {
+test('every kind of broken link has a distinct fixture', async () => {
   const links = await createBrokenLinks();
   expect(links.map(({ kind }) => kind)).toEqual([...KINDS]);
   expect(new Set(links.map(({ fragment }) => fragment)).size).toBe(KINDS.length);
 });
 
-test("a broken link preserves the current run and its undo history", async ({ page }) => {
+test('a broken link preserves the current run and its undo history', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await page.keyboard.press('c');

@@ -12,7 +12,10 @@ import { getSelfDeclaredLeaders, createShareLink, findFirstMoment } from './supp
 /** The visible caption, as opposed to the live region that screen readers announce. */
 const getVisibleCaption = (page: Page): Locator => page.locator('[data-caption]');
 
-const createRaftScenario = (commands: readonly Command[], overrides: Partial<Scenario> = {}): Scenario => ({
+const createRaftScenario = (
+  commands: readonly Command[],
+  overrides: Partial<Scenario> = {},
+): Scenario => ({
   v: 2,
   algorithm: 'raft',
   nodes: 5,
@@ -21,7 +24,9 @@ const createRaftScenario = (commands: readonly Command[], overrides: Partial<Sce
   ...overrides,
 });
 
-const PARTITIONED = createRaftScenario([{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }]);
+const PARTITIONED = createRaftScenario([
+  { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] },
+]);
 const crash = (...node: string[]): Command => ({ atMs: 1000, do: 'crash', node });
 const WITH_LEADER = { initial: { leader: 'n5' } } as const;
 
@@ -30,9 +35,7 @@ function getTwoLeadersScenario(): Scenario {
   return preset?.scenario as unknown as Scenario;
 }
 
-test("names the leader and the stale leader during a partition", async ({
-  page,
-}) => {
+test('names the leader and the stale leader during a partition', async ({ page }) => {
   const conclave = new ConclavePage(page);
   let after = 0;
   const { fragment } = await findFirstMoment(
@@ -46,10 +49,10 @@ test("names the leader and the stale leader during a partition", async ({
   await expect(conclave.caption).toContainText(why);
 });
 
-test.describe("at normal speed", () => {
+test.describe('at normal speed', () => {
   test.use({ speedFactor: 1 });
 
-  test("names the leader and the stale leader during playback", SLOW, async ({ page }) => {
+  test('names the leader and the stale leader during playback', SLOW, async ({ page }) => {
     test.slow();
     const conclave = new ConclavePage(page);
     const { fragment } = await findFirstMoment(PARTITIONED, ({ us }) => us > 990_000);
@@ -64,7 +67,7 @@ test.describe("at normal speed", () => {
   });
 });
 
-test("reports split brain in Bully during and after a partition", async ({ page }) => {
+test('reports split brain in Bully during and after a partition', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const scenario = getTwoLeadersScenario();
   const heal = scenario.commands?.find((command) => command.do === 'heal');
@@ -92,14 +95,16 @@ test("shows the scenario's highlight when stepping through key events", async ({
   await conclave.open(fragment);
   await expect(getVisibleCaption(page)).not.toContainText(say);
   await page.keyboard.press('PageDown');
-  await expect(getVisibleCaption(page)).toContainText('The network heals, and all links are up again.');
+  await expect(getVisibleCaption(page)).toContainText(
+    'The network heals, and all links are up again.',
+  );
   await page.keyboard.press('PageDown');
   await expect(getVisibleCaption(page)).toContainText(say);
   await page.keyboard.press('PageUp');
   await expect(getVisibleCaption(page)).not.toContainText(say);
 });
 
-test.describe("a stuck run is explained and offers a remedy", () => {
+test.describe('a stuck run is explained and offers a remedy', () => {
   const deadEnds: readonly {
     readonly name: string;
     readonly scenario: Scenario;
@@ -150,7 +155,7 @@ test.describe("a stuck run is explained and offers a remedy", () => {
     });
   }
 
-  test("repeated split votes offer a new seed", SLOW, async ({ page }) => {
+  test('repeated split votes offer a new seed', SLOW, async ({ page }) => {
     const conclave = new ConclavePage(page);
     const even = createRaftScenario([], {
       nodes: 4,
@@ -159,11 +164,13 @@ test.describe("a stuck run is explained and offers a remedy", () => {
     });
     const { fragment } = await findFirstMoment(even, ({ us }) => us > 2_000_000);
     await conclave.open(fragment);
-    await expect(getVisibleCaption(page)).toContainText(/No leader has been elected after \d+ attempts/);
+    await expect(getVisibleCaption(page)).toContainText(
+      /No leader has been elected after \d+ attempts/,
+    );
     await expect(conclave.button('New seed').last()).toBeVisible();
   });
 
-  test("an ended scenario offers a replay", SLOW, async ({ page }) => {
+  test('an ended scenario offers a replay', SLOW, async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open(await createShareLink(createRaftScenario([], { untilMs: 700 })));
     await page.keyboard.press('End');
@@ -183,7 +190,10 @@ for (const [width, height, lines] of [
     await page.setViewportSize({ width, height });
     const conclave = new ConclavePage(page);
     let after = 0;
-    const partitioned = await findFirstMoment(PARTITIONED, ({ world }) => getSelfDeclaredLeaders(world).length === 2 && ++after > 40);
+    const partitioned = await findFirstMoment(
+      PARTITIONED,
+      ({ world }) => getSelfDeclaredLeaders(world).length === 2 && ++after > 40,
+    );
     const healed = await findFirstMoment(getTwoLeadersScenario(), ({ us }) => us > 5_000_000);
     for (const { fragment } of [partitioned, healed]) {
       await conclave.openWithFullLoad(fragment);
@@ -204,37 +214,35 @@ for (const [width, height, lines] of [
   });
 }
 
-test.describe("screen reader announcements at normal speed", () => {
+test.describe('screen reader announcements at normal speed', () => {
   test.use({ speedFactor: 1 });
 
-  test(
-    "each key event is announced once, at least 4 s apart",
-    SLOW,
-    async ({ page }) => {
-      test.slow();
-      const conclave = new ConclavePage(page);
-      const { fragment } = await findFirstMoment(PARTITIONED, ({ us }) => us > 990_000);
-      await conclave.open(fragment);
-      const announcements = await conclave.caption.evaluateHandle((status) => {
-        const all: { text: string; ms: number }[] = [];
-        new MutationObserver(() =>
-          all.push({ text: status.textContent ?? '', ms: performance.now() }),
-        ).observe(status, { childList: true, characterData: true, subtree: true });
-        return all;
-      });
-      await conclave.button('Play').click();
-      await expect(getVisibleCaption(page)).toContainText('becomes the leader for term 2', { timeout: 30_000 });
-      await expect(conclave.caption).toContainText('n5 believes it is still the leader', {
-        timeout: 10_000,
-      });
-      const announced = await announcements.jsonValue();
-      await conclave.pause();
-      const playing = announced.map(({ text }) => text);
-      expect(new Set(playing).size, playing.join(' | ')).toBe(playing.length);
-      expect(playing.some((text) => text.startsWith('The network is partitioned'))).toBe(true);
-      for (let i = 2; i < announced.length; i++) {
-        expect((announced[i]?.ms ?? 0) - (announced[i - 1]?.ms ?? 0)).toBeGreaterThan(3900);
-      }
-    },
-  );
+  test('each key event is announced once, at least 4 s apart', SLOW, async ({ page }) => {
+    test.slow();
+    const conclave = new ConclavePage(page);
+    const { fragment } = await findFirstMoment(PARTITIONED, ({ us }) => us > 990_000);
+    await conclave.open(fragment);
+    const announcements = await conclave.caption.evaluateHandle((status) => {
+      const all: { text: string; ms: number }[] = [];
+      new MutationObserver(() =>
+        all.push({ text: status.textContent ?? '', ms: performance.now() }),
+      ).observe(status, { childList: true, characterData: true, subtree: true });
+      return all;
+    });
+    await conclave.button('Play').click();
+    await expect(getVisibleCaption(page)).toContainText('becomes the leader for term 2', {
+      timeout: 30_000,
+    });
+    await expect(conclave.caption).toContainText('n5 believes it is still the leader', {
+      timeout: 10_000,
+    });
+    const announced = await announcements.jsonValue();
+    await conclave.pause();
+    const playing = announced.map(({ text }) => text);
+    expect(new Set(playing).size, playing.join(' | ')).toBe(playing.length);
+    expect(playing.some((text) => text.startsWith('The network is partitioned'))).toBe(true);
+    for (let i = 2; i < announced.length; i++) {
+      expect((announced[i]?.ms ?? 0) - (announced[i - 1]?.ms ?? 0)).toBeGreaterThan(3900);
+    }
+  });
 });

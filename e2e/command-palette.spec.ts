@@ -9,7 +9,7 @@ function getSearchField({ dialog }: ConclavePage): Locator {
   return dialog.getByRole('combobox', { name: 'Command' });
 }
 
-test("runs typed commands by keyboard", async ({ page }) => {
+test('runs typed commands by keyboard', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const leader = await conclave.leader();
@@ -34,7 +34,7 @@ test("runs typed commands by keyboard", async ({ page }) => {
   ]);
 });
 
-test("runs commands by mouse and finds page actions", SLOW, async ({ page }) => {
+test('runs commands by mouse and finds page actions', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const open = async (text: string): Promise<void> => {
@@ -75,7 +75,9 @@ test('commands are found by common synonyms', async ({ page }) => {
   }
 });
 
-test("arrow keys move the selection, and Escape closes without running anything", async ({ page }) => {
+test('arrow keys move the selection, and Escape closes without running anything', async ({
+  page,
+}) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await page.keyboard.press('Control+k');

@@ -32,7 +32,7 @@ async function readMetrics(page: Page, name: string): Promise<{ readonly [of: st
 
 const parseNumber = (text = ''): number => Number(text.replaceAll(/[^\d]/g, ''));
 
-test("one crash hits both leaders, the faster recovery is marked, and the link restores the comparison", async ({
+test('one crash hits both leaders, the faster recovery is marked, and the link restores the comparison', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
@@ -95,27 +95,33 @@ test("one crash hits both leaders, the faster recovery is marked, and the link r
   await expect.poll(() => conclave.getLinkInUrl()?.beside).toBeUndefined();
 });
 
-test("playback pauses and announces the result once every cluster has recovered", SLOW, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  await compareWithBully(page);
-  await page.keyboard.press('c');
-  // Speed up playback to keep the test short.
-  for (let steps = 0; steps < 3; steps++) await page.keyboard.press('+');
-  await conclave.button('Play').click();
-  const status = page.getByRole('status', { name: 'Recovery status' });
-  await expect(status).toHaveText(
-    /^Raft: First to recover: \d+ ms\. Detection took \d+ ms and .* Bully: Recovered after/,
-  );
-  await conclave.expectPlaying(false);
-  const ms = await conclave.ms();
-  await conclave.button('Play').click();
-  await expect.poll(() => conclave.ms(), 'whoever wants to see more plays on').toBeGreaterThan(ms);
-  await conclave.expectPlaying(true);
-});
+test(
+  'playback pauses and announces the result once every cluster has recovered',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    await compareWithBully(page);
+    await page.keyboard.press('c');
+    // Speed up playback to keep the test short.
+    for (let steps = 0; steps < 3; steps++) await page.keyboard.press('+');
+    await conclave.button('Play').click();
+    const status = page.getByRole('status', { name: 'Recovery status' });
+    await expect(status).toHaveText(
+      /^Raft: First to recover: \d+ ms\. Detection took \d+ ms and .* Bully: Recovered after/,
+    );
+    await conclave.expectPlaying(false);
+    const ms = await conclave.ms();
+    await conclave.button('Play').click();
+    await expect
+      .poll(() => conclave.ms(), 'whoever wants to see more plays on')
+      .toBeGreaterThan(ms);
+    await conclave.expectPlaying(true);
+  },
+);
 
 test(
-  "a comparison can be added to a lesson, previewed, presented and restored",
+  'a comparison can be added to a lesson, previewed, presented and restored',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -154,34 +160,38 @@ for (const [name, viewport] of [
   test.describe(name, () => {
     test.use({ viewport });
 
-    test(`the recovery status is not covered and does not shift the layout on ${name}`, SLOW, async ({ page }) => {
-      const conclave = new ConclavePage(page);
-      await conclave.open();
-      await page.keyboard.press('v');
-      await conclave.button('Add a third cluster').click();
-      await page.getByRole('button', { name: /^Compare Raft with/ }).click();
-      await expect(conclave.stage).toHaveCount(3);
-      const middle = async (): Promise<number> => {
-        const node = getCluster(page, 'Raft').getByRole('button', { name: /^n1:/ });
-        const { y = NaN, height = NaN } = (await node.boundingBox()) ?? {};
-        return y + height / 2;
-      };
-      const before = await middle();
-      await page.keyboard.press('c');
-      await page.keyboard.press('n');
-      const verdict = getCluster(page, 'Raft').getByText(/First to recover/);
-      await expect(verdict).toBeVisible();
-      const hidden = await verdict.evaluate((one) => {
-        const { left, top, width, height } = one.getBoundingClientRect();
-        return [0.05, 0.5, 0.95].filter((at) => {
-          const hit = document.elementFromPoint(left + at * width, top + height / 2);
-          return hit === null || !(one.contains(hit) || hit.contains(one));
+    test(
+      `the recovery status is not covered and does not shift the layout on ${name}`,
+      SLOW,
+      async ({ page }) => {
+        const conclave = new ConclavePage(page);
+        await conclave.open();
+        await page.keyboard.press('v');
+        await conclave.button('Add a third cluster').click();
+        await page.getByRole('button', { name: /^Compare Raft with/ }).click();
+        await expect(conclave.stage).toHaveCount(3);
+        const middle = async (): Promise<number> => {
+          const node = getCluster(page, 'Raft').getByRole('button', { name: /^n1:/ });
+          const { y = NaN, height = NaN } = (await node.boundingBox()) ?? {};
+          return y + height / 2;
+        };
+        const before = await middle();
+        await page.keyboard.press('c');
+        await page.keyboard.press('n');
+        const verdict = getCluster(page, 'Raft').getByText(/First to recover/);
+        await expect(verdict).toBeVisible();
+        const hidden = await verdict.evaluate((one) => {
+          const { left, top, width, height } = one.getBoundingClientRect();
+          return [0.05, 0.5, 0.95].filter((at) => {
+            const hit = document.elementFromPoint(left + at * width, top + height / 2);
+            return hit === null || !(one.contains(hit) || hit.contains(one));
+          });
         });
-      });
-      expect(hidden).toEqual([]);
-      // Allow a few pixels, because decorations change a node's bounding box.
-      const moved = Math.abs((await middle()) - before);
-      expect(moved, 'no stage moves when a leader is lost').toBeLessThan(4);
-    });
+        expect(hidden).toEqual([]);
+        // Allow a few pixels, because decorations change a node's bounding box.
+        const moved = Math.abs((await middle()) - before);
+        expect(moved, 'no stage moves when a leader is lost').toBeLessThan(4);
+      },
+    );
   });
 }

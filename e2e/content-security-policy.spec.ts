@@ -5,10 +5,10 @@
 import { buildPagePolicy } from '../scripts/lib/csp.mjs';
 import { expect, test } from './support/fixtures';
 
-test.describe("the Content Security Policy", () => {
+test.describe('the Content Security Policy', () => {
   test.use({ tolerated: [/^(policy|console|uncaught): /] });
 
-  test("is in both the meta tag and the response header", async ({ page, request }) => {
+  test('is in both the meta tag and the response header', async ({ page, request }) => {
     const response = await request.get('./');
     expect(response.headers()['content-security-policy']).toContain(buildPagePolicy());
     await page.goto('./');
@@ -16,9 +16,9 @@ test.describe("the Content Security Policy", () => {
     await expect(meta).toHaveAttribute('content', buildPagePolicy());
   });
 
-  test("blocks inline scripts, HTML from strings, new Trusted Types policies and other hosts", async ({
+  test('blocks inline scripts, HTML from strings, new Trusted Types policies and other hosts', async ({
     page,
-    troubles,
+    errors,
   }) => {
     await page.goto('./');
     const ran = await page.evaluate(async () => {
@@ -59,7 +59,7 @@ test.describe("the Content Security Policy", () => {
     });
     // Violation reports arrive asynchronously.
     await expect
-      .poll(() => troubles.filter((line) => line.startsWith('policy: ')).length)
+      .poll(() => errors.filter((line) => line.startsWith('policy: ')).length)
       .toBeGreaterThan(2);
   });
 });

@@ -53,7 +53,8 @@ for (const engine of ['standard', 'WebKit']) {
     slowUnless(isWebKit),
     async ({ page }) => {
       const { leaderBar } = await openPresenting(page, isWebKit);
-      const readMs = async (): Promise<number> => Number(await leaderBar.getAttribute('aria-valuenow'));
+      const readMs = async (): Promise<number> =>
+        Number(await leaderBar.getAttribute('aria-valuenow'));
       const spanMs = Number(await leaderBar.getAttribute('aria-valuemax'));
       await clickAt(leaderBar, 400 / spanMs, 0.3);
       await expect.poll(async () => Math.abs((await readMs()) - 400)).toBeLessThan(5);

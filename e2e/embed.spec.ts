@@ -41,7 +41,7 @@ async function readEventText(of: FrameLocator | Page): Promise<string> {
   return /after event \d+\./.exec(text)?.[0] ?? text;
 }
 
-test("the embed code shows the run on another site at any width, and links back to the app", async ({
+test('the embed code shows the run on another site at any width, and links back to the app', async ({
   page,
   context,
 }) => {
@@ -66,7 +66,9 @@ test("the embed code shows the run on another site at any width, and links back 
   const close = await openHostPage(other, frames.join(''));
   for (const px of widths) {
     const frame = other.frameLocator(`#px${px}`);
-    await expect(getTextAlternative(frame)).toContainText(`${event} The run is paused. Leader: ${leader}`);
+    await expect(getTextAlternative(frame)).toContainText(
+      `${event} The run is paused. Leader: ${leader}`,
+    );
     await frame.getByRole('button', { name: 'Play' }).click();
     await expect(getTextAlternative(frame)).not.toContainText(event);
     await frame.getByRole('button', { name: 'Pause' }).click();
@@ -88,7 +90,7 @@ test("the embed code shows the run on another site at any width, and links back 
 });
 
 test(
-  "the embed URL sets the time range and options, and invalid values show an error",
+  'the embed URL sets the time range and options, and invalid values show an error',
   LONG,
   async ({ page }) => {
     const link = await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' });
@@ -124,9 +126,14 @@ test(
   },
 );
 
-test("every algorithm and workload runs in the embedded view", SLOW, async ({ page }) => {
+test('every algorithm and workload runs in the embedded view', SLOW, async ({ page }) => {
   const site = await serveBuiltApp();
-  const plain = algorithmRegistry.map(({ id }): Scenario => ({ v: 2, algorithm: id, nodes: 5, seed: '7' }));
+  const plain = algorithmRegistry.map(({ id }): Scenario => ({
+    v: 2,
+    algorithm: id,
+    nodes: 5,
+    seed: '7',
+  }));
   const loaded = workloadKinds.map((kind): Scenario => ({
     v: 2,
     algorithm: 'raft',
@@ -138,7 +145,10 @@ test("every algorithm and workload runs in the embedded view", SLOW, async ({ pa
   const close = await openHostPage(page, '<iframe sandbox="allow-scripts"></iframe>');
   const frame = page.frameLocator('iframe');
   for (const scenario of [...plain, ...loaded]) {
-    const { fragment, event } = await findFirstMoment(scenario, ({ world }) => world.leaderships.length > 0);
+    const { fragment, event } = await findFirstMoment(
+      scenario,
+      ({ world }) => world.leaderships.length > 0,
+    );
     const src = url + fragment;
     await page.locator('iframe').evaluate((element, to) => element.setAttribute('src', to), src);
     await expect(getTextAlternative(frame)).toContainText(

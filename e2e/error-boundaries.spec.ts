@@ -6,7 +6,13 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright/test';
 import type { RenderFault } from './support/errorInjection';
-import { INJECTED_ERROR_PATTERN, injectRenderError, installErrorInjection, injectRenderErrorOnLoad, clearRenderError } from './support/errorInjection';
+import {
+  INJECTED_ERROR_PATTERN,
+  injectRenderError,
+  installErrorInjection,
+  injectRenderErrorOnLoad,
+  clearRenderError,
+} from './support/errorInjection';
 import { ConclavePage } from './support/conclavePage';
 import { findStateMoment } from './support/clusterStates';
 import { expect, SLOW, test } from './support/fixtures';
@@ -27,7 +33,10 @@ interface SectionCase {
   readonly says: RegExp;
 }
 
-const createPanelCase = (name: 'Why' | 'Node' | 'Events' | 'Checks', broken: RenderFault): SectionCase => ({
+const createPanelCase = (
+  name: 'Why' | 'Node' | 'Events' | 'Checks',
+  broken: RenderFault,
+): SectionCase => ({
   called: `the panel ${name}`,
   broken,
   open: async ({ page }) => {
@@ -156,50 +165,50 @@ async function expectPageStillWorks(page: Page): Promise<void> {
 }
 
 for (const part of SECTIONS) {
-  test(`${part.called} fails in isolation and recovers on retry`, { tag: '@deep' }, async ({ page }) => {
-    await installErrorInjection(page);
-    const conclave = new ConclavePage(page);
-    const { fragment } = await findStateMoment('rest', 'raft', 5);
-    await conclave.open(fragment);
-    const errorMessage = page.getByRole('alert').filter({ hasText: part.says });
-    if (part.open === undefined) {
-      // The section is always visible, so reload the page to make it fail while rendering.
-      await injectRenderErrorOnLoad(page, part.broken);
-      await page.reload();
-      await expect(errorMessage).toBeVisible();
-      await expectPageStillWorks(page);
-    } else {
-      await expectPageStillWorks(page);
-      await injectRenderError(page, part.broken);
-      await part.open(conclave);
-      await expect(errorMessage).toBeVisible();
-      await expect(conclave.nodes, 'the cluster stays in sight').toHaveCount(5);
-      await expect(conclave.leaders).toHaveCount(1);
-    }
-    await clearRenderError(page);
-    await errorMessage.getByRole('button', { name: /^(Try again|Reload panel)$/ }).click();
-    await expect(errorMessage).toHaveCount(0);
-    await expect(part.whole(conclave)).toBeVisible();
-  });
+  test(
+    `${part.called} fails in isolation and recovers on retry`,
+    { tag: '@deep' },
+    async ({ page }) => {
+      await installErrorInjection(page);
+      const conclave = new ConclavePage(page);
+      const { fragment } = await findStateMoment('rest', 'raft', 5);
+      await conclave.open(fragment);
+      const errorMessage = page.getByRole('alert').filter({ hasText: part.says });
+      if (part.open === undefined) {
+        // The section is always visible, so reload the page to make it fail while rendering.
+        await injectRenderErrorOnLoad(page, part.broken);
+        await page.reload();
+        await expect(errorMessage).toBeVisible();
+        await expectPageStillWorks(page);
+      } else {
+        await expectPageStillWorks(page);
+        await injectRenderError(page, part.broken);
+        await part.open(conclave);
+        await expect(errorMessage).toBeVisible();
+        await expect(conclave.nodes, 'the cluster stays in sight').toHaveCount(5);
+        await expect(conclave.leaders).toHaveCount(1);
+      }
+      await clearRenderError(page);
+      await errorMessage.getByRole('button', { name: /^(Try again|Reload panel)$/ }).click();
+      await expect(errorMessage).toHaveCount(0);
+      await expect(part.whole(conclave)).toBeVisible();
+    },
+  );
 }
 
-test(
-  "shows the text alternative when the cluster view cannot be drawn",
-  SLOW,
-  async ({ page }) => {
-    await installErrorInjection(page);
-    await injectRenderErrorOnLoad(page, { name: 'data-node', value: /./ });
-    await page.goto('./');
-    const alert = page.getByRole('alert').filter({ hasText: 'The cluster view stopped working' });
-    await expect(alert.getByRole('list', { name: 'Node states' })).toContainText('is the leader');
-    await page.keyboard.press('c');
-    await expect(alert).toContainText('crashed');
-    await page.keyboard.press('n');
-    await expect(alert).toContainText('is the leader');
-  },
-);
+test('shows the text alternative when the cluster view cannot be drawn', SLOW, async ({ page }) => {
+  await installErrorInjection(page);
+  await injectRenderErrorOnLoad(page, { name: 'data-node', value: /./ });
+  await page.goto('./');
+  const alert = page.getByRole('alert').filter({ hasText: 'The cluster view stopped working' });
+  await expect(alert.getByRole('list', { name: 'Node states' })).toContainText('is the leader');
+  await page.keyboard.press('c');
+  await expect(alert).toContainText('crashed');
+  await page.keyboard.press('n');
+  await expect(alert).toContainText('is the leader');
+});
 
-test("after a full crash, the run can be saved and a retry restores the page", async ({
+test('after a full crash, the run can be saved and a retry restores the page', async ({
   page,
   context,
 }) => {
@@ -240,7 +249,7 @@ test("after a full crash, the run can be saved and a retry restores the page", a
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
 });
 
-test("starting over after a crash opens the default scenario", SLOW, async ({ page }) => {
+test('starting over after a crash opens the default scenario', SLOW, async ({ page }) => {
   await installErrorInjection(page);
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('crashed', 'bully', 5)).fragment);
@@ -256,7 +265,11 @@ test("starting over after a crash opens the default scenario", SLOW, async ({ pa
  * Returns 404 for matching chunks during the first `until` page loads. Returns a function that
  * counts the loads.
  */
-async function simulateMissingChunk(page: Page, part: RegExp, until: number): Promise<() => number> {
+async function simulateMissingChunk(
+  page: Page,
+  part: RegExp,
+  until: number,
+): Promise<() => number> {
   let loads = 0;
   page.on('load', () => {
     loads += 1;
@@ -268,7 +281,9 @@ async function simulateMissingChunk(page: Page, part: RegExp, until: number): Pr
   return () => loads;
 }
 
-test("a chunk missing after a deployment causes one reload that keeps the run", async ({ page }) => {
+test('a chunk missing after a deployment causes one reload that keeps the run', async ({
+  page,
+}) => {
   const conclave = new ConclavePage(page);
   const loads = await simulateMissingChunk(page, /assets\/Panels-[\w-]+\.js/, 1);
   await conclave.open();
@@ -290,7 +305,7 @@ test("a chunk missing after a deployment causes one reload that keeps the run", 
 });
 
 test(
-  "a chunk that stays missing shows an error without a second reload",
+  'a chunk that stays missing shows an error without a second reload',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);

@@ -64,7 +64,8 @@ async function analyzeImage(page: Page, one: string, other = one) {
           const getChannelDifference = (part: number): number =>
             Math.abs((left?.[at + part] ?? 0) - (right?.[at + part] ?? 0));
           sampled++;
-          if (getChannelDifference(0) + getChannelDifference(1) + getChannelDifference(2) > 60) different++;
+          if (getChannelDifference(0) + getChannelDifference(1) + getChannelDifference(2) > 60)
+            different++;
           colors.add(
             (left?.[at] ?? 0) * 65_536 + (left?.[at + 1] ?? 0) * 256 + (left?.[at + 2] ?? 0),
           );
@@ -84,7 +85,9 @@ async function analyzeImage(page: Page, one: string, other = one) {
   }
 }
 
-test("exported images are self-contained and match the page, and text exports list the events", async ({ page }) => {
+test('exported images are self-contained and match the page, and text exports list the events', async ({
+  page,
+}) => {
   const conclave = await openAt(page, 'crashed');
   await conclave.pause();
   const box = await conclave.stage.boundingBox();
@@ -103,13 +106,18 @@ test("exported images are self-contained and match the page, and text exports li
   const night = toDataUrl('image/svg+xml', await downloadVia(page, 'Save as SVG'));
   expect((await analyzeImage(page, night, screenshot)).unlike).toBeGreaterThan(0.5);
   await conclave.dialog.getByLabel('For slides (16:9, larger text)').check();
-  const png = await analyzeImage(page, toDataUrl('image/png', await downloadVia(page, 'Save as PNG')));
+  const png = await analyzeImage(
+    page,
+    toDataUrl('image/png', await downloadVia(page, 'Save as PNG')),
+  );
   expect(png).toMatchObject({ width: 2560, height: 1440 });
   expect(png.inks).toBeGreaterThan(20);
   expect((await downloadVia(page, 'Sequence diagram')).toString()).toMatch(
     /^sequenceDiagram\n.* crashes/s,
   );
-  expect((await downloadVia(page, 'ShiViz log')).toString()).toMatch(/^\(\?<event>.*\n\n.*\nn\d \{"n/s);
+  expect((await downloadVia(page, 'ShiViz log')).toString()).toMatch(
+    /^\(\?<event>.*\n\n.*\nn\d \{"n/s,
+  );
   expect((await downloadVia(page, 'JSON Lines')).toString()).toMatch(/^\{"event":\d+,"atMs":/);
 });
 
@@ -135,7 +143,7 @@ async function readVideoMetadata(page: Page, type: string, bytes: Buffer) {
   }
 }
 
-test("exports the loop range as a GIF and a video", LONG, async ({ page }) => {
+test('exports the loop range as a GIF and a video', LONG, async ({ page }) => {
   const conclave = await openAt(page, 'election');
   // A higher speed keeps the animation short.
   for (let step = 0; step < 4; step++) await page.keyboard.press('+');
@@ -154,13 +162,17 @@ test("exports the loop range as a GIF and a video", LONG, async ({ page }) => {
     height: 540,
   });
   await conclave.dialog.getByLabel('Format').selectOption('webm');
-  const video = await readVideoMetadata(page, 'video/webm', await downloadVia(page, 'Export animation'));
+  const video = await readVideoMetadata(
+    page,
+    'video/webm',
+    await downloadVia(page, 'Export animation'),
+  );
   expect(video).toMatchObject({ width: 1280, height: 720 });
   expect(video.seconds).toBeGreaterThan(1.5);
 });
 
 test(
-  "exports comparisons and charts as images, and cancels an animation export",
+  'exports comparisons and charts as images, and cancels an animation export',
   SLOW,
   async ({ page }) => {
     test.slow();
@@ -199,7 +211,7 @@ test(
   },
 );
 
-test("the Export dialog opens from the phone menu and the context menu", SLOW, async ({ page }) => {
+test('the Export dialog opens from the phone menu and the context menu', SLOW, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = await openAt(page, 'crashed');
   await conclave.button('Settings and more').click();
@@ -275,14 +287,20 @@ for (const entry of LIBRARY_ENTRIES) {
 
     for (const subject of ['stage', 'strip', 'timeline']) {
       await conclave.dialog.getByLabel('Content').selectOption(subject);
-      const png = await analyzeImage(page, toDataUrl('image/png', await downloadVia(page, 'Save as PNG')));
+      const png = await analyzeImage(
+        page,
+        toDataUrl('image/png', await downloadVia(page, 'Save as PNG')),
+      );
       expect(png).toMatchObject({ width: 2560, height: 1440 });
       expect(png.inks).toBeGreaterThan(20);
     }
 
     const format = conclave.dialog.getByLabel('Format');
     await format.selectOption('gif');
-    const gif = await analyzeImage(page, toDataUrl('image/gif', await downloadVia(page, 'Export animation')));
+    const gif = await analyzeImage(
+      page,
+      toDataUrl('image/gif', await downloadVia(page, 'Export animation')),
+    );
     expect(gif).toMatchObject({ width: 960, height: 540 });
     expect(gif.inks).toBeGreaterThan(5);
 
@@ -292,7 +310,11 @@ for (const entry of LIBRARY_ENTRIES) {
     if (!hasMp4) test.info().annotations.push({ type: 'not tested', description: 'MP4' });
     for (const kind of hasMp4 ? ['webm', 'mp4'] : ['webm']) {
       await format.selectOption(kind);
-      const video = await readVideoMetadata(page, `video/${kind}`, await downloadVia(page, 'Export animation'));
+      const video = await readVideoMetadata(
+        page,
+        `video/${kind}`,
+        await downloadVia(page, 'Export animation'),
+      );
       expect(video).toMatchObject({ width: 1280, height: 720 });
     }
   });

@@ -157,7 +157,9 @@ async function applyFaults(
 
 for (const way of INPUT_METHODS) {
   const [node, link, selectPath] =
-    way === 'mouse' ? [openNodeMenuByMouse, openLinkMenuByMouse, selectMenuPathByMouse] : [openNodeMenuByKeyboard, openLinkMenuByKeyboard, selectMenuPathByKeyboard];
+    way === 'mouse'
+      ? [openNodeMenuByMouse, openLinkMenuByMouse, selectMenuPathByMouse]
+      : [openNodeMenuByKeyboard, openLinkMenuByKeyboard, selectMenuPathByKeyboard];
 
   test(`applies every node fault by ${way}`, SLOW, async ({ page }) => {
     const conclave = await openSteadyRun(page);
@@ -182,7 +184,7 @@ function getMessageCard(page: Page): Locator {
   return page.getByRole('region', { name: /^Message n\d>n\d#\d+/ });
 }
 
-test("applies every message fault by mouse", SLOW, async ({ page }) => {
+test('applies every message fault by mouse', SLOW, async ({ page }) => {
   const conclave = await openSteadyRun(page);
   for (const [index, { button, says }] of MESSAGE_FAULTS.entries()) {
     const word = conclave.stage.getByText(/^(AppendEntries(Reply)?|AER?)$/).locator('visible=true');
@@ -199,7 +201,7 @@ test("applies every message fault by mouse", SLOW, async ({ page }) => {
   );
 });
 
-test("applies every message fault by keyboard", SLOW, async ({ page }) => {
+test('applies every message fault by keyboard', SLOW, async ({ page }) => {
   const conclave = await openSteadyRun(page);
   for (const { button, says } of MESSAGE_FAULTS) {
     await page.keyboard.press('e');
@@ -233,7 +235,7 @@ async function fillNetworkSettings(conclave: ConclavePage): Promise<void> {
 
 const ALL_LINKS = { do: 'set', network: { loss: 0.2, delayMs: [20, 40] } };
 
-test("changes the settings of all links by mouse", SLOW, async ({ page }) => {
+test('changes the settings of all links by mouse', SLOW, async ({ page }) => {
   const conclave = await openSteadyRun(page);
   await openLinkMenuByMouse(conclave, NODE, OTHER);
   await page.getByRole('menuitem', { name: /^Network settings/ }).click();
@@ -242,7 +244,9 @@ test("changes the settings of all links by mouse", SLOW, async ({ page }) => {
   await expectReplay(conclave, [ALL_LINKS]);
 });
 
-test("changes the settings of all links by keyboard, and rejects an invalid value", async ({ page }) => {
+test('changes the settings of all links by keyboard, and rejects an invalid value', async ({
+  page,
+}) => {
   const conclave = await openSteadyRun(page);
   await page.keyboard.press('a');
   const loss = conclave.dialog.getByRole('textbox', { name: 'Message loss in percent' });
@@ -253,7 +257,7 @@ test("changes the settings of all links by keyboard, and rejects an invalid valu
   await expectReplay(conclave, [ALL_LINKS]);
 });
 
-test("T forces a timeout, and a paused run shows it immediately", async ({ page }) => {
+test('T forces a timeout, and a paused run shows it immediately', async ({ page }) => {
   const conclave = await openSteadyRun(page);
   await page.keyboard.press('2');
   await page.keyboard.press('t');
@@ -261,7 +265,7 @@ test("T forces a timeout, and a paused run shows it immediately", async ({ page 
   await expectReplay(conclave, [{ do: 'timeout', node: NODE }]);
 });
 
-test("changes the disk, clock and crashed inbox settings", SLOW, async ({ page }) => {
+test('changes the disk, clock and crashed inbox settings', SLOW, async ({ page }) => {
   // Reduced motion disables autoplay, so the new run stays paused at its first leader.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const conclave = await openSteadyRun(page);

@@ -5,9 +5,7 @@
 import { expect, SLOW, slowUnless, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 
-test("the first frame shows a playing cluster with a leader", async ({
-  page,
-}) => {
+test('the first frame shows a playing cluster with a leader', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await page.goto('./');
   await expect(conclave.nodes).toHaveCount(5);
@@ -45,7 +43,7 @@ for (const [width, height] of [
   );
 }
 
-test("one key crashes the leader and another skips to the next leader", async ({ page }) => {
+test('one key crashes the leader and another skips to the next leader', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const old = await conclave.leader();
@@ -59,7 +57,7 @@ test("one key crashes the leader and another skips to the next leader", async ({
   await expect(conclave.caption).toContainText(next);
 });
 
-test("two clicks crash the leader and one skips to the next leader", SLOW, async ({ page }) => {
+test('two clicks crash the leader and one skips to the next leader', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const old = await conclave.leader();
@@ -71,7 +69,7 @@ test("two clicks crash the leader and one skips to the next leader", SLOW, async
   expect(await conclave.leader()).not.toBe(old);
 });
 
-test("the suggestion button crashes the leader, and playback at Auto speed elects a new one", async ({
+test('the suggestion button crashes the leader, and playback at Auto speed elects a new one', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
@@ -85,7 +83,7 @@ test("the suggestion button crashes the leader, and playback at Auto speed elect
   await expect(page.getByRole('button', { name: /^See why n\d won\.$/ })).toBeVisible();
 });
 
-test("clicking a message opens its card", async ({ page }) => {
+test('clicking a message opens its card', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const { findStateMoment } = await import('./support/clusterStates');
   const { fragment } = await findStateMoment('election', 'raft', 5);

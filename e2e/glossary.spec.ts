@@ -30,66 +30,62 @@ async function openPartitionedRun(
   return { conclave, term, entry: page.getByRole('dialog', { name: 'term', exact: true }) };
 }
 
-test(
-  "hovering over a term opens its definition, and leaving closes it",
-  SLOW,
-  async ({ page }) => {
-    const { term, entry } = await openPartitionedRun(page);
-    await expect(term).toHaveCount(1);
-    await term.hover();
-    await expect(entry).toContainText('A numbered period');
-    await expect(entry).toContainText('Source: Raft, section 5.1');
-    await entry.hover();
-    await page.waitForTimeout(500);
-    await expect(entry, 'it can be read with the pointer on it').toBeVisible();
-    await page.mouse.move(5, 300);
-    await expect(entry).toHaveCount(0);
-  },
-);
-
-test("focus shows the definition, Enter moves into it and Escape returns", SLOW, async ({ page }) => {
-  const { conclave, term, entry } = await openPartitionedRun(page);
-  await term.focus();
-  await page.keyboard.press('Shift+Tab');
-  await page.keyboard.press('Tab');
-  await expect(term).toBeFocused();
-  await expect(entry).toBeVisible();
-  await page.keyboard.press('Enter');
-  await expect(entry).toBeFocused();
-  await expect(term).toHaveAttribute('aria-expanded', 'true');
-  await page.keyboard.press('Escape');
+test('hovering over a term opens its definition, and leaving closes it', SLOW, async ({ page }) => {
+  const { term, entry } = await openPartitionedRun(page);
+  await expect(term).toHaveCount(1);
+  await term.hover();
+  await expect(entry).toContainText('A numbered period');
+  await expect(entry).toContainText('Source: Raft, section 5.1');
+  await entry.hover();
+  await page.waitForTimeout(500);
+  await expect(entry, 'it can be read with the pointer on it').toBeVisible();
+  await page.mouse.move(5, 300);
   await expect(entry).toHaveCount(0);
-  await expect(term).toBeFocused();
-  await page.keyboard.press(' ');
-  await expect(entry).toBeFocused();
-  await conclave.expectPlaying(false);
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
 });
 
 test(
-  "a clicked definition stays open while the caption changes",
+  'focus shows the definition, Enter moves into it and Escape returns',
   SLOW,
   async ({ page }) => {
-    const { term, entry } = await openPartitionedRun(page);
-    await term.click();
+    const { conclave, term, entry } = await openPartitionedRun(page);
+    await term.focus();
+    await page.keyboard.press('Shift+Tab');
+    await page.keyboard.press('Tab');
+    await expect(term).toBeFocused();
     await expect(entry).toBeVisible();
-    const texts = new Set<string>();
-    for (let step = 0; step < 60; step++) {
-      texts.add((await page.locator('[data-caption]').textContent()) ?? '');
-      await page.keyboard.press(',');
-    }
-    expect(texts.size).toBeGreaterThan(30);
-    await expect(entry).toBeVisible();
-    const inside = await page.evaluate(() => document.activeElement !== document.body);
-    expect(inside, 'the focus is not lost with the word it stood on').toBe(true);
+    await page.keyboard.press('Enter');
+    await expect(entry).toBeFocused();
+    await expect(term).toHaveAttribute('aria-expanded', 'true');
     await page.keyboard.press('Escape');
     await expect(entry).toHaveCount(0);
+    await expect(term).toBeFocused();
+    await page.keyboard.press(' ');
+    await expect(entry).toBeFocused();
+    await conclave.expectPlaying(false);
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
   },
 );
 
-test("terms are also linked in the legend and the details panel", SLOW, async ({ page }) => {
+test('a clicked definition stays open while the caption changes', SLOW, async ({ page }) => {
+  const { term, entry } = await openPartitionedRun(page);
+  await term.click();
+  await expect(entry).toBeVisible();
+  const texts = new Set<string>();
+  for (let step = 0; step < 60; step++) {
+    texts.add((await page.locator('[data-caption]').textContent()) ?? '');
+    await page.keyboard.press(',');
+  }
+  expect(texts.size).toBeGreaterThan(30);
+  await expect(entry).toBeVisible();
+  const inside = await page.evaluate(() => document.activeElement !== document.body);
+  expect(inside, 'the focus is not lost with the word it stood on').toBe(true);
+  await page.keyboard.press('Escape');
+  await expect(entry).toHaveCount(0);
+});
+
+test('terms are also linked in the legend and the details panel', SLOW, async ({ page }) => {
   const { conclave } = await openPartitionedRun(page);
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
   await legend.getByRole('button', { name: 'majority' }).first().click();
@@ -103,7 +99,7 @@ test("terms are also linked in the legend and the details panel", SLOW, async ({
   await expect(page.getByRole('dialog', { name: 'leader', exact: true })).toBeVisible();
 });
 
-test("Shift+G opens the searchable glossary", async ({ page }) => {
+test('Shift+G opens the searchable glossary', async ({ page }) => {
   const { conclave } = await openPartitionedRun(page);
   await page.keyboard.press('Shift+G');
   const list = page.getByRole('dialog', { name: 'Glossary' });
@@ -146,7 +142,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test(
-    "a tap opens a definition within the screen, and a tap outside closes it",
+    'a tap opens a definition within the screen, and a tap outside closes it',
     SLOW,
     async ({ page }) => {
       const { term, entry } = await openPartitionedRun(page);

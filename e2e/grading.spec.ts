@@ -63,7 +63,9 @@ test(
     await expect(rows).toHaveCount(expected.length + 2);
     await expect(rows.nth(1)).toContainText(/Ada =1\+1.*Crash it.*Solved/);
     const table = await conclave.dialog.locator('textarea[readonly]').inputValue();
-    expect(`\ufeff${table}`).toBe((await gradeWithCli(answers, page.url())).replaceAll('\r\n', '\n'));
+    expect(`\ufeff${table}`).toBe(
+      (await gradeWithCli(answers, page.url())).replaceAll('\r\n', '\n'),
+    );
     const solved = expected.filter((one) => one.solved).length + 1;
     await expect(conclave.dialog).toContainText(`${solved} of ${expected.length + 1} solved`);
 

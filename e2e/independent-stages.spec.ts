@@ -124,7 +124,7 @@ async function expectOwnLeaders(page: Page): Promise<void> {
   }).toPass();
 }
 
-test("interacting with one cluster view does not affect the other", SLOW, async ({ page }) => {
+test('interacting with one cluster view does not affect the other', SLOW, async ({ page }) => {
   await open(page);
   await expect(getNodes(getSide(page, 'raft'))).toHaveCount(5);
   await expect(getNodes(getSide(page, 'bully'))).toHaveCount(4);

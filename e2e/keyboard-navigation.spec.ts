@@ -21,7 +21,7 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
   throw new Error(`Tab never comes to ${name}`);
 }
 
-test("crashes the leader and reaches a new one with Tab, arrows and Enter", async ({ page }) => {
+test('crashes the leader and reaches a new one with Tab, arrows and Enter', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const old = await conclave.leader();
@@ -65,7 +65,7 @@ for (const nodes of [1, 5, 9, 25]) {
   );
 }
 
-test("digits select a node, letters act on it and Esc deselects it", async ({ page }) => {
+test('digits select a node, letters act on it and Esc deselects it', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await page.keyboard.press('2');
@@ -82,27 +82,31 @@ test("digits select a node, letters act on it and Esc deselects it", async ({ pa
   await expect(conclave.node('n2')).toHaveAttribute('aria-pressed', 'false');
 });
 
-test("shortcuts are ignored in fields, and single-key shortcuts can be disabled", SLOW, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-  await page.getByRole('textbox', { name: 'Seed' }).press('c');
-  await expect(conclave.leaders).toHaveCount(1);
-  await page.keyboard.press('Escape');
-  await page.getByRole('textbox', { name: 'Seed' }).fill('3');
-  await page.getByRole('heading', { level: 1 }).click();
-  await page.keyboard.press('?');
-  await expect(
-    conclave.dialog.getByRole('heading', { name: 'Shortcuts', exact: true }),
-  ).toBeVisible();
-  await conclave.dialog.getByRole('checkbox', { name: /^Enable single-key/ }).uncheck();
-  await page.keyboard.press('Escape');
-  await expect(conclave.dialog).toHaveCount(0);
-  await page.keyboard.press('c');
-  await page.keyboard.press('Shift+ArrowRight');
-  await expect(conclave.leaders, 'a letter does nothing, an arrow does').toHaveCount(1);
-});
+test(
+  'shortcuts are ignored in fields, and single-key shortcuts can be disabled',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await page.getByRole('textbox', { name: 'Seed' }).press('c');
+    await expect(conclave.leaders).toHaveCount(1);
+    await page.keyboard.press('Escape');
+    await page.getByRole('textbox', { name: 'Seed' }).fill('3');
+    await page.getByRole('heading', { level: 1 }).click();
+    await page.keyboard.press('?');
+    await expect(
+      conclave.dialog.getByRole('heading', { name: 'Shortcuts', exact: true }),
+    ).toBeVisible();
+    await conclave.dialog.getByRole('checkbox', { name: /^Enable single-key/ }).uncheck();
+    await page.keyboard.press('Escape');
+    await expect(conclave.dialog).toHaveCount(0);
+    await page.keyboard.press('c');
+    await page.keyboard.press('Shift+ArrowRight');
+    await expect(conclave.leaders, 'a letter does nothing, an arrow does').toHaveCount(1);
+  },
+);
 
-test("a dialog traps focus and restores it on close", async ({ page }) => {
+test('a dialog traps focus and restores it on close', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Scenarios').focus();
@@ -117,7 +121,7 @@ test("a dialog traps focus and restores it on close", async ({ page }) => {
   await expect(conclave.button('Scenarios')).toBeFocused();
 });
 
-test("arrow keys switch between the tabs of the details panel", SLOW, async ({ page }) => {
+test('arrow keys switch between the tabs of the details panel', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
   await conclave.button('Why').focus();

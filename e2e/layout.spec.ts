@@ -38,7 +38,11 @@ const LANDSCAPE = { ...PHONE_MIN_SIZES, caption: 15 };
 const TINY = LANDSCAPE;
 const TINY_PX = 380;
 
-async function expectNoLayoutProblems(page: Page, where: string, phone: boolean): Promise<LayoutReport> {
+async function expectNoLayoutProblems(
+  page: Page,
+  where: string,
+  phone: boolean,
+): Promise<LayoutReport> {
   const { width, height } = page.viewportSize() ?? { width: 0, height: 0 };
   const onPhone = height < 480 ? LANDSCAPE : width < TINY_PX ? TINY : UPRIGHT;
   const report = await checkLayout(page, phone ? onPhone : DESKTOP_MIN_SIZES);
@@ -57,66 +61,75 @@ function isQuick(nodes: number, width: number): boolean {
 for (const [width, height] of [...SIZES, ...SMALL]) {
   for (const nodes of width === 320 || height === 390 ? ([5] as const) : NODES) {
     const deep = isQuick(nodes, width) ? [] : ['@deep'];
-    test(`${nodes} nodes have no layout problems at ${width}x${height}`, { tag: deep }, async ({ page }) => {
-      await page.setViewportSize({ width, height });
-      const conclave = new ConclavePage(page);
-      for (const state of STATES) {
-        for (const algorithm of state === 'election' ? ['raft', 'bully'] : ['raft']) {
-          const moment = await findStateMoment(state, algorithm, nodes);
-          await conclave.openWithFullLoad(moment.fragment);
-          await conclave.expectMs(moment.us);
-          await closeNotices(conclave);
-          for (const colorScheme of ['light', 'dark'] as const) {
-            await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-            const where = `${algorithm} ${state} ${colorScheme}`;
-            const small = width < 600 || height < 480;
-            const { names, pills } = await expectNoLayoutProblems(page, where, small);
-            if (nodes > 9) continue;
-            expect(names, `${where}: names`).toBeGreaterThanOrEqual(nodes);
-            // Small screens may not have space for message labels.
-            if (state === 'election' && !small) {
-              expect(pills, `${where}: messages`).toBeGreaterThan(1);
+    test(
+      `${nodes} nodes have no layout problems at ${width}x${height}`,
+      { tag: deep },
+      async ({ page }) => {
+        await page.setViewportSize({ width, height });
+        const conclave = new ConclavePage(page);
+        for (const state of STATES) {
+          for (const algorithm of state === 'election' ? ['raft', 'bully'] : ['raft']) {
+            const moment = await findStateMoment(state, algorithm, nodes);
+            await conclave.openWithFullLoad(moment.fragment);
+            await conclave.expectMs(moment.us);
+            await closeNotices(conclave);
+            for (const colorScheme of ['light', 'dark'] as const) {
+              await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+              const where = `${algorithm} ${state} ${colorScheme}`;
+              const small = width < 600 || height < 480;
+              const { names, pills } = await expectNoLayoutProblems(page, where, small);
+              if (nodes > 9) continue;
+              expect(names, `${where}: names`).toBeGreaterThanOrEqual(nodes);
+              // Small screens may not have space for message labels.
+              if (state === 'election' && !small) {
+                expect(pills, `${where}: messages`).toBeGreaterThan(1);
+              }
             }
           }
         }
-      }
-    });
+      },
+    );
   }
-  test(`toolbars and panels have no layout problems at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
-    const sizes = height < 480 ? LANDSCAPE : width < 380 ? TINY : width < 600 ? UPRIGHT : DESKTOP_MIN_SIZES;
-    await page.setViewportSize({ width, height });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
-    await closeNotices(conclave);
-    for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-      await conclave.node(id).click();
-      await expect(conclave.toolbar(id)).toBeVisible();
-      const bar = await conclave.toolbar(id).boundingBox();
-      const node = await conclave.getNodeCenter(id);
-      const covers =
-        bar !== null &&
-        node.x > bar.x &&
-        node.x < bar.x + bar.width &&
-        node.y > bar.y &&
-        node.y < bar.y + bar.height;
-      expect(covers, `the toolbar of ${id} covers it`).toBe(false);
-      expect(bar?.x ?? -1).toBeGreaterThanOrEqual(0);
-      expect((bar?.x ?? 0) + (bar?.width ?? 0)).toBeLessThanOrEqual(width);
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('Escape');
-    }
-    await conclave.button('Why').click();
-    for (const name of ['Why', 'Node', 'Events', 'Checks']) {
-      await page.getByRole('tab', { name }).click();
-      await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty();
-      const { faults } = await checkLayout(page, sizes);
-      expect(
-        faults.filter((fault) => !/^(covered: "n\d)/.test(fault)),
-        name,
-      ).toEqual([]);
-    }
-  });
+  test(
+    `toolbars and panels have no layout problems at ${width}x${height}`,
+    { tag: '@deep' },
+    async ({ page }) => {
+      const sizes =
+        height < 480 ? LANDSCAPE : width < 380 ? TINY : width < 600 ? UPRIGHT : DESKTOP_MIN_SIZES;
+      await page.setViewportSize({ width, height });
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      const conclave = new ConclavePage(page);
+      await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+      await closeNotices(conclave);
+      for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
+        await conclave.node(id).click();
+        await expect(conclave.toolbar(id)).toBeVisible();
+        const bar = await conclave.toolbar(id).boundingBox();
+        const node = await conclave.getNodeCenter(id);
+        const covers =
+          bar !== null &&
+          node.x > bar.x &&
+          node.x < bar.x + bar.width &&
+          node.y > bar.y &&
+          node.y < bar.y + bar.height;
+        expect(covers, `the toolbar of ${id} covers it`).toBe(false);
+        expect(bar?.x ?? -1).toBeGreaterThanOrEqual(0);
+        expect((bar?.x ?? 0) + (bar?.width ?? 0)).toBeLessThanOrEqual(width);
+        await page.keyboard.press('Escape');
+        await page.keyboard.press('Escape');
+      }
+      await conclave.button('Why').click();
+      for (const name of ['Why', 'Node', 'Events', 'Checks']) {
+        await page.getByRole('tab', { name }).click();
+        await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty();
+        const { faults } = await checkLayout(page, sizes);
+        expect(
+          faults.filter((fault) => !/^(covered: "n\d)/.test(fault)),
+          name,
+        ).toEqual([]);
+      }
+    },
+  );
 }
 
 /** Layouts other than the default circle: a ring, and two tiers. */
@@ -127,47 +140,62 @@ const LAYOUTS = [
 ] as const;
 
 for (const [width, height] of [...SIZES, ...SMALL]) {
-  test(`the ring and two-tier layouts have no problems at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    const conclave = new ConclavePage(page);
-    // Only five nodes fit on the smallest screens.
-    const fitting = LAYOUTS.filter(([, nodes]) => nodes === 5 || width === 390 || width > 844);
-    for (const [algorithm, nodes] of fitting) {
-      for (const state of ['rest', 'election'] as const) {
-        const moment = await findStateMoment(state, algorithm, nodes);
-        await conclave.openWithFullLoad(moment.fragment);
-        await conclave.expectMs(moment.us);
-        await closeNotices(conclave);
-        await expectNoLayoutProblems(page, `${nodes} ${algorithm} ${state}`, width < 600 || height < 480);
+  test(
+    `the ring and two-tier layouts have no problems at ${width}x${height}`,
+    { tag: '@deep' },
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      const conclave = new ConclavePage(page);
+      // Only five nodes fit on the smallest screens.
+      const fitting = LAYOUTS.filter(([, nodes]) => nodes === 5 || width === 390 || width > 844);
+      for (const [algorithm, nodes] of fitting) {
+        for (const state of ['rest', 'election'] as const) {
+          const moment = await findStateMoment(state, algorithm, nodes);
+          await conclave.openWithFullLoad(moment.fragment);
+          await conclave.expectMs(moment.us);
+          await closeNotices(conclave);
+          await expectNoLayoutProblems(
+            page,
+            `${nodes} ${algorithm} ${state}`,
+            width < 600 || height < 480,
+          );
+        }
       }
-    }
-  });
+    },
+  );
 }
 
 for (const [width, height] of [...SIZES, ...SMALL]) {
-  test(`services and workloads have no layout problems at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    const conclave = new ConclavePage(page);
-    const runs: readonly { readonly algorithm: string; readonly more: ScenarioExtras }[] = [
-      ...SERVICE_ALGORITHMS.map((algorithm) => ({ algorithm, more: {} })),
-      ...WORKLOAD_ALGORITHM_PAIRS.map(([kind, algorithm]) => ({ algorithm, more: { workload: { kind } } })),
-    ];
-    for (const { algorithm, more } of runs) {
-      for (const state of ['rest', 'election'] as const) {
-        const moment = await findStateMoment(state, algorithm, 5, more);
-        await conclave.openWithFullLoad(moment.fragment);
-        await conclave.expectMs(moment.us);
-        await closeNotices(conclave);
-        const what = more.workload?.kind ?? algorithm;
-        await expectNoLayoutProblems(page, `${what} ${state}`, width < 600 || height < 480);
+  test(
+    `services and workloads have no layout problems at ${width}x${height}`,
+    { tag: '@deep' },
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      const conclave = new ConclavePage(page);
+      const runs: readonly { readonly algorithm: string; readonly more: ScenarioExtras }[] = [
+        ...SERVICE_ALGORITHMS.map((algorithm) => ({ algorithm, more: {} })),
+        ...WORKLOAD_ALGORITHM_PAIRS.map(([kind, algorithm]) => ({
+          algorithm,
+          more: { workload: { kind } },
+        })),
+      ];
+      for (const { algorithm, more } of runs) {
+        for (const state of ['rest', 'election'] as const) {
+          const moment = await findStateMoment(state, algorithm, 5, more);
+          await conclave.openWithFullLoad(moment.fragment);
+          await conclave.expectMs(moment.us);
+          await closeNotices(conclave);
+          const what = more.workload?.kind ?? algorithm;
+          await expectNoLayoutProblems(page, `${what} ${state}`, width < 600 || height < 480);
+        }
       }
-    }
-  });
+    },
+  );
 }
 
-test("the layout check detects injected problems", async ({ page }) => {
+test('the layout check detects injected problems', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
   await closeNotices(conclave);
@@ -202,38 +230,45 @@ test("the layout check detects injected problems", async ({ page }) => {
 });
 
 for (const [width, height] of [...SIZES, ...SMALL]) {
-  test(`the menu, timeline and a dialog have no layout problems at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-    const phone = width < 600 || height < 480;
-    const getLayoutProblems = async (): Promise<readonly string[]> => {
-      const { faults } = await checkLayout(page, phone ? { ...PHONE_MIN_SIZES, caption: 15 } : DESKTOP_MIN_SIZES);
-      // Overlays are expected to cover nodes.
-      return faults.filter((fault) => !/^covered: "n\d/.test(fault));
-    };
-    await page.keyboard.press('2');
-    await page.keyboard.press('m');
-    await expect(page.getByRole('menu')).toBeVisible();
-    const menu = await page.getByRole('menu').boundingBox();
-    const node = await conclave.getNodeCenter('n2');
-    const isUnder =
-      menu !== null &&
-      node.x > menu.x &&
-      node.x < menu.x + menu.width &&
-      node.y > menu.y &&
-      node.y < menu.y + menu.height;
-    expect.soft(isUnder, 'the menu covers its own node').toBe(false);
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('Escape');
-    await conclave.button('Timeline').click();
-    await expect(page.getByRole('grid')).toBeVisible();
-    expect.soft(await getLayoutProblems(), 'timeline').toEqual([]);
-    await page.keyboard.press('Escape');
-    await conclave.openWithFullLoad((await findStateMoment('rest', 'raft', 5)).fragment);
-    await page.keyboard.press('?');
-    await expect(conclave.dialog).toBeVisible();
-    expect.soft(await getLayoutProblems(), 'keys').toEqual([]);
-  });
+  test(
+    `the menu, timeline and a dialog have no layout problems at ${width}x${height}`,
+    { tag: '@deep' },
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      const conclave = new ConclavePage(page);
+      await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+      const phone = width < 600 || height < 480;
+      const getLayoutProblems = async (): Promise<readonly string[]> => {
+        const { faults } = await checkLayout(
+          page,
+          phone ? { ...PHONE_MIN_SIZES, caption: 15 } : DESKTOP_MIN_SIZES,
+        );
+        // Overlays are expected to cover nodes.
+        return faults.filter((fault) => !/^covered: "n\d/.test(fault));
+      };
+      await page.keyboard.press('2');
+      await page.keyboard.press('m');
+      await expect(page.getByRole('menu')).toBeVisible();
+      const menu = await page.getByRole('menu').boundingBox();
+      const node = await conclave.getNodeCenter('n2');
+      const isUnder =
+        menu !== null &&
+        node.x > menu.x &&
+        node.x < menu.x + menu.width &&
+        node.y > menu.y &&
+        node.y < menu.y + menu.height;
+      expect.soft(isUnder, 'the menu covers its own node').toBe(false);
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('Escape');
+      await conclave.button('Timeline').click();
+      await expect(page.getByRole('grid')).toBeVisible();
+      expect.soft(await getLayoutProblems(), 'timeline').toEqual([]);
+      await page.keyboard.press('Escape');
+      await conclave.openWithFullLoad((await findStateMoment('rest', 'raft', 5)).fragment);
+      await page.keyboard.press('?');
+      await expect(conclave.dialog).toBeVisible();
+      expect.soft(await getLayoutProblems(), 'keys').toEqual([]);
+    },
+  );
 }

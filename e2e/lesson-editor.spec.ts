@@ -8,7 +8,7 @@ const getEditorPanel = (page: Page): Locator =>
   page.getByRole('complementary', { name: 'Write a lesson' });
 
 test(
-  "a draft survives a closed tab, syncs between tabs and can be saved when storage is full",
+  'a draft survives a closed tab, syncs between tabs and can be saved when storage is full',
   LONG,
   async ({ page, context }) => {
     const conclave = new ConclavePage(page);
@@ -65,93 +65,85 @@ test(
   },
 );
 
-test(
-  "scenes can be copied, reordered, trimmed, previewed and deleted",
-  SLOW,
-  async ({ page }) => {
-    test.setTimeout(90_000);
-    const conclave = new ConclavePage(page);
-    await conclave.open();
-    await conclave.button('Start here').click();
-    const lesson = page.getByRole('complementary', { name: 'Lesson', exact: true });
-    await expect(lesson.getByRole('list', { name: /How many times/ })).toBeVisible();
-    await page.keyboard.press('Shift+L');
-    await page.getByRole('button', { name: 'Show lesson' }).click();
-    const panel = getEditorPanel(page);
-    const scenes = panel.getByRole('list', { name: 'Scenes' }).locator('> li');
-    await expect(scenes).toHaveAccessibleName('1: Three servers, no leader');
-    await conclave.expectLeader('n5');
-    await page.keyboard.press('Shift+L');
-    await expect(scenes).toHaveCount(2);
+test('scenes can be copied, reordered, trimmed, previewed and deleted', SLOW, async ({ page }) => {
+  test.setTimeout(90_000);
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  await conclave.button('Start here').click();
+  const lesson = page.getByRole('complementary', { name: 'Lesson', exact: true });
+  await expect(lesson.getByRole('list', { name: /How many times/ })).toBeVisible();
+  await page.keyboard.press('Shift+L');
+  await page.getByRole('button', { name: 'Show lesson' }).click();
+  const panel = getEditorPanel(page);
+  const scenes = panel.getByRole('list', { name: 'Scenes' }).locator('> li');
+  await expect(scenes).toHaveAccessibleName('1: Three servers, no leader');
+  await conclave.expectLeader('n5');
+  await page.keyboard.press('Shift+L');
+  await expect(scenes).toHaveCount(2);
 
-    const grip = panel.getByRole('button', { name: /^Reorder “Raft”/ });
-    await grip.focus();
-    await page.keyboard.press('ArrowUp');
-    await expect(scenes.first()).toHaveAccessibleName('1: Raft');
-    await expect(grip).toBeFocused();
-    await grip.hover();
-    await page.mouse.down();
-    await scenes.last().hover();
-    await page.mouse.up();
-    await expect(scenes.last()).toHaveAccessibleName('2: Raft');
+  const grip = panel.getByRole('button', { name: /^Reorder “Raft”/ });
+  await grip.focus();
+  await page.keyboard.press('ArrowUp');
+  await expect(scenes.first()).toHaveAccessibleName('1: Raft');
+  await expect(grip).toBeFocused();
+  await grip.hover();
+  await page.mouse.down();
+  await scenes.last().hover();
+  await page.mouse.up();
+  await expect(scenes.last()).toHaveAccessibleName('2: Raft');
 
-    await panel.getByRole('button', { name: 'Raft', exact: true }).click();
-    const end = panel.getByRole('button', { name: 'Set end' });
-    await expect(end).toHaveAttribute('aria-disabled', 'true');
-    await conclave.caption.locator('xpath=..').focus();
-    await page.keyboard.press('c');
-    await page.keyboard.press('n');
-    await expect(end).not.toHaveAttribute('aria-disabled');
-    const ms = await conclave.ms();
-    await end.click();
-    await expect(panel).toContainText(`Ends at ${ms} ms`);
+  await panel.getByRole('button', { name: 'Raft', exact: true }).click();
+  const end = panel.getByRole('button', { name: 'Set end' });
+  await expect(end).toHaveAttribute('aria-disabled', 'true');
+  await conclave.caption.locator('xpath=..').focus();
+  await page.keyboard.press('c');
+  await page.keyboard.press('n');
+  await expect(end).not.toHaveAttribute('aria-disabled');
+  const ms = await conclave.ms();
+  await end.click();
+  await expect(panel).toContainText(`Ends at ${ms} ms`);
 
-    await panel.getByRole('button', { name: 'Preview' }).click();
-    await expect(lesson).toContainText('2 of 2');
-    await lesson.getByRole('button', { name: /^Exit the lesson/ }).click();
-    await panel.getByRole('button', { name: 'Delete this scene' }).click();
-    await expect(scenes).toHaveCount(1);
-    await page.keyboard.press('Control+z');
-    await expect(scenes).toHaveCount(2);
-  },
-);
+  await panel.getByRole('button', { name: 'Preview' }).click();
+  await expect(lesson).toContainText('2 of 2');
+  await lesson.getByRole('button', { name: /^Exit the lesson/ }).click();
+  await panel.getByRole('button', { name: 'Delete this scene' }).click();
+  await expect(scenes).toHaveCount(1);
+  await page.keyboard.press('Control+z');
+  await expect(scenes).toHaveCount(2);
+});
 
-test.describe("hosted lessons", () => {
+test.describe('hosted lessons', () => {
   test.use({ tolerated: [/404/] });
 
-  test(
-    "a hosted lesson opens by URL and keeps that URL while it plays",
-    SLOW,
-    async ({ page }) => {
-      const scene = { title: 'One', scenario: 'raft/old-leader', say: 'Look at n1.' };
-      await page.route('**/class/week.json', (route) =>
-        route.fulfill({
-          json: { v: 1, title: 'Week 3', scenes: [scene, { ...scene, title: 'Two' }] },
-        }),
-      );
-      const lesson = page.getByRole('complementary', { name: 'Lesson' });
-      await page.goto('./?lesson=class/week.json');
-      await expect(lesson).toContainText('Look at n1.');
-      await lesson.getByRole('button', { name: 'Skip' }).click();
-      await expect(lesson).toContainText('2 of 2');
-      await page.reload();
-      await expect(lesson, 'a reload comes back to the scene').toContainText('2 of 2');
-      expect(new URL(page.url()).hash).toBe('');
-      for (const [url, problem] of [
-        ['class/none.json', 'No lesson was found at class/none.json.'],
-        ['https://example.org/a.json', 'must be hosted on the same site'],
-      ]) {
-        await page.goto(`./?lesson=${url}`);
-        await expect(page.getByRole('alert')).toContainText(problem!);
-      }
-      await page.getByRole('button', { name: 'Open the default scenario' }).click();
-      await expect(new ConclavePage(page).nodes).toHaveCount(5);
-    },
-  );
+  test('a hosted lesson opens by URL and keeps that URL while it plays', SLOW, async ({ page }) => {
+    const scene = { title: 'One', scenario: 'raft/old-leader', say: 'Look at n1.' };
+    await page.route('**/class/week.json', (route) =>
+      route.fulfill({
+        json: { v: 1, title: 'Week 3', scenes: [scene, { ...scene, title: 'Two' }] },
+      }),
+    );
+    const lesson = page.getByRole('complementary', { name: 'Lesson' });
+    await page.goto('./?lesson=class/week.json');
+    await expect(lesson).toContainText('Look at n1.');
+    await lesson.getByRole('button', { name: 'Skip' }).click();
+    await expect(lesson).toContainText('2 of 2');
+    await page.reload();
+    await expect(lesson, 'a reload comes back to the scene').toContainText('2 of 2');
+    expect(new URL(page.url()).hash).toBe('');
+    for (const [url, problem] of [
+      ['class/none.json', 'No lesson was found at class/none.json.'],
+      ['https://example.org/a.json', 'must be hosted on the same site'],
+    ]) {
+      await page.goto(`./?lesson=${url}`);
+      await expect(page.getByRole('alert')).toContainText(problem!);
+    }
+    await page.getByRole('button', { name: 'Open the default scenario' }).click();
+    await expect(new ConclavePage(page).nodes).toHaveCount(5);
+  });
 });
 
 test(
-  "the editor reports truncated text, lays out Arabic right to left, and prompts to save a file",
+  'the editor reports truncated text, lays out Arabic right to left, and prompts to save a file',
   LONG,
   async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);

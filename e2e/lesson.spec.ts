@@ -72,7 +72,9 @@ async function dropFile(page: Page, document: unknown): Promise<void> {
   await page.dispatchEvent('main', 'drop', { dataTransfer: data });
 }
 
-test("answers a question, solves a task and returns to the user's run by keyboard", async ({ page }) => {
+test("answers a question, solves a task and returns to the user's run by keyboard", async ({
+  page,
+}) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const crashed = await conclave.leader();
@@ -127,7 +129,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 320, height: 640 }, hasTouch: true, isMobile: true });
 
   test(
-    "the lesson sheet leaves the cluster visible, and links back to the question",
+    'the lesson sheet leaves the cluster visible, and links back to the question',
     SLOW,
     async ({ page }) => {
       const conclave = new ConclavePage(page);
@@ -157,7 +159,7 @@ test.describe('on a phone', () => {
   );
 });
 
-test("offers to continue an unfinished built-in lesson", SLOW, async ({ page }) => {
+test('offers to continue an unfinished built-in lesson', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Start here').click();

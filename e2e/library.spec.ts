@@ -7,7 +7,7 @@ import { expect, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 import { createShareLink } from './support/runMoments';
 
-test("finds a scenario by category, search and command palette, and shows its name in the header and tab", async ({
+test('finds a scenario by category, search and command palette, and shows its name in the header and tab', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
@@ -44,7 +44,7 @@ test("finds a scenario by category, search and command palette, and shows its na
   await expect(name).toHaveText('Conclave');
 });
 
-test("shortcuts work again after choosing from a dialog or a dropdown", async ({ page }) => {
+test('shortcuts work again after choosing from a dialog or a dropdown', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Scenarios').click();
@@ -70,7 +70,7 @@ test("shortcuts work again after choosing from a dialog or a dropdown", async ({
   await expect(algorithm).toHaveValue('bully');
 });
 
-test("a scenario shows its description and its notes for key events", async ({ page }) => {
+test('a scenario shows its description and its notes for key events', async ({ page }) => {
   const scenario: Scenario = {
     v: 2,
     algorithm: 'raft',
@@ -83,7 +83,10 @@ test("a scenario shows its description and its notes for key events", async ({ p
   const conclave = new ConclavePage(page);
   await conclave.open(await createShareLink(scenario));
   await expect(conclave.notices).toContainText('Three nodes, one leader.');
-  await page.getByRole('heading', { level: 1 }).getByRole('button', { name: scenario.name! }).click();
+  await page
+    .getByRole('heading', { level: 1 })
+    .getByRole('button', { name: scenario.name! })
+    .click();
   await expect(conclave.dialog).toContainText('Look who asks first.');
   await conclave.dialog.getByRole('button', { name: 'Key event 2' }).click();
   await conclave.expectPlaying(false);

@@ -7,7 +7,9 @@ test('a message storm stops at the limit of messages in flight', LONG, async ({ 
   test.setTimeout(180_000);
   const conclave = new ConclavePage(page);
   const network = { duplicate: 1 };
-  await conclave.open(await createShareLink({ v: 2, algorithm: 'ring', nodes: 12, network, untilMs: 1000 }));
+  await conclave.open(
+    await createShareLink({ v: 2, algorithm: 'ring', nodes: 12, network, untilMs: 1000 }),
+  );
   await conclave.leaderBar.focus();
   await page.keyboard.press('End');
   await page.keyboard.press('End');

@@ -1,10 +1,16 @@
 /** Tests a one-hour run: progress while simulating, seeking and memory use. */
 import { ConclavePage } from './support/conclavePage';
-import { measureHeapMb, HOUR_MS, createOneHourLink, timeLeaderBarSeeks, seekToEndOfHour } from './support/longRun';
+import {
+  measureHeapMb,
+  HOUR_MS,
+  createOneHourLink,
+  timeLeaderBarSeeks,
+  seekToEndOfHour,
+} from './support/longRun';
 import { expect, SLOW, test } from './support/fixtures';
 
 test(
-  "simulates and seeks through one hour of five nodes within the heap budget",
+  'simulates and seeks through one hour of five nodes within the heap budget',
   SLOW,
   async ({ page }) => {
     test.setTimeout(240_000);
@@ -25,7 +31,7 @@ test(
   },
 );
 
-test("another control cancels a long seek", async ({ page }) => {
+test('another control cancels a long seek', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open(await createOneHourLink());
   await conclave.pause();

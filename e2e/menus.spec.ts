@@ -63,7 +63,8 @@ function findPlacementProblems(
     box.y + box.height <= size.height;
   if (!inside) problems.push(`${what} leaves the window`);
   const distance = Math.min(...parts.map((part) => getGap(box, part)));
-  if (mustBeNear && distance > MAX_GAP_PX) problems.push(`${what} is ${Math.round(distance)} px away`);
+  if (mustBeNear && distance > MAX_GAP_PX)
+    problems.push(`${what} is ${Math.round(distance)} px away`);
   return problems;
 }
 
@@ -90,13 +91,17 @@ for (const size of SIZES) {
           await conclave.node(id).click();
           const bar = conclave.toolbar(id);
           await expect(bar).toBeVisible();
-          problems.push(...findPlacementProblems(`toolbar of ${id}`, await getBox(bar), parts, page, true));
+          problems.push(
+            ...findPlacementProblems(`toolbar of ${id}`, await getBox(bar), parts, page, true),
+          );
           await bar.getByRole('button', { name: 'More' }).click();
           const menu = page.getByRole('menu', { name: id, exact: true });
           await expect(menu).toBeVisible();
           const box = await getBox(menu.locator('xpath=..'));
           // On a phone, the menu is a bottom sheet and need not be near the node.
-          problems.push(...findPlacementProblems(`menu of ${id}`, box, parts, page, size.width >= 640));
+          problems.push(
+            ...findPlacementProblems(`menu of ${id}`, box, parts, page, size.width >= 640),
+          );
           await page.keyboard.press('Escape');
           await expect(menu).toHaveCount(0);
         }
@@ -107,7 +112,7 @@ for (const size of SIZES) {
 }
 
 test(
-  "opening a submenu and going back moves neither the menu nor the nodes",
+  'opening a submenu and going back moves neither the menu nor the nodes',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -126,7 +131,7 @@ test(
   },
 );
 
-test("the node menu lists every applicable action", async ({ page }) => {
+test('the node menu lists every applicable action', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const names = async (id: string): Promise<readonly string[]> => {
@@ -207,7 +212,7 @@ test(
 );
 
 test(
-  "the message card stays in place and does not cover the sender or receiver",
+  'the message card stays in place and does not cover the sender or receiver',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -219,7 +224,10 @@ test(
       await expect(card).toBeVisible();
       const name = (await card.getAttribute('aria-label')) ?? '';
       const [, from = '', to = ''] = /(n\d)>(n\d)/.exec(name) ?? [];
-      const parts = [...(await getNodeBoxes(conclave, from)), ...(await getNodeBoxes(conclave, to))];
+      const parts = [
+        ...(await getNodeBoxes(conclave, from)),
+        ...(await getNodeBoxes(conclave, to)),
+      ];
       const box = await getBox(card);
       problems.push(...findPlacementProblems(name, box, parts, page, false));
       await page.mouse.move(5, 5);

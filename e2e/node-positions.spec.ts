@@ -32,7 +32,9 @@ async function openSteadyRun(page: Page): Promise<ConclavePage> {
   return conclave;
 }
 
-test("a dragged node keeps its position, and the move can be undone and redone", async ({ page }) => {
+test('a dragged node keeps its position, and the move can be undone and redone', async ({
+  page,
+}) => {
   const conclave = await openSteadyRun(page);
   const home = await conclave.getNodeCenter('n1');
   const there = { x: home.x - 60, y: home.y + 90 };
@@ -47,7 +49,7 @@ test("a dragged node keeps its position, and the move can be undone and redone",
 });
 
 test(
-  "undo reverts actions and moves in reverse order, and restores the playhead",
+  'undo reverts actions and moves in reverse order, and restores the playhead',
   SLOW,
   async ({ page }) => {
     const conclave = await openSteadyRun(page);
@@ -72,24 +74,20 @@ test(
   },
 );
 
-test(
-  "Esc cancels a drag and leaves nothing to undo",
-  SLOW,
-  async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open();
-    await conclave.pause();
-    const home = await conclave.getNodeCenter('n3');
-    await drag(page, home, 50, -70);
-    await page.keyboard.press('Escape');
-    await page.mouse.up();
-    await expectAt(conclave, 'n3', home);
-    await expect(conclave.button('Undo')).toHaveAttribute('aria-disabled', 'true');
-  },
-);
+test('Esc cancels a drag and leaves nothing to undo', SLOW, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  await conclave.pause();
+  const home = await conclave.getNodeCenter('n3');
+  await drag(page, home, 50, -70);
+  await page.keyboard.press('Escape');
+  await page.mouse.up();
+  await expectAt(conclave, 'n3', home);
+  await expect(conclave.button('Undo')).toHaveAttribute('aria-disabled', 'true');
+});
 
 test(
-  "moves a node by keyboard, cancels with Esc and resets its position",
+  'moves a node by keyboard, cancels with Esc and resets its position',
   SLOW,
   async ({ page }) => {
     const conclave = await openSteadyRun(page);
@@ -132,7 +130,7 @@ test(
   },
 );
 
-test("the share link keeps node positions", SLOW, async ({ page }) => {
+test('the share link keeps node positions', SLOW, async ({ page }) => {
   const conclave = await openSteadyRun(page);
   const home = await conclave.getNodeCenter('n5');
   await drag(page, home, 40, 50);

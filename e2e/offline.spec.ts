@@ -63,7 +63,7 @@ const fetchCourse = (page: Page): Promise<string> =>
   page.evaluate(async () => (await fetch('course.json', { mode: 'same-origin' })).text());
 
 test(
-  "an update waits until accepted, and both versions keep working offline",
+  'an update waits until accepted, and both versions keep working offline',
   LONG,
   async ({ page, context }) => {
     const site = await serveBuiltApp();

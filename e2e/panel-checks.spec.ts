@@ -24,19 +24,25 @@ function getSection(page: Page, title: string | RegExp) {
   });
 }
 
-test("lists every property as holding, with its assumptions, in a steady run", SLOW, async ({ page }) => {
-  await openChecks(page, (await findStateMoment('rest', 'raft', 5)).fragment);
-  const holds = getSection(page, 'Safety');
-  await expect(holds).toContainText('Election Safety: at most one leader is elected in each term.');
-  await expect(holds).toContainText(/Assumptions: No disk is/);
-  await expect(getSection(page, 'Liveness')).toContainText('R11');
-  await expect(getSection(page, 'Message complexity')).toContainText('R13');
-  await expect(page.getByRole('tabpanel').getByText(/^E\d+$/), 'self-checks').toHaveCount(0);
-  await expect(getSection(page, /violation/)).toHaveCount(0);
-  await expect(page.getByRole('tabpanel')).toContainText('Checked after every event up to');
-});
+test(
+  'lists every property as holding, with its assumptions, in a steady run',
+  SLOW,
+  async ({ page }) => {
+    await openChecks(page, (await findStateMoment('rest', 'raft', 5)).fragment);
+    const holds = getSection(page, 'Safety');
+    await expect(holds).toContainText(
+      'Election Safety: at most one leader is elected in each term.',
+    );
+    await expect(holds).toContainText(/Assumptions: No disk is/);
+    await expect(getSection(page, 'Liveness')).toContainText('R11');
+    await expect(getSection(page, 'Message complexity')).toContainText('R13');
+    await expect(page.getByRole('tabpanel').getByText(/^E\d+$/), 'self-checks').toHaveCount(0);
+    await expect(getSection(page, /violation/)).toHaveCount(0);
+    await expect(page.getByRole('tabpanel')).toContainText('Checked after every event up to');
+  },
+);
 
-test("mentions a stale leader even though no property is violated", async ({ page }) => {
+test('mentions a stale leader even though no property is violated', async ({ page }) => {
   await openChecks(page, (await findStateMoment('two-leaders', 'raft', 5)).fragment);
   const body = page.getByRole('tabpanel');
   await expect(body).toContainText(/n\d believes it is still the leader/);
@@ -46,9 +52,7 @@ test("mentions a stale leader even though no property is violated", async ({ pag
   );
 });
 
-test("lists violations first, with the reason and a link to the event", async ({
-  page,
-}) => {
+test('lists violations first, with the reason and a link to the event', async ({ page }) => {
   const preset = scenarios.find(({ id }) => id === 'two-leaders');
   const scenario = preset?.scenario as unknown as Scenario;
   const late = await findFirstStep(scenario, ({ event }) => event.us > 4_500_000);

@@ -33,7 +33,9 @@ async function openMidElection(page: Page): Promise<{ conclave: ConclavePage; ev
   return { conclave: await openEvents(page, fragment), event };
 }
 
-test("clicking an event seeks to it, and the current event is marked and visible", async ({ page }) => {
+test('clicking an event seeks to it, and the current event is marked and visible', async ({
+  page,
+}) => {
   const { conclave } = await openMidElection(page);
   await expect(getCurrentRow(page)).toBeInViewport();
   await getRows(page).filter({ hasText: 'Crash n3' }).click();
@@ -47,9 +49,7 @@ test("clicking an event seeks to it, and the current event is marked and visible
   ).toBeVisible();
 });
 
-test("arrows, Home and End move the selection, and only Enter seeks", async ({
-  page,
-}) => {
+test('arrows, Home and End move the selection, and only Enter seeks', async ({ page }) => {
   const { conclave, event } = await openMidElection(page);
   const box = getList(page);
   await box.focus();
@@ -73,7 +73,7 @@ test("arrows, Home and End move the selection, and only Enter seeks", async ({
 });
 
 test(
-  "filters by node, kind, message type and text, and shows the count",
+  'filters by node, kind, message type and text, and shows the count',
   SLOW,
   async ({ page }) => {
     await openMidElection(page);
@@ -98,7 +98,7 @@ test(
   },
 );
 
-test("playback does not scroll the list after the user has scrolled it", SLOW, async ({ page }) => {
+test('playback does not scroll the list after the user has scrolled it', SLOW, async ({ page }) => {
   const { conclave } = await openMidElection(page);
   await expect(getCurrentRow(page)).toBeInViewport();
   await getList(page).hover();
@@ -113,7 +113,7 @@ test("playback does not scroll the list after the user has scrolled it", SLOW, a
   await expect(conclave.button('Jump to current event')).toHaveCount(0);
 });
 
-test("searching a long run keeps the page responsive", SLOW, async ({ page }) => {
+test('searching a long run keeps the page responsive', SLOW, async ({ page }) => {
   test.setTimeout(300_000);
   const conclave = new ConclavePage(page);
   await conclave.open(await createOneHourLink());

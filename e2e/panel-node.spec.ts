@@ -28,8 +28,11 @@ function getVariableRow(page: Page, name: string): Locator {
     .filter({ has: page.getByRole('button', { name, exact: true }) });
 }
 
-test("shows and announces the old and new values that an event changed", async ({ page }) => {
-  const candidacy = await findFirstStep(CRASH, (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'E1'));
+test('shows and announces the old and new values that an event changed', async ({ page }) => {
+  const candidacy = await findFirstStep(
+    CRASH,
+    (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'E1'),
+  );
   const node = candidacy.step.node ?? '';
   await openNode(page, candidacy.fragment);
   // With no selection and no leader, the panel shows the node that handled the event.
@@ -70,7 +73,10 @@ test("a variable's description toggles by keyboard", SLOW, async ({ page }) => {
 });
 
 test("correctly predicts the node's next step", async ({ page }) => {
-  const candidacy = await findFirstStep(CRASH, (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'E1'));
+  const candidacy = await findFirstStep(
+    CRASH,
+    (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'E1'),
+  );
   const node = candidacy.step.node ?? '';
   const conclave = await openNode(page, candidacy.fragment);
   await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption(node);
@@ -117,7 +123,7 @@ test(
   },
 );
 
-test("a crashed node shows its persistent state", SLOW, async ({ page }) => {
+test('a crashed node shows its persistent state', SLOW, async ({ page }) => {
   const down = await findFirstStep(CRASH, ({ event }) => event.us > 1_300_000);
   await openNode(page, down.fragment);
   await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n3');

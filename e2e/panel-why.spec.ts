@@ -40,10 +40,13 @@ function getConditions(page: Page, rule: string) {
   return page.getByRole('list', { name: `Conditions for ${rule}` });
 }
 
-test("highlights the rule that granted a vote, and shows which other conditions were false", async ({
+test('highlights the rule that granted a vote, and shows which other conditions were false', async ({
   page,
 }) => {
-  const vote = await findFirstStep(CRASH, (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'));
+  const vote = await findFirstStep(
+    CRASH,
+    (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'),
+  );
   await openWhy(page, vote.fragment);
   await expect(getCurrentRule(page)).toContainText('RV4');
   await expect(getCurrentRule(page)).toBeInViewport();
@@ -58,8 +61,11 @@ test("highlights the rule that granted a vote, and shows which other conditions 
   expect(await countFontSizes(page)).toBeLessThanOrEqual(3);
 });
 
-test("a rejected vote shows which node already has the vote", SLOW, async ({ page }) => {
-  const rejection = await findFirstStep(SPLIT, (step) => hasAppliedRule(step, 'RV3') && step.node !== 'n1');
+test('a rejected vote shows which node already has the vote', SLOW, async ({ page }) => {
+  const rejection = await findFirstStep(
+    SPLIT,
+    (step) => hasAppliedRule(step, 'RV3') && step.node !== 'n1',
+  );
   await openWhy(page, rejection.fragment);
   await expect(getCurrentRule(page)).toContainText('RV3');
   await expect(getConditions(page, 'RV3')).toContainText(/true: votedFor is another server: n\d/);
@@ -68,8 +74,11 @@ test("a rejected vote shows which node already has the vote", SLOW, async ({ pag
   await expect(page.getByRole('tabpanel')).toContainText(/voted|vote/);
 });
 
-test("steps through rules and across events by keyboard", async ({ page }) => {
-  const vote = await findFirstStep(CRASH, (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'));
+test('steps through rules and across events by keyboard', async ({ page }) => {
+  const vote = await findFirstStep(
+    CRASH,
+    (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'),
+  );
   const conclave = await openWhy(page, vote.fragment);
   const steps = page.getByRole('group', { name: 'Step through the rules' });
   await expect(steps).toContainText('Rule RV4 (2 of 2)');
@@ -92,10 +101,13 @@ test("steps through rules and across events by keyboard", async ({ page }) => {
 });
 
 test(
-  "links from a message to its send, and from a timer to where it was set",
+  'links from a message to its send, and from a timer to where it was set',
   SLOW,
   async ({ page }) => {
-    const vote = await findFirstStep(CRASH, (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'));
+    const vote = await findFirstStep(
+      CRASH,
+      (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'),
+    );
     await openWhy(page, vote.fragment);
     const body = page.getByRole('tabpanel');
     await expect(body).toContainText(`Triggered by RequestVote from ${vote.step.from}, sent at`);
@@ -108,7 +120,7 @@ test(
   },
 );
 
-test("updates at most four times per second during playback", SLOW, async ({ page }) => {
+test('updates at most four times per second during playback', SLOW, async ({ page }) => {
   const conclave = await openWhy(page, '');
   const play = conclave.button('Play');
   if (await play.isVisible()) await play.click();
@@ -124,7 +136,7 @@ test("updates at most four times per second during playback", SLOW, async ({ pag
   expect(changes).toBeLessThanOrEqual(9);
 });
 
-test("says that nothing has happened before the first event", SLOW, async ({ page }) => {
+test('says that nothing has happened before the first event', SLOW, async ({ page }) => {
   const conclave = await openWhy(page, '');
   await conclave.pause();
   const back = conclave.button('Previous event');

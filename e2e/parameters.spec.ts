@@ -5,7 +5,10 @@ import { ConclavePage } from './support/conclavePage';
 import { findStateMoment } from './support/clusterStates';
 import { expect, SLOW, test } from './support/fixtures';
 
-async function openSettings(page: Page, state: 'rest' | 'election' = 'rest'): Promise<ConclavePage> {
+async function openSettings(
+  page: Page,
+  state: 'rest' | 'election' = 'rest',
+): Promise<ConclavePage> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment(state, 'raft', 5)).fragment);
@@ -14,9 +17,7 @@ async function openSettings(page: Page, state: 'rest' | 'election' = 'rest'): Pr
   return conclave;
 }
 
-test("a live parameter applies at the playhead and can be undone", async ({
-  page,
-}) => {
+test('a live parameter applies at the playhead and can be undone', async ({ page }) => {
   const conclave = await openSettings(page);
   const { dialog } = conclave;
   const at = await conclave.ms();
@@ -37,7 +38,7 @@ test("a live parameter applies at the playhead and can be undone", async ({
   await expect.poll(() => conclave.getUserCommands()).toMatchObject([]);
 });
 
-test("a fixed parameter restarts the run, and undo or Back restores the old run", async ({
+test('a fixed parameter restarts the run, and undo or Back restores the old run', async ({
   page,
 }) => {
   const conclave = await openSettings(page);
@@ -58,9 +59,7 @@ test("a fixed parameter restarts the run, and undo or Back restores the old run"
   await expect.poll(params).toBeUndefined();
 });
 
-test("an invalid value shows an error at its field and can be reset", async ({
-  page,
-}) => {
+test('an invalid value shows an error at its field and can be reset', async ({ page }) => {
   const { dialog } = await openSettings(page);
   const heartbeat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
   await heartbeat.fill('soon');
@@ -110,40 +109,37 @@ for (const { id, name } of algorithmRegistry) {
   });
 }
 
-test(
-  "nothing is clipped or too small to tap at 390 px and 320 px",
-  SLOW,
-  async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 844 });
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-    const { dialog } = conclave;
-    for (const width of [390, 320]) {
-      await page.setViewportSize({ width, height: 640 });
-      await conclave.button('Settings and more').click();
-      await dialog.getByRole('button', { name: 'Settings', exact: true }).click();
-      await expect(dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
-      const problems = await dialog.evaluate((all) =>
-        [...all.querySelectorAll('input, select, button, p')].flatMap((one) => {
-          const { left, right, height } = one.getBoundingClientRect();
-          const small = one.tagName !== 'P' && height < 24;
-          return left < 0 || right > innerWidth || small
-            ? [`${one.tagName} ${one.getAttribute('aria-label') ?? one.textContent}`]
-            : [];
-        }),
-      );
-      expect(problems, `${width}`).toEqual([]);
-      await expect(dialog.getByRole('button', { name: 'Apply and restart' })).toBeInViewport();
-      await page.keyboard.press('Escape');
-    }
-  },
-);
+test('nothing is clipped or too small to tap at 390 px and 320 px', SLOW, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  const { dialog } = conclave;
+  for (const width of [390, 320]) {
+    await page.setViewportSize({ width, height: 640 });
+    await conclave.button('Settings and more').click();
+    await dialog.getByRole('button', { name: 'Settings', exact: true }).click();
+    await expect(dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
+    const problems = await dialog.evaluate((all) =>
+      [...all.querySelectorAll('input, select, button, p')].flatMap((one) => {
+        const { left, right, height } = one.getBoundingClientRect();
+        const small = one.tagName !== 'P' && height < 24;
+        return left < 0 || right > innerWidth || small
+          ? [`${one.tagName} ${one.getAttribute('aria-label') ?? one.textContent}`]
+          : [];
+      }),
+    );
+    expect(problems, `${width}`).toEqual([]);
+    await expect(dialog.getByRole('button', { name: 'Apply and restart' })).toBeInViewport();
+    await page.keyboard.press('Escape');
+  }
+});
 
-test("an invalid field gets an outline in forced colors", SLOW, async ({ page }) => {
+test('an invalid field gets an outline in forced colors', SLOW, async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   const { dialog } = await openSettings(page);
   const heartbeat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
-  const outline = (): Promise<string> => heartbeat.evaluate((one) => getComputedStyle(one).outlineStyle);
+  const outline = (): Promise<string> =>
+    heartbeat.evaluate((one) => getComputedStyle(one).outlineStyle);
   expect(await outline()).toBe('none');
   await heartbeat.fill('soon');
   await dialog.getByRole('textbox', { name: 'electionTimeoutMs, minimum' }).focus();
@@ -152,7 +148,7 @@ test("an invalid field gets an outline in forced colors", SLOW, async ({ page })
 });
 
 test(
-  "delay fields accept thousands separators and report an ambiguous comma",
+  'delay fields accept thousands separators and report an ambiguous comma',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -163,7 +159,9 @@ test(
     await expect(conclave.dialog.getByText('“1,5” could mean 1.5 or 15.')).toBeVisible();
     await longest.fill('1,500');
     await conclave.dialog.getByRole('button', { name: 'Apply', exact: true }).click();
-    await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ network: { delayMs: [5, 1500] } }]);
+    await expect
+      .poll(() => conclave.getUserCommands())
+      .toMatchObject([{ network: { delayMs: [5, 1500] } }]);
 
     await page.keyboard.press('e');
     const delay = page.getByRole('textbox', { name: 'Delay in ms' });
@@ -171,6 +169,8 @@ test(
     await expect(delay).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
     await delay.fill('1,500');
     await page.keyboard.press('Enter');
-    await expect.poll(() => conclave.getUserCommands().at(-1)).toMatchObject({ do: 'delay', byMs: 1500 });
+    await expect
+      .poll(() => conclave.getUserCommands().at(-1))
+      .toMatchObject({ do: 'delay', byMs: 1500 });
   },
 );

@@ -7,7 +7,9 @@ import { findStateMoment } from './support/clusterStates';
 /** Drags a line between the node and the cluster's center. Leaves the mouse button pressed. */
 async function dragToIsolate(page: Page, conclave: ConclavePage, id: string): Promise<void> {
   const all = await Promise.all(
-    (await conclave.getNodeLabels()).map((label) => conclave.getNodeCenter(label.split(':')[0] ?? '')),
+    (await conclave.getNodeLabels()).map((label) =>
+      conclave.getNodeCenter(label.split(':')[0] ?? ''),
+    ),
   );
   const center = {
     x: all.reduce((sum, { x }) => sum + x, 0) / all.length,
@@ -24,9 +26,7 @@ async function dragToIsolate(page: Page, conclave: ConclavePage, id: string): Pr
   await page.mouse.move(half.x + away.x, half.y + away.y, { steps: 8 });
 }
 
-test("a drag previews the cut and isolates the leader, which becomes stale", async ({
-  page,
-}) => {
+test('a drag previews the cut and isolates the leader, which becomes stale', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
@@ -54,7 +54,7 @@ test("a drag previews the cut and isolates the leader, which becomes stale", asy
   );
 });
 
-test("Esc cancels a drag and the Partition tool without cutting", SLOW, async ({ page }) => {
+test('Esc cancels a drag and the Partition tool without cutting', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
@@ -68,7 +68,7 @@ test("Esc cancels a drag and the Partition tool without cutting", SLOW, async ({
   await expect(conclave.button('Heal')).toHaveCount(0);
 });
 
-test("Shift+digits select a group, K and Enter partition it, and H heals", async ({ page }) => {
+test('Shift+digits select a group, K and Enter partition it, and H heals', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
@@ -89,10 +89,12 @@ test("Shift+digits select a group, K and Enter partition it, and H heals", async
     .toMatchObject([{ do: 'partition', groups: [[old, other], ['rest']] }]);
   await page.keyboard.press('h');
   await expect(conclave.button('Heal')).toHaveCount(0);
-  await expect.poll(() => conclave.getCommands()).toMatchObject([{ do: 'partition' }, { do: 'heal' }]);
+  await expect
+    .poll(() => conclave.getCommands())
+    .toMatchObject([{ do: 'partition' }, { do: 'heal' }]);
 });
 
-test("Alt-drag cuts links without selecting the Partition tool", SLOW, async ({ page }) => {
+test('Alt-drag cuts links without selecting the Partition tool', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
@@ -104,7 +106,7 @@ test("Alt-drag cuts links without selecting the Partition tool", SLOW, async ({ 
   await expect(conclave.button('Heal')).toBeVisible();
 });
 
-test("dragging a node moves it and cuts nothing", async ({ page }) => {
+test('dragging a node moves it and cuts nothing', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const before = await conclave.getNodeCenter('n1');
@@ -119,24 +121,20 @@ test("dragging a node moves it and cuts nothing", async ({ page }) => {
   await expect(conclave.leaders).toHaveCount(1);
 });
 
-test(
-  "K and Enter isolate the selected node and close its toolbar",
-  SLOW,
-  async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-    const old = await conclave.leader();
-    await conclave.node(old).click();
-    await expect(conclave.toolbar(old)).toBeVisible();
-    await page.keyboard.press('k');
-    await expect(
-      page.getByText(`Press Enter to separate ${old} from the other nodes.`),
-    ).toBeVisible();
-    await page.keyboard.press('Enter');
-    await expect(conclave.leaders).toHaveCount(0);
-    await expect(conclave.toolbar(old)).toHaveCount(0);
-    await expect
-      .poll(() => conclave.getUserCommands())
-      .toMatchObject([{ do: 'partition', groups: [[old], ['rest']] }]);
-  },
-);
+test('K and Enter isolate the selected node and close its toolbar', SLOW, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  const old = await conclave.leader();
+  await conclave.node(old).click();
+  await expect(conclave.toolbar(old)).toBeVisible();
+  await page.keyboard.press('k');
+  await expect(
+    page.getByText(`Press Enter to separate ${old} from the other nodes.`),
+  ).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(conclave.leaders).toHaveCount(0);
+  await expect(conclave.toolbar(old)).toHaveCount(0);
+  await expect
+    .poll(() => conclave.getUserCommands())
+    .toMatchObject([{ do: 'partition', groups: [[old], ['rest']] }]);
+});

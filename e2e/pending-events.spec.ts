@@ -26,52 +26,50 @@ async function getItemLabel(line: Locator): Promise<string> {
   return line.evaluate((one) => one.querySelector('.choosing__what')?.textContent ?? '');
 }
 
-test(
-  "holds, chooses and releases events by mouse",
-  SLOW,
-  async ({ page }) => {
-    const conclave = await openMidElection(page);
-    await conclave.button('Choose what happens next').click();
-    await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
-    await expect(conclave.stage.locator('xpath=..').getByText('Events on hold')).toBeVisible();
-    const lines = getPendingItems(page);
-    const count = await lines.count();
-    expect(count).toBeGreaterThan(4);
-    const before = await conclave.ms();
+test('holds, chooses and releases events by mouse', SLOW, async ({ page }) => {
+  const conclave = await openMidElection(page);
+  await conclave.button('Choose what happens next').click();
+  await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
+  await expect(conclave.stage.locator('xpath=..').getByText('Events on hold')).toBeVisible();
+  const lines = getPendingItems(page);
+  const count = await lines.count();
+  expect(count).toBeGreaterThan(4);
+  const before = await conclave.ms();
 
-    // Deliver a message early. Events that were due before it stay on hold and become overdue.
-    const messages = lines.filter({ hasText: '→' });
-    const late = messages.last();
-    const name = await getItemLabel(late);
-    await late.click();
-    await expect.poll(() => conclave.ms()).toBeGreaterThan(before);
-    await expect(lines.first()).toContainText('overdue');
-    const at = await conclave.ms();
-    expect(name).not.toBe('');
-    expect((await checkLayout(page, { ...DESKTOP_MIN_SIZES, clearOfPills: false })).faults).toEqual([]);
+  // Deliver a message early. Events that were due before it stay on hold and become overdue.
+  const messages = lines.filter({ hasText: '→' });
+  const late = messages.last();
+  const name = await getItemLabel(late);
+  await late.click();
+  await expect.poll(() => conclave.ms()).toBeGreaterThan(before);
+  await expect(lines.first()).toContainText('overdue');
+  const at = await conclave.ms();
+  expect(name).not.toBe('');
+  expect((await checkLayout(page, { ...DESKTOP_MIN_SIZES, clearOfPills: false })).faults).toEqual(
+    [],
+  );
 
-    // An overdue event runs without advancing the time.
-    const overdue = await getItemLabel(lines.first());
-    await lines.first().click();
-    await expect.poll(() => getItemLabel(lines.first())).not.toBe(overdue);
-    expect(await conclave.ms()).toBe(at);
+  // An overdue event runs without advancing the time.
+  const overdue = await getItemLabel(lines.first());
+  await lines.first().click();
+  await expect.poll(() => getItemLabel(lines.first())).not.toBe(overdue);
+  expect(await conclave.ms()).toBe(at);
 
-    await page.getByRole('button', { name: 'Disk writes', exact: true }).click();
-    await expect(page.getByText('On hold: Messages, Timers')).toBeVisible();
-    await conclave.details.getByRole('button', { name: 'Release all events' }).click();
-    await expect(getPendingList(page)).toHaveCount(0);
-    await expect(page.getByText('Events on hold')).toHaveCount(0);
-    await expectReplay(conclave, [
-      { do: 'hold' },
-      { do: 'choose' },
-      { do: 'choose' },
-      { do: 'hold', kinds: ['messages', 'timers'] },
-      { do: 'unhold' },
-    ]);
-  },
-);
+  await page.getByRole('button', { name: 'Disk writes', exact: true }).click();
+  await expect(page.getByText('On hold: Messages, Timers')).toBeVisible();
+  await conclave.details.getByRole('button', { name: 'Release all events' }).click();
+  await expect(getPendingList(page)).toHaveCount(0);
+  await expect(page.getByText('Events on hold')).toHaveCount(0);
+  await expectReplay(conclave, [
+    { do: 'hold' },
+    { do: 'choose' },
+    { do: 'choose' },
+    { do: 'hold', kinds: ['messages', 'timers'] },
+    { do: 'unhold' },
+  ]);
+});
 
-test("holds, chooses and releases events by keyboard", SLOW, async ({ page }) => {
+test('holds, chooses and releases events by keyboard', SLOW, async ({ page }) => {
   const conclave = await openMidElection(page);
   await page.keyboard.press('w');
   const lines = getPendingItems(page);
@@ -97,27 +95,25 @@ test("holds, chooses and releases events by keyboard", SLOW, async ({ page }) =>
   ]);
 });
 
-test(
-  "a link created during a hold opens with events still on hold",
-  SLOW,
-  async ({ page }) => {
-    const conclave = await openMidElection(page);
-    await page.keyboard.press('w');
-    await expect(getPendingItems(page).first()).toBeFocused();
-    await page.keyboard.press('1');
-    await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'hold' }, { do: 'choose' }]);
-    const names = await getPendingItems(page).evaluateAll((all) => all.map((one) => one.textContent));
-    const { hash } = new URL(page.url());
-    await conclave.openWithFullLoad(hash);
-    await expect(page.getByText('Events on hold', { exact: true })).toBeVisible();
-    await conclave.button('Show pending events').first().click();
-    await expect(getPendingItems(page)).toHaveText(names);
-    await page.keyboard.press('u');
-    await expect.poll(() => conclave.getUserCommands()).toMatchObject([]);
-  },
-);
+test('a link created during a hold opens with events still on hold', SLOW, async ({ page }) => {
+  const conclave = await openMidElection(page);
+  await page.keyboard.press('w');
+  await expect(getPendingItems(page).first()).toBeFocused();
+  await page.keyboard.press('1');
+  await expect
+    .poll(() => conclave.getUserCommands())
+    .toMatchObject([{ do: 'hold' }, { do: 'choose' }]);
+  const names = await getPendingItems(page).evaluateAll((all) => all.map((one) => one.textContent));
+  const { hash } = new URL(page.url());
+  await conclave.openWithFullLoad(hash);
+  await expect(page.getByText('Events on hold', { exact: true })).toBeVisible();
+  await conclave.button('Show pending events').first().click();
+  await expect(getPendingItems(page)).toHaveText(names);
+  await page.keyboard.press('u');
+  await expect.poll(() => conclave.getUserCommands()).toMatchObject([]);
+});
 
-test("on a phone, the list is a bottom sheet below the cluster view", SLOW, async ({ page }) => {
+test('on a phone, the list is a bottom sheet below the cluster view', SLOW, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = await openMidElection(page);
   await conclave.button('Settings and more').click();
@@ -131,6 +127,8 @@ test("on a phone, the list is a bottom sheet below the cluster view", SLOW, asyn
   const count = await lines.count();
   expect((await lines.first().boundingBox())?.height ?? 0).toBeGreaterThanOrEqual(44);
   await lines.first().click();
-  await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'hold' }, { do: 'choose' }]);
+  await expect
+    .poll(() => conclave.getUserCommands())
+    .toMatchObject([{ do: 'hold' }, { do: 'choose' }]);
   expect(count).toBeGreaterThan(4);
 });

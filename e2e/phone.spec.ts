@@ -5,7 +5,7 @@ import { findStateMoment } from './support/clusterStates';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-test("crashes the leader and skips to the next one by touch", async ({ page }) => {
+test('crashes the leader and skips to the next one by touch', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const old = await conclave.leader();
@@ -16,7 +16,7 @@ test("crashes the leader and skips to the next one by touch", async ({ page }) =
   expect(await conclave.leader()).not.toBe(old);
 });
 
-test("partitions the network by touch", async ({ page }) => {
+test('partitions the network by touch', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
@@ -41,7 +41,7 @@ test("partitions the network by touch", async ({ page }) => {
   await expect(conclave.button('Heal')).toBeVisible();
 });
 
-test("scrubs the leader bar by touch", async ({ page }) => {
+test('scrubs the leader bar by touch', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
   const at = await conclave.ms();
@@ -51,7 +51,7 @@ test("scrubs the leader bar by touch", async ({ page }) => {
   await expect.poll(() => conclave.ms()).toBeLessThan(at / 2);
 });
 
-test("the half-open panel leaves the cluster visible, with no horizontal scrolling", async ({
+test('the half-open panel leaves the cluster visible, with no horizontal scrolling', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
@@ -70,7 +70,7 @@ test("the half-open panel leaves the cluster visible, with no horizontal scrolli
   expect(scrolls).toBe(false);
 });
 
-test("the More button gives access to settings and scenarios", async ({ page }) => {
+test('the More button gives access to settings and scenarios', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Settings and more').tap();
@@ -81,7 +81,7 @@ test("the More button gives access to settings and scenarios", async ({ page }) 
   await expect(conclave.nodes.first()).toBeVisible();
 });
 
-test("the legend is never clipped, and a tap shows the hidden entries", SLOW, async ({ page }) => {
+test('the legend is never clipped, and a tap shows the hidden entries', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
@@ -110,7 +110,7 @@ test("the legend is never clipped, and a tap shows the hidden entries", SLOW, as
 });
 
 test(
-  "the header, cluster view, caption, leader bar and playback row have the expected sizes",
+  'the header, cluster view, caption, leader bar and playback row have the expected sizes',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -132,7 +132,7 @@ test(
   },
 );
 
-test("a longer caption does not shift the layout", SLOW, async ({ page }) => {
+test('a longer caption does not shift the layout', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const before = await conclave.getNodeCenter('n1');
@@ -143,26 +143,30 @@ test("a longer caption does not shift the layout", SLOW, async ({ page }) => {
   }
 });
 
-test("the panel has three heights, and leaves 240 px for the cluster view when half open", SLOW, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-  await conclave.button('Why').tap();
-  await expect(page.getByRole('tabpanel')).not.toBeEmpty();
-  const height = async (): Promise<number> => (await conclave.details.boundingBox())?.height ?? 0;
-  const half = await height();
-  expect(Math.round((await conclave.stage.boundingBox())?.height ?? 0)).toBe(240);
-  await expect(page.locator('[data-caption]')).toBeInViewport();
-  await expect(conclave.leaderBar).toBeInViewport();
-  await conclave.button('Shrink panel').tap();
-  expect(await height()).toBeLessThan(half);
-  await conclave.button('Expand panel').tap();
-  await conclave.button('Expand panel').tap();
-  expect(await height()).toBeGreaterThan(half);
-  await page.getByRole('button', { name: 'Close details' }).tap();
-  await expect(conclave.details).toHaveCount(0);
-});
+test(
+  'the panel has three heights, and leaves 240 px for the cluster view when half open',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.button('Why').tap();
+    await expect(page.getByRole('tabpanel')).not.toBeEmpty();
+    const height = async (): Promise<number> => (await conclave.details.boundingBox())?.height ?? 0;
+    const half = await height();
+    expect(Math.round((await conclave.stage.boundingBox())?.height ?? 0)).toBe(240);
+    await expect(page.locator('[data-caption]')).toBeInViewport();
+    await expect(conclave.leaderBar).toBeInViewport();
+    await conclave.button('Shrink panel').tap();
+    expect(await height()).toBeLessThan(half);
+    await conclave.button('Expand panel').tap();
+    await conclave.button('Expand panel').tap();
+    expect(await height()).toBeGreaterThan(half);
+    await page.getByRole('button', { name: 'Close details' }).tap();
+    await expect(conclave.details).toHaveCount(0);
+  },
+);
 
-test("the cluster stays readable while choosing the next event", SLOW, async ({ page }) => {
+test('the cluster stays readable while choosing the next event', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await conclave.button('Settings and more').tap();
@@ -187,7 +191,7 @@ test("the cluster stays readable while choosing the next event", SLOW, async ({ 
   }
 });
 
-test("a notification covers no label, tab or button", SLOW, async ({ page }) => {
+test('a notification covers no label, tab or button', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   // Healing an intact network shows a notification.
@@ -208,11 +212,11 @@ test("a notification covers no label, tab or button", SLOW, async ({ page }) => 
   }
 });
 
-test.describe("in landscape", () => {
+test.describe('in landscape', () => {
   test.use({ viewport: { width: 844, height: 390 } });
 
   test(
-    "the panel is on the right and covers neither the cluster nor the playback controls",
+    'the panel is on the right and covers neither the cluster nor the playback controls',
     SLOW,
     async ({ page }) => {
       const conclave = new ConclavePage(page);

@@ -7,7 +7,10 @@ import { findStateMoment } from './support/clusterStates';
 import { TimelinePage } from './support/timelinePage';
 
 /** Waits for `laps` repetitions and returns the earliest and latest time seen. */
-async function watchLoop(conclave: ConclavePage, laps: number): Promise<{ from: number; to: number }> {
+async function watchLoop(
+  conclave: ConclavePage,
+  laps: number,
+): Promise<{ from: number; to: number }> {
   let [from, to, wraps, last] = [Infinity, 0, 0, -1];
   await expect(async () => {
     const ms = await conclave.ms();
@@ -21,7 +24,7 @@ async function watchLoop(conclave: ConclavePage, laps: number): Promise<{ from: 
 }
 
 test(
-  "keys set the loop, playback repeats it, and Esc clears it without changing the run",
+  'keys set the loop, playback repeats it, and Esc clears it without changing the run',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -54,7 +57,7 @@ test(
 );
 
 test(
-  "Shift-drag sets the loop, its handles move it and the dialog clears it",
+  'Shift-drag sets the loop, its handles move it and the dialog clears it',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -76,7 +79,8 @@ test(
     const dialog = page.getByRole('dialog', { name: 'Breakpoints and loop' });
     const status = dialog.getByRole('status');
     const readLoopBounds = async (): Promise<readonly number[]> =>
-      ((await status.textContent()) ?? '').match(/[\d,.]+(?= ms)/g)?.map((one) => Number(one)) ?? [];
+      ((await status.textContent()) ?? '').match(/[\d,.]+(?= ms)/g)?.map((one) => Number(one)) ??
+      [];
     const [from = 0, to = 0] = await readLoopBounds();
     expect(Math.abs(from - 400)).toBeLessThan(4);
     expect(Math.abs(to - 700)).toBeLessThan(4);
@@ -98,7 +102,7 @@ test(
   },
 );
 
-test("the timeline shows the loop, and a new run clears it", SLOW, async ({ page }) => {
+test('the timeline shows the loop, and a new run clears it', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await page.keyboard.press('b');

@@ -5,7 +5,7 @@ import { ConclavePage } from './support/conclavePage';
 import { findFirstMoment } from './support/runMoments';
 import { findStateMoment } from './support/clusterStates';
 
-test("Space starts and stops the clock", async ({ page }) => {
+test('Space starts and stops the clock', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const from = await conclave.ms();
@@ -20,14 +20,17 @@ test("Space starts and stops the clock", async ({ page }) => {
   expect(position.event).toBeGreaterThan(0);
 });
 
-test("stepping back and forward returns to the same event and caption", async ({ page }) => {
+test('stepping back and forward returns to the same event and caption', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const election = await findStateMoment('election', 'raft', 5);
   await conclave.open(election.fragment);
   await conclave.expectMs(election.us);
   const nodeLabels = await conclave.getNodeLabels();
   const caption = await conclave.caption.textContent();
-  const back = await findFirstMoment(election.scenario, ({ events }) => events === election.event - 3);
+  const back = await findFirstMoment(
+    election.scenario,
+    ({ events }) => events === election.event - 3,
+  );
   for (let i = 0; i < 3; i += 1) await page.keyboard.press(',');
   await conclave.expectMs(back.us);
   await expect(conclave.caption).not.toHaveText(caption ?? '');
@@ -40,7 +43,7 @@ test("stepping back and forward returns to the same event and caption", async ({
   await expect.poll(() => conclave.getLinkInUrl()?.at?.hash).toBe(election.hash);
 });
 
-test("steps forward and back through the key events after a crash", async ({ page }) => {
+test('steps forward and back through the key events after a crash', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await page.keyboard.press('c');
@@ -57,7 +60,7 @@ test("steps forward and back through the key events after a crash", async ({ pag
   await expect.poll(() => conclave.ms()).toBeLessThan(keyEventMs);
 });
 
-test("scrubs the leader bar by mouse and by keyboard", async ({ page }) => {
+test('scrubs the leader bar by mouse and by keyboard', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await page.keyboard.press('c');
@@ -94,7 +97,7 @@ test("scrubs the leader bar by mouse and by keyboard", async ({ page }) => {
   await conclave.expectLeader(leader);
 });
 
-test("the speed can be set manually and reset to Auto", async ({ page }) => {
+test('the speed can be set manually and reset to Auto', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const auto = conclave.button('Auto');
@@ -107,7 +110,7 @@ test("the speed can be set manually and reset to Auto", async ({ page }) => {
 });
 
 test(
-  "shows the Auto speed while paused, and its reason only during playback",
+  'shows the Auto speed while paused, and its reason only during playback',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -122,7 +125,7 @@ test(
   },
 );
 
-test("All shows the messages that Focus de-emphasizes", SLOW, async ({ page }) => {
+test('All shows the messages that Focus de-emphasizes', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const rest = await findStateMoment('rest', 'raft', 5);
   await conclave.open(rest.fragment);
@@ -131,7 +134,7 @@ test("All shows the messages that Focus de-emphasizes", SLOW, async ({ page }) =
   await expect(page.getByText(/^in flight: \d+ large$/)).toBeVisible();
 });
 
-test("shows the time and event count, and jumps to a typed event or time", async ({ page }) => {
+test('shows the time and event count, and jumps to a typed event or time', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const election = await findStateMoment('election', 'raft', 5);
   await conclave.open(election.fragment);
@@ -160,20 +163,24 @@ test("shows the time and event count, and jumps to a typed event or time", async
   await conclave.expectMs(2_500_000);
 });
 
-test("the leader bar legend explains its markers and restores focus on close", SLOW, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  const opener = conclave.button('Leader bar legend');
-  await opener.click();
-  const dialog = page.getByRole('dialog', { name: 'Leader bar legend' });
-  for (const label of ['no leader', 'a node crashed', 'believes it is the leader']) {
-    await expect(dialog.getByText(label)).toBeVisible();
-  }
-  const { violations } = await new AxeBuilder({ page }).include('[role=dialog]').analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
-  await page.keyboard.press('Escape');
-  await expect(opener).toBeFocused();
-});
+test(
+  'the leader bar legend explains its markers and restores focus on close',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    const opener = conclave.button('Leader bar legend');
+    await opener.click();
+    const dialog = page.getByRole('dialog', { name: 'Leader bar legend' });
+    for (const label of ['no leader', 'a node crashed', 'believes it is the leader']) {
+      await expect(dialog.getByText(label)).toBeVisible();
+    }
+    const { violations } = await new AxeBuilder({ page }).include('[role=dialog]').analyze();
+    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(opener).toBeFocused();
+  },
+);
 
 test("the leader bar's accessible text distinguishes the leader from a paused stale leader", async ({
   page,

@@ -5,7 +5,12 @@
 import type { Locator, Page } from 'playwright/test';
 import { countUserActions } from './support/countUserActions';
 import { ConclavePage } from './support/conclavePage';
-import { getAnswerLabel, LESSON_END_HEADING, openSpeakerNotes, presentToEnd } from './support/lessonPresentation';
+import {
+  getAnswerLabel,
+  LESSON_END_HEADING,
+  openSpeakerNotes,
+  presentToEnd,
+} from './support/lessonPresentation';
 import { expect, SLOW, test } from './support/fixtures';
 
 interface SceneSpec {
@@ -181,7 +186,10 @@ test(
       if (spec !== undefined) await expect(notes.getByRole('main')).toContainText(spec.notes);
     };
     expect(await presentToEnd(page, notes, checkScene)).toEqual([
-      ...SCENES.flatMap((one) => [one.title, ...(hasAnswer(one) ? [getAnswerLabel(one.title)] : [])]),
+      ...SCENES.flatMap((one) => [
+        one.title,
+        ...(hasAnswer(one) ? [getAnswerLabel(one.title)] : []),
+      ]),
       LESSON_END_HEADING,
     ]);
     await page.keyboard.press('PageDown');

@@ -14,7 +14,7 @@ import {
 import { expect, LONG, SLOW, test } from './support/fixtures';
 
 test(
-  "Page Down and Page Up drive a lesson, and the speaker notes stay in sync",
+  'Page Down and Page Up drive a lesson, and the speaker notes stay in sync',
   LONG,
   async ({ page, context }) => {
     await openLesson(page, 'ring');

@@ -22,32 +22,37 @@ for (const [width, height] of [
   [1920, 1080],
 ] as const) {
   for (const colorScheme of ['light', 'dark'] as const) {
-    test(`text is large enough for a classroom at ${width}x${height}, ${colorScheme}`, SLOW, async ({ page }) => {
-      await page.setViewportSize({ width, height });
-      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-      const conclave = new ConclavePage(page);
-      for (const [nodes, state] of [
-        [5, 'election'],
-        [5, 'partitioned'],
-        [9, 'rest'],
-        [25, 'rest'],
-      ] as const) {
-        await conclave.openWithFullLoad((await findStateMoment(state, 'raft', nodes)).fragment);
-        await enterPresentationMode(page);
-        const { faults, names, pills } = await checkLayout(
-          page,
-          nodes > 9 ? { ...PRESENTATION_SIZES, names: 20 } : PRESENTATION_SIZES,
-        );
-        expect.soft(faults, `${nodes} nodes, ${state}`).toEqual([]);
-        if (nodes <= 9) expect(names).toBeGreaterThanOrEqual(nodes);
-        if (state === 'election') expect(pills, 'messages have their words').toBeGreaterThan(1);
-        await page.keyboard.press('Escape');
-      }
-    });
+    test(
+      `text is large enough for a classroom at ${width}x${height}, ${colorScheme}`,
+      SLOW,
+      async ({ page }) => {
+        await page.setViewportSize({ width, height });
+        await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+        const conclave = new ConclavePage(page);
+        for (const [nodes, state] of [
+          [5, 'election'],
+          [5, 'partitioned'],
+          [9, 'rest'],
+          [25, 'rest'],
+        ] as const) {
+          await conclave.openWithFullLoad((await findStateMoment(state, 'raft', nodes)).fragment);
+          await enterPresentationMode(page);
+          const { faults, names, pills } = await checkLayout(
+            page,
+            nodes > 9 ? { ...PRESENTATION_SIZES, names: 20 } : PRESENTATION_SIZES,
+          );
+          expect.soft(faults, `${nodes} nodes, ${state}`).toEqual([]);
+          if (nodes <= 9) expect(names).toBeGreaterThanOrEqual(nodes);
+          if (state === 'election') expect(pills, 'messages have their words').toBeGreaterThan(1);
+          await page.keyboard.press('Escape');
+        }
+      },
+    );
   }
 }
 
-const getMessageLabels = (page: Page) => page.locator('[data-mark="pill"]:visible text').allTextContents();
+const getMessageLabels = (page: Page) =>
+  page.locator('[data-mark="pill"]:visible text').allTextContents();
 
 /** Abbreviations such as RVR have at most three letters. */
 const isFullLabel = (text: string): boolean => text.length > 3;
@@ -75,7 +80,7 @@ for (const [width, height, nodes, minShare] of [
 }
 
 test(
-  "with 9 nodes, all messages use the same label style and none is a dot",
+  'with 9 nodes, all messages use the same label style and none is a dot',
   SLOW,
   async ({ page }) => {
     await page.setViewportSize({ width: 1920, height: 1080 });
@@ -89,7 +94,7 @@ test(
   },
 );
 
-test("shows only the cluster view, legend, caption and leader bar until Esc or F exits", async ({
+test('shows only the cluster view, legend, caption and leader bar until Esc or F exits', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
@@ -117,28 +122,25 @@ test("shows only the cluster view, legend, caption and leader bar until Esc or F
   expect(conclave.getUserCommands(), 'the run knows nothing of it').toEqual([]);
 });
 
-test(
-  "uses fullscreen if available, and works without it",
-  SLOW,
-  async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-    await enterPresentationMode(page);
-    const isFullscreen = (): Promise<boolean> => page.evaluate(() => document.fullscreenElement !== null);
-    await expect.poll(isFullscreen).toBe(true);
-    await page.evaluate(() => document.exitFullscreen());
-    await expect(getAlgorithmPicker(page), 'its own way out').toBeVisible();
-    await page.evaluate(() => {
-      Element.prototype.requestFullscreen = () => Promise.reject(new TypeError('not allowed'));
-    });
-    await enterPresentationMode(page);
-    expect(await isFullscreen()).toBe(false);
-    await conclave.button('Exit presentation mode').click();
-    await expect(getAlgorithmPicker(page)).toBeVisible();
-  },
-);
+test('uses fullscreen if available, and works without it', SLOW, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await enterPresentationMode(page);
+  const isFullscreen = (): Promise<boolean> =>
+    page.evaluate(() => document.fullscreenElement !== null);
+  await expect.poll(isFullscreen).toBe(true);
+  await page.evaluate(() => document.exitFullscreen());
+  await expect(getAlgorithmPicker(page), 'its own way out').toBeVisible();
+  await page.evaluate(() => {
+    Element.prototype.requestFullscreen = () => Promise.reject(new TypeError('not allowed'));
+  });
+  await enterPresentationMode(page);
+  expect(await isFullscreen()).toBe(false);
+  await conclave.button('Exit presentation mode').click();
+  await expect(getAlgorithmPicker(page)).toBeVisible();
+});
 
-test("works with a presentation remote, and keeps the other shortcuts", async ({ page }) => {
+test('works with a presentation remote, and keeps the other shortcuts', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await enterPresentationMode(page);
@@ -168,7 +170,7 @@ test("works with a presentation remote, and keeps the other shortcuts", async ({
 });
 
 test(
-  "hides the cursor and toolbar when idle, and shows them on pointer movement",
+  'hides the cursor and toolbar when idle, and shows them on pointer movement',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -185,7 +187,7 @@ test(
 );
 
 test(
-  "a node is clickable where it is drawn, and its toolbar opens next to it",
+  'a node is clickable where it is drawn, and its toolbar opens next to it',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);

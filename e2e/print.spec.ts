@@ -5,9 +5,7 @@ import { expect, test } from './support/fixtures';
 
 test.use({ colorScheme: 'dark', runsIdleCallbacks: true });
 
-test("prints the cluster, caption and link on one page", async ({
-  page,
-}) => {
+test('prints the cluster, caption and link on one page', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.pause();

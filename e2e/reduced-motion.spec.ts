@@ -8,24 +8,20 @@ import { findStateMoment } from './support/clusterStates';
 test.describe('with reduced motion', () => {
   test.use({ reducedMotion: 'reduce' });
 
-  test(
-    "the page starts paused with a leader, and shortcuts still work",
-    SLOW,
-    async ({ page }) => {
-      const conclave = new ConclavePage(page);
-      await conclave.open();
-      await conclave.expectPlaying(false);
-      const old = await conclave.leader();
-      const at = await conclave.ms();
-      await page.keyboard.press('c');
-      await conclave.expectNoLeader();
-      await page.keyboard.press('n');
-      expect(await conclave.leader()).not.toBe(old);
-      expect(await conclave.ms()).toBeGreaterThan(at);
-    },
-  );
+  test('the page starts paused with a leader, and shortcuts still work', SLOW, async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    await conclave.expectPlaying(false);
+    const old = await conclave.leader();
+    const at = await conclave.ms();
+    await page.keyboard.press('c');
+    await conclave.expectNoLeader();
+    await page.keyboard.press('n');
+    expect(await conclave.leader()).not.toBe(old);
+    expect(await conclave.ms()).toBeGreaterThan(at);
+  });
 
-  test("a partition moves nodes without animation", SLOW, async ({ page }) => {
+  test('a partition moves nodes without animation', SLOW, async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
     const before = await conclave.getNodeCenter('n2');
@@ -49,10 +45,10 @@ test.describe('with reduced motion', () => {
   });
 });
 
-test.describe("without reduced motion", () => {
+test.describe('without reduced motion', () => {
   test.use({ speedFactor: 1 });
 
-  test("a partition animates nodes to their new positions", async ({ page }) => {
+  test('a partition animates nodes to their new positions', async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
     await page.keyboard.press('Shift+Digit1');
@@ -75,9 +71,7 @@ test.describe("without reduced motion", () => {
   });
 });
 
-test("only the caption and notifications are live regions", async ({
-  page,
-}) => {
+test('only the caption and notifications are live regions', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await expect(conclave.notices).toBeAttached();

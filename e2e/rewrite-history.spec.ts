@@ -9,7 +9,7 @@ function getCommandNames(conclave: ConclavePage): readonly unknown[] {
   return conclave.getCommands().map((command) => command['do']);
 }
 
-test("acting in the past drops later actions with a notification, and undo restores them", async ({
+test('acting in the past drops later actions with a notification, and undo restores them', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
@@ -62,7 +62,7 @@ test("acting in the past drops later actions with a notification, and undo resto
   await expect.poll(() => getCommandNames(conclave)).toEqual(['crash', 'crash']);
 });
 
-test("rewinding and playing again gives the same run", SLOW, async ({ page }) => {
+test('rewinding and playing again gives the same run', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const crashed = await findStateMoment('election', 'raft', 5);
   await conclave.open(crashed.fragment);
@@ -77,28 +77,32 @@ test("rewinding and playing again gives the same run", SLOW, async ({ page }) =>
   await expect.poll(() => conclave.getLinkInUrl()?.at).toEqual(position);
 });
 
-test("pauses, resumes, restarts and sends a request through the node toolbar", SLOW, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-  const leader = await conclave.leader();
-  const runAction = async (id: string, what: string): Promise<void> => {
-    await conclave.node(id).click();
-    await conclave.toolbar(id).getByRole('button', { name: what, exact: true }).click();
-    await expect(conclave.toolbar(id)).toHaveCount(0);
-  };
-  await runAction(leader, 'Send a request');
-  await runAction(leader, 'Pause');
-  await expect(conclave.node(leader)).toHaveAccessibleName(/, paused$/);
-  await runAction(leader, 'Resume');
-  await expect(conclave.node(leader)).not.toHaveAccessibleName(/, paused$/);
-  await runAction(leader, 'Crash');
-  await runAction(leader, 'Restart');
-  // A paused run shows an action's immediate effect.
-  await expect(conclave.node(leader)).toHaveAccessibleName(/follower/);
-  const follower = leader === 'n1' ? 'n2' : 'n1';
-  await runAction(follower, 'Force timeout');
-  await expect(conclave.node(follower)).toHaveAccessibleName(/candidate/);
-  await expect
-    .poll(() => getCommandNames(conclave))
-    .toEqual(['request', 'pause', 'resume', 'crash', 'restart', 'timeout']);
-});
+test(
+  'pauses, resumes, restarts and sends a request through the node toolbar',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    const leader = await conclave.leader();
+    const runAction = async (id: string, what: string): Promise<void> => {
+      await conclave.node(id).click();
+      await conclave.toolbar(id).getByRole('button', { name: what, exact: true }).click();
+      await expect(conclave.toolbar(id)).toHaveCount(0);
+    };
+    await runAction(leader, 'Send a request');
+    await runAction(leader, 'Pause');
+    await expect(conclave.node(leader)).toHaveAccessibleName(/, paused$/);
+    await runAction(leader, 'Resume');
+    await expect(conclave.node(leader)).not.toHaveAccessibleName(/, paused$/);
+    await runAction(leader, 'Crash');
+    await runAction(leader, 'Restart');
+    // A paused run shows an action's immediate effect.
+    await expect(conclave.node(leader)).toHaveAccessibleName(/follower/);
+    const follower = leader === 'n1' ? 'n2' : 'n1';
+    await runAction(follower, 'Force timeout');
+    await expect(conclave.node(follower)).toHaveAccessibleName(/candidate/);
+    await expect
+      .poll(() => getCommandNames(conclave))
+      .toEqual(['request', 'pause', 'resume', 'crash', 'restart', 'timeout']);
+  },
+);

@@ -3,7 +3,7 @@ import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 import { findStateMoment } from './support/clusterStates';
 
-test("selecting Bully elects the highest-ranked node", async ({ page }) => {
+test('selecting Bully elects the highest-ranked node', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await page.getByRole('combobox', { name: 'Algorithm' }).selectOption({ label: 'Bully' });
@@ -40,7 +40,7 @@ test('resizing the worst-case ring keeps its order and says what changed', async
     });
 });
 
-test("elects a leader with 1 to 25 nodes", SLOW, async ({ page }) => {
+test('elects a leader with 1 to 25 nodes', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const picker = page.getByRole('combobox', { name: 'Nodes' });
@@ -62,7 +62,7 @@ test("elects a leader with 1 to 25 nodes", SLOW, async ({ page }) => {
 });
 
 test(
-  "Bully with 25 nodes elects a leader and replaces it after a crash",
+  'Bully with 25 nodes elects a leader and replaces it after a crash',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -79,7 +79,7 @@ test(
   },
 );
 
-test("the legend never shows raw i18n keys while switching algorithms", SLOW, async ({ page }) => {
+test('the legend never shows raw i18n keys while switching algorithms', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
@@ -104,7 +104,7 @@ test("the legend never shows raw i18n keys while switching algorithms", SLOW, as
   expect(await seen.evaluate((keys) => [...keys])).toEqual([]);
 });
 
-test("sets a custom seed, generates a new one and undoes both", async ({ page }) => {
+test('sets a custom seed, generates a new one and undoes both', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const seed = page.getByRole('textbox', { name: 'Seed' });
@@ -121,7 +121,7 @@ test("sets a custom seed, generates a new one and undoes both", async ({ page })
   await expect(seed).toHaveValue(first);
 });
 
-test("library scenarios open, run and show their description", SLOW, async ({ page }) => {
+test('library scenarios open, run and show their description', SLOW, async ({ page }) => {
   test.setTimeout(600_000);
   const conclave = new ConclavePage(page);
   await conclave.open();
@@ -180,7 +180,7 @@ test('the theme follows the system, can be chosen and is remembered', async ({ p
   await expect(conclave.button('Dark mode')).toBeVisible();
 });
 
-test("opening the details panel neither moves nor covers any node", SLOW, async ({ page }) => {
+test('opening the details panel neither moves nor covers any node', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
   const getPositions = () =>
@@ -205,7 +205,7 @@ test("opening the details panel neither moves nor covers any node", SLOW, async 
   expect(await getPositions()).toEqual(before);
 });
 
-test("the details panel describes the current event", SLOW, async ({ page }) => {
+test('the details panel describes the current event', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const election = await findStateMoment('election', 'raft', 5);
   await conclave.open(election.fragment);

@@ -40,46 +40,50 @@ async function jumpTo(page: Page, event: number): Promise<void> {
   await page.clock.runFor(UI_SETTLE_MS);
 }
 
-test("stepping forward, stepping back and jumping render the same frame", SLOW, async ({ page }) => {
-  test.setTimeout(240_000);
-  await page.clock.install();
-  await recordCanvasCalls(page);
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  const timeline = new TimelinePage(conclave);
-  await timeline.open();
-  let run = 0;
-  let different = 0;
-  for (let number = 0; run < RUNS; number += 1) {
-    const randomRun = await generateRandomRun(number);
-    const event = randomRun?.run.at(randomRun.us).at(-1)?.events ?? 0;
-    if (randomRun === null || event < STEPS) continue;
-    run += 1;
-    await openRandomRun(conclave, randomRun);
-    await page.keyboard.press('Escape');
-    // Show the whole run and simulate ahead, so that the same future is known from every direction.
-    await timeline.button('Run').click();
-    await press(page, '.', STEPS);
-    await press(page, ',', STEPS);
-    const here = await conclave.event();
-    const backward = await captureRenderedFrame(page);
-    await press(page, ',', STEPS);
-    await press(page, '.', STEPS);
-    const forward = await captureRenderedFrame(page);
-    await jumpTo(page, here);
-    const direct = await captureRenderedFrame(page);
-    for (const area of [
-      'stage',
-      'strip',
-      'timeline',
-    ] as const satisfies readonly (keyof RenderedFrame)[]) {
-      expect(forward[area], `${randomRun.name}: ${area}, forward`).toEqual(backward[area]);
-      expect(direct[area], `${randomRun.name}: ${area}, at once`).toEqual(backward[area]);
+test(
+  'stepping forward, stepping back and jumping render the same frame',
+  SLOW,
+  async ({ page }) => {
+    test.setTimeout(240_000);
+    await page.clock.install();
+    await recordCanvasCalls(page);
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    const timeline = new TimelinePage(conclave);
+    await timeline.open();
+    let run = 0;
+    let different = 0;
+    for (let number = 0; run < RUNS; number += 1) {
+      const randomRun = await generateRandomRun(number);
+      const event = randomRun?.run.at(randomRun.us).at(-1)?.events ?? 0;
+      if (randomRun === null || event < STEPS) continue;
+      run += 1;
+      await openRandomRun(conclave, randomRun);
+      await page.keyboard.press('Escape');
+      // Show the whole run and simulate ahead, so that the same future is known from every direction.
+      await timeline.button('Run').click();
+      await press(page, '.', STEPS);
+      await press(page, ',', STEPS);
+      const here = await conclave.event();
+      const backward = await captureRenderedFrame(page);
+      await press(page, ',', STEPS);
+      await press(page, '.', STEPS);
+      const forward = await captureRenderedFrame(page);
+      await jumpTo(page, here);
+      const direct = await captureRenderedFrame(page);
+      for (const area of [
+        'stage',
+        'strip',
+        'timeline',
+      ] as const satisfies readonly (keyof RenderedFrame)[]) {
+        expect(forward[area], `${randomRun.name}: ${area}, forward`).toEqual(backward[area]);
+        expect(direct[area], `${randomRun.name}: ${area}, at once`).toEqual(backward[area]);
+      }
+      await press(page, '.', 2);
+      const later = await captureRenderedFrame(page);
+      if (later.stage.join() !== backward.stage.join()) different += 1;
     }
-    await press(page, '.', 2);
-    const later = await captureRenderedFrame(page);
-    if (later.stage.join() !== backward.stage.join()) different += 1;
-  }
-  // Checks that the comparison is sensitive: two events later, most frames must differ.
-  expect(different).toBeGreaterThan(RUNS / 2);
-});
+    // Checks that the comparison is sensitive: two events later, most frames must differ.
+    expect(different).toBeGreaterThan(RUNS / 2);
+  },
+);

@@ -14,7 +14,7 @@ function getNodeLabel(conclave: ConclavePage, id: string): Locator {
   return conclave.stage.locator('[data-mark=label]').filter({ hasText: id });
 }
 
-test("an invoice is charged twice without fencing, and once with fencing at the bank", async ({
+test('an invoice is charged twice without fencing, and once with fencing at the bank', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
@@ -76,7 +76,13 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    const scenario = { v: 2, algorithm: 'etcd', nodes: 5, seed: '3', ...getServiceSettings('etcd') } as const;
+    const scenario = {
+      v: 2,
+      algorithm: 'etcd',
+      nodes: 5,
+      seed: '3',
+      ...getServiceSettings('etcd'),
+    } as const;
     const steady = await findFirstMoment(
       scenario,
       ({ us, world }) => us > 4_000_000 && world.leaderships.length === 1,
@@ -89,7 +95,9 @@ test(
     const line = conclave.dialog.getByRole('option', { selected: true });
     await expect(line).toHaveText(/^Crash the service’s leader \(s\d\)/);
     await page.keyboard.press('Enter');
-    await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'crash', node: 'store-leader' }]);
+    await expect
+      .poll(() => conclave.getUserCommands())
+      .toMatchObject([{ do: 'crash', node: 'store-leader' }]);
     const storeLeaders = conclave.stage.getByRole('button', { name: /^s\d: Raft leader/ });
     await expect(storeLeaders).toHaveCount(0);
     await conclave.expectLeader(first);

@@ -25,7 +25,7 @@ async function runCli(...args: readonly string[]): Promise<Readonly<Record<strin
   return JSON.parse(stdout) as Readonly<Record<string, unknown>>;
 }
 
-test("a copied link opens at the same event with the same hash, and confirms it", async ({
+test('a copied link opens at the same event with the same hash, and confirms it', async ({
   page,
   context,
 }) => {
@@ -60,7 +60,7 @@ test("a copied link opens at the same event with the same hash, and confirms it"
   await expect.poll(() => recipient.getLinkInUrl()?.at).toEqual(position);
 });
 
-test("the Share dialog pauses the run at the linked time, and closing it resumes playback", async ({
+test('the Share dialog pauses the run at the linked time, and closing it resumes playback', async ({
   page,
   context,
 }) => {
@@ -81,7 +81,7 @@ test("the Share dialog pauses the run at the linked time, and closing it resumes
   await recipient.expectMs(ms * 1000);
 });
 
-test("a link whose run diverges shows a warning and stays usable", async ({ page }) => {
+test('a link whose run diverges shows a warning and stays usable', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const { scenario, event } = await findStateMoment('rest', 'raft', 5);
   await conclave.open(await createShareLink(scenario, { event, hash: '0'.repeat(32) }));
@@ -93,7 +93,7 @@ test("a link whose run diverges shows a warning and stays usable", async ({ page
 });
 
 test(
-  "a link from another version reports whether the run was reproduced",
+  'a link from another version reports whether the run was reproduced',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -187,7 +187,7 @@ for (const algorithm of ['raft', 'bully', 'ring']) {
   });
 }
 
-test("the URL contains the run, and a reload restores it", async ({ page }) => {
+test('the URL contains the run, and a reload restores it', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await page.keyboard.press('c');
@@ -204,7 +204,7 @@ test("the URL contains the run, and a reload restores it", async ({ page }) => {
   await expect.poll(() => conclave.getLinkInUrl()?.at).toEqual(position);
 });
 
-test("a reload during playback restores the position, paused", async ({ page }) => {
+test('a reload during playback restores the position, paused', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await page.keyboard.press('c');
@@ -223,7 +223,7 @@ test("a reload during playback restores the position, paused", async ({ page }) 
   expect(await conclave.ms()).toBeGreaterThan(before - 60);
 });
 
-test("changing the scenario adds a history entry, and Back restores the previous run", async ({
+test('changing the scenario adds a history entry, and Back restores the previous run', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
@@ -240,7 +240,7 @@ test("changing the scenario adds a history entry, and Back restores the previous
   await expect(conclave.nodes).toHaveCount(7);
 });
 
-test("a link opens from the URL, a file or pasted text, despite trailing characters", async ({
+test('a link opens from the URL, a file or pasted text, despite trailing characters', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
@@ -288,7 +288,7 @@ test('a run saved as a file opens again from the file', async ({ page }) => {
   expect(conclave.getCommands()).toMatchObject([{ do: 'crash', node: 'leader' }]);
 });
 
-test("node states in the browser match the simulation in Node", SLOW, async ({ page }) => {
+test('node states in the browser match the simulation in Node', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   for (const state of ['election', 'two-leaders'] as const) {
     const { fragment, us, event, scenario } = await findStateMoment(state, 'bully', 5);
@@ -318,44 +318,40 @@ test("node states in the browser match the simulation in Node", SLOW, async ({ p
   }
 });
 
-test(
-  "a run too large for a share link survives a reload and Back",
-  SLOW,
-  async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    const { fragment } = await findStateMoment('rest', 'raft', 9);
-    await conclave.open(fragment);
-    const commands = Array.from({ length: 3000 }, (_, at) => ({
-      atMs: 5000 + ((at * 7919) % 9973) + at / 1000,
-      do: 'heal',
-    }));
-    const file = { v: 2, algorithm: 'raft', nodes: 7, commands, Name: 'Long', tint: 'red' };
-    const buffer = Buffer.from(JSON.stringify(file));
-    await page.keyboard.press('s');
-    await page
-      .locator('input[type=file]')
-      .setInputFiles({ name: 'long.json', mimeType: 'application/json', buffer });
-    await expect(conclave.nodes).toHaveCount(7);
-    await expect(conclave.notices).toContainText('Name: The key "Name" was interpreted as "name".');
-    await expect(conclave.notices).toContainText('tint: Unknown key "tint".');
-    await expect.poll(() => new URL(page.url()).hash).toMatch(/^#kept=/);
-    await expect(conclave.notices).toContainText('too large for a share link');
+test('a run too large for a share link survives a reload and Back', SLOW, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const { fragment } = await findStateMoment('rest', 'raft', 9);
+  await conclave.open(fragment);
+  const commands = Array.from({ length: 3000 }, (_, at) => ({
+    atMs: 5000 + ((at * 7919) % 9973) + at / 1000,
+    do: 'heal',
+  }));
+  const file = { v: 2, algorithm: 'raft', nodes: 7, commands, Name: 'Long', tint: 'red' };
+  const buffer = Buffer.from(JSON.stringify(file));
+  await page.keyboard.press('s');
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'long.json', mimeType: 'application/json', buffer });
+  await expect(conclave.nodes).toHaveCount(7);
+  await expect(conclave.notices).toContainText('Name: The key "Name" was interpreted as "name".');
+  await expect(conclave.notices).toContainText('tint: Unknown key "tint".');
+  await expect.poll(() => new URL(page.url()).hash).toMatch(/^#kept=/);
+  await expect(conclave.notices).toContainText('too large for a share link');
 
-    await page.keyboard.press('c');
-    await conclave.expectNoLeader();
-    await page.reload();
-    await expect(conclave.nodes).toHaveCount(7);
-    await conclave.expectNoLeader();
-    expect(new URL(page.url()).hash).toMatch(/^#kept=/);
-    await page.goBack();
-    await expect(conclave.nodes).toHaveCount(9);
-    await page.goForward();
-    await expect(conclave.nodes).toHaveCount(7);
-  },
-);
+  await page.keyboard.press('c');
+  await conclave.expectNoLeader();
+  await page.reload();
+  await expect(conclave.nodes).toHaveCount(7);
+  await conclave.expectNoLeader();
+  expect(new URL(page.url()).hash).toMatch(/^#kept=/);
+  await page.goBack();
+  await expect(conclave.nodes).toHaveCount(9);
+  await page.goForward();
+  await expect(conclave.nodes).toHaveCount(7);
+});
 
 test(
-  "reads UTF-16, code fences and lenient JSON, and explains an invalid encoding",
+  'reads UTF-16, code fences and lenient JSON, and explains an invalid encoding',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);

@@ -12,7 +12,7 @@ const PRESET = scenarios.find(({ id }) => id === 'short-wait');
 const scenario = PRESET?.scenario as unknown as Scenario;
 const TITLE = 'Timeout shorter than a round trip';
 
-test("the scenario is in the library and shows its description", SLOW, async ({ page }) => {
+test('the scenario is in the library and shows its description', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Scenarios').click();
@@ -22,7 +22,7 @@ test("the scenario is in the library and shows its description", SLOW, async ({ 
   await expect.poll(() => conclave.getLinkInUrl()?.document['name']).toBe(TITLE);
 });
 
-test("two nodes lead briefly, and the Checks panel blames the short timeout", async ({ page }) => {
+test('two nodes lead briefly, and the Checks panel blames the short timeout', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const over = await findFirstMoment(scenario, ({ us, world }) => {
     return us >= 600_000 && world.leaderships.some(({ node }) => node === 'n4');
@@ -40,7 +40,7 @@ test("two nodes lead briefly, and the Checks panel blames the short timeout", as
 });
 
 test(
-  "the caption says how late the reply was and why two nodes announce themselves",
+  'the caption says how late the reply was and why two nodes announce themselves',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);

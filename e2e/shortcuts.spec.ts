@@ -64,7 +64,8 @@ const TIME: Readonly<Record<string, ShortcutCheck>> = {
   },
   storyForward: async (conclave, page) => {
     // Go back into the first election, because a steady cluster has no event to step forward to.
-    for (const key of ['PageUp', 'PageUp', 'PageUp']) await checkMovesPlayhead(key, -1)(conclave, page);
+    for (const key of ['PageUp', 'PageUp', 'PageUp'])
+      await checkMovesPlayhead(key, -1)(conclave, page);
     await checkMovesPlayhead('ArrowRight', 1)(conclave, page);
   },
   storyBack: checkMovesPlayhead('ArrowLeft', -1),
@@ -307,7 +308,7 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
 /** Other specs cover the time dialogs and the lesson editor. */
 const TESTED_ELSEWHERE = /^(goTo|stops|loop|addToLesson)/;
 
-test("every shortcut has a check", () => {
+test('every shortcut has a check', () => {
   const checked = new Set([TIME, NODES, NETWORK, PAGE].flatMap((group) => Object.keys(group)));
   const shortcutIds = pageActionList
     .filter(({ id, keys }) => keys.length > 0 && !TESTED_ELSEWHERE.test(id))
@@ -333,7 +334,7 @@ for (const [name, group] of [
   });
 }
 
-test("the Shortcuts dialog lists all page and timeline shortcuts, and the mouse and touch gestures", async ({
+test('the Shortcuts dialog lists all page and timeline shortcuts, and the mouse and touch gestures', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
@@ -356,9 +357,7 @@ test("the Shortcuts dialog lists all page and timeline shortcuts, and the mouse 
   expect(unnamed.filter((words) => words.trim() === '' || words.includes('.'))).toEqual([]);
 });
 
-test("shortcuts are ignored in fields, menus and sliders", async ({
-  page,
-}) => {
+test('shortcuts are ignored in fields, menus and sliders', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const letters = ['c', 'p', 'h', '2'];

@@ -18,7 +18,9 @@ function findSmallOrOffscreenControls(page: Page, minHeightPx: number): Promise<
         const isVisible = one.checkVisibility({ visibilityProperty: true }) && width > 1;
         const fits = left >= 0 && right <= innerWidth + 0.5 && bottom <= innerHeight + 0.5;
         const name = one.ariaLabel ?? one.textContent;
-        return isVisible && !(fits && height > minHeight - 0.1) ? [`${name}: ${width} x ${height}`] : [];
+        return isVisible && !(fits && height > minHeight - 0.1)
+          ? [`${name}: ${width} x ${height}`]
+          : [];
       }),
     minHeightPx,
   );
@@ -47,7 +49,7 @@ const scenario = {
 test.describe('a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("icons have labels, touch targets are large enough, and notifications cover nothing", async ({
+  test('icons have labels, touch targets are large enough, and notifications cover nothing', async ({
     page,
   }) => {
     const conclave = new ConclavePage(page);
@@ -79,7 +81,7 @@ test.describe('a phone', () => {
   });
 });
 
-test.describe("a tablet in landscape", () => {
+test.describe('a tablet in landscape', () => {
   test.use({ viewport: { width: 1024, height: 768 } });
 
   test('nothing is off the screen or covered', async ({ page }) => {

@@ -16,7 +16,10 @@ async function getVisibleSuggestions(page: Page): Promise<readonly string[]> {
 }
 
 /** `press` activates a button by click, key or tap. */
-async function followAllSuggestions(page: Page, press: (name: RegExp) => Promise<void>): Promise<void> {
+async function followAllSuggestions(
+  page: Page,
+  press: (name: RegExp) => Promise<void>,
+): Promise<void> {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const first = await conclave.leader();
@@ -48,7 +51,9 @@ async function followAllSuggestions(page: Page, press: (name: RegExp) => Promise
   await expect(conclave.node(first), 'nothing is taken back').toHaveAccessibleName(
     `${first}: crashed`,
   );
-  await expect.poll(() => conclave.getUserCommands().map((act) => act['do'])).toEqual(['crash', 'partition']);
+  await expect
+    .poll(() => conclave.getUserCommands().map((act) => act['do']))
+    .toEqual(['crash', 'partition']);
   await expect
     .poll(async () => (await conclave.leaders.count()) === 1 && conclave.leader(), {
       message: 'the others choose another',
@@ -66,11 +71,11 @@ async function followAllSuggestions(page: Page, press: (name: RegExp) => Promise
 // Each test plays two elections at Auto speed.
 test.describe.configure({ timeout: 90_000 });
 
-test("follows all suggestions by mouse", SLOW, async ({ page }) => {
+test('follows all suggestions by mouse', SLOW, async ({ page }) => {
   await followAllSuggestions(page, (name) => page.getByRole('button', { name }).first().click());
 });
 
-test("follows all suggestions by keyboard", SLOW, async ({ page }) => {
+test('follows all suggestions by keyboard', SLOW, async ({ page }) => {
   await followAllSuggestions(page, async (name) => {
     const button = page.getByRole('button', { name }).first();
     for (let presses = 0; presses < 80; presses += 1) {
@@ -85,13 +90,13 @@ test("follows all suggestions by keyboard", SLOW, async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("follows all suggestions by touch", SLOW, async ({ page }) => {
+  test('follows all suggestions by touch', SLOW, async ({ page }) => {
     await followAllSuggestions(page, (name) => page.getByRole('button', { name }).first().tap());
   });
 });
 
 test(
-  "dismissing a suggestion shows the next one, and a reload resets them",
+  'dismissing a suggestion shows the next one, and a reload resets them',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -112,7 +117,7 @@ test(
   },
 );
 
-test("a suggestion disappears when the user performs its action directly", async ({ page }) => {
+test('a suggestion disappears when the user performs its action directly', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Not now').click();
@@ -121,7 +126,7 @@ test("a suggestion disappears when the user performs its action directly", async
 });
 
 test(
-  "when all nodes are down, the caption says so and a button restarts one",
+  'when all nodes are down, the caption says so and a button restarts one',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);

@@ -21,7 +21,7 @@ function getViewHints(conclave: ConclavePage): Readonly<Record<string, unknown>>
   return conclave.getLinkInUrl()?.document['view'] as Readonly<Record<string, unknown>> | undefined;
 }
 
-test("opens from its tab, changes its time range and closes", async ({ page }) => {
+test('opens from its tab, changes its time range and closes', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
   const timeline = new TimelinePage(conclave);
@@ -52,7 +52,7 @@ test("opens from its tab, changes its time range and closes", async ({ page }) =
 });
 
 test(
-  "the bracket on the leader bar moves and resizes the range, and the link keeps it",
+  'the bracket on the leader bar moves and resizes the range, and the link keeps it',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -95,9 +95,7 @@ test(
   },
 );
 
-test("navigates events and nodes, selects a message and filters by keyboard", async ({
-  page,
-}) => {
+test('navigates events and nodes, selects a message and filters by keyboard', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
   const timeline = new TimelinePage(conclave);
@@ -112,7 +110,9 @@ test("navigates events and nodes, selects a message and filters by keyboard", as
   await page.keyboard.press('ArrowUp');
   await expect.poll(() => timeline.here()).toMatch(/^n1\. /);
   await page.keyboard.press('ArrowLeft');
-  await expect.poll(async () => parseTimeMs(await timeline.here())).toBeLessThan(parseTimeMs(first));
+  await expect
+    .poll(async () => parseTimeMs(await timeline.here()))
+    .toBeLessThan(parseTimeMs(first));
   await expect(async () => {
     await page.keyboard.press('ArrowLeft');
     expect(await timeline.here()).toContain('n1 receives');
@@ -145,82 +145,82 @@ test("navigates events and nodes, selects a message and filters by keyboard", as
   await expect(heartbeat).toHaveCount(0);
 });
 
-test(
-  "selects an event, pans, zooms and resizes by mouse",
-  SLOW,
-  async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
-    const timeline = new TimelinePage(conclave);
-    await timeline.open();
-    await timeline.grid.focus();
-    for (const key of ['ArrowLeft', 'ArrowDown', 'ArrowDown', 'ArrowLeft', 'ArrowLeft']) {
-      await page.keyboard.press(key);
-    }
-    await expect.poll(() => timeline.here()).toMatch(/^n3\. /);
-    const targetMs = parseTimeMs(await timeline.here());
-    await page.keyboard.press('Escape');
-    await expect.poll(() => timeline.here()).toBe('');
-    const point = await timeline.placeOf(targetMs, 2, 5);
-    await page.mouse.click(point.x, point.y);
-    await conclave.expectMs(targetMs * 1000);
-    await expect.poll(() => timeline.here()).toMatch(/^n3\. /);
-
-    const before = await timeline.window();
-    await page.mouse.move(point.x, point.y + 14);
-    await page.mouse.down();
-    await page.mouse.move(point.x + 120, point.y + 14, { steps: 4 });
-    await page.mouse.up();
-    await expect.poll(async () => (await timeline.window()).fromMs).toBeLessThan(before.fromMs);
-    await conclave.expectMs(targetMs * 1000);
-    await page.mouse.wheel(0, -400);
-    await expect
-      .poll(async () => {
-        const { fromMs, toMs } = await timeline.window();
-        return toMs - fromMs;
-      })
-      .toBeLessThan((before.toMs - before.fromMs) * 0.8);
-
-    const height = async (): Promise<number> =>
-      Number(await timeline.divider.getAttribute('aria-valuenow'));
-    const was = await height();
-    const bar = await timeline.divider.boundingBox();
-    if (bar === null) throw new Error('no divider');
-    await page.mouse.move(bar.x + bar.width / 2, bar.y + bar.height / 2);
-    await page.mouse.down();
-    await page.mouse.move(bar.x + bar.width / 2, bar.y - 60, { steps: 4 });
-    await page.mouse.up();
-    await expect.poll(height).toBeGreaterThan(was + 40);
-    await timeline.divider.focus();
-    await page.keyboard.press('End');
-    const maxHeight = Number(await timeline.divider.getAttribute('aria-valuemax'));
-    await expect.poll(height).toBe(maxHeight);
-    await page.keyboard.press('Home');
-    await expect.poll(height).toBeLessThan(was);
-  },
-);
-
-test("clears the selection when an action in the past removes the event", SLOW, async ({ page }) => {
+test('selects an event, pans, zooms and resizes by mouse', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('crashed', 'raft', 5)).fragment);
+  await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
   const timeline = new TimelinePage(conclave);
-  await conclave.button('Timeline').focus();
-  await page.keyboard.press('Enter');
-  await expect(timeline.grid).toBeFocused();
-  await page.keyboard.press('ArrowLeft');
-  await page.keyboard.press('Enter');
-  await expect(timeline.region.getByText('Causes and effects are highlighted.')).toBeVisible();
-  await conclave.button('Previous key event').click();
-  await expect.poll(() => conclave.ms()).toBeLessThan(1200);
-  await conclave.node('n1').click();
-  await conclave.toolbar('n1').getByRole('button', { name: 'Crash' }).click();
-  await expect(timeline.region.getByText('Causes and effects are highlighted.')).toHaveCount(0);
+  await timeline.open();
+  await timeline.grid.focus();
+  for (const key of ['ArrowLeft', 'ArrowDown', 'ArrowDown', 'ArrowLeft', 'ArrowLeft']) {
+    await page.keyboard.press(key);
+  }
+  await expect.poll(() => timeline.here()).toMatch(/^n3\. /);
+  const targetMs = parseTimeMs(await timeline.here());
+  await page.keyboard.press('Escape');
   await expect.poll(() => timeline.here()).toBe('');
-  await expect.poll(() => timeline.lines()).toBeGreaterThan(5);
+  const point = await timeline.placeOf(targetMs, 2, 5);
+  await page.mouse.click(point.x, point.y);
+  await conclave.expectMs(targetMs * 1000);
+  await expect.poll(() => timeline.here()).toMatch(/^n3\. /);
+
+  const before = await timeline.window();
+  await page.mouse.move(point.x, point.y + 14);
+  await page.mouse.down();
+  await page.mouse.move(point.x + 120, point.y + 14, { steps: 4 });
+  await page.mouse.up();
+  await expect.poll(async () => (await timeline.window()).fromMs).toBeLessThan(before.fromMs);
+  await conclave.expectMs(targetMs * 1000);
+  await page.mouse.wheel(0, -400);
+  await expect
+    .poll(async () => {
+      const { fromMs, toMs } = await timeline.window();
+      return toMs - fromMs;
+    })
+    .toBeLessThan((before.toMs - before.fromMs) * 0.8);
+
+  const height = async (): Promise<number> =>
+    Number(await timeline.divider.getAttribute('aria-valuenow'));
+  const was = await height();
+  const bar = await timeline.divider.boundingBox();
+  if (bar === null) throw new Error('no divider');
+  await page.mouse.move(bar.x + bar.width / 2, bar.y + bar.height / 2);
+  await page.mouse.down();
+  await page.mouse.move(bar.x + bar.width / 2, bar.y - 60, { steps: 4 });
+  await page.mouse.up();
+  await expect.poll(height).toBeGreaterThan(was + 40);
+  await timeline.divider.focus();
+  await page.keyboard.press('End');
+  const maxHeight = Number(await timeline.divider.getAttribute('aria-valuemax'));
+  await expect.poll(height).toBe(maxHeight);
+  await page.keyboard.press('Home');
+  await expect.poll(height).toBeLessThan(was);
 });
 
 test(
-  "lists the events in the range, and follows the playhead during playback",
+  'clears the selection when an action in the past removes the event',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('crashed', 'raft', 5)).fragment);
+    const timeline = new TimelinePage(conclave);
+    await conclave.button('Timeline').focus();
+    await page.keyboard.press('Enter');
+    await expect(timeline.grid).toBeFocused();
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('Enter');
+    await expect(timeline.region.getByText('Causes and effects are highlighted.')).toBeVisible();
+    await conclave.button('Previous key event').click();
+    await expect.poll(() => conclave.ms()).toBeLessThan(1200);
+    await conclave.node('n1').click();
+    await conclave.toolbar('n1').getByRole('button', { name: 'Crash' }).click();
+    await expect(timeline.region.getByText('Causes and effects are highlighted.')).toHaveCount(0);
+    await expect.poll(() => timeline.here()).toBe('');
+    await expect.poll(() => timeline.lines()).toBeGreaterThan(5);
+  },
+);
+
+test(
+  'lists the events in the range, and follows the playhead during playback',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -254,29 +254,33 @@ test(
 );
 
 for (const theme of ['light', 'dark'] as const) {
-  test(`has no axe violations in the ${theme} theme, and draws in forced colors`, SLOW, async ({ page }) => {
-    await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
-    const timeline = new TimelinePage(conclave);
-    await timeline.open();
-    await timeline.grid.focus();
-    await page.keyboard.press('ArrowLeft');
-    await page.keyboard.press('Enter');
-    await timeline.button('Event list').click();
-    await timeline.button('Filter and legend').click();
-    const { violations } = await new AxeBuilder({ page }).include('#timeline').analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
-    await page.emulateMedia({ forcedColors: 'active' });
-    await expect.poll(() => timeline.lines()).toBeGreaterThan(20);
-  });
+  test(
+    `has no axe violations in the ${theme} theme, and draws in forced colors`,
+    SLOW,
+    async ({ page }) => {
+      await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
+      const conclave = new ConclavePage(page);
+      await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+      const timeline = new TimelinePage(conclave);
+      await timeline.open();
+      await timeline.grid.focus();
+      await page.keyboard.press('ArrowLeft');
+      await page.keyboard.press('Enter');
+      await timeline.button('Event list').click();
+      await timeline.button('Filter and legend').click();
+      const { violations } = await new AxeBuilder({ page }).include('#timeline').analyze();
+      expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+      await page.emulateMedia({ forcedColors: 'active' });
+      await expect.poll(() => timeline.lines()).toBeGreaterThan(20);
+    },
+  );
 }
 
 test.describe('a phone', () => {
   test.use({ viewport: { width: 320, height: 640 }, hasTouch: true, isMobile: true });
 
   test(
-    "opens by touch without horizontal scrolling, and only one sheet is open at a time",
+    'opens by touch without horizontal scrolling, and only one sheet is open at a time',
     SLOW,
     async ({ page }) => {
       const conclave = new ConclavePage(page);

@@ -51,9 +51,7 @@ class TouchInput {
   }
 }
 
-test("a tap opens the toolbar, and a long press opens a working menu", async ({
-  page,
-}) => {
+test('a tap opens the toolbar, and a long press opens a working menu', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await conclave.node('n2').tap();
@@ -70,7 +68,7 @@ test("a tap opens the toolbar, and a long press opens a working menu", async ({
   await expect(conclave.node('n4')).toHaveAccessibleName('n4: crashed');
 });
 
-test("two fingers zoom and pan without selecting or dragging a node", SLOW, async ({ page }) => {
+test('two fingers zoom and pan without selecting or dragging a node', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const [a, b] = [await conclave.getNodeCenter('n1'), await conclave.getNodeCenter('n3')];
@@ -94,29 +92,41 @@ test("two fingers zoom and pan without selecting or dragging a node", SLOW, asyn
   await touch.press(...pair(60));
   await touch.move(pair(60), pair(60, 45));
   await touch.lift();
-  await expect.poll(async () => (await conclave.getNodeCenter('n1')).x).toBeCloseTo(before.x + 45, -0.5);
+  await expect
+    .poll(async () => (await conclave.getNodeCenter('n1')).x)
+    .toBeCloseTo(before.x + 45, -0.5);
   await expect(page.getByRole('toolbar', { name: /^Actions for/ })).toHaveCount(0);
   expect(conclave.getLinkInUrl()?.document['view']).toBeUndefined();
   await conclave.button('Reset zoom').tap();
   await expect.poll(getDistance).toBeCloseTo(initialDistance, 0);
 });
 
-test("in a large cluster, the first tap zooms in and the second selects", SLOW, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open(
-    await createShareLink({ v: 2, algorithm: 'raft', nodes: 25, seed: '3', initial: { leader: 'n1' } }),
-  );
-  await conclave.pause();
-  await conclave.node('n7').tap();
-  await expect(conclave.button('Reset zoom')).toBeVisible();
-  await expect(conclave.toolbar('n7')).toHaveCount(0);
-  const [a, b] = [await conclave.getNodeCenter('n7'), await conclave.getNodeCenter('n8')];
-  expect(Math.hypot(a.x - b.x, a.y - b.y), 'room for a finger').toBeGreaterThanOrEqual(44);
-  await conclave.node('n7').tap();
-  await expect(conclave.toolbar('n7')).toBeVisible();
-});
+test(
+  'in a large cluster, the first tap zooms in and the second selects',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open(
+      await createShareLink({
+        v: 2,
+        algorithm: 'raft',
+        nodes: 25,
+        seed: '3',
+        initial: { leader: 'n1' },
+      }),
+    );
+    await conclave.pause();
+    await conclave.node('n7').tap();
+    await expect(conclave.button('Reset zoom')).toBeVisible();
+    await expect(conclave.toolbar('n7')).toHaveCount(0);
+    const [a, b] = [await conclave.getNodeCenter('n7'), await conclave.getNodeCenter('n8')];
+    expect(Math.hypot(a.x - b.x, a.y - b.y), 'room for a finger').toBeGreaterThanOrEqual(44);
+    await conclave.node('n7').tap();
+    await expect(conclave.toolbar('n7')).toBeVisible();
+  },
+);
 
-test("a one-finger drag moves a node", SLOW, async ({ page }) => {
+test('a one-finger drag moves a node', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const home = await conclave.getNodeCenter('n3');

@@ -23,7 +23,13 @@ import { readAllClaims, findMismatches } from './support/truth/findMismatches';
 import { CaptionVerifier, findCaptionErrors } from './support/truth/captionVerifier';
 import { ReferenceRun } from './support/truth/referenceRun';
 import type { RandomRun } from './support/truth/randomRuns';
-import { SAMPLES_PER_RUN, UI_SETTLE_MS, generateRandomRun, openRandomRun, seekRandomly } from './support/truth/randomRuns';
+import {
+  SAMPLES_PER_RUN,
+  UI_SETTLE_MS,
+  generateRandomRun,
+  openRandomRun,
+  seekRandomly,
+} from './support/truth/randomRuns';
 
 /** Each sample is one run at one time. The `matrix` deep tests check 1,000 in total. */
 const DEFAULT_SAMPLES = { matrix: 200, left: 55 }[process.env['E2E_DEEP'] ?? ''] ?? 25;
@@ -73,7 +79,11 @@ async function openAll(page: Page): Promise<ConclavePage> {
 }
 
 /** Returns the mismatches that remain after the page has had time to update. */
-async function findPausedMismatches(page: Page, randomRun: RandomRun, first: PageSnapshot): Promise<readonly string[]> {
+async function findPausedMismatches(
+  page: Page,
+  randomRun: RandomRun,
+  first: PageSnapshot,
+): Promise<readonly string[]> {
   let snapshot = first;
   let found = findMismatches(snapshot, randomRun.run.at(snapshot.us));
   for (let again = 0; again < 3 && found.length > 0; again += 1) {
@@ -81,7 +91,10 @@ async function findPausedMismatches(page: Page, randomRun: RandomRun, first: Pag
     snapshot = await capturePageSnapshot(page);
     found = findMismatches(snapshot, randomRun.run.at(snapshot.us));
   }
-  const messages = [...found.map((lie) => lie.said), ...findCaptionErrors(snapshot, randomRun.sworn)];
+  const messages = [
+    ...found.map((lie) => lie.said),
+    ...findCaptionErrors(snapshot, randomRun.sworn),
+  ];
   return told(randomRun, snapshot, messages);
 }
 
@@ -97,10 +110,17 @@ async function findPlayingMismatches(page: Page, randomRun: RandomRun): Promise<
   );
 }
 
-function told(randomRun: RandomRun, { us }: PageSnapshot, messages: readonly string[]): readonly string[] {
+function told(
+  randomRun: RandomRun,
+  { us }: PageSnapshot,
+  messages: readonly string[],
+): readonly string[] {
   if (messages.length === 0) return [];
   const where = `${randomRun.name}, ${us / 1000} ms`;
-  return [...messages.map((lie) => `${where}: ${lie}`), `  to see it, open and seek: ${randomRun.fragment}`];
+  return [
+    ...messages.map((lie) => `${where}: ${lie}`),
+    `  to see it, open and seek: ${randomRun.fragment}`,
+  ];
 }
 
 for (let share = 0; share < SHARDS; share += 1) {
@@ -201,7 +221,9 @@ for (const [what, injection] of Object.entries(INJECTION_CASES)) {
       const snapshot = await capturePageSnapshot(page);
       const expectedStates = (await ReferenceRun.of(moment.scenario)).at(snapshot.us);
       const verifier = await CaptionVerifier.of(moment.scenario);
-      expect(findMismatches(snapshot, expectedStates).map(({ said: messages }) => messages)).toEqual([]);
+      expect(
+        findMismatches(snapshot, expectedStates).map(({ said: messages }) => messages),
+      ).toEqual([]);
       expect(findCaptionErrors(snapshot, verifier)).toEqual([]);
       for (const { lie, by, painted: told } of injection.lies(snapshot)) {
         const caught = [

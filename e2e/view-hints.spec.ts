@@ -17,10 +17,12 @@ const VIEW: ViewHints = {
   seats: { n2: [0.2, 0.7] },
 };
 
-test("a link restores the view settings and passes them on", async ({ page }) => {
+test('a link restores the view settings and passes them on', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const timeline = new TimelinePage(conclave);
-  await conclave.open(await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '7', view: VIEW }));
+  await conclave.open(
+    await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '7', view: VIEW }),
+  );
   await conclave.expectPlaying(false);
   await expect(page.getByRole('button', { name: /event 120$/ })).toBeVisible();
   await expect(page.getByText('200 ms/s')).toBeVisible();

@@ -28,11 +28,14 @@ async function wheelAt(page: Page, at: { x: number; y: number }, by: number): Pr
   await page.mouse.wheel(0, by);
 }
 
-test("the wheel zooms around the pointer within its limits", async ({ page }) => {
+test('the wheel zooms around the pointer within its limits', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await expect(conclave.button('Reset zoom')).toHaveCount(0);
-  const [home, initialDistance] = [await conclave.getNodeCenter('n3'), await getDistance(conclave, 'n3', 'n4')];
+  const [home, initialDistance] = [
+    await conclave.getNodeCenter('n3'),
+    await getDistance(conclave, 'n3', 'n4'),
+  ];
   await wheelAt(page, home, -400);
   await expect.poll(() => getDistance(conclave, 'n3', 'n4')).toBeGreaterThan(initialDistance * 1.6);
   const near = await conclave.getNodeCenter('n3');
@@ -41,7 +44,9 @@ test("the wheel zooms around the pointer within its limits", async ({ page }) =>
   );
   for (let turn = 0; turn < 8; turn += 1) await page.mouse.wheel(0, -900);
   await expect.poll(() => getDistance(conclave, 'n3', 'n4')).toBeGreaterThan(initialDistance * 5.9);
-  expect(await getDistance(conclave, 'n3', 'n4'), 'six times, no more').toBeLessThan(initialDistance * 6.1);
+  expect(await getDistance(conclave, 'n3', 'n4'), 'six times, no more').toBeLessThan(
+    initialDistance * 6.1,
+  );
   expect(await getSmallestFontSize(conclave)).toBeGreaterThanOrEqual(12.95);
   for (let turn = 0; turn < 12; turn += 1) await page.mouse.wheel(0, 900);
   await expect(conclave.button('Reset zoom')).toHaveCount(0);
@@ -49,7 +54,7 @@ test("the wheel zooms around the pointer within its limits", async ({ page }) =>
 });
 
 test(
-  "dragging the background pans without cutting links, and the button resets the zoom",
+  'dragging the background pans without cutting links, and the button resets the zoom',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -69,7 +74,9 @@ test(
     await expect(conclave.button('Reset zoom')).toBeVisible();
     const before = await conclave.getNodeCenter('n1');
     await drag(40, 30);
-    await expect.poll(async () => (await conclave.getNodeCenter('n1')).x).toBeCloseTo(before.x + 40, 0);
+    await expect
+      .poll(async () => (await conclave.getNodeCenter('n1')).x)
+      .toBeCloseTo(before.x + 40, 0);
     expect((await conclave.getNodeCenter('n1')).y).toBeCloseTo(before.y + 30, 0);
     await expect(conclave.leaders).toHaveCount(1);
     await conclave.button('Reset zoom').click();
@@ -80,7 +87,7 @@ test(
 );
 
 test(
-  "Z zooms to the selection, keeps the focused node visible and resets on a second press",
+  'Z zooms to the selection, keeps the focused node visible and resets on a second press',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
@@ -89,7 +96,9 @@ test(
     const initialDistance = await getDistance(conclave, 'n5', 'n6');
     await page.keyboard.press('5');
     await page.keyboard.press('z');
-    await expect.poll(() => getDistance(conclave, 'n5', 'n6')).toBeGreaterThan(initialDistance * 2.4);
+    await expect
+      .poll(() => getDistance(conclave, 'n5', 'n6'))
+      .toBeGreaterThan(initialDistance * 2.4);
     const stage = (await conclave.stage.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
     const isInView = async (id: string): Promise<boolean> => {
       const { x, y } = await conclave.getNodeCenter(id);
@@ -111,12 +120,18 @@ test(
 );
 
 test(
-  "zooming in shows node names in a large cluster, and is not stored in the link",
+  'zooming in shows node names in a large cluster, and is not stored in the link',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open(
-      await createShareLink({ v: 2, algorithm: 'raft', nodes: 50, seed: '3', initial: { leader: 'n1' } }),
+      await createShareLink({
+        v: 2,
+        algorithm: 'raft',
+        nodes: 50,
+        seed: '3',
+        initial: { leader: 'n1' },
+      }),
     );
     await conclave.pause();
     const middle = await conclave.getNodeCenter('n20');

@@ -52,7 +52,9 @@ async function compareEngine(engine, query) {
   const different = [];
   for (const [name, quarters] of Object.entries(golden)) {
     const result = found.find((candidate) => candidate.name === name);
-    const difference = result ? nodeEngine.describeCheckpointMismatch(quarters, result) : 'was not run';
+    const difference = result
+      ? nodeEngine.describeCheckpointMismatch(quarters, result)
+      : 'was not run';
     equal += quarters.hashes.filter((hash, quarter) => result?.hashes[quarter] === hash).length;
     if (difference !== null) different.push({ name, difference });
   }

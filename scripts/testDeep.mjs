@@ -39,7 +39,7 @@ const rounds = [
     [
       createVitestStage('faults', 'src/tests/fault-table', { CONCLAVE_DEEP: '1' }),
       createVitestStage('links', 'src/scenario', { CONCLAVE_DEEP_RUNS: LINK_RUNS }),
-      createVitestStage('sentences', 'src/narration/truth', { CONCLAVE_DEEP: '1' }),
+      createVitestStage('sentences', 'src/narration/captionAccuracy', { CONCLAVE_DEEP: '1' }),
     ],
   ],
   [

@@ -28,7 +28,7 @@ if (!(minutes > 0)) {
 /** @param {number} perMinute */
 const scale = (perMinute) => Math.ceil(perMinute * minutes);
 
-/** The unit tests that `npm test` skips, and those that it shortens: the latter import `amount.ts`. */
+/** The unit tests that `npm test` skips, and those that it shortens: the latter import `testDepth.ts`. */
 const runLongUnitTests = () =>
   runNode(
     [

@@ -19,7 +19,7 @@ function trackLongestBlock(): { longestMs: number } {
   return result;
 }
 
-test("the page stays responsive during 1,000 runs", async ({ page }) => {
+test('the page stays responsive during 1,000 runs', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const commands = [{ atMs: 1000, do: 'crash', node: 'leader' }] as const;
   const link = await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '3', commands });

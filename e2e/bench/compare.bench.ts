@@ -13,12 +13,14 @@ const FRAME_MS = 1000 / 60;
 /** A compared cluster must cost no more than a single one. The limits also allow for shared UI. */
 const MAX_COST_RATIO = { 2: 2, 3: 2.5 } as const;
 
-test("two compared clusters run at 60 fps", async ({ page }) => {
+test('two compared clusters run at 60 fps', async ({ page }) => {
   test.slow();
   await installFrameTimer(page);
   const conclave = new ConclavePage(page);
   const measure = async (clusters: number): Promise<FrameStats> => {
-    await conclave.openWithFullLoad(await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '3' }));
+    await conclave.openWithFullLoad(
+      await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '3' }),
+    );
     if (clusters > 1) {
       await page.keyboard.press('v');
       if (clusters > 2) await conclave.button('Add a third cluster').click();
@@ -34,10 +36,22 @@ test("two compared clusters run at 60 fps", async ({ page }) => {
     const ratio = taskMs / single.taskMs;
     const maxRatio = MAX_COST_RATIO[clusters];
     const name = `compare/${clusters} clusters`;
-    reportBenchmarkResult(`${name}, relative to one cluster`, ratio, '', `<= ${maxRatio}`, ratio <= maxRatio);
+    reportBenchmarkResult(
+      `${name}, relative to one cluster`,
+      ratio,
+      '',
+      `<= ${maxRatio}`,
+      ratio <= maxRatio,
+    );
     const frameShare = taskMs / FRAME_MS;
     const goal = clusters === 2 ? '<= 1' : '';
-    reportBenchmarkResult(`${name}, fraction of a frame`, frameShare, '', goal, clusters === 2 ? frameShare <= 1 : null);
+    reportBenchmarkResult(
+      `${name}, fraction of a frame`,
+      frameShare,
+      '',
+      goal,
+      clusters === 2 ? frameShare <= 1 : null,
+    );
     reportBenchmarkResult(`${name}/script median`, scriptMs.median, 'ms', '', null);
     reportBenchmarkResult(`${name}/frame rate`, fps, 'fps', '', null);
     expect.soft(ratio).toBeLessThanOrEqual(maxRatio);

@@ -87,7 +87,8 @@ const FRAMES_PER_ROUND = 300;
  */
 export async function measureBestOfThree(page: Page): Promise<FrameStats> {
   const rounds: FrameStats[] = [];
-  for (let round = 0; round < 3; round += 1) rounds.push(await measureFrames(page, FRAMES_PER_ROUND));
+  for (let round = 0; round < 3; round += 1)
+    rounds.push(await measureFrames(page, FRAMES_PER_ROUND));
   const getMin = (of: (one: FrameStats) => number): number => Math.min(...rounds.map(of));
   return {
     frames: FRAMES_PER_ROUND,

@@ -78,14 +78,19 @@ async function serve(root: string): Promise<{ readonly url: string; close(): Pro
   return { url: `http://127.0.0.1:${port}/`, close: () => server.close() };
 }
 
-test("time to interactive stays within budget relative to a minimal React page", async ({ browser }, info) => {
+test('time to interactive stays within budget relative to a minimal React page', async ({
+  browser,
+}, info) => {
   const bare = await serve(await buildBaselinePage(info.outputPath()));
   const ours = await serve(process.cwd());
   try {
     const times = { bare: [] as number[], ours: [] as number[] };
     // The first load of each page only warms the disk cache.
     for (let load = -1; load < LOADS; load += 1) {
-      const [one, other] = [await measureTimeToInteractive(browser, bare.url), await measureTimeToInteractive(browser, ours.url)];
+      const [one, other] = [
+        await measureTimeToInteractive(browser, bare.url),
+        await measureTimeToInteractive(browser, ours.url),
+      ];
       if (load >= 0) {
         times.bare.push(one);
         times.ours.push(other);
@@ -95,14 +100,20 @@ test("time to interactive stays within budget relative to a minimal React page",
     const ratio = appMs / baselineMs;
     reportBenchmarkResult('load/interactive, bare React', baselineMs, 'ms', '', null);
     reportBenchmarkResult('load/interactive, Conclave', appMs, 'ms', '', null);
-    reportBenchmarkResult('load/ratio to bare React', ratio, '', `<= ${MAX_BASELINE_RATIO}`, ratio <= MAX_BASELINE_RATIO);
+    reportBenchmarkResult(
+      'load/ratio to bare React',
+      ratio,
+      '',
+      `<= ${MAX_BASELINE_RATIO}`,
+      ratio <= MAX_BASELINE_RATIO,
+    );
     expect(ratio).toBeLessThanOrEqual(MAX_BASELINE_RATIO);
   } finally {
     await Promise.all([bare.close(), ours.close()]);
   }
 });
 
-test("the initial download stays within the size budget", async () => {
+test('the initial download stays within the size budget', async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [
     'scripts/checkBundleSize.mjs',
   ]).catch((failed: { stdout: string }) => failed);
@@ -161,7 +172,7 @@ async function settle(page: Page): Promise<void> {
   );
 }
 
-test("the layout does not shift after loading", async ({ page }) => {
+test('the layout does not shift after loading', async ({ page }) => {
   const shifts = await recordLayoutShifts(page);
   const conclave = new ConclavePage(page);
   await conclave.open();

@@ -4,7 +4,12 @@
  */
 import type { Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePage';
-import { measureHeapMb, createOneHourLink, timeLeaderBarSeeks, seekToEndOfHour } from '../support/longRun';
+import {
+  measureHeapMb,
+  createOneHourLink,
+  timeLeaderBarSeeks,
+  seekToEndOfHour,
+} from '../support/longRun';
 import { expect, test } from '../support/fixtures';
 import { reportBenchmarkResult } from './frameTiming';
 
@@ -27,7 +32,7 @@ async function takeLongestTaskMs(page: Page): Promise<number> {
   });
 }
 
-test("a one-hour run stays responsive and within the heap budget", async ({ page }) => {
+test('a one-hour run stays responsive and within the heap budget', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open(await createOneHourLink());
   await conclave.pause();
@@ -38,13 +43,22 @@ test("a one-hour run stays responsive and within the heap budget", async ({ page
   const seconds = (Date.now() - fromMs) / 1000;
   const computing = await takeLongestTaskMs(page);
   const after = await measureHeapMb(page);
-  const seekTimesMs = await timeLeaderBarSeeks(conclave, [0.31, 0.02, 0.77, 0.5, 0.85, 0.11, 0.64, 0.4, 0.23, 0.7]);
+  const seekTimesMs = await timeLeaderBarSeeks(
+    conclave,
+    [0.31, 0.02, 0.77, 0.5, 0.85, 0.11, 0.64, 0.4, 0.23, 0.7],
+  );
   const seeking = await takeLongestTaskMs(page);
   const end = await measureHeapMb(page);
 
   reportBenchmarkResult('hour/heap before', before.all, 'MB', '', null);
   reportBenchmarkResult('hour/time to simulate', seconds, 's', '', null);
-  reportBenchmarkResult('hour/longest task simulating', computing, 'ms', '<= 200', computing <= 200);
+  reportBenchmarkResult(
+    'hour/longest task simulating',
+    computing,
+    'ms',
+    '<= 200',
+    computing <= 200,
+  );
   reportBenchmarkResult('hour/objects', after.objects, 'MB', '', null);
   reportBenchmarkResult('hour/heap', after.all, 'MB', '<= 200', after.all <= 200);
   reportBenchmarkResult('hour/slowest of 10 seeks', Math.max(...seekTimesMs), 'ms', '', null);

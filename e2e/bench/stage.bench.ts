@@ -20,7 +20,13 @@ function checkFrameGoals(
   const isFast = scriptMs.median <= goals.scriptMs;
   const isTaskWithinGoal = goals.taskMs === undefined ? null : taskMs <= goals.taskMs;
   const isSmooth = goals.fps === null || fps >= goals.fps;
-  reportBenchmarkResult(`${name}/script median`, scriptMs.median, 'ms', `<= ${goals.scriptMs}`, isFast);
+  reportBenchmarkResult(
+    `${name}/script median`,
+    scriptMs.median,
+    'ms',
+    `<= ${goals.scriptMs}`,
+    isFast,
+  );
   reportBenchmarkResult(`${name}/script p95`, scriptMs.p95, 'ms', '', null);
   const taskGoal = goals.taskMs === undefined ? '' : `<= ${goals.taskMs}`;
   reportBenchmarkResult(`${name}/main-thread task`, taskMs, 'ms', taskGoal, isTaskWithinGoal);
@@ -36,7 +42,7 @@ function checkFrameGoals(
   expect(isSmooth, `${name}: frame rate`).toBe(true);
 }
 
-test("five nodes stay within the frame budget", async ({ page }) => {
+test('five nodes stay within the frame budget', async ({ page }) => {
   await installFrameTimer(page);
   const conclave = new ConclavePage(page);
   await conclave.open();
@@ -45,18 +51,30 @@ test("five nodes stay within the frame budget", async ({ page }) => {
 });
 
 for (const algorithm of SERVICE_ALGORITHMS) {
-  test(`${algorithm}: three replicas and five candidates stay within the frame budget`, async ({ page }) => {
+  test(`${algorithm}: three replicas and five candidates stay within the frame budget`, async ({
+    page,
+  }) => {
     await installFrameTimer(page);
     const conclave = new ConclavePage(page);
     await conclave.open(
-      await createShareLink({ v: 2, algorithm, nodes: 5, seed: '3', ...getServiceSettings(algorithm) }),
+      await createShareLink({
+        v: 2,
+        algorithm,
+        nodes: 5,
+        seed: '3',
+        ...getServiceSettings(algorithm),
+      }),
     );
     await conclave.expectPlaying(true);
-    checkFrameGoals(`stage/${algorithm}-3-5`, await measureBestOfThree(page), { scriptMs: 1, taskMs: 16.7, fps: null });
+    checkFrameGoals(`stage/${algorithm}-3-5`, await measureBestOfThree(page), {
+      scriptMs: 1,
+      taskMs: 16.7,
+      fps: null,
+    });
   });
 }
 
-test("50 nodes with 500 messages stay within the frame budget", async ({ page }) => {
+test('50 nodes with 500 messages stay within the frame budget', async ({ page }) => {
   // Heartbeats go to 49 followers every 50 ms and take about 250 ms, as do the replies.
   const scenario: Scenario = {
     v: 2,
@@ -80,10 +98,13 @@ test("50 nodes with 500 messages stay within the frame budget", async ({ page })
   }
   await conclave.button('Play').click();
   await expect(page.getByText(/^in flight: (4[5-9]|5[0-9])\d large$/)).toBeVisible();
-  checkFrameGoals('stage/raft-50-messages-500', await measureBestOfThree(page), { scriptMs: 2, fps: 57 });
+  checkFrameGoals('stage/raft-50-messages-500', await measureBestOfThree(page), {
+    scriptMs: 2,
+    fps: 57,
+  });
 });
 
-test("two seconds of playback cause no React commits in the cluster view", async ({ page }) => {
+test('two seconds of playback cause no React commits in the cluster view', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open(await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '3' }));
   await conclave.expectPlaying(true);

@@ -42,7 +42,7 @@ function reportFrameRate(name: string, { fps, scriptMs, taskMs }: FrameStats): b
   return fps >= 55;
 }
 
-test("the timeline keeps 55 fps with 100,000 events", async ({ page }) => {
+test('the timeline keeps 55 fps with 100,000 events', async ({ page }) => {
   await installFrameTimer(page);
   const conclave = new ConclavePage(page);
   const { fragment, event } = await findFirstMoment(SCENARIO, ({ events }) => events >= EVENTS);

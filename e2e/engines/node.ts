@@ -8,7 +8,11 @@ import { answer } from './answer';
 
 export { answer };
 export { describeCheckpointMismatch } from '../../src/tests/golden/checkpoints';
-export { toComparableRecording, formatDivergence, findFirstDivergence } from '../../src/session/divergence';
+export {
+  toComparableRecording,
+  formatDivergence,
+  findFirstDivergence,
+} from '../../src/session/divergence';
 
 /** The `workerData` value that identifies the script's worker thread. */
 const WORKER_DATA = 'conclave:engines';

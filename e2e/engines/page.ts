@@ -23,6 +23,6 @@ function runInWorker(question: EngineRequest): Promise<unknown> {
   return response.finally(() => worker.terminate());
 }
 
-/** `scripts/engines.mjs` calls these through `window.engines`. */
+/** `scripts/compareEngines.mjs` calls these through `window.engines`. */
 const engines = { page: answer, worker: runInWorker };
 Object.assign(window, { engines });

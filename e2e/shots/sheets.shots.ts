@@ -6,7 +6,16 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'playwright/test';
 import type { Viewport, Theme } from './picture';
-import { ALGORITHMS, getScreenshotPath, SCREENSHOT_FOLDER, NODE_COUNTS, VIEWPORTS, formatViewport, STATES, THEMES } from './picture';
+import {
+  ALGORITHMS,
+  getScreenshotPath,
+  SCREENSHOT_FOLDER,
+  NODE_COUNTS,
+  VIEWPORTS,
+  formatViewport,
+  STATES,
+  THEMES,
+} from './picture';
 
 interface Cell {
   readonly title: string;
@@ -14,9 +23,14 @@ interface Cell {
   readonly source: string;
 }
 
-const TRANSPARENT_PIXEL = 'data:image/gif;base64,R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7';
+const TRANSPARENT_PIXEL =
+  'data:image/gif;base64,R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7';
 
-async function loadCells(algorithm: string, size: Viewport, theme: Theme): Promise<readonly Cell[]> {
+async function loadCells(
+  algorithm: string,
+  size: Viewport,
+  theme: Theme,
+): Promise<readonly Cell[]> {
   const cells = STATES.flatMap((state) =>
     NODE_COUNTS.map((nodes) => ({
       title: `${algorithm} · ${state} · ${nodes} nodes · ${formatViewport(size)} · ${theme}`,
@@ -38,7 +52,9 @@ async function loadCells(algorithm: string, size: Viewport, theme: Theme): Promi
 for (const algorithm of ALGORITHMS) {
   for (const size of VIEWPORTS) {
     for (const theme of THEMES) {
-      test(`contact sheet for ${algorithm}, ${formatViewport(size)}, ${theme}`, async ({ page }) => {
+      test(`contact sheet for ${algorithm}, ${formatViewport(size)}, ${theme}`, async ({
+        page,
+      }) => {
         const cells = await loadCells(algorithm, size, theme);
         const wide = size.width < 600 ? 390 : 860;
         await page.setViewportSize({ width: NODE_COUNTS.length * (wide + 16) + 16, height: 1000 });

@@ -7,7 +7,14 @@ import { TimelinePage } from '../support/timelinePage';
 import { test } from '../support/fixtures';
 import type { ClusterState } from '../support/clusterStates';
 import type { Viewport } from './picture';
-import { ALGORITHMS, SCREENSHOT_FOLDER, showStateIfReachable, formatViewport, THEMES, emulateTheme } from './picture';
+import {
+  ALGORITHMS,
+  SCREENSHOT_FOLDER,
+  showStateIfReachable,
+  formatViewport,
+  THEMES,
+  emulateTheme,
+} from './picture';
 
 const DESKTOP: Viewport = { width: 1280, height: 800 };
 const PHONE: Viewport = { width: 390, height: 844 };

@@ -6,7 +6,14 @@ import { loadAlgorithm } from '../../src/algorithms/registry';
 import { findStateMoment } from '../support/clusterStates';
 import { test } from '../support/fixtures';
 import type { Viewport } from './picture';
-import { ALGORITHMS, getScreenshotPath, showMoment, formatViewport, THEMES, emulateTheme } from './picture';
+import {
+  ALGORITHMS,
+  getScreenshotPath,
+  showMoment,
+  formatViewport,
+  THEMES,
+  emulateTheme,
+} from './picture';
 
 const CASES: readonly (readonly [number, Viewport])[] = [
   [5, { width: 1280, height: 800 }],
@@ -31,7 +38,9 @@ for (const { id, variant } of VARIANTS) {
       await showMoment(page, await findStateMoment('election', id, nodes, { params: { variant } }));
       for (const theme of THEMES) {
         await emulateTheme(page, theme);
-        await page.screenshot({ path: getScreenshotPath(`${id}-${variant}`, 'election', nodes, size, theme) });
+        await page.screenshot({
+          path: getScreenshotPath(`${id}-${variant}`, 'election', nodes, size, theme),
+        });
       }
     });
   }

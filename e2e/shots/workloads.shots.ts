@@ -5,7 +5,14 @@
 import { WORKLOAD_ALGORITHM_PAIRS } from '../support/serviceScenarios';
 import { findStateMoment } from '../support/clusterStates';
 import { test } from '../support/fixtures';
-import { getScreenshotPath, showMoment, VIEWPORTS, formatViewport, THEMES, emulateTheme } from './picture';
+import {
+  getScreenshotPath,
+  showMoment,
+  VIEWPORTS,
+  formatViewport,
+  THEMES,
+  emulateTheme,
+} from './picture';
 
 for (const [kind, algorithm] of WORKLOAD_ALGORITHM_PAIRS) {
   for (const state of ['rest', 'election'] as const) {

@@ -32,7 +32,13 @@ function replaceCharacter(fragment: string, at: number): string {
 }
 
 export async function createBrokenLinks(): Promise<readonly BrokenLink[]> {
-  const good = await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '7', name: 'A good one' });
+  const good = await createShareLink({
+    v: 2,
+    algorithm: 'raft',
+    nodes: 5,
+    seed: '7',
+    name: 'A good one',
+  });
   const nested = `${'['.repeat(5000)}${']'.repeat(5000)}`;
   return [
     {
@@ -58,7 +64,11 @@ export async function createBrokenLinks(): Promise<readonly BrokenLink[]> {
     },
     { kind: 'no JSON', fragment: encodeText('{"scenario": '), says: /./ },
     { kind: 'a newer version', fragment: encodeScenario({ v: 99 }), says: /version|99/ },
-    { kind: 'an unknown algorithm', fragment: encodeScenario({ algorithm: 'cuckoo' }), says: /cuckoo/ },
+    {
+      kind: 'an unknown algorithm',
+      fragment: encodeScenario({ algorithm: 'cuckoo' }),
+      says: /cuckoo/,
+    },
     { kind: 'an unknown key', fragment: encodeScenario({ colour: 'red' }), says: /colour/ },
     { kind: 'too many nodes', fragment: encodeScenario({ nodes: 51 }), says: /50/ },
     { kind: 'a wrong type', fragment: encodeScenario({ nodes: 'five' }), says: /./ },

@@ -11,7 +11,13 @@ import type { KernelState, RunMoment } from './runMoments';
 import { getSelfDeclaredLeaders, findBestMoment } from './runMoments';
 import { getServiceSettings, getSteadyStateMs } from './serviceScenarios';
 
-export const CLUSTER_STATES = ['rest', 'election', 'partitioned', 'two-leaders', 'crashed'] as const;
+export const CLUSTER_STATES = [
+  'rest',
+  'election',
+  'partitioned',
+  'two-leaders',
+  'crashed',
+] as const;
 
 export type ClusterState = (typeof CLUSTER_STATES)[number];
 
@@ -26,7 +32,9 @@ function createPartition(atMs: number, nodes: number): Command {
 
 function getCommandsForState(state: ClusterState, atMs: number, nodes: number): readonly Command[] {
   if (state === 'rest') return [];
-  return [state === 'partitioned' || state === 'two-leaders' ? createPartition(atMs, nodes) : crash(atMs)];
+  return [
+    state === 'partitioned' || state === 'two-leaders' ? createPartition(atMs, nodes) : crash(atMs),
+  ];
 }
 
 /** Returns how far a message has traveled, from 0 to 1. */
@@ -47,14 +55,16 @@ interface MomentScorer {
 }
 
 function countMidFlight(us: number, list: readonly InFlightMessage[]): number {
-  return list.filter((one) => getFlightProgress(us, one) > 0.3 && getFlightProgress(us, one) < 0.9).length;
+  return list.filter((one) => getFlightProgress(us, one) > 0.3 && getFlightProgress(us, one) < 0.9)
+    .length;
 }
 
 /** Prefers moments with up to three election messages in mid-flight. */
 function createElectionScorer(nodes: number): MomentScorer {
   return {
     enough: Math.max(1, Math.min(3, nodes - 2)),
-    score: ({ us, world, story }) => (world.leaderships.length === 0 ? countMidFlight(us, story()) : 0),
+    score: ({ us, world, story }) =>
+      world.leaderships.length === 0 ? countMidFlight(us, story()) : 0,
   };
 }
 
@@ -67,19 +77,24 @@ function getScorer(state: ClusterState, nodes: number): MomentScorer {
   switch (state) {
     case 'rest':
       return createPredicateScorer(
-        ({ us, world, flights }) => world.leaderships.length === 1 && countMidFlight(us, flights()) > 0,
+        ({ us, world, flights }) =>
+          world.leaderships.length === 1 && countMidFlight(us, flights()) > 0,
       );
     case 'crashed':
       return createPredicateScorer(({ world }) => world.leaderships.length === 0);
     case 'election':
       return createElectionScorer(nodes);
     case 'partitioned':
-      return createPredicateScorer(({ us, world, flights }) => world.groups.length > 1 && countMidFlight(us, flights()) > 0);
+      return createPredicateScorer(
+        ({ us, world, flights }) => world.groups.length > 1 && countMidFlight(us, flights()) > 0,
+      );
     case 'two-leaders':
       // A new leader is established, and the old one does not know yet.
       return createPredicateScorer(
         ({ world }) =>
-          world.groups.length > 1 && getSelfDeclaredLeaders(world).length > 1 && world.leaderships.length > 0,
+          world.groups.length > 1 &&
+          getSelfDeclaredLeaders(world).length > 1 &&
+          world.leaderships.length > 0,
       );
   }
 }
@@ -110,12 +125,15 @@ export async function findStateIfReachable(
     seed: '3',
     // Large clusters start with a leader, because a cold start of many nodes behaves differently.
     ...(nodes > 9 &&
-      (await supportsInitialLeader(algorithm, extras.params)) && { initial: { leader: `n${nodes}` } }),
+      (await supportsInitialLeader(algorithm, extras.params)) && {
+        initial: { leader: `n${nodes}` },
+      }),
     ...(commands.length > 0 && { commands }),
     ...extras,
   };
   const { score, enough } = getScorer(state, nodes);
-  const scoreAfterFault = (instant: KernelState): number => (instant.us < faultMs * 1000 ? 0 : score(instant));
+  const scoreAfterFault = (instant: KernelState): number =>
+    instant.us < faultMs * 1000 ? 0 : score(instant);
   const found = await findBestMoment(scenario, scoreAfterFault, enough, SEARCH_LIMIT_US);
   if (found !== null || (state !== 'election' && state !== 'rest')) return found;
   return findBestMoment(plain, score, enough, SEARCH_LIMIT_US);

@@ -153,7 +153,9 @@ export class ConclavePage {
   /** Waits until the URL refers to the event shown on the page, and returns that position. */
   async waitForUrlPosition(): Promise<{ readonly event: number; readonly hash: string }> {
     await expect
-      .poll(async () => this.getLinkInUrl()?.at?.event === (await this.event()), { timeout: 10_000 })
+      .poll(async () => this.getLinkInUrl()?.at?.event === (await this.event()), {
+        timeout: 10_000,
+      })
       .toBe(true);
     const position = this.getLinkInUrl()?.at;
     if (position === undefined) throw new Error('the address lost its place');

@@ -41,7 +41,10 @@ export async function injectRenderError(page: Page, fault: RenderFault): Promise
 }
 
 /** For sections that render on load. Call after `installErrorInjection`. */
-export async function injectRenderErrorOnLoad(page: Page, { name, value }: RenderFault): Promise<void> {
+export async function injectRenderErrorOnLoad(
+  page: Page,
+  { name, value }: RenderFault,
+): Promise<void> {
   await page.addInitScript(
     ([attributeName, source]) => {
       (window as unknown as Window).broken = {

@@ -37,7 +37,10 @@ async function computePositionsInNode(
 }
 
 /** Steps forward and waits until the page reaches the position computed in Node. */
-async function stepAndExpectPosition(conclave: ConclavePage, { event, hash, us }: RunPosition): Promise<void> {
+async function stepAndExpectPosition(
+  conclave: ConclavePage,
+  { event, hash, us }: RunPosition,
+): Promise<void> {
   await conclave.page.getByRole('heading', { level: 1 }).click();
   for (let step = 0; step < EXTRA_EVENTS; step += 1) await conclave.page.keyboard.press('.');
   await expect
@@ -66,7 +69,10 @@ export async function expectReplay(
   if (decoded === null || algorithm === null) throw new Error('the address holds no run');
   const content = validateDecodedLink(decoded, algorithm);
   if (!content.ok) throw new Error(JSON.stringify(content.problems));
-  const [here, later] = await computePositionsInNode(content.value, [position.event, position.event + EXTRA_EVENTS]);
+  const [here, later] = await computePositionsInNode(content.value, [
+    position.event,
+    position.event + EXTRA_EVENTS,
+  ]);
   if (here === undefined || later === undefined) throw new Error('unreachable');
   expect(here.hash, 'the same hash in Node').toBe(position.hash);
 
@@ -74,10 +80,14 @@ export async function expectReplay(
   const recipient = new ConclavePage(other);
   await recipient.open(fragment);
   await expect(recipient.notices).toContainText(`up to event ${position.event}.`);
-  await expect.poll(() => recipient.getNodeLabels(), { message: 'the same words' }).toEqual(nodeLabels);
+  await expect
+    .poll(() => recipient.getNodeLabels(), { message: 'the same words' })
+    .toEqual(nodeLabels);
   await expect.poll(() => recipient.ms()).toBe(ms);
   await recipient.page.keyboard.press('End');
-  await expect.poll(() => recipient.getNodeLabels(), { message: 'the same words at the end' }).toEqual(nodeLabels);
+  await expect
+    .poll(() => recipient.getNodeLabels(), { message: 'the same words at the end' })
+    .toEqual(nodeLabels);
   await stepAndExpectPosition(recipient, later);
   await conclave.page.bringToFront();
   await stepAndExpectPosition(conclave, later);

@@ -16,7 +16,10 @@ export interface FoundStep {
 }
 
 /** Throws if no step matches. */
-export async function findFirstStep(scenario: Scenario, predicate: (step: Step) => boolean): Promise<FoundStep> {
+export async function findFirstStep(
+  scenario: Scenario,
+  predicate: (step: Step) => boolean,
+): Promise<FoundStep> {
   const algorithm = await loadAlgorithm(scenario.algorithm);
   if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
   const session = createSession(scenario, algorithm, undefined, () => []);

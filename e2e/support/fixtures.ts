@@ -45,7 +45,7 @@ export interface ConclaveFixtures {
   /** Patterns for the errors that this test causes on purpose. */
   readonly tolerated: readonly RegExp[];
   /** The errors seen so far, one line each. */
-  readonly troubles: readonly string[];
+  readonly errors: readonly string[];
   /** A key made from the test's context options. Tests with the same key share a context. */
   readonly looks: string;
 }
@@ -59,7 +59,7 @@ interface SharedContext {
    */
   readonly keeper: Page | null;
   /** The error list of the running test. */
-  troubles: string[];
+  errors: string[];
 }
 
 /** URL schemes that do not use the network. */
@@ -72,7 +72,7 @@ export const test = base.extend<ConclaveFixtures, { readonly kept: Map<string, S
   tolerated: [[], { option: true }],
 
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of the fixtures from this pattern
-  troubles: async ({}, use) => {
+  errors: async ({}, use) => {
     await use([]);
   },
 
@@ -95,7 +95,17 @@ export const test = base.extend<ConclaveFixtures, { readonly kept: Map<string, S
   },
 
   context: async (
-    { browser, kept, looks, isolatedContext, baseURL, speedFactor, runsIdleCallbacks, troubles, tolerated },
+    {
+      browser,
+      kept,
+      looks,
+      isolatedContext,
+      baseURL,
+      speedFactor,
+      runsIdleCallbacks,
+      errors,
+      tolerated,
+    },
     use,
   ) => {
     const key = `${speedFactor} ${runsIdleCallbacks} ${looks}`;
@@ -103,8 +113,8 @@ export const test = base.extend<ConclaveFixtures, { readonly kept: Map<string, S
       (isolatedContext ? undefined : kept.get(key)) ??
       (await newContext(browser, baseURL, { speedFactor, runsIdleCallbacks }, !isolatedContext));
     if (!isolatedContext) kept.set(key, one);
-    const seen = troubles as string[];
-    one.troubles = seen;
+    const seen = errors as string[];
+    one.errors = seen;
     await use(one.context);
     if (isolatedContext) await one.context.close();
     else await resetContext(one);
@@ -123,8 +133,8 @@ async function newContext(
   const context = await browser.newContext();
   const keeper = isShared ? await context.newPage() : null;
   await keeper?.goto(new URL('favicon.svg', baseURL).href);
-  const one: SharedContext = { context, keeper, troubles: [] };
-  await watchForErrors(context, new URL(baseURL).origin, (error) => one.troubles.push(error));
+  const one: SharedContext = { context, keeper, errors: [] };
+  await watchForErrors(context, new URL(baseURL).origin, (error) => one.errors.push(error));
   await context.addInitScript(speedUpClock, speedFactor);
   if (!runsIdleCallbacks) await context.addInitScript(delayIdleCallbacks);
   return one;

@@ -23,7 +23,11 @@ export const DESKTOP_MIN_SIZES: MinimumSizes = {
   hit: 24,
   clearOfPills: true,
 };
-export const PHONE_MIN_SIZES: MinimumSizes = { ...DESKTOP_MIN_SIZES, caption: 18, clearOfPills: false };
+export const PHONE_MIN_SIZES: MinimumSizes = {
+  ...DESKTOP_MIN_SIZES,
+  caption: 18,
+  clearOfPills: false,
+};
 
 /** The problems found, and the number of elements checked, so that an empty page cannot pass. */
 export interface LayoutReport {
@@ -106,7 +110,9 @@ function inspectLayout(sizes: MinimumSizes): LayoutReport {
     if (isEmpty(box)) continue;
     const scrolled = getVisibleBox(element, /auto|scroll/);
     if (scrolled.bottom - box.bottom > 2 || scrolled.right - box.right > 2) {
-      faults.push(`cut off: "${(element.textContent ?? '').trim().slice(0, 40)}" at ${formatBox(box)}`);
+      faults.push(
+        `cut off: "${(element.textContent ?? '').trim().slice(0, 40)}" at ${formatBox(box)}`,
+      );
     }
     textBoxes.push({
       ...box,
@@ -134,8 +140,15 @@ function inspectLayout(sizes: MinimumSizes): LayoutReport {
   for (const { text, px, kind, ...box } of textBoxes) {
     const minPx = Math.max(sizes.least, kind === 'pill' ? sizes.pills : 0);
     if (px < minPx - 0.05) faults.push(`too small: "${text}" (${kind}) has ${px} px of ${minPx}`);
-    if (box.left < -0.5 || box.top < -0.5 || box.right > viewportWidth + 0.5 || box.bottom > viewportHeight + 0.5) {
-      faults.push(`out of sight: "${text}" at ${formatBox(box)} of ${viewportWidth} ${viewportHeight}`);
+    if (
+      box.left < -0.5 ||
+      box.top < -0.5 ||
+      box.right > viewportWidth + 0.5 ||
+      box.bottom > viewportHeight + 0.5
+    ) {
+      faults.push(
+        `out of sight: "${text}" at ${formatBox(box)} of ${viewportWidth} ${viewportHeight}`,
+      );
     }
   }
   for (const caption of document.querySelectorAll('[data-caption]')) {
@@ -160,7 +173,8 @@ function inspectLayout(sizes: MinimumSizes): LayoutReport {
   const pills = textBoxes.filter(({ kind }) => kind === 'pill');
   const names = labels.filter(({ text }) => nodes.some(({ id }) => id === text));
   // In a large cluster, uninvolved nodes have small names on purpose.
-  const isSmallLabel = (name: TextBox): boolean => name.of.querySelector('.label-name.is-small') !== null;
+  const isSmallLabel = (name: TextBox): boolean =>
+    name.of.querySelector('.label-name.is-small') !== null;
   for (const { text, px } of names.filter(
     (name) => name.px < sizes.names - 0.05 && !isSmallLabel(name),
   )) {
@@ -213,7 +227,9 @@ function inspectLayout(sizes: MinimumSizes): LayoutReport {
     ),
   ].filter(
     (element) =>
-      isVisible(element) && !isScreenReaderOnly(element) && (!isInDialog || isInDialog.contains(element)),
+      isVisible(element) &&
+      !isScreenReaderOnly(element) &&
+      (!isInDialog || isInDialog.contains(element)),
   );
   const boxes: { name: string; box: Box; element: Element }[] = [];
   for (const element of controls) {
@@ -239,7 +255,9 @@ function inspectLayout(sizes: MinimumSizes): LayoutReport {
         box.top < -0.5 ||
         box.bottom > viewportHeight + 0.5
       ) {
-        faults.push(`out of sight: "${name}" at ${formatBox(fullBox)} of ${viewportWidth} ${viewportHeight}`);
+        faults.push(
+          `out of sight: "${name}" at ${formatBox(fullBox)} of ${viewportWidth} ${viewportHeight}`,
+        );
       }
       boxes.push({ name, box, element });
     }

@@ -47,7 +47,11 @@ export async function presentToEnd(
   const lesson = page.getByRole('complementary', { name: 'Lesson' });
   const correctAnswer = lesson.getByRole('listitem').filter({ hasText: 'Correct.' });
   const seen: string[] = [];
-  for (let presses = 0; presses < MAX_KEY_PRESSES && seen.at(-1) !== LESSON_END_HEADING; presses++) {
+  for (
+    let presses = 0;
+    presses < MAX_KEY_PRESSES && seen.at(-1) !== LESSON_END_HEADING;
+    presses++
+  ) {
     await readUpNext(notes);
     const title = (await lesson.getByRole('heading').textContent()) ?? '';
     if (!seen.includes(title)) {

@@ -50,7 +50,10 @@ export async function measureHeapMb(
 }
 
 /** Clicks the leader bar at each fraction of its width, and returns how many ms each seek took. */
-export async function timeLeaderBarSeeks(conclave: ConclavePage, fractions: readonly number[]): Promise<number[]> {
+export async function timeLeaderBarSeeks(
+  conclave: ConclavePage,
+  fractions: readonly number[],
+): Promise<number[]> {
   const { page, leaderBar } = conclave;
   const box = await leaderBar.boundingBox();
   if (box === null) throw new Error('no strip');

@@ -11,13 +11,19 @@ function getMenuItem(page: Page, name: MenuItemName): Locator {
 }
 
 /** Clicks each item of `path` in the open menu. */
-export async function selectMenuPathByMouse(page: Page, path: readonly MenuItemName[]): Promise<void> {
+export async function selectMenuPathByMouse(
+  page: Page,
+  path: readonly MenuItemName[],
+): Promise<void> {
   for (const name of path) await getMenuItem(page, name).click();
   await expect(page.getByRole('menu')).toHaveCount(0);
 }
 
 /** Selects each item of `path` in the open menu with the arrow keys and Enter. */
-export async function selectMenuPathByKeyboard(page: Page, path: readonly MenuItemName[]): Promise<void> {
+export async function selectMenuPathByKeyboard(
+  page: Page,
+  path: readonly MenuItemName[],
+): Promise<void> {
   for (const name of path) {
     const target = getMenuItem(page, name);
     await expect(target).toBeVisible();
@@ -50,14 +56,22 @@ export async function openNodeMenuByKeyboard(conclave: ConclavePage, id: string)
 }
 
 /** Clicks the link 40% of the way from `from` to `to`. */
-export async function openLinkMenuByMouse(conclave: ConclavePage, from: string, to: string): Promise<void> {
+export async function openLinkMenuByMouse(
+  conclave: ConclavePage,
+  from: string,
+  to: string,
+): Promise<void> {
   const [a, b] = [await conclave.getNodeCenter(from), await conclave.getNodeCenter(to)];
   await conclave.page.mouse.click(a.x + (b.x - a.x) * 0.4, a.y + (b.y - a.y) * 0.4);
   await expect(conclave.page.getByRole('menu', { name: /^Link/ })).toBeVisible();
 }
 
 /** Presses the digit of `from` and L, and then selects `to`. */
-export async function openLinkMenuByKeyboard(conclave: ConclavePage, from: string, to: string): Promise<void> {
+export async function openLinkMenuByKeyboard(
+  conclave: ConclavePage,
+  from: string,
+  to: string,
+): Promise<void> {
   await conclave.page.keyboard.press(from.slice(1));
   await expect(conclave.node(from)).toHaveAttribute('aria-pressed', 'true');
   await conclave.page.keyboard.press('l');

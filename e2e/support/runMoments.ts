@@ -62,7 +62,11 @@ export async function createShareLink(
   made?: Versions,
 ): Promise<string> {
   const algorithm = await loadScenarioAlgorithm(scenario);
-  const link = encodeLink({ scenario, ...(at && { at }), made: made ?? getCurrentVersions(algorithm) });
+  const link = encodeLink({
+    scenario,
+    ...(at && { at }),
+    made: made ?? getCurrentVersions(algorithm),
+  });
   if (!link.ok) throw new Error(`no link: ${JSON.stringify(link.problems)}`);
   return link.value;
 }

@@ -16,7 +16,8 @@ import { LOOPBACK, ROOT, exitWithError } from './project.mjs';
 export async function prepareClassroom({ port, source, host, commandName }) {
   const built = await import(pathToFileURL(join(ROOT, 'dist-cli/library.js')).href);
   /** @type {Classroom} */
-  const { LESSON_FILE, listLanAddresses, resolveStartContent, renderQrCode, createProcessIo } = built.classroom;
+  const { LESSON_FILE, listLanAddresses, resolveStartContent, renderQrCode, createProcessIo } =
+    built.classroom;
   const [first, ...others] = host === undefined ? listLanAddresses(networkInterfaces()) : [host];
   const address =
     first ??
@@ -24,7 +25,9 @@ export async function prepareClassroom({ port, source, host, commandName }) {
       'No local network was found. Connect to the same network as your students, or specify an address with --host.',
     );
   const opening =
-    source === undefined ? null : await resolveStartContent(source, createProcessIo(ROOT)).catch(exitOnCliError);
+    source === undefined
+      ? null
+      : await resolveStartContent(source, createProcessIo(ROOT)).catch(exitOnCliError);
   /** @param {string | undefined} lesson */
   const toServerOptions = (lesson) => ({
     ...(opening && { opening: opening.address }),

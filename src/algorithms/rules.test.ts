@@ -8,7 +8,12 @@ import { sampleTestCases } from '../lib/testing/testDepth';
 import { doesRuleApply } from '../sdk/conditions';
 import { isCompleteAlgorithm } from './testing/completeAlgorithms';
 import type { VariantUnderTest } from './testing/conformanceRuns';
-import { exerciseAllRules, allVariants, runToCompletion, createFaultyRunSpec } from './testing/conformanceRuns';
+import {
+  exerciseAllRules,
+  allVariants,
+  runToCompletion,
+  createFaultyRunSpec,
+} from './testing/conformanceRuns';
 
 /** Pairs of a rule ID and the function that evaluates its conditions. */
 type GuardEntries = readonly (readonly [string, RuleConditionTable[string]])[];
@@ -48,7 +53,8 @@ function assertGuardsMatchStep(guards: GuardEntries, step: Step, tally: Tally): 
     for (const guard of found ?? []) {
       const { text, value } = guard;
       const isWritten = text !== '' && !/undefined|NaN|object/.test(`${text} ${value}`);
-      if (!isWritten || !isConsistentWithValues(guard)) throw new Error(`${id} says "${text}", "${value}"`);
+      if (!isWritten || !isConsistentWithValues(guard))
+        throw new Error(`${id} says "${text}", "${value}"`);
     }
     if (found !== null) (applied.has(id) ? tally.held : tally.failed).add(id);
   }
@@ -80,38 +86,42 @@ function measureRuleCoverage(variant: VariantUnderTest): RuleCoverage {
   return { applied, tally, wrong };
 }
 
-describe.each(sampleTestCases(allVariants).map((variant) => [variant.name, variant] as const))('%s', (_, variant) => {
-  const { whole: baseAlgorithm, algorithm, guards } = variant;
-  let coverage: RuleCoverage | null = null;
-  const getCoverage = (): RuleCoverage => (coverage ??= measureRuleCoverage(variant));
+describe.each(sampleTestCases(allVariants).map((variant) => [variant.name, variant] as const))(
+  '%s',
+  (_, variant) => {
+    const { whole: baseAlgorithm, algorithm, guards } = variant;
+    let coverage: RuleCoverage | null = null;
+    const getCoverage = (): RuleCoverage => (coverage ??= measureRuleCoverage(variant));
 
-  it("applies every documented rule in some run, and no undocumented rule", () => {
-    const { applied } = getCoverage();
-    const written = algorithm.rules.map((rule) => rule.id);
-    expect(new Set(written).size).toBe(written.length);
-    for (const id of applied)
-      expect(written, `rule ${id} is applied but not written`).toContain(id);
-    for (const id of written) expect([...applied], `rule ${id} is never applied`).toContain(id);
-  }, 60_000);
+    it('applies every documented rule in some run, and no undocumented rule', () => {
+      const { applied } = getCoverage();
+      const written = algorithm.rules.map((rule) => rule.id);
+      expect(new Set(written).size).toBe(written.length);
+      for (const id of applied)
+        expect(written, `rule ${id} is applied but not written`).toContain(id);
+      for (const id of written) expect([...applied], `rule ${id} is never applied`).toContain(id);
+    }, 60_000);
 
-  it("has conditions for every rule, which all hold exactly when the rule is applied", () => {
-    // Include the rules of every variant that defines its own.
-    const all = [baseAlgorithm, algorithm, ...Object.values(baseAlgorithm.variants ?? {})];
-    const ids = new Set(all.flatMap(({ rules = [] }) => rules.map(({ id }) => id)));
-    expect(Object.keys(guards).sort()).toEqual([...ids].sort());
-    const { tally, wrong } = getCoverage();
-    if (wrong !== null) throw wrong;
-    const asked = Object.entries(guards);
-    const see = (step: Step): void => assertGuardsMatchStep(asked, step, tally);
-    const slow = { disk: { loUs: 0, hiUs: 4000 } };
-    for (const seed of ['g1', 'g2', 'g3']) runToCompletion(createFaultyRunSpec(variant, 5, seed, slow), see);
-    runToCompletion(createFaultyRunSpec(variant, 1, 'g1', slow), see);
-    expect(tally.steps).toBeGreaterThan(isCompleteAlgorithm(algorithm.id) ? 1500 : 0);
-    for (const { id } of algorithm.rules)
-      expect([...tally.held], `${id} never holds`).toContain(id);
-    if (!isCompleteAlgorithm(algorithm.id)) return;
-    // A condition that cannot fail explains nothing, so a fair share of the rules must also have
-    // been rejected.
-    expect(tally.failed.size).toBeGreaterThan(tally.held.size / 3);
-  }, 60_000);
-});
+    it('has conditions for every rule, which all hold exactly when the rule is applied', () => {
+      // Include the rules of every variant that defines its own.
+      const all = [baseAlgorithm, algorithm, ...Object.values(baseAlgorithm.variants ?? {})];
+      const ids = new Set(all.flatMap(({ rules = [] }) => rules.map(({ id }) => id)));
+      expect(Object.keys(guards).sort()).toEqual([...ids].sort());
+      const { tally, wrong } = getCoverage();
+      if (wrong !== null) throw wrong;
+      const asked = Object.entries(guards);
+      const see = (step: Step): void => assertGuardsMatchStep(asked, step, tally);
+      const slow = { disk: { loUs: 0, hiUs: 4000 } };
+      for (const seed of ['g1', 'g2', 'g3'])
+        runToCompletion(createFaultyRunSpec(variant, 5, seed, slow), see);
+      runToCompletion(createFaultyRunSpec(variant, 1, 'g1', slow), see);
+      expect(tally.steps).toBeGreaterThan(isCompleteAlgorithm(algorithm.id) ? 1500 : 0);
+      for (const { id } of algorithm.rules)
+        expect([...tally.held], `${id} never holds`).toContain(id);
+      if (!isCompleteAlgorithm(algorithm.id)) return;
+      // A condition that cannot fail explains nothing, so a fair share of the rules must also have
+      // been rejected.
+      expect(tally.failed.size).toBeGreaterThan(tally.held.size / 3);
+    }, 60_000);
+  },
+);

@@ -52,5 +52,7 @@ export function parseChoice<T extends string>(
   const found = choices.find((choice) => choice === text);
   if (found !== undefined) return found;
   const list = `${choices.slice(0, -1).join(', ')} or ${choices.at(-1)}`;
-  throw createUsageError(`--${name} must be ${list}, not '${text}'.${formatSuggestion(text, choices)}`);
+  throw createUsageError(
+    `--${name} must be ${list}, not '${text}'.${formatSuggestion(text, choices)}`,
+  );
 }

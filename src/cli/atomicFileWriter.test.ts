@@ -13,7 +13,7 @@ const folder = mkdtempSync(join(tmpdir(), 'sink-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 
-it("replaces a file only when the new one is complete", async () => {
+it('replaces a file only when the new one is complete', async () => {
   writeFileSync(join(folder, 'old.csv'), 'old');
   chmodSync(join(folder, 'old.csv'), 0o640);
   symlinkSync('old.csv', join(folder, 'link.csv'));
@@ -29,7 +29,7 @@ it("replaces a file only when the new one is complete", async () => {
   expect(readdirSync(folder).sort()).toEqual(['link.csv', 'old.csv']);
 });
 
-it("creates an empty file and writes directly to a device", async () => {
+it('creates an empty file and writes directly to a device', async () => {
   await (await openAtomicWriter(join(folder, 'empty.csv'))).close();
   expect(read('empty.csv')).toBe('');
   const device = await openAtomicWriter('/dev/null');
@@ -38,7 +38,9 @@ it("creates an empty file and writes directly to a device", async () => {
   expect(statSync('/dev/null').isFile()).toBe(false);
 });
 
-it("rejects an unwritable path when it is opened", async () => {
-  await expect(openAtomicWriter(join(folder, 'none', 'x.csv'))).rejects.toMatchObject({ code: 'ENOENT' });
+it('rejects an unwritable path when it is opened', async () => {
+  await expect(openAtomicWriter(join(folder, 'none', 'x.csv'))).rejects.toMatchObject({
+    code: 'ENOENT',
+  });
   await expect(openAtomicWriter(folder)).rejects.toMatchObject({ code: 'EISDIR' });
 });

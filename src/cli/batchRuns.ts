@@ -27,12 +27,22 @@ export interface BatchRunOptions {
 }
 
 /** Parses `--runs`, `--first-seed` and `--jobs`. */
-export function parseBatchRunOptions(subcommand: string, options: CliArgs['options']): BatchRunOptions {
+export function parseBatchRunOptions(
+  subcommand: string,
+  options: CliArgs['options'],
+): BatchRunOptions {
   if (options['runs'] === undefined) {
-    throw createUsageError(`'${subcommand}' requires --runs <n>, the number of runs. For example: --runs 1000`);
+    throw createUsageError(
+      `'${subcommand}' requires --runs <n>, the number of runs. For example: --runs 1000`,
+    );
   }
   const runs = parseIntegerOption('runs', options['runs'], 1, RUNS_MAX);
-  const firstSeed = parseIntegerOption('first-seed', options['first-seed'] ?? '1', 0, FIRST_SEED_MAX);
+  const firstSeed = parseIntegerOption(
+    'first-seed',
+    options['first-seed'] ?? '1',
+    0,
+    FIRST_SEED_MAX,
+  );
   const defaultJobs = String(Math.min(JOBS_MAX, availableParallelism()));
   const workers = parseIntegerOption('jobs', options['jobs'] ?? defaultJobs, 1, JOBS_MAX);
   return { runs, firstSeed, workers };

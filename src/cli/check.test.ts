@@ -43,11 +43,13 @@ afterEach(() => {
 });
 
 describe('check', () => {
-  it("fuzzes every algorithm and prints a report for each", async () => {
+  it('fuzzes every algorithm and prints a report for each', async () => {
     // One run is enough to test the subcommand. `npm run test:deep` runs 2,000 per algorithm.
     const { code, reports, said: stderr } = await check('--runs', '1', '--jobs', '1');
     expect(code).toBe(0);
-    expect(reports.map(({ algorithm }) => algorithm)).toEqual(algorithmRegistry.map(({ id }) => id));
+    expect(reports.map(({ algorithm }) => algorithm)).toEqual(
+      algorithmRegistry.map(({ id }) => id),
+    );
     for (const report of reports) {
       expect(report).toMatchObject({ runs: 1, firstSeed: 1, verdicts: { fine: 1 }, failures: [] });
       expect(report.hash).toMatch(/^[0-9a-f]{32}$/);
@@ -55,7 +57,7 @@ describe('check', () => {
     expect(stderr).toContain('raft: 1 run, 0 failed');
   });
 
-  it("gives the same report for the same algorithm and first seed", async () => {
+  it('gives the same report for the same algorithm and first seed', async () => {
     const cliArgs = ['--runs', '3', '--algorithm', 'bully', '--first-seed', '40', '--jobs', '1'];
     const { code, reports } = await check(...cliArgs);
     expect(code).toBe(0);
@@ -70,7 +72,7 @@ describe('check', () => {
     ['nondeterminism', 13],
     ['budget', 15],
   ])(
-    "reports a %s failure with exit code %d and a command that reproduces it",
+    'reports a %s failure with exit code %d and a command that reproduces it',
     async (verdict, code) => {
       const failure = {
         seed: '17',
@@ -101,7 +103,7 @@ describe('check', () => {
     },
   );
 
-  it("exits 14 if the swarm has a coverage gap", async () => {
+  it('exits 14 if the swarm has a coverage gap', async () => {
     const batch = {
       hashes: Array.from({ length: 200 }, String),
       events: 9,
@@ -118,7 +120,7 @@ describe('check', () => {
     expect(outcome.reports[0]?.unseen).not.toContain('do:crash');
   });
 
-  it("exits 12 if too many runs recover slowly", async () => {
+  it('exits 12 if too many runs recover slowly', async () => {
     const settled = [
       ...Array.from({ length: 190 }, () => 1),
       ...Array.from({ length: 10 }, () => 20),
@@ -136,7 +138,7 @@ describe('check', () => {
     expect((await check('--algorithm', 'raft')).code).toBe(12);
   });
 
-  it("reports a fault experiment without its expected effect and exits 14", async () => {
+  it('reports a fault experiment without its expected effect and exits 14', async () => {
     const batch = {
       hashes: ['0'],
       events: 9,
@@ -210,7 +212,7 @@ describe('check', () => {
     [['--algorithm', 'tao'], /Unknown algorithm 'tao'\. Choose from: raft, bully, ring\b/],
     [['--jobs', 'x'], /--jobs must be an integer/],
     [['raft'], /Too many arguments for 'check'/],
-  ])("rejects %j", async (argv, pattern) => {
+  ])('rejects %j', async (argv, pattern) => {
     const { code, said: stderr } = await check(...argv);
     expect(code).toBe(1);
     expect(stderr).toMatch(pattern);

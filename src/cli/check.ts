@@ -78,7 +78,10 @@ async function runSwarm(
   const batches = await pool<SwarmBatch>('swarm', jobs);
   const properties = await loadProperties(algorithm.id, workload);
   const report = buildSwarmReport(algorithm, properties, firstSeed, batches);
-  const failures = report.failures.map((one) => ({ ...one, command: replaceProgramName(one.command) }));
+  const failures = report.failures.map((one) => ({
+    ...one,
+    command: replaceProgramName(one.command),
+  }));
   return { ...report, failures };
 }
 
@@ -197,7 +200,12 @@ function runCoverage(
 export async function runCheckCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { options } = args;
   const runs = parseIntegerOption('runs', options['runs'] ?? String(DEFAULT_RUNS), 1, RUNS_MAX);
-  const firstSeed = parseIntegerOption('first-seed', options['first-seed'] ?? '1', 0, FIRST_SEED_MAX);
+  const firstSeed = parseIntegerOption(
+    'first-seed',
+    options['first-seed'] ?? '1',
+    0,
+    FIRST_SEED_MAX,
+  );
   const defaultJobs = String(Math.min(JOBS_MAX, availableParallelism()));
   const workers = parseIntegerOption('jobs', options['jobs'] ?? defaultJobs, 1, JOBS_MAX);
   const kind = options['workload'];
@@ -222,7 +230,8 @@ export async function runCheckCommand(args: CliArgs, io: CliIo): Promise<ExitCod
   // A very small `--runs` is meant to reproduce specific trials, so the coverage checks are
   // skipped.
   const seedsASide = Math.min(runs, SEEDS_MAX);
-  const teach = runs < MIN_COVERAGE_SEEDS ? [] : await runCoverage(algorithms, seedsASide, workers, io);
+  const teach =
+    runs < MIN_COVERAGE_SEEDS ? [] : await runCoverage(algorithms, seedsASide, workers, io);
   log(teach.flatMap(formatCoverage));
   if (teach.some(({ rows }) => rows.some(hasFailed))) codes.add(EXIT_CODES.weak);
   const note = `Note: There were too few runs to judge coverage of rare rules. Use --runs ${COVERAGE_RUNS} or more.`;
@@ -231,6 +240,8 @@ export async function runCheckCommand(args: CliArgs, io: CliIo): Promise<ExitCod
     summarize: () => summarize(swarm, teach),
     findings: runs < COVERAGE_RUNS ? [note] : [],
   });
-  const mostSevere = [...EXIT_CODE_BY_VERDICT.map(([, code]) => code), EXIT_CODES.weak].find((code) => codes.has(code));
+  const mostSevere = [...EXIT_CODE_BY_VERDICT.map(([, code]) => code), EXIT_CODES.weak].find(
+    (code) => codes.has(code),
+  );
   return mostSevere ?? EXIT_CODES.fine;
 }

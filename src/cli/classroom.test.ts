@@ -20,14 +20,14 @@ function file(name: string, document: object): string {
 
 const io = createProcessIo(process.cwd());
 
-describe("classroom URL", () => {
+describe('classroom URL', () => {
   const at = (address: string, family: 'IPv4' | 'IPv6' = 'IPv4') => ({
     address,
     family,
     internal: address.startsWith('127.'),
   });
 
-  it("lists reachable addresses, most likely first", () => {
+  it('lists reachable addresses, most likely first', () => {
     const interfaces = {
       lo: [at('127.0.0.1')],
       docker0: [at('172.17.0.1')],
@@ -41,7 +41,7 @@ describe("classroom URL", () => {
     expect(listLanAddresses({ lo: [at('127.0.0.1')], gone: undefined })).toEqual([]);
   });
 
-  it("renders as a QR code with three finder patterns", () => {
+  it('renders as a QR code with three finder patterns', () => {
     const rows = renderQrCode('http://192.168.1.5:4173/').flatMap((line) => {
       const cells = [...line.matchAll(/\[(\d+);(\d+)m▀/g)];
       const draw = (half: 1 | 2, dark: string) =>
@@ -57,8 +57,8 @@ describe("classroom URL", () => {
   });
 });
 
-describe("startup content", () => {
-  it("accepts a scenario from the library, a file or a share link", async () => {
+describe('startup content', () => {
+  it('accepts a scenario from the library, a file or a share link', async () => {
     const ready = await resolveStartContent('raft/split-vote', io);
     const read = await loadScenarioLink(ready.address);
     expect(read.ok && read.value.scenario.name).toBe('Split vote');
@@ -79,8 +79,10 @@ describe("startup content", () => {
     expect((await resolveStartContent('raft', io)).lesson?.forClass).toContain('"scenes"');
   });
 
-  it("explains why an unknown name or an invalid lesson is rejected", async () => {
-    await expect(resolveStartContent('nix', io)).rejects.toThrow(/scenario or lesson is named 'nix'.*list/s);
+  it('explains why an unknown name or an invalid lesson is rejected', async () => {
+    await expect(resolveStartContent('nix', io)).rejects.toThrow(
+      /scenario or lesson is named 'nix'.*list/s,
+    );
     const broken = file('broken.json', { v: 1, title: 'Mine', scenes: [] });
     await expect(resolveStartContent(broken, io)).rejects.toThrow(/scenes/);
   });

@@ -15,7 +15,12 @@ import type { Result, Scenario } from '../scenario/types';
 import { getCurrentVersions } from '../scenario/versions';
 import { createInvalidInputError } from './exitCodes';
 import type { CliIo } from './io';
-import { createNotFoundError, openLessonSource, openScenarioSource, readIfExists } from './inputSource';
+import {
+  createNotFoundError,
+  openLessonSource,
+  openScenarioSource,
+  readIfExists,
+} from './inputSource';
 
 export { createProcessIo } from './io';
 
@@ -24,7 +29,8 @@ type Interfaces = NodeJS.Dict<
 >;
 
 /** Container, virtual machine and VPN interfaces, which students are unlikely to reach. */
-const VIRTUAL_INTERFACE_PATTERN = /^(docker|veth|br-|virbr|vbox|vmnet|vethernet|tun|tap|utun|wg|tailscale|zt)/i;
+const VIRTUAL_INTERFACE_PATTERN =
+  /^(docker|veth|br-|virbr|vbox|vmnet|vethernet|tun|tap|utun|wg|tailscale|zt)/i;
 
 /**
  * A lower rank means that students are more likely to reach the address. Private home and school
@@ -93,7 +99,10 @@ function createLessonContent({ lesson }: LoadedLesson): StartContent {
   };
 }
 
-function createScenarioContent({ scenario, algorithm }: Parameters<typeof createShareLink>[0], name: string): StartContent {
+function createScenarioContent(
+  { scenario, algorithm }: Parameters<typeof createShareLink>[0],
+  name: string,
+): StartContent {
   const link = createShareLink({ scenario, algorithm });
   if (!link.ok) throw createInvalidInputError(name, link.problems, 'converted to a share link');
   return { address: link.value };
@@ -118,7 +127,8 @@ function isLesson(text: string): boolean {
  */
 export async function resolveStartContent(name: string, io: CliIo): Promise<StartContent> {
   if (looksLikeLessonLink(name)) return createLessonContent(await openLessonSource(name, io));
-  if (looksLikeScenarioLink(name)) return createScenarioContent(await openScenarioSource(name, io), 'The scenario');
+  if (looksLikeScenarioLink(name))
+    return createScenarioContent(await openScenarioSource(name, io), 'The scenario');
   const text = await readIfExists(name, io);
   if (text !== null && isLesson(text)) {
     const read = await readLessonText(text);
@@ -130,5 +140,8 @@ export async function resolveStartContent(name: string, io: CliIo): Promise<Star
   const lessons = await loadLessonCatalog();
   const entry = lessons.find(({ id }) => id === name);
   if (entry !== undefined) return createLessonContent(await entry.load());
-  throw createNotFoundError(name, 'scenario or lesson', [...lessons, ...(await loadScenarioLibrary())]);
+  throw createNotFoundError(name, 'scenario or lesson', [
+    ...lessons,
+    ...(await loadScenarioLibrary()),
+  ]);
 }

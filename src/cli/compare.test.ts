@@ -59,7 +59,7 @@ async function compare(...argv: readonly string[]) {
 }
 
 describe('compare', () => {
-  it("injects the fault at the same time once all clusters have a leader, and links every row to its run", async () => {
+  it('injects the fault at the same time once all clusters have a leader, and links every row to its run', async () => {
     const { code, said, clusters } = await compare(
       'bully.json',
       'slow.json',
@@ -82,7 +82,9 @@ describe('compare', () => {
       expect(compared?.leaderlessMs).toBe(other?.perRun[index]?.downtimeMs);
     }
     for (const row of clusters.flatMap(({ perRun }) => perRun.slice(0, 2))) {
-      const { traceHash, elections } = JSON.parse((await runInMemory('run', row.link)).out) as Summary;
+      const { traceHash, elections } = JSON.parse(
+        (await runInMemory('run', row.link)).out,
+      ) as Summary;
       expect(traceHash).toBe(row.traceHash);
       expect(elections.at(-1)?.endMs).toBe(row.endMs);
     }
@@ -108,7 +110,7 @@ describe('compare', () => {
     }
   });
 
-  it("stops waiting for a cluster that never recovers and reports it", async () => {
+  it('stops waiting for a cluster that never recovers and reports it', async () => {
     const { clusters, said } = await compare('halves.json', 'halves.json', '--runs', '2');
     expect(clusters.map(({ neverRecovered }) => neverRecovered)).toEqual([2, 2]);
     expect(clusters[0]?.measures.compared?.splitBrainMs).toMatchObject({
@@ -131,7 +133,7 @@ describe('compare', () => {
       2,
       /^raft\.json cannot be run with the faults .*"n4"/s,
     ],
-  ])("rejects %j", async (argv, code, pattern) => {
+  ])('rejects %j', async (argv, code, pattern) => {
     const outcome = await runInMemory('compare', ...argv);
     expect(outcome).toMatchObject({ code, out: '' });
     expect(outcome.said).toMatch(pattern);
@@ -168,7 +170,7 @@ describe('sweep', () => {
     expect(said).toContain('loss=0: The cluster never recovered from split brain in 2 of 2 runs.');
   });
 
-  it("reports percentiles for each value of nodes, loss or a parameter", async () => {
+  it('reports percentiles for each value of nodes, loss or a parameter', async () => {
     const nodes = await points('bully.json', '--over', 'nodes=3,6', '--until', '3000', '--vary');
     expect([nodes.code, nodes.points.map(({ value }) => value)]).toEqual([0, [3, 6]]);
     const [few, many] = nodes.points.map(({ measures }) => measures['messages']?.p50 ?? 0);
@@ -187,7 +189,7 @@ describe('sweep', () => {
     [['--over', 'nodes'], 1, /^--over must be a parameter name and a list of values/],
     [['--over', 'nodes=0'], 2, /^The scenario with nodes=0 .*too small/s],
     [['--over', 'colour=red'], 2, /^The scenario with colour="red" cannot be run/],
-  ])("rejects %j", async (argv, code, pattern) => {
+  ])('rejects %j', async (argv, code, pattern) => {
     const outcome = await runInMemory('sweep', 'raft.json', '--runs', '2', ...argv);
     expect(outcome).toMatchObject({ code, out: '' });
     expect(outcome.said).toMatch(pattern);

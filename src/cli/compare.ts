@@ -19,21 +19,36 @@ import type { CliIo } from './io';
 import { printOutput } from './output';
 import { summarizeComparison } from './summaries';
 import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
-import { formatOutcomes, formatRunFraction, formatStoppedRuns, parseBatchRunOptions, createJobRunner } from './batchRuns';
+import {
+  formatOutcomes,
+  formatRunFraction,
+  formatStoppedRuns,
+  parseBatchRunOptions,
+  createJobRunner,
+} from './batchRuns';
 import { printJsonWithRows } from './jsonRows';
 import { openScenarioSource } from './inputSource';
 
 /**
  * Throws if the faults of the first scenario refer to something that this cluster does not have.
  */
-function validateWithSharedFaults(scenario: Scenario, { algorithm }: LoadedScenario, name: string): Scenario {
+function validateWithSharedFaults(
+  scenario: Scenario,
+  { algorithm }: LoadedScenario,
+  name: string,
+): Scenario {
   const result = validateScenario(scenario, algorithm, 'link');
   if (result.ok) return result.value;
   throw createInvalidInputError(name, result.problems, 'run with the faults of the first scenario');
 }
 
 /** Gives each further cluster an initial leader that it can elect. The first one keeps the start that its faults assume. */
-function chooseStart(cluster: LoadedScenario, first: LoadedScenario, name: string, io: CliIo): Scenario {
+function chooseStart(
+  cluster: LoadedScenario,
+  first: LoadedScenario,
+  name: string,
+  io: CliIo,
+): Scenario {
   const scenario = cluster === first ? first.scenario : makeStartReachable(cluster, first);
   const [given, used] = [cluster.scenario.initial?.leader, scenario.initial?.leader];
   if (used !== given) {
@@ -84,7 +99,9 @@ function printJson(
 export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options, flags } = args;
   if (given.length < 2 || given.length > MAX_COMPARED_CLUSTERS) {
-    throw createUsageError(`'compare' requires 2 to ${MAX_COMPARED_CLUSTERS} scenarios, but got ${given.length}.`);
+    throw createUsageError(
+      `'compare' requires 2 to ${MAX_COMPARED_CLUSTERS} scenarios, but got ${given.length}.`,
+    );
   }
   const names = given.map((source, index) =>
     source === '-' || looksLikeScenarioLink(source) ? `Scenario ${index + 1}` : source,
@@ -97,13 +114,18 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
     loaded.map((one, index) => chooseStart(one, loaded[0] ?? one, names[index] ?? '', io)),
     algorithms,
     flags.has('vary'),
-  ).map((scenario, index) => validateWithSharedFaults(scenario, loaded[index] as LoadedScenario, names[index] ?? ''));
+  ).map((scenario, index) =>
+    validateWithSharedFaults(scenario, loaded[index] as LoadedScenario, names[index] ?? ''),
+  );
   if (loaded.slice(1).some(({ scenario: { commands = [] } }) => commands.length > 0)) {
     io.say(
       `Note: The commands in ${names[0]} are applied to every cluster. Commands in the other scenarios are ignored.`,
     );
   }
-  const comparison = await runComparison({ scenarios, ...seeds }, createJobRunner(workers, seeds.runs, io));
+  const comparison = await runComparison(
+    { scenarios, ...seeds },
+    createJobRunner(workers, seeds.runs, io),
+  );
   const { clusters, stopped } = comparison;
   const isDistinct = new Set(algorithms.map(({ id }) => id)).size === algorithms.length;
   const series = clusters.map(({ scenario, measures }, index) => ({

@@ -33,7 +33,11 @@ type Texts = { readonly [key: string]: string };
 /** `algorithms`: prints the ID, name and main idea of each algorithm. */
 export async function runAlgorithmsCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const list = await Promise.all(
-    algorithmRegistry.map(async ({ id, name, load }) => ({ id, name, idea: (await load()).algorithm.idea })),
+    algorithmRegistry.map(async ({ id, name, load }) => ({
+      id,
+      name,
+      idea: (await load()).algorithm.idea,
+    })),
   );
   const rows = list.map(({ id, idea }) => [id, idea]);
   printOutput(args, io, { json: list, summarize: (width) => formatTable(rows, width) });
@@ -107,9 +111,10 @@ function describeParams(algorithm: Algorithm) {
 
 /** Lists the rules of all variants, without duplicates. */
 function describeRules(algorithm: Algorithm): readonly object[] {
-  const rules = [algorithm, ...listAlgorithmVariants(algorithm).map(({ variant }) => variant)].flatMap(
-    (one) => one.rules,
-  );
+  const rules = [
+    algorithm,
+    ...listAlgorithmVariants(algorithm).map(({ variant }) => variant),
+  ].flatMap((one) => one.rules);
   return rules
     .filter((rule, at) => rules.findIndex(({ id }) => id === rule.id) === at)
     .map(({ id, source, group, lines }) => ({ id, source, group, lines }));
@@ -171,7 +176,9 @@ export function describeAlgorithm(algorithm: Algorithm, properties: readonly Pro
     requests: supportsClientRequests(algorithm),
     rules: describeRules(algorithm),
     ...(algorithm.variants !== undefined && {
-      forms: listAlgorithmVariants(algorithm).map(({ name, variant }) => describeVariant(name, variant)),
+      forms: listAlgorithmVariants(algorithm).map(({ name, variant }) =>
+        describeVariant(name, variant),
+      ),
     }),
     properties: describeProperties(properties),
     scenarios: describeScenarios(getAlgorithmPresets(algorithm), getTextsWithPresets(algorithm)),
@@ -183,7 +190,8 @@ export function describeAlgorithm(algorithm: Algorithm, properties: readonly Pro
  * algorithm.
  */
 async function describeWorkload(kind: string) {
-  const { version, idea, params, app, kinds, rules, presentation, presets } = await loadWorkload(kind);
+  const { version, idea, params, app, kinds, rules, presentation, presets } =
+    await loadWorkload(kind);
   const texts = presentation.texts.en;
   const parts = [app, ...Object.values(kinds).map((one) => one.parts[WORKLOAD_LAYER])];
   // Exclude the properties of the underlying algorithm, which are listed with that algorithm.
@@ -203,7 +211,9 @@ async function describeWorkload(kind: string) {
   };
 }
 
-type Description = ReturnType<typeof describeAlgorithm> | Awaited<ReturnType<typeof describeWorkload>>;
+type Description =
+  | ReturnType<typeof describeAlgorithm>
+  | Awaited<ReturnType<typeof describeWorkload>>;
 
 function summarize(
   { id, version, idea, params, messages, properties, scenarios }: Description,

@@ -51,7 +51,11 @@ export function formatProblem({ path, problem, hint }: Problem): string {
 }
 
 /** `action` completes the message "SOURCE cannot be ...". */
-export function createInvalidInputError(source: string, problems: readonly Problem[], action = 'opened'): CliError {
+export function createInvalidInputError(
+  source: string,
+  problems: readonly Problem[],
+  action = 'opened',
+): CliError {
   const count = problems.length === 1 ? '' : ` (${problems.length} problems)`;
   return new CliError(EXIT_CODES.refused, [
     `${source} cannot be ${action}${count}:`,

@@ -45,7 +45,11 @@ function parseTimeOption(name: string, options: Options, { frontier }: Session):
  * Seeks to `--at`. Without it, seeks to the position saved in the link or scenario, then to the
  * highlight, and otherwise stays at the end.
  */
-function positionPlayhead(session: Session, { at, scenario }: LoadedScenario, options: Options): void {
+function positionPlayhead(
+  session: Session,
+  { at, scenario }: LoadedScenario,
+  options: Options,
+): void {
   const us = parseTimeOption('at', options, session);
   if (us !== null) return session.seekUs(us);
   const highlight = findHighlightEvent(session);
@@ -77,7 +81,11 @@ async function openRun({ given, options }: CliArgs, io: CliIo): Promise<OpenedRu
 }
 
 /** The range from `--from` to `--to`. A missing bound comes from `fallback`, by default the election at the playhead. */
-function parseTimeRange(session: Session, options: Options, fallback = getDefaultExportRange(session)): ExportTimeRange {
+function parseTimeRange(
+  session: Session,
+  options: Options,
+  fallback = getDefaultExportRange(session),
+): ExportTimeRange {
   const { fromUs: usualFrom, toUs: usualTo } = fallback;
   const usual = { fromUs: usualFrom, toUs: Math.min(usualTo, session.frontier.us) };
   const from = parseTimeOption('from', options, session);
@@ -85,7 +93,9 @@ function parseTimeRange(session: Session, options: Options, fallback = getDefaul
   const fromUs = from ?? Math.min(usual.fromUs, to ?? Infinity);
   const toUs = to ?? (from === null || from < usual.toUs ? usual.toUs : session.frontier.us);
   if (fromUs < toUs) return { fromUs, toUs };
-  throw createUsageError(`--from (${fromUs / 1000} ms) must be earlier than --to (${toUs / 1000} ms).`);
+  throw createUsageError(
+    `--from (${fromUs / 1000} ms) must be earlier than --to (${toUs / 1000} ms).`,
+  );
 }
 
 /** Rejects output formats other than SVG, and explains how to convert the file. */
@@ -123,7 +133,9 @@ export async function runPictureCommand(args: CliArgs, io: CliIo): Promise<ExitC
 /** Uses `--format`, or else infers the format from the extension of `--out`. */
 function parseEventFormat(options: Options): EventLogFormat | 'text' {
   const all = Object.keys(EVENT_FORMAT_EXTENSIONS) as readonly EventLogFormat[];
-  const named = all.find((format) => options['out']?.endsWith(`.${EVENT_FORMAT_EXTENSIONS[format]}`));
+  const named = all.find((format) =>
+    options['out']?.endsWith(`.${EVENT_FORMAT_EXTENSIONS[format]}`),
+  );
   return parseChoice('format', options['format'] ?? named ?? 'mermaid', [...all, 'text']);
 }
 
@@ -144,7 +156,11 @@ export async function runEventsCommand(args: CliArgs, io: CliIo): Promise<ExitCo
   const lines =
     format === 'text'
       ? narrate(session, args)
-      : formatEventLog(session, { format, range: parseTimeRange(session, options), all: flags.has('all') });
+      : formatEventLog(session, {
+          format,
+          range: parseTimeRange(session, options),
+          all: flags.has('all'),
+        });
   const text = `${lines.join('\n')}\n`;
   if (format === 'mermaid' && text.length > MERMAID_MAX_CHARACTERS) {
     io.say(

@@ -74,7 +74,10 @@ it('grade --out overwrites neither the lesson nor the answers', async () => {
     lesson,
     JSON.stringify({ v: 1, title: 'L', scenes: [{ title: 'T', scenario, task }] }),
   );
-  fs.writeFileSync(answers, packScenarioFragment(JSON.stringify({ scenario, made: { engine: 1, algorithm: 1 } })));
+  fs.writeFileSync(
+    answers,
+    packScenarioFragment(JSON.stringify({ scenario, made: { engine: 1, algorithm: 1 } })),
+  );
   for (const output of [lesson, answers]) {
     const before = fs.readFileSync(output, 'utf8');
     const { code, stderr } = await runCli('grade', lesson, answers, '--out', output);

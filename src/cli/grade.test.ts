@@ -34,7 +34,7 @@ async function runGrade(argv: readonly string[], answers: string | Uint8Array) {
   return { code, out: out.join(''), said: said.join('\n'), written: written.join('') };
 }
 
-it("prints the result of each answer and the totals", async () => {
+it('prints the result of each answer and the totals', async () => {
   const { code, out, said } = await runGrade(['lesson.json', 'answers.txt'], submissions.text);
   expect(code).toBe(0);
   const { answers } = JSON.parse(out) as { answers: Readonly<Record<string, unknown>>[] };
@@ -50,7 +50,7 @@ it("prints the result of each answer and the totals", async () => {
   expect(said).toContain(`Answers: ${all}, solved: ${solved}, lines without a link: 15.`);
 });
 
-it("prints CSV with clickable links", async () => {
+it('prints CSV with clickable links', async () => {
   const [first = ''] = submissions.text.split('\n');
   const base = 'https://example.org/conclave/';
   const { code, out } = await runGrade(['lesson.json', '-', '--csv', '--base', base], first);
@@ -62,7 +62,7 @@ it("prints CSV with clickable links", async () => {
   );
 });
 
-it("rejects an invalid lesson, two inputs from stdin and an oversized file", async () => {
+it('rejects an invalid lesson, two inputs from stdin and an oversized file', async () => {
   expect(await runGrade(['broken.json', 'answers.txt'], '')).toMatchObject({ code: 2, out: '' });
   expect(await runGrade(['-', '-'], '')).toMatchObject({ code: 1, out: '' });
   const huge = await runGrade(['lesson.json', '-'], 'x'.repeat((32 << 20) + 1));

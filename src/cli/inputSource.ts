@@ -11,11 +11,21 @@ import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Result } from '../scenario/types';
 import { decodeTextFile } from '../scenario/decodeTextFile';
 import { MAX_FILE_BYTES } from '../scenario/limits';
-import { loadScenarioLink, loadScenarioText, looksLikeScenarioLink } from '../scenario/loadScenario';
+import {
+  loadScenarioLink,
+  loadScenarioText,
+  looksLikeScenarioLink,
+} from '../scenario/loadScenario';
 import { findVersionWarning } from '../scenario/versionWarning';
 import type { CliIo } from './io';
 import { getProgramName } from './programName';
-import { EXIT_CODES, CliError, formatProblem, createInvalidInputError, createUsageError } from './exitCodes';
+import {
+  EXIT_CODES,
+  CliError,
+  formatProblem,
+  createInvalidInputError,
+  createUsageError,
+} from './exitCodes';
 
 /** Returns the name that messages use for a source. */
 function getSourceLabel(source: string): string {
@@ -34,11 +44,17 @@ function toReadError(source: string, error: unknown): CliError {
     return new MissingFileError(EXIT_CODES.usage, [`${source} is a directory, not a file.`]);
   if (code === 'EACCES' || code === 'EPERM')
     return createUsageError(`Cannot read ${source}: permission denied.`);
-  return createUsageError(`Cannot read ${source}: ${error instanceof Error ? error.message : String(error)}.`);
+  return createUsageError(
+    `Cannot read ${source}: ${error instanceof Error ? error.message : String(error)}.`,
+  );
 }
 
 /** Reads at most `bytesMax` bytes from a file or stdin. An unreadable file is a usage error. */
-export async function readInputBytes(source: string, bytesMax: number, io: CliIo): Promise<Uint8Array> {
+export async function readInputBytes(
+  source: string,
+  bytesMax: number,
+  io: CliIo,
+): Promise<Uint8Array> {
   try {
     return await io.read(source, bytesMax);
   } catch (error) {
@@ -128,7 +144,10 @@ async function loadLesson(source: string, io: CliIo): Promise<Result<LoadedLesso
 export async function openLessonSource(source: string, io: CliIo): Promise<LoadedLesson> {
   const loaded = await loadLesson(source, io);
   if (!loaded.ok)
-    throw createInvalidInputError(source === '-' ? 'The lesson on stdin' : getSourceLabel(source), loaded.problems);
+    throw createInvalidInputError(
+      source === '-' ? 'The lesson on stdin' : getSourceLabel(source),
+      loaded.problems,
+    );
   for (const note of loaded.notes ?? []) io.say(`Note: ${formatProblem(note)}`);
   return loaded.value;
 }

@@ -118,7 +118,9 @@ export function createProcessIo(root: string): CliIo {
     },
     ...(process.stderr.isTTY && { terminal: { columns, setStatus } }),
     read: (path, bytesMax) =>
-      path === '-' ? readStdin(bytesMax, guard) : readWithProjectFallback(path, bytesMax, root, guard),
+      path === '-'
+        ? readStdin(bytesMax, guard)
+        : readWithProjectFallback(path, bytesMax, root, guard),
     lines: async (path, options) => {
       guard.addOutput(path, options);
       return await openAtomicWriter(path);

@@ -53,7 +53,7 @@ async function lab(options: readonly string[], document: object = CRASH) {
 }
 
 describe('lab', () => {
-  it("reports each run as `run` does with the same seed", async () => {
+  it('reports each run as `run` does with the same seed', async () => {
     const { code, said, report } = await lab(['--runs', '20', '--first-seed', '7']);
     expect([code, said]).toEqual([0, '']);
     expect(report.runs).toBe(20);
@@ -76,7 +76,7 @@ describe('lab', () => {
     expect(rounds.mean).toBeGreaterThanOrEqual(1);
   });
 
-  it("measures the requested election and counts unfinished ones", async () => {
+  it('measures the requested election and counts unfinished ones', async () => {
     const all = await lab(['--runs', '3', '--election', 'all']);
     expect(all.report.perRun).toHaveLength(6);
     const none = await lab(['--runs', '3', '--election', '3']);
@@ -88,7 +88,7 @@ describe('lab', () => {
     expect(short.report.perRun[0]?.startMs).toBe(1000);
   });
 
-  it("distinguishes a surviving leader from an election without a winner", async () => {
+  it('distinguishes a surviving leader from an election without a winner', async () => {
     const crash = (node: readonly string[]) => ({
       ...CRASH,
       commands: [{ atMs: 1000, do: 'crash', node }],
@@ -130,7 +130,7 @@ describe('lab', () => {
     expect(await measureOn(broken)).toMatchObject({ p50: null, neverRecovered: 1 });
   });
 
-  it("defaults to the election after the first fault, unless --election is given", async () => {
+  it('defaults to the election after the first fault, unless --election is given', async () => {
     const twice = {
       ...CRASH,
       commands: [...CRASH.commands, { atMs: 1700, do: 'crash', node: 'leader' }],
@@ -147,7 +147,7 @@ describe('lab', () => {
     expect(await getStartTimes([], { ...CRASH, commands: [] })).toEqual(['last', 0]);
   });
 
-  it("includes workload metrics in the statistics and the CSV", async () => {
+  it('includes workload metrics in the statistics and the CSV', async () => {
     const paying = { ...CRASH, workload: { kind: 'payments' } };
     const { report, csv } = await lab(['--runs', '6', '--csv', 'out.csv'], paying);
     const { workload = {} } = report.measures;
@@ -164,7 +164,7 @@ describe('lab', () => {
     expect(lines.map((cells) => Number(cells[column]))).toEqual(charges);
   });
 
-  it("checks properties with --claims and agrees with `run` on the violations", async () => {
+  it('checks properties with --claims and agrees with `run` on the violations', async () => {
     const partitioned = {
       v: 2,
       algorithm: 'bully',
@@ -183,7 +183,8 @@ describe('lab', () => {
       const { out } = await runInMemory(['run', '-', '--seed', seed], partitioned);
       const { properties } = JSON.parse(out) as Summary;
       for (const { id, verdict } of properties) {
-        if (verdict !== 'holds') seedsByProperty.set(id, [...(seedsByProperty.get(id) ?? []), seed]);
+        if (verdict !== 'holds')
+          seedsByProperty.set(id, [...(seedsByProperty.get(id) ?? []), seed]);
       }
     }
     const { claims = [] } = report;
@@ -200,7 +201,7 @@ describe('lab', () => {
     }
   });
 
-  it("varies the fault time over one routine interval, reproducibly with `run`", async () => {
+  it('varies the fault time over one routine interval, reproducibly with `run`', async () => {
     const bully = { ...CRASH, algorithm: 'bully', nodes: 3, untilMs: 3000 };
     const { report, out } = await lab(['--runs', '12', '--vary'], bully);
     const { scenario } = JSON.parse(out) as { readonly scenario: Scenario };
@@ -214,7 +215,7 @@ describe('lab', () => {
     expect(fixedShift.report.perRun.map(({ startMs }) => startMs)).toEqual([1000, 1000, 1000]);
   });
 
-  it("writes the rows as CSV", async () => {
+  it('writes the rows as CSV', async () => {
     const { csv, report } = await lab(['--runs', '3', '--csv', 'out.csv']);
     expect(csv).toHaveLength(4);
     expect(csv[0]).toMatch(/^seed,traceHash,startMs,/);
@@ -239,13 +240,13 @@ describe('lab', () => {
       /^--shard 1\/4 requires at least 4 runs, but --runs is 3\.$/,
     ],
     [['--runs', '3', '--csv', '/nowhere/x'], /^Cannot write \/nowhere\/x: no such folder/],
-  ])("reports a usage error for %j", async (options, pattern) => {
+  ])('reports a usage error for %j', async (options, pattern) => {
     const { code, out, said } = await runInMemory(['lab', '-', ...options]);
     expect([code, out]).toEqual([1, '']);
     expect(said).toMatch(pattern);
   });
 
-  it("rejects an invalid scenario", async () => {
+  it('rejects an invalid scenario', async () => {
     const { code, said } = await runInMemory(['lab', '-', '--runs', '3'], { ...CRASH, nodes: 0 });
     expect(code).toBe(2);
     expect(said).toMatch(/nodes: 0 is too small/);
@@ -279,7 +280,7 @@ describe('lab on threads', () => {
   /** The unsharded report, computed once and shared by the tests. */
   let one: Promise<string> | undefined;
 
-  it("prints the same report with one thread and with three", { timeout: 60_000 }, async () => {
+  it('prints the same report with one thread and with three', { timeout: 60_000 }, async () => {
     one ??= labOnThreads(1);
     expect((JSON.parse(await one) as LabReport).perRun).toHaveLength(90);
     expect(await labOnThreads(3)).toBe(await one);
@@ -297,7 +298,10 @@ describe('lab on threads', () => {
     const shell = (line: string) => promisify(execFile)('sh', ['-c', line], { cwd: folder });
     try {
       writeFileSync(join(folder, 'scenario.json'), JSON.stringify(CRASH));
-      writeFileSync(join(folder, 'command'), createKillOnceScript(`'${process.execPath}' '${file}'`));
+      writeFileSync(
+        join(folder, 'command'),
+        createKillOnceScript(`'${process.execPath}' '${file}'`),
+      );
       chmodSync(join(folder, 'command'), 0o755);
       const page = readFileSync(join(ROOT, 'docs/experiments.md'), 'utf8');
       const [run = '', again = '', merge = ''] = (/```bash\n(seq [^`]*)```/.exec(page)?.[1] ?? '')

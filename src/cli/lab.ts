@@ -38,10 +38,14 @@ function selectShard(all: BatchRunOptions, text: string | undefined): BatchRunOp
   const [, index = '', count = ''] = /^([0-9]{1,6})\/([0-9]{1,6})$/.exec(text) ?? [];
   const [part, parts] = [Number(index), Number(count)];
   if (part < 1 || part > parts) {
-    throw createUsageError(`--shard must have the form i/n with i from 1 to n, such as 3/40, not '${text}'.`);
+    throw createUsageError(
+      `--shard must have the form i/n with i from 1 to n, such as 3/40, not '${text}'.`,
+    );
   }
   if (parts > all.runs) {
-    throw createUsageError(`--shard ${text} requires at least ${parts} runs, but --runs is ${all.runs}.`);
+    throw createUsageError(
+      `--shard ${text} requires at least ${parts} runs, but --runs is ${all.runs}.`,
+    );
   }
   const before = Math.floor((all.runs * (part - 1)) / parts);
   const runs = Math.floor((all.runs * part) / parts) - before;
@@ -87,12 +91,18 @@ export function printLabReport(
 export async function runLabCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options, flags } = args;
   const [source = ''] = given;
-  const { runs, firstSeed, workers } = selectShard(parseBatchRunOptions('lab', options), options['shard']);
+  const { runs, firstSeed, workers } = selectShard(
+    parseBatchRunOptions('lab', options),
+    options['shard'],
+  );
   const requested = parseElectionOption(options['election']);
   const loaded = await openScenarioSource(source, io);
   const { algorithm } = loaded;
   const shifted = flags.has('vary')
-    ? withRandomFaultOffset(loaded.scenario, getTimingPeriodsMs(loaded.scenario, algorithm).routineMs)
+    ? withRandomFaultOffset(
+        loaded.scenario,
+        getTimingPeriodsMs(loaded.scenario, algorithm).routineMs,
+      )
     : loaded.scenario;
   const { until } = options;
   const scenario = applyRunOptions(

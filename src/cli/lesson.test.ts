@@ -48,7 +48,10 @@ async function runLesson(argv: readonly string[], files: { readonly [name: strin
 
 it("prints each scene's times and events, the correct answer and the solution's result", async () => {
   const files = { 'lesson.json': LESSON, 'solutions.json': SOLUTIONS };
-  const { code, out, said } = await runLesson(['lesson.json', '--solutions', 'solutions.json'], files);
+  const { code, out, said } = await runLesson(
+    ['lesson.json', '--solutions', 'solutions.json'],
+    files,
+  );
   expect([code, said]).toEqual([0, '']);
   expect(JSON.parse(out)).toMatchObject({
     title: 'Two sides',
@@ -82,7 +85,7 @@ it("prints each scene's times and events, the correct answer and the solution's 
   });
 });
 
-it("exits 14 and describes the problem if a scene fails", async () => {
+it('exits 14 and describes the problem if a scene fails', async () => {
   const [first, second] = LESSON.scenes;
   const until = { when: 'crashes' };
   const lesson = { ...LESSON, scenes: [{ ...first, until }, second] };
@@ -94,7 +97,7 @@ it("exits 14 and describes the problem if a scene fails", async () => {
   expect(JSON.parse(out)).toMatchObject({ holds: false, scenes: [{ until: null }, {}] });
 });
 
-it("exits 2 for an invalid lesson and for solutions that match no scene", async () => {
+it('exits 2 for an invalid lesson and for solutions that match no scene', async () => {
   const broken = await runLesson(['-'], { '-': { ...LESSON, scenes: [] } });
   expect(broken).toMatchObject({ code: 2, out: '' });
   expect(broken.said).toContain('The lesson on stdin cannot be opened');
@@ -104,7 +107,7 @@ it("exits 2 for an invalid lesson and for solutions that match no scene", async 
   expect(other.said).toContain('No scene titled "Mine" contains a task.');
 });
 
-it("opens a lesson from a share link and explains a truncated one", async () => {
+it('opens a lesson from a share link and explains a truncated one', async () => {
   const made = encodeLessonLink(LESSON as Lesson);
   const link = `https://example.org/conclave/${made.ok ? made.value : ''}`;
   const { code, out } = await runLesson([link], {});

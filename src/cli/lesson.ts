@@ -16,7 +16,11 @@ import { EXIT_CODES, createInvalidInputError } from './exitCodes';
 import { openLessonSource, readValidatedText } from './inputSource';
 import { formatCount, wrapText } from './textFormat';
 
-async function loadSolutions(path: string, lesson: LoadedLesson, io: CliIo): Promise<TaskSolutions> {
+async function loadSolutions(
+  path: string,
+  lesson: LoadedLesson,
+  io: CliIo,
+): Promise<TaskSolutions> {
   const document = parseJsonFile(await readValidatedText(path, io));
   const solutions = document.ok ? readSolutions(document.value, lesson) : document;
   if (!solutions.ok) throw createInvalidInputError(path, solutions.problems);
@@ -46,7 +50,9 @@ export async function lesson(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const loaded = await openLessonSource(source, io);
   const path = args.options['solutions'];
   const solutions = path === undefined ? null : await loadSolutions(path, loaded, io);
-  const scenes = loaded.scenes.map((one) => createSceneReport(one, solutions?.get(one.scene.title)));
+  const scenes = loaded.scenes.map((one) =>
+    createSceneReport(one, solutions?.get(one.scene.title)),
+  );
   const passed = scenes.filter(({ problems }) => problems.length === 0).length;
   const holds = passed === scenes.length;
   printOutput(args, io, {

@@ -17,7 +17,7 @@ const SCENARIO: Scenario = {
 };
 
 describe('run', () => {
-  it("accepts a scenario object or JSON text and reports every event in order", async () => {
+  it('accepts a scenario object or JSON text and reports every event in order', async () => {
     const events: TraceEvent[] = [];
     const summary = await run(SCENARIO, { onEvent: (event) => events.push(event) });
     expect(summary.reigns.length).toBeGreaterThan(0);
@@ -26,13 +26,13 @@ describe('run', () => {
     expect((await run(JSON.stringify(SCENARIO))).traceHash).toBe(summary.traceHash);
   });
 
-  it("accepts a seed and an end time", async () => {
+  it('accepts a seed and an end time', async () => {
     const summary = await run(SCENARIO, { seed: '8', untilMs: 500 });
     expect([summary.seed, summary.endMs]).toEqual(['8', 500]);
     expect(summary.traceHash).not.toBe((await run(SCENARIO, { untilMs: 500 })).traceHash);
   });
 
-  it("rejects invalid scenarios and out-of-range options", async () => {
+  it('rejects invalid scenarios and out-of-range options', async () => {
     await expect(run('{}')).rejects.toThrow(Refused);
     await expect(run({ ...SCENARIO, nodes: 900 })).rejects.toThrow(/nodes/);
     await expect(run(SCENARIO, { untilMs: -1 })).rejects.toThrow(/untilMs/);
@@ -40,8 +40,8 @@ describe('run', () => {
   });
 });
 
-describe("program name", () => {
-  it("matches how the CLI was started", () => {
+describe('program name', () => {
+  it('matches how the CLI was started', () => {
     expect(getProgramName('/a/node_modules/.bin/conclave')).toBe('conclave');
     expect(getProgramName('C:\\a\\scripts\\conclave.mjs')).toBe('conclave');
     expect(getProgramName('/conclave/dist-cli/main.js')).toBe('npm run -s sim --');

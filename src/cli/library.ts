@@ -5,7 +5,12 @@
 import type { Problem, Scenario } from '../scenario/types';
 import type { Summary } from '../session/summary';
 import { loadProperties } from '../properties/registry';
-import { loadScenarioDocument, loadScenarioLink, loadScenarioText, looksLikeScenarioLink } from '../scenario/loadScenario';
+import {
+  loadScenarioDocument,
+  loadScenarioLink,
+  loadScenarioText,
+  looksLikeScenarioLink,
+} from '../scenario/loadScenario';
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
 import { buildRunSummary } from '../session/summary';

@@ -13,8 +13,15 @@ if (isWorkerThread()) {
 
   // Imported lazily, because worker threads do not need the subcommands and would start more
   // slowly.
-  const [{ runCommandLine }, { createProcessIo }] = await Promise.all([import('./program'), import('./io')]);
+  const [{ runCommandLine }, { createProcessIo }] = await Promise.all([
+    import('./program'),
+    import('./io'),
+  ]);
   // The bundle is built into a direct subdirectory of the project root.
   const root = fileURLToPath(new URL('..', import.meta.url));
-  process.exitCode = await runCommandLine(process.argv.slice(2), createProcessIo(root), process.env);
+  process.exitCode = await runCommandLine(
+    process.argv.slice(2),
+    createProcessIo(root),
+    process.env,
+  );
 }

@@ -39,7 +39,8 @@ async function readReport(name: string, io: CliIo): Promise<LabReportFile> {
   } catch {
     throw createUsageError(`${name} is truncated or is not valid JSON. Rerun that shard.`);
   }
-  if (!isReport(value)) throw createUsageError(`${name} is not a report from the 'lab' subcommand.`);
+  if (!isReport(value))
+    throw createUsageError(`${name} is not a report from the 'lab' subcommand.`);
   return value;
 }
 

@@ -46,7 +46,8 @@ export function reconstructCommandLine(
   const valueOf = (name: string, value: string): string => {
     if (value !== 'true') return quoteForShell(value);
     // If several options lost their values, the values can no longer be matched to them.
-    if (missingValues.length === 1 && strayValues[0] !== undefined) return quoteForShell(strayValues[0]);
+    if (missingValues.length === 1 && strayValues[0] !== undefined)
+      return quoteForShell(strayValues[0]);
     const { flags: syntax = '' } = subcommand.options.find((one) => one.name() === name) ?? {};
     return syntax.replace(/.*<(.*)>/, '$1').toUpperCase();
   };

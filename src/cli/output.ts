@@ -15,7 +15,11 @@ export function isSummaryShown({ options }: CliArgs, io: CliIo): boolean {
   return options['format'] === 'text' || io.terminal !== undefined;
 }
 
-export function printOutput(args: CliArgs, io: CliIo, { json, summarize, findings = [] }: Output): void {
+export function printOutput(
+  args: CliArgs,
+  io: CliIo,
+  { json, summarize, findings = [] }: Output,
+): void {
   const isText = args.options['format'] === 'text';
   if (!isText) {
     if (typeof json === 'function') json();

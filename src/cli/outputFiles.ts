@@ -4,7 +4,11 @@ import type { OutputOptions } from './fileGuard';
 import type { CliIo, LineWriter } from './io';
 
 /** Opens an output file. One that cannot be written, or that is also an input, is a usage error. */
-export async function openOutput(path: string, io: CliIo, options?: OutputOptions): Promise<LineWriter> {
+export async function openOutput(
+  path: string,
+  io: CliIo,
+  options?: OutputOptions,
+): Promise<LineWriter> {
   try {
     return await io.lines(path, options);
   } catch (error) {

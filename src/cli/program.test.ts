@@ -84,23 +84,30 @@ interface Summary {
 const parseSummary = ({ out }: Outcome): Summary => JSON.parse(out) as Summary;
 
 describe('picture and events', () => {
-  it("writes the same SVG to stdout for a file and for its share link", async () => {
+  it('writes the same SVG to stdout for a file and for its share link', async () => {
     const first = await runInMemory(['picture', 'raft.json', '--at', '1,160'], FILES);
     expect(first).toMatchObject({ code: 0, said: '' });
     expect(first.out).toMatch(/^<svg [\s\S]*<\/svg>\n$/);
-    const { link } = JSON.parse((await runInMemory(['link', 'raft.json'], FILES)).out) as { link: string };
+    const { link } = JSON.parse((await runInMemory(['link', 'raft.json'], FILES)).out) as {
+      link: string;
+    };
     expect((await runInMemory(['picture', link, '--at', '1160'])).out).toBe(first.out);
   });
 
-  it("writes output files and infers the event format from the extension", async () => {
-    const svg = await runInMemory(['picture', 'raft.json', '--what', 'strip', '--out', 'a.svg'], FILES);
+  it('writes output files and infers the event format from the extension', async () => {
+    const svg = await runInMemory(
+      ['picture', 'raft.json', '--what', 'strip', '--out', 'a.svg'],
+      FILES,
+    );
     expect(svg).toMatchObject({ code: 0, out: '' });
     expect(svg.files.get('a.svg')?.join('\n')).toMatch(/^<svg .*<\/svg>$/s);
     const range = ['--from', '990', '--to', '1200'];
     const log = await runInMemory(['events', 'raft.json', ...range, '--out', 'run.ndjson'], FILES);
     const [event = ''] = log.files.get('run.ndjson') ?? [];
     expect(JSON.parse(event)).toMatchObject({ kind: expect.any(String) as string });
-    expect((await runInMemory(['events', 'raft.json', ...range], FILES)).out).toMatch(/^sequenceDiagram\n/);
+    expect((await runInMemory(['events', 'raft.json', ...range], FILES)).out).toMatch(
+      /^sequenceDiagram\n/,
+    );
   });
 
   it.each([
@@ -119,7 +126,7 @@ describe('picture and events', () => {
       /--format must be mermaid, shiviz, ndjson or text/,
     ],
     [['picture', 'raft.json', '--out', '/nowhere/a.svg'], /^Cannot write .*: no such folder/],
-  ])("reports a usage error for %j", async (argv, pattern) => {
+  ])('reports a usage error for %j', async (argv, pattern) => {
     const outcome = await runInMemory(argv, FILES);
     expect(outcome).toMatchObject({ code: 1, out: '' });
     expect(outcome.said).toMatch(pattern);
@@ -127,7 +134,7 @@ describe('picture and events', () => {
 });
 
 describe('run', () => {
-  it("summarizes a leader crash with two leadership periods, no bugs and a stable hash", async () => {
+  it('summarizes a leader crash with two leadership periods, no bugs and a stable hash', async () => {
     const first = await runInMemory(['run', 'raft.json'], FILES);
     expect(first).toMatchObject({ code: 0, said: '' });
     const summary = parseSummary(first);
@@ -138,19 +145,25 @@ describe('run', () => {
     expect((await runInMemory(['run', 'raft.json'], FILES)).out).toBe(first.out);
   });
 
-  it("gives the same run from a file, stdin and a share link", async () => {
+  it('gives the same run from a file, stdin and a share link', async () => {
     const file = parseSummary(await runInMemory(['run', 'raft.json'], FILES));
     const stdin = parseSummary(await runInMemory(['run', '-'], { '-': FILES['raft.json'] }));
-    const { link } = JSON.parse((await runInMemory(['link', 'raft.json'], FILES)).out) as { link: string };
+    const { link } = JSON.parse((await runInMemory(['link', 'raft.json'], FILES)).out) as {
+      link: string;
+    };
     const linked = parseSummary(await runInMemory(['run', link]));
-    const inFile = parseSummary(await runInMemory(['run', 'link.txt'], { 'link.txt': `${link}\n` }));
+    const inFile = parseSummary(
+      await runInMemory(['run', 'link.txt'], { 'link.txt': `${link}\n` }),
+    );
     const mail = `Look at this:\n> <https://example.org/${link.replace('#', '%23').slice(0, 60)}\n> ${link.slice(58)}>.\n`;
     const inMail = parseSummary(await runInMemory(['run', '-'], { '-': mail }));
-    const inWords = parseSummary(await runInMemory(['run', `(example.org/${link}&amp;utm_source=mail)`]));
+    const inWords = parseSummary(
+      await runInMemory(['run', `(example.org/${link}&amp;utm_source=mail)`]),
+    );
     for (const other of [stdin, linked, inFile, inMail, inWords]) expect(other).toEqual(file);
   });
 
-  it("reports split brain in partitioned Bully as an expected violation", async () => {
+  it('reports split brain in partitioned Bully as an expected violation', async () => {
     const outcome = await runInMemory(['run', 'bully.json'], FILES);
     expect(outcome.code).toBe(0);
     const { reigns, properties } = parseSummary(outcome);
@@ -162,7 +175,7 @@ describe('run', () => {
     expect(verdicts).not.toContain('bug');
   });
 
-  it("accepts --seed and --until", async () => {
+  it('accepts --seed and --until', async () => {
     const baseline = parseSummary(await runInMemory(['run', 'raft.json'], FILES));
     const other = parseSummary(await runInMemory(['run', 'raft.json', '--seed', '8'], FILES));
     expect(other.seed).toBe('8');
@@ -170,22 +183,26 @@ describe('run', () => {
     const short = parseSummary(await runInMemory(['run', 'raft.json', '--until=500.5'], FILES));
     expect(short.endMs).toBe(500.5);
     expect(short.events).toBeLessThan(baseline.events);
-    const grouped = parseSummary(await runInMemory(['run', 'raft.json', '--until', '1,500'], FILES));
+    const grouped = parseSummary(
+      await runInMemory(['run', 'raft.json', '--until', '1,500'], FILES),
+    );
     expect(grouped.endMs).toBe(1500);
   });
 
   it('accepts values and file names that start with a dash', async () => {
     const files = { '-a.json': FILES['raft.json'] };
-    expect(parseSummary(await runInMemory(['run', '--seed', '-x', '--', '-a.json'], files)).seed).toBe('-x');
+    expect(
+      parseSummary(await runInMemory(['run', '--seed', '-x', '--', '-a.json'], files)).seed,
+    ).toBe('-x');
   });
 
-  it("stops after 10 s by default", async () => {
+  it('stops after 10 s by default', async () => {
     const { untilMs: _, ...open } = RAFT;
     const outcome = await runInMemory(['run', '-'], { '-': JSON.stringify(open) });
     expect(parseSummary(outcome).endMs).toBe(10_000);
   });
 
-  it("writes one line of JSON per event with --trace", async () => {
+  it('writes one line of JSON per event with --trace', async () => {
     const outcome = await runInMemory(['run', 'raft.json', '--trace', 'out.ndjson'], FILES);
     const lines = outcome.files.get('out.ndjson') ?? [];
     expect(lines).toHaveLength(parseSummary(outcome).events);
@@ -200,8 +217,10 @@ describe('run', () => {
     });
   });
 
-  it("ignores an unknown key and prints a note", async () => {
-    const outcome = await runInMemory(['run', '-'], { '-': JSON.stringify({ ...RAFT, colour: 'red' }) });
+  it('ignores an unknown key and prints a note', async () => {
+    const outcome = await runInMemory(['run', '-'], {
+      '-': JSON.stringify({ ...RAFT, colour: 'red' }),
+    });
     expect(outcome.code).toBe(0);
     expect(outcome.said).toBe(
       'Note: colour: Unknown key "colour". Check the spelling, or remove the key.',
@@ -215,7 +234,9 @@ describe('link and open', () => {
       ['raft.json', RAFT],
       ['bully.json', BULLY],
     ] as const) {
-      const { link } = JSON.parse((await runInMemory(['link', name], FILES)).out) as { link: string };
+      const { link } = JSON.parse((await runInMemory(['link', name], FILES)).out) as {
+        link: string;
+      };
       const opened = await runInMemory(['open', link]);
       expect(opened).toMatchObject({ code: 0, said: '' });
       expect(JSON.parse(opened.out)).toStrictEqual({
@@ -228,18 +249,20 @@ describe('link and open', () => {
     }
   });
 
-  it("prefix the fragment with the --base URL", async () => {
+  it('prefix the fragment with the --base URL', async () => {
     const base = 'https://example.org/conclave/?a=b#old';
     const outcome = await runInMemory(['link', 'raft.json', '--base', base], FILES);
     const { link } = JSON.parse(outcome.out) as { link: string };
     expect(link).toMatch(/^https:\/\/example\.org\/conclave\/\?a=b#s=[\w-]+$/);
     expect((await runInMemory(['open', link])).code).toBe(0);
-    expect(await runInMemory(['link', 'raft.json', '--base', 'here'], FILES)).toMatchObject({ code: 1 });
+    expect(await runInMemory(['link', 'raft.json', '--base', 'here'], FILES)).toMatchObject({
+      code: 1,
+    });
   });
 });
 
 describe('algorithms and describe', () => {
-  it("list the algorithms", async () => {
+  it('list the algorithms', async () => {
     const { code, out } = await runInMemory(['algorithms']);
     expect(code).toBe(0);
     const list = JSON.parse(out) as { id: string; idea: string }[];
@@ -247,35 +270,40 @@ describe('algorithms and describe', () => {
     for (const { idea } of list) expect(idea).toMatch(/\S/);
   });
 
-  it.each(['raft', 'bully', 'payments', 'register'])("print the parameters, messages, rules and properties of %s", async (id) => {
-    const { code, out } = await runInMemory(['describe', id]);
-    expect(code).toBe(0);
-    const said = JSON.parse(out) as {
-      params: { name: string; unit: string; shape: string; source: string; help: string }[];
-      messages: { [type: string]: object };
-      rules: { id: string; source: string; lines: string[] }[];
-      properties: { id: string; kind: string; claim: string; source: string }[];
-    };
-    expect(said).toMatchObject({ id, version: expect.any(Number) as number });
-    for (const list of [said.params, said.rules, said.properties, Object.keys(said.messages)]) {
-      expect(list.length).toBeGreaterThan(0);
-    }
-    for (const { name, source, help } of said.params) {
-      expect(source, name).toMatch(/\S/);
-      // A missing translation would print its key, which has no spaces.
-      expect(help, name).toMatch(/ /);
-    }
-    for (const { id: rule, source, lines } of said.rules) {
-      expect(source, rule).toMatch(/\S/);
-      expect(lines.length, rule).toBeGreaterThan(0);
-    }
+  it.each(['raft', 'bully', 'payments', 'register'])(
+    'print the parameters, messages, rules and properties of %s',
+    async (id) => {
+      const { code, out } = await runInMemory(['describe', id]);
+      expect(code).toBe(0);
+      const said = JSON.parse(out) as {
+        params: { name: string; unit: string; shape: string; source: string; help: string }[];
+        messages: { [type: string]: object };
+        rules: { id: string; source: string; lines: string[] }[];
+        properties: { id: string; kind: string; claim: string; source: string }[];
+      };
+      expect(said).toMatchObject({ id, version: expect.any(Number) as number });
+      for (const list of [said.params, said.rules, said.properties, Object.keys(said.messages)]) {
+        expect(list.length).toBeGreaterThan(0);
+      }
+      for (const { name, source, help } of said.params) {
+        expect(source, name).toMatch(/\S/);
+        // A missing translation would print its key, which has no spaces.
+        expect(help, name).toMatch(/ /);
+      }
+      for (const { id: rule, source, lines } of said.rules) {
+        expect(source, rule).toMatch(/\S/);
+        expect(lines.length, rule).toBeGreaterThan(0);
+      }
+    },
+  );
+
+  it('ignore the case of the name', async () => {
+    expect((await runInMemory(['describe', 'Raft'])).out).toBe(
+      (await runInMemory(['describe', 'raft'])).out,
+    );
   });
 
-  it("ignore the case of the name", async () => {
-    expect((await runInMemory(['describe', 'Raft'])).out).toBe((await runInMemory(['describe', 'raft'])).out);
-  });
-
-  it("list only what a workload adds to the algorithm", async () => {
+  it('list only what a workload adds to the algorithm', async () => {
     const said = JSON.parse((await runInMemory(['describe', 'payments'])).out) as {
       kinds: string[];
       rules: { id: string }[];
@@ -287,7 +315,7 @@ describe('algorithms and describe', () => {
     expect(ids).toEqual(['PAY1', 'PAY2', 'PAY3', 'PAY4', 'PAY5', 'PAY6']);
   });
 
-  it("list the commands, actions and live parameters", async () => {
+  it('list the commands, actions and live parameters', async () => {
     const said = JSON.parse((await runInMemory(['describe', 'raft'])).out) as {
       commands: string[];
       actions: string[];
@@ -302,7 +330,7 @@ describe('algorithms and describe', () => {
     expect(said.live).toEqual(['electionTimeoutMs', 'heartbeatMs']);
   });
 
-  it("describe each variant that is a separate protocol", async () => {
+  it('describe each variant that is a separate protocol', async () => {
     const said = JSON.parse((await runInMemory(['describe', 'paxos'])).out) as {
       params: { name: string; variants?: string[] }[];
       rules: { id: string }[];
@@ -321,8 +349,10 @@ describe('algorithms and describe', () => {
     for (const { rules } of said.forms) for (const rule of rules) expect(ids).toContain(rule);
   });
 
-  it("include the range and shape of a parameter", async () => {
-    const { params } = JSON.parse((await runInMemory(['describe', 'raft'])).out) as { params: object[] };
+  it('include the range and shape of a parameter', async () => {
+    const { params } = JSON.parse((await runInMemory(['describe', 'raft'])).out) as {
+      params: object[];
+    };
     expect(params).toContainEqual(
       expect.objectContaining({
         name: 'electionTimeoutMs',
@@ -336,7 +366,7 @@ describe('algorithms and describe', () => {
   });
 });
 
-describe("options consumed by npm", () => {
+describe('options consumed by npm', () => {
   const getSuggestion = async (words: readonly string[], env: object): Promise<string> => {
     const said: string[] = [];
     const io = { say: (line: string) => said.push(line), out: () => undefined } as unknown as CliIo;
@@ -344,7 +374,7 @@ describe("options consumed by npm", () => {
     return `${code} ${said.join(' ').replace(/^.* -- /, '')}`;
   };
 
-  it("are restored after -- in the suggested command", async () => {
+  it('are restored after -- in the suggested command', async () => {
     const seed = { npm_config_seed: '3', npm_config_jobs: 'max' };
     expect(await getSuggestion(['run', 'x.json'], seed)).toBe('1 run x.json --seed 3');
     const left = { npm_config_seed: 'true' };
@@ -357,10 +387,12 @@ describe("options consumed by npm", () => {
     );
   });
 
-  it("trigger a hint when only the value of --format remains", async () => {
+  it('trigger a hint when only the value of --format remains', async () => {
     const said: string[] = [];
     const io = { say: (line: string) => said.push(line) } as unknown as CliIo;
-    expect(await runCommandLine(['run', 'x.json', 'text'], io, { npm_lifecycle_event: 'sim' })).toBe(1);
+    expect(
+      await runCommandLine(['run', 'x.json', 'text'], io, { npm_lifecycle_event: 'sim' }),
+    ).toBe(1);
     expect(said[1]).toContain("check that '--' follows 'sim'");
   });
 
@@ -371,7 +403,7 @@ describe("options consumed by npm", () => {
   });
 });
 
-describe("error messages and exit codes", () => {
+describe('error messages and exit codes', () => {
   it.each([
     [[], 1, /^Usage: /],
     [['fly'], 1, /^Unknown subcommand 'fly'\.\nRun '.* --help' for usage\.$/],
@@ -432,7 +464,7 @@ describe("error messages and exit codes", () => {
   });
 });
 
-it("run warns when the real system would behave differently", async () => {
+it('run warns when the real system would behave differently', async () => {
   const scenario = { ...RAFT, commands: [{ atMs: 1000, do: 'wipe', node: 'n1' }] };
   const { code, out, said } = await runInMemory(['run', '-'], { '-': JSON.stringify(scenario) });
   expect(code).toBe(0);

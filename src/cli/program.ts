@@ -35,7 +35,9 @@ Exit codes:
   11  safety violation`;
 
 function formatExamples(examples: readonly string[]): string {
-  return ['', 'Examples:', ...examples.map((example) => `  ${getProgramName()} ${example}`)].join('\n');
+  return ['', 'Examples:', ...examples.map((example) => `  ${getProgramName()} ${example}`)].join(
+    '\n',
+  );
 }
 
 function createProgram(io: CliIo): Command {

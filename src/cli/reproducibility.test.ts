@@ -51,20 +51,24 @@ async function runOnLink(
 
 describe.each(['open', 'run'] as const)('%s', (subcommand) => {
   it("reports that the link's run is reproduced", async () => {
-    const { code, said } = await runOnLink(subcommand, { at: { event: EVENT, hash: hashAt(EVENT) } });
+    const { code, said } = await runOnLink(subcommand, {
+      at: { event: EVENT, hash: hashAt(EVENT) },
+    });
     expect({ code, said }).toEqual({
       code: 0,
       said: 'The shared run was reproduced up to event 150.',
     });
   });
 
-  it("reports nothing for a link without an event position", async () => {
+  it('reports nothing for a link without an event position', async () => {
     const { code, said } = await runOnLink(subcommand, {});
     expect({ code, said }).toEqual({ code: 0, said: '' });
   });
 
-  it("exits 13 if the hash differs although the versions match", async () => {
-    const { code, said, out } = await runOnLink(subcommand, { at: { event: EVENT, hash: WRONG_HASH } });
+  it('exits 13 if the hash differs although the versions match', async () => {
+    const { code, said, out } = await runOnLink(subcommand, {
+      at: { event: EVENT, hash: WRONG_HASH },
+    });
     expect(code).toBe(13);
     expect(said).toMatch(
       /diverges from the shared run before event 150, although the versions match/,
@@ -74,14 +78,17 @@ describe.each(['open', 'run'] as const)('%s', (subcommand) => {
     expect(JSON.parse(out)).toBeTypeOf('object');
   });
 
-  it("exits 13 if the run ends before the linked event", async () => {
+  it('exits 13 if the run ends before the linked event', async () => {
     const { code, said } = await runOnLink(subcommand, { at: { event: 99_999, hash: WRONG_HASH } });
     expect(code).toBe(13);
     expect(said).toMatch(/points to event 99999, but the run ends before/);
   });
 
-  it("reports a divergence but succeeds if the versions differ", async () => {
-    const { code, said } = await runOnLink(subcommand, { made: OTHER_VERSIONS, at: { event: EVENT, hash: WRONG_HASH } });
+  it('reports a divergence but succeeds if the versions differ', async () => {
+    const { code, said } = await runOnLink(subcommand, {
+      made: OTHER_VERSIONS,
+      at: { event: EVENT, hash: WRONG_HASH },
+    });
     expect(code).toBe(0);
     expect(said).toMatch(
       /^The link was created with engine 99, algorithm 1\. This version of Conclave has engine \d+, algorithm \d+\.$/m,
@@ -89,7 +96,7 @@ describe.each(['open', 'run'] as const)('%s', (subcommand) => {
     expect(said).toMatch(/^The run diverges from the shared run before event 150\.$/m);
   });
 
-  it("reports that a link from other versions is reproduced", async () => {
+  it('reports that a link from other versions is reproduced', async () => {
     const at = { event: EVENT, hash: hashAt(EVENT) };
     const { code, said } = await runOnLink(subcommand, { made: OTHER_VERSIONS, at });
     expect(code).toBe(0);
@@ -109,8 +116,13 @@ describe('run', () => {
     });
   });
 
-  it("skips the verification if --seed is given", async () => {
-    const { code, said } = await runOnLink('run', { at: { event: EVENT, hash: WRONG_HASH } }, '--seed', '8');
+  it('skips the verification if --seed is given', async () => {
+    const { code, said } = await runOnLink(
+      'run',
+      { at: { event: EVENT, hash: WRONG_HASH } },
+      '--seed',
+      '8',
+    );
     expect({ code, said }).toEqual({ code: 0, said: '' });
   });
 });

@@ -6,7 +6,12 @@ import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Versions } from '../scenario/types';
 import { hasDifferentVersions, getCurrentVersions } from '../scenario/versions';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import { toComparableRecording, formatDivergence, findFirstDivergence, recordRun } from '../session/divergence';
+import {
+  toComparableRecording,
+  formatDivergence,
+  findFirstDivergence,
+  recordRun,
+} from '../session/divergence';
 import { checkReproduction } from '../session/checkReproduction';
 import type { CliIo } from './io';
 
@@ -22,7 +27,11 @@ function formatVersions({ engine, algorithm, workload }: Versions): string {
  * Runs the scenario twice to distinguish a nondeterministic simulator from an edited link, and
  * reports which it is.
  */
-function reportLocalDivergence({ scenario, algorithm }: LoadedScenario, events: number, io: CliIo): void {
+function reportLocalDivergence(
+  { scenario, algorithm }: LoadedScenario,
+  events: number,
+  io: CliIo,
+): void {
   if (events > MAX_RECORDED_EVENTS) return;
   const record = () => toComparableRecording(recordRun(buildRunSpec(scenario, algorithm), events));
   const divergence = findFirstDivergence(record(), record());

@@ -22,7 +22,10 @@ import { openScenarioSource } from './inputSource';
 import { writeLines } from './outputFiles';
 
 /** Applies `--seed` and `--until` to the scenario. */
-export function applyRunOptions({ scenario, algorithm }: LoadedScenario, options: CliArgs['options']): Scenario {
+export function applyRunOptions(
+  { scenario, algorithm }: LoadedScenario,
+  options: CliArgs['options'],
+): Scenario {
   const { seed, until } = options;
   const changed = {
     ...scenario,
@@ -33,7 +36,9 @@ export function applyRunOptions({ scenario, algorithm }: LoadedScenario, options
   };
   const checked = validateScenario(changed, algorithm, 'link');
   if (checked.ok) return checked.value;
-  throw createUsageError(`--seed must be plain text of at most ${MAX_LABEL_CODE_POINTS} characters.`);
+  throw createUsageError(
+    `--seed must be plain text of at most ${MAX_LABEL_CODE_POINTS} characters.`,
+  );
 }
 
 function formatFindings(summary: Summary, { deviations, ended }: Session): string[] {

@@ -31,7 +31,8 @@ export async function runLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode
   const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
   const { scenario, algorithm } = await openScenarioSource(source, io);
   const encoded = encodeLink({ scenario, made: getCurrentVersions(algorithm) });
-  if (!encoded.ok) throw createInvalidInputError('The scenario', encoded.problems, 'converted to a share link');
+  if (!encoded.ok)
+    throw createInvalidInputError('The scenario', encoded.problems, 'converted to a share link');
   for (const note of encoded.notes ?? []) io.say(`Note: ${formatProblem(note)}`);
   const url = base + encoded.value;
   printOutput(args, io, { json: { link: url }, summarize: () => [url] });

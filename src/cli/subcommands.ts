@@ -51,7 +51,10 @@ const UNTIL: ParameterSpec = [
   "stop at this simulated time (default: the scenario's untilMs, or 10000)",
 ];
 const RUNS: ParameterSpec = ['--runs <n>', 'number of runs, each with its own seed (required)'];
-const FIRST_SEED: ParameterSpec = ['--first-seed <k>', 'use the seeds k, k+1, and so on (default: 1)'];
+const FIRST_SEED: ParameterSpec = [
+  '--first-seed <k>',
+  'use the seeds k, k+1, and so on (default: 1)',
+];
 const JOBS: ParameterSpec = ['--jobs <n>', 'number of worker threads (default: one per CPU core)'];
 const ELECTION: ParameterSpec = [
   '--election <which>',
@@ -203,7 +206,10 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description:
       'Run several clusters with many seeds and compare their metrics. The faults defined in the first scenario are applied to every cluster.',
     arguments: [
-      ['<scenarios...>', `2 to ${MAX_COMPARED_CLUSTERS} scenario files, library IDs or share links`],
+      [
+        '<scenarios...>',
+        `2 to ${MAX_COMPARED_CLUSTERS} scenario files, library IDs or share links`,
+      ],
     ],
     options: [RUNS, FIRST_SEED, VARY, JOBS, REPORT_FORMAT_OPTION],
     examples: ['compare examples/leader-crash.json examples/bully.json --runs 50 --format text'],

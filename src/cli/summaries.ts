@@ -41,9 +41,10 @@ export function summarizeScenario(scenario: Scenario, width: number): string[] {
   ];
   const rows = commands.map(({ atMs, do: commandName, ...fields }) => [
     [atMs].flat().map(formatMs).join(' to '),
-    [commandName, ...Object.entries(fields).map(([key, value]) => `${key}=${JSON.stringify(value)}`)].join(
-      ' ',
-    ),
+    [
+      commandName,
+      ...Object.entries(fields).map(([key, value]) => `${key}=${JSON.stringify(value)}`),
+    ].join(' '),
   ]);
   return [
     formatTitle(scenario),
@@ -101,7 +102,9 @@ export function summarizeRun(summary: Summary, width: number): string[] {
 
 type Measures = LabReport['measures'];
 
-function listMetrics(measures: Measures): (readonly [label: string, measure: MetricDistribution])[] {
+function listMetrics(
+  measures: Measures,
+): (readonly [label: string, measure: MetricDistribution])[] {
   const { leaderlessMs, splitBrainMs } = measures.compared ?? measures;
   return [
     ['Downtime (ms)', measures.downtimeMs],

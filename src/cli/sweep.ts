@@ -19,7 +19,13 @@ import { printOutput } from './output';
 import { summarizeSweep } from './summaries';
 import { parseNumberOption } from './args';
 import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
-import { parseElectionOption, formatOutcomes, formatStoppedRuns, parseBatchRunOptions, createJobRunner } from './batchRuns';
+import {
+  parseElectionOption,
+  formatOutcomes,
+  formatStoppedRuns,
+  parseBatchRunOptions,
+  createJobRunner,
+} from './batchRuns';
 import { openScenarioSource } from './inputSource';
 
 /** Each value is a full batch of runs, and a longer report would be unreadable. */
@@ -28,17 +34,23 @@ const VALUES_MAX = 100;
 /** Parses `--over NAME=a,b,c`. */
 function parseOverOption(text: string | undefined): { name: string; values: readonly Json[] } {
   const example = 'For example: --over nodes=3,5,7';
-  if (text === undefined) throw createUsageError(`'sweep' requires --over <name=a,b,c>. ${example}`);
+  if (text === undefined)
+    throw createUsageError(`'sweep' requires --over <name=a,b,c>. ${example}`);
   const [, name = '', list = ''] = /^([A-Za-z.]+)=(.+)$/.exec(text) ?? [];
   const values = parseSweepValues(list);
   if (values.length === 0)
     throw createUsageError(`--over must be a parameter name and a list of values. ${example}`);
-  if (values.length > VALUES_MAX) throw createUsageError(`--over accepts at most ${VALUES_MAX} values.`);
+  if (values.length > VALUES_MAX)
+    throw createUsageError(`--over accepts at most ${VALUES_MAX} values.`);
   return { name, values };
 }
 
 /** Throws if the swept value makes the scenario invalid. */
-function validateSweepScenario(document: object, { algorithm }: LoadedScenario, what: string): Scenario {
+function validateSweepScenario(
+  document: object,
+  { algorithm }: LoadedScenario,
+  what: string,
+): Scenario {
   const result = validateScenario(document, algorithm, 'link');
   if (result.ok) return result.value;
   throw createInvalidInputError(`The scenario with ${what}`, result.problems, 'run');
@@ -70,7 +82,9 @@ export async function runSweepCommand(args: CliArgs, io: CliIo): Promise<ExitCod
   const pool = createJobRunner(workers, values.length * seeds.runs, io);
   for (const [index, value] of values.entries()) {
     const unshifted = scenarios[index] as Scenario;
-    const scenario = flags.has('vary') ? withRandomFaultOffset(unshifted, Math.max(...periods)) : unshifted;
+    const scenario = flags.has('vary')
+      ? withRandomFaultOffset(unshifted, Math.max(...periods))
+      : unshifted;
     const outcome = await runLab({ scenario, election, ...seeds }, pool);
     const { unfinished, outcomes, measures } = outcome.report;
     points.push({ value, unfinished, outcomes, measures, scenario });

@@ -63,7 +63,7 @@ it.each([
     { made: 'by me' },
     'made: The recorded version numbers are invalid',
   ],
-])("opens a file with %s and prints a warning", async (_, keys, message) => {
+])('opens a file with %s and prints a warning', async (_, keys, message) => {
   const { code, stderr } = await runCli(['link', 'a.json'], { 'a.json': { ...SCENARIO, ...keys } });
   expect(stderr).toContain(message);
   expect(code).toBe(0);

@@ -57,28 +57,30 @@ const jobs: readonly Job[] = Array.from({ length: 12 }, (_, n) => ({
 }));
 const expected = jobs.map(({ n }) => `x${n * 10}`);
 
-describe("worker pool", () => {
-  it.each([1, 2, 3])("returns results in job order with %s threads", async (workers) => {
+describe('worker pool', () => {
+  it.each([1, 2, 3])('returns results in job order with %s threads', async (workers) => {
     const { answers, started, done } = await runPool(jobs, workers);
     expect(answers).toEqual(expected);
     expect(started).toBe(workers);
     expect(done).toEqual(jobs.map((_, index) => index + 1));
   });
 
-  it("retries a job whose thread crashed", async () => {
+  it('retries a job whose thread crashed', async () => {
     const crashingOnce = jobs.map((job) => (job.n === 4 ? { ...job, dies: 1 } : job));
     const { answers, started } = await runPool(crashingOnce, 2);
     expect(answers).toEqual(expected);
     expect(started).toBe(3);
   });
 
-  it("continues if a thread exits between two jobs", async () => {
-    const exitingWhenIdle = jobs.map((job) => (job.n === 3 || job.n === 7 ? { ...job, last: true } : job));
+  it('continues if a thread exits between two jobs', async () => {
+    const exitingWhenIdle = jobs.map((job) =>
+      job.n === 3 || job.n === 7 ? { ...job, last: true } : job,
+    );
     expect((await runPool(exitingWhenIdle, 1)).answers).toEqual(expected);
     expect((await runPool(exitingWhenIdle, 2)).answers).toEqual(expected);
   });
 
-  it("fails and names the job if it crashes two threads", async () => {
+  it('fails and names the job if it crashes two threads', async () => {
     const alwaysCrashing = jobs.map((job) => (job.n === 4 ? { ...job, dies: 9 } : job));
     await expect(runPool(alwaysCrashing, 2)).rejects.toThrow(
       'A worker thread crashed twice on job 5 of 12: exit code 3',
@@ -95,7 +97,7 @@ describe("worker pool", () => {
     });
   });
 
-  it("rejects an unknown job type", async () => {
+  it('rejects an unknown job type', async () => {
     await expect(runJobs('tea', [{}], 1)).rejects.toThrow("Unknown job type 'tea'");
   });
 });

@@ -238,7 +238,10 @@ export interface ActorState {
 /**
  * Compiled message types by layer and prefix. Layers are constants, so each is compiled only once.
  */
-const compiledTypesCache = new WeakMap<ProtocolLayer, Map<string, readonly CompiledMessageType[]>>();
+const compiledTypesCache = new WeakMap<
+  ProtocolLayer,
+  Map<string, readonly CompiledMessageType[]>
+>();
 
 function getMessageTypes(part: ProtocolLayer, prefix: string): readonly CompiledMessageType[] {
   let byPrefix = compiledTypesCache.get(part);
@@ -255,7 +258,14 @@ function compileTypes(part: ProtocolLayer, prefix: string): readonly CompiledMes
   for (const [type, fields] of Object.entries({ ...part.messages, ...part.sends })) {
     const wire = prefix + type;
     const schema = compileSchema(fields);
-    types.push({ name: type, wire, word: hashTextCached(wire), schema, part, handler: part.on[type] });
+    types.push({
+      name: type,
+      wire,
+      word: hashTextCached(wire),
+      schema,
+      part,
+      handler: part.on[type],
+    });
   }
   return types;
 }

@@ -12,7 +12,9 @@ import type { World } from './world';
  * The actors (and the send index of the message) that a command affected, or the reason it was
  * skipped.
  */
-export type CommandResult = SkipReason | { readonly actors: readonly Actor[]; readonly message?: number };
+export type CommandResult =
+  | SkipReason
+  | { readonly actors: readonly Actor[]; readonly message?: number };
 
 /**
  * Creates a command's random stream. The first draw picks its time, and later draws pick its

@@ -45,12 +45,27 @@ export class CommandExecutor {
     const outcome = this.perform(spec, new TargetResolver(world, spec), index);
     const command = spec.command;
     if (typeof outcome === 'string') {
-      world.fact({ fact: 'command', index, deed: command, targets: [], effect: 'missed', why: outcome });
+      world.fact({
+        fact: 'command',
+        index,
+        deed: command,
+        targets: [],
+        effect: 'missed',
+        why: outcome,
+      });
     } else {
       const { actors, message } = outcome;
       const targets = actors.map((actor) => actor.id);
       const messageField = message === undefined ? {} : { message };
-      world.fact({ fact: 'command', index, deed: command, targets, effect: 'done', why: '', ...messageField });
+      world.fact({
+        fact: 'command',
+        index,
+        deed: command,
+        targets,
+        effect: 'done',
+        why: '',
+        ...messageField,
+      });
     }
     stepper.finish();
   }
@@ -72,7 +87,9 @@ export class CommandExecutor {
       case 'clock':
         return finder.each(command.node, (actor) => this.clock(actor, command));
       case 'timeout':
-        return finder.each(command.node, (actor) => this.timeout(actor, command.timer, command.key));
+        return finder.each(command.node, (actor) =>
+          this.timeout(actor, command.timer, command.key),
+        );
       case 'request':
         return finder.each(command.node, (actor) => {
           if (!actor.up) return 'down';
@@ -95,7 +112,9 @@ export class CommandExecutor {
       case 'set':
         if ('params' in command) return this.setParams(command.params);
         if ('disk' in command) {
-          return finder.each(command.disk.node, (actor) => this.setDisk(actor, command.disk, spec.disk));
+          return finder.each(command.disk.node, (actor) =>
+            this.setDisk(actor, command.disk, spec.disk),
+          );
         }
         return this.links.set(command, spec.rules ?? {}, finder);
       case 'drop':
@@ -111,7 +130,6 @@ export class CommandExecutor {
         return this.holds.unhold();
     }
   }
-
 
   /** Connected peers are notified when a process crashes, but not when its machine loses power. */
   private crash(actor: Actor, how: CommandOf<'crash'>['how']): SkipReason | null {
@@ -226,7 +244,6 @@ export class CommandExecutor {
     return null;
   }
 
-
   private pause(actor: Actor, command: CommandOf<'pause'>, index: number): SkipReason | null {
     if (!actor.up) return 'down';
     if (actor.paused) return 'paused';
@@ -265,9 +282,12 @@ export class CommandExecutor {
     return null;
   }
 
-
   /** Fires a timer now, whether or not it is armed. Defaults to the failure detection timer. */
-  private timeout(actor: Actor, timer: string | undefined, key: string | undefined): SkipReason | null {
+  private timeout(
+    actor: Actor,
+    timer: string | undefined,
+    key: string | undefined,
+  ): SkipReason | null {
     if (!actor.up) return 'down';
     if (actor.paused) return 'paused';
     const { effects } = this.stepper;

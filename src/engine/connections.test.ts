@@ -42,8 +42,8 @@ const greeterAlgorithm: Algorithm = {
 const getReceived = (driver: ClusterDriver, node: string): readonly string[] =>
   driver.state<State>(node).heard;
 
-describe("a process crash", () => {
-  it("notifies only connected nodes, after one network delay", () => {
+describe('a process crash', () => {
+  it('notifies only connected nodes, after one network delay', () => {
     const driver = new ClusterDriver(greeterAlgorithm, { nodes: 3, delayUs: 1000 });
     driver.cut('n1', 'n3').fire('n1', 'hello').settle().heal();
     driver.do({ do: 'crash', node: 'n1' });
@@ -53,7 +53,7 @@ describe("a process crash", () => {
     expect(getReceived(driver, 'n3')).toEqual([]);
   });
 
-  it("notifies no node after a power loss or disk wipe, or across a cut link", () => {
+  it('notifies no node after a power loss or disk wipe, or across a cut link', () => {
     for (const command of [
       { do: 'crash', node: 'n1', how: 'power' } as const,
       { do: 'wipe', node: 'n1' } as const,
@@ -62,7 +62,10 @@ describe("a process crash", () => {
       driver.do(command).settle();
       expect(getReceived(driver, 'n2')).toEqual(['hello n1']);
     }
-    const cut = new ClusterDriver(greeterAlgorithm, { nodes: 2 }).fire('n1', 'hello').settle().cut('n1', 'n2');
+    const cut = new ClusterDriver(greeterAlgorithm, { nodes: 2 })
+      .fire('n1', 'hello')
+      .settle()
+      .cut('n1', 'n2');
     cut.do({ do: 'crash', node: 'n1' }).settle();
     expect(getReceived(cut, 'n2')).toEqual(['hello n1']);
   });
@@ -73,7 +76,10 @@ describe('a message to a crashed process', () => {
     ...(part as unknown as ProtocolLayer),
     refuse: ({ type }) => (type === 'Hello' ? { type: 'Gone' } : null),
   };
-  const algorithm = { ...toyAlgorithm, kinds: { node: { parts: { toy: refusing }, order: ['toy'] } } };
+  const algorithm = {
+    ...toyAlgorithm,
+    kinds: { node: { parts: { toy: refusing }, order: ['toy'] } },
+  };
 
   it('is refused after one round trip', () => {
     const driver = new ClusterDriver(algorithm, { nodes: 2, delayUs: 1000 });
@@ -83,7 +89,7 @@ describe('a message to a crashed process', () => {
     expect(getReceived(driver, 'n2')).toEqual(['gone n1']);
   });
 
-  it("gets no reply after a power loss, across a cut link, or from a layer without a refuse handler", () => {
+  it('gets no reply after a power loss, across a cut link, or from a layer without a refuse handler', () => {
     const crash = { do: 'crash', node: 'n1' } as const;
     for (const driver of [
       new ClusterDriver(algorithm, { nodes: 2 }).do({ ...crash, how: 'power' }),
@@ -96,7 +102,7 @@ describe('a message to a crashed process', () => {
 });
 
 describe('a new connection', () => {
-  it("is reported once to each end, with the first message after a loss", () => {
+  it('is reported once to each end, with the first message after a loss', () => {
     const driver = new ClusterDriver(greeterAlgorithm, { nodes: 2 });
     driver.fire('n1', 'hello').settle().cut('n1', 'n2').fire('n1', 'hello').settle().heal();
     driver.fire('n1', 'hello').settle().fire('n1', 'hello').settle().fire('n2', 'hello').settle();
@@ -104,14 +110,14 @@ describe('a new connection', () => {
     expect(getReceived(driver, 'n1')).toEqual(['new n2', 'hello n2']);
   });
 
-  it("follows a crash, while the close notification still uses the old connection", () => {
+  it('follows a crash, while the close notification still uses the old connection', () => {
     const driver = new ClusterDriver(greeterAlgorithm, { nodes: 2 }).fire('n1', 'hello').settle();
     driver.do({ do: 'crash', node: 'n1' }).settle().do({ do: 'restart', node: 'n1' });
     driver.fire('n1', 'hello').settle();
     expect(getReceived(driver, 'n2')).toEqual(['hello n1', 'gone n1', 'new n1', 'hello n1']);
   });
 
-  it("is still reported after restoring a snapshot", () => {
+  it('is still reported after restoring a snapshot', () => {
     const spec = {
       ...createTestSpec(greeterAlgorithm, { nodes: 2 }),
       commands: createTimedCommands([

@@ -96,7 +96,10 @@ function runHosts(commands: Parameters<typeof createCommandSpecs>[0] = []): {
   readonly steps: readonly Step[];
   readonly kernel: Kernel;
 } {
-  const spec = { ...createTestSpec(host, { nodes: 2, timers: true }), commands: createCommandSpecs(commands) };
+  const spec = {
+    ...createTestSpec(host, { nodes: 2, timers: true }),
+    commands: createCommandSpecs(commands),
+  };
   const kernel = new Kernel({ ...spec, untilUs: 10_000 });
   const steps: Step[] = [];
   const trace = new Trace(['n1', 'n2']);
@@ -115,7 +118,7 @@ function createCommandSpecs(commandList: readonly object[]) {
   }));
 }
 
-describe("an embedded layer", () => {
+describe('an embedded layer', () => {
   const { steps, kernel } = runHosts();
   const helloSteps = steps.filter(({ message }) => message?.type === 'inner/Hello');
 
@@ -130,7 +133,7 @@ describe("an embedded layer", () => {
     );
   });
 
-  it("is projected with unprefixed names and its own states", () => {
+  it('is projected with unprefixed names and its own states', () => {
     const [step] = helloSteps;
     if (step === undefined) throw new Error('nothing was heard');
     const embeddedStep = getEmbeddedStep(step, embedding);
@@ -138,12 +141,14 @@ describe("an embedded layer", () => {
     expect(embeddedStep.event.kind).toBe('deliver');
     expect([embeddedStep.before, embeddedStep.after]).toMatchObject([{ count: 0 }, { count: 1 }]);
     expect([step.before, step.after]).toMatchObject([{ count: 0 }, { count: 10 }]);
-    expect(embeddedStep.effects.flatMap((one) => (one.do === 'rule' ? [one.id] : []))).toEqual(['H1']);
+    expect(embeddedStep.effects.flatMap((one) => (one.do === 'rule' ? [one.id] : []))).toEqual([
+      'H1',
+    ]);
     expect(getEmbeddedStep(step, embedding)).toBe(embeddedStep);
     expect(getEmbeddedWorld(step.world, embedding).node('n1')).toMatchObject({ role: 'greeter' });
   });
 
-  it("handles a timeout for store-leader if the outer layer has no failure detection timer", () => {
+  it('handles a timeout for store-leader if the outer layer has no failure detection timer', () => {
     const asked = runHosts([{ do: 'timeout', node: 'store-leader' }]).steps;
     const timerSteps = asked.filter(({ event }) => event.timer?.name === 'wait');
     expect(timerSteps.map(({ node, event }) => [node, event.timer?.part, event.us])).toEqual([

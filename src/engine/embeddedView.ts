@@ -107,7 +107,11 @@ class EmbeddedNodeView implements NodeView {
  * A host is an established leader if a majority of hosts are up, connected to it in both
  * directions, and follow it.
  */
-function findEmbeddedLeaderships(world: WorldView, hosts: readonly NodeView[], embedding: LayerEmbedding): readonly Leadership[] {
+function findEmbeddedLeaderships(
+  world: WorldView,
+  hosts: readonly NodeView[],
+  embedding: LayerEmbedding,
+): readonly Leadership[] {
   return hosts.flatMap(({ id, up, state }) => {
     const { leader, attempt } = embedding.beliefOf(state);
     if (!up || leader !== id || attempt === null) return [];
@@ -216,7 +220,10 @@ function stripLayerPrefix(message: AnyMessage | null, { part }: LayerEmbedding):
  * Returns the embedded layer's own effects. Timer effects carry no layer name, so those of all
  * layers are included.
  */
-function getEmbeddedEffects(effects: readonly Effect[], embedding: LayerEmbedding): readonly Effect[] {
+function getEmbeddedEffects(
+  effects: readonly Effect[],
+  embedding: LayerEmbedding,
+): readonly Effect[] {
   const kept: Effect[] = [];
   for (const effect of effects) {
     if (effect.do === 'send') {
@@ -231,7 +238,10 @@ function getEmbeddedEffects(effects: readonly Effect[], embedding: LayerEmbeddin
   return kept;
 }
 
-function getEmbeddedDecisions(reasons: readonly RuleDecision[], { part }: LayerEmbedding): readonly RuleDecision[] {
+function getEmbeddedDecisions(
+  reasons: readonly RuleDecision[],
+  { part }: LayerEmbedding,
+): readonly RuleDecision[] {
   return reasons
     .filter((reason) => reason.part === part)
     .map((reason) => ({ ...reason, rule: reason.rule.slice(part.length + 1) }));
@@ -245,7 +255,11 @@ const LIFECYCLE_EVENTS: readonly string[] = ['start', 'restart', 'written'];
  * Returns the event kind from the embedded layer's perspective, or null if the layer was not
  * involved.
  */
-function getEmbeddedEventKind(step: Step, embedding: LayerEmbedding, isMessage: boolean): Step['event']['kind'] | null {
+function getEmbeddedEventKind(
+  step: Step,
+  embedding: LayerEmbedding,
+  isMessage: boolean,
+): Step['event']['kind'] | null {
   const { kind, timer } = step.event;
   if (isMessage || LIFECYCLE_EVENTS.includes(kind)) return kind;
   if (kind === 'timer' && timer?.part === embedding.part) return kind;
@@ -291,7 +305,9 @@ function projectStep(step: Step, embedding: LayerEmbedding): Step {
     before: isLayerInvolved ? (step.within?.before?.[embedding.place] ?? null) : null,
     after: isLayerInvolved ? (step.within?.after?.[embedding.place] ?? null) : null,
     effects: isLayerInvolved ? getEmbeddedEffects(step.effects, embedding) : [],
-    ...(step.reasons && { reasons: isLayerInvolved ? getEmbeddedDecisions(step.reasons, embedding) : [] }),
+    ...(step.reasons && {
+      reasons: isLayerInvolved ? getEmbeddedDecisions(step.reasons, embedding) : [],
+    }),
     message,
     from: message === null ? null : step.from,
     byHand: step.byHand,

@@ -3,7 +3,14 @@
  * Each method handles at most one event.
  */
 import { isBusy } from './actor';
-import type { Actor, ExternalRequest, MessageEnvelope, InboxItem, LayerRuntime, TimerSlot } from './actor';
+import type {
+  Actor,
+  ExternalRequest,
+  MessageEnvelope,
+  InboxItem,
+  LayerRuntime,
+  TimerSlot,
+} from './actor';
 import type { LayerContext } from './handlerContext';
 import { EffectExecutor } from './handlerEffects';
 import { hashTextCached } from './messageHashing';
@@ -29,7 +36,6 @@ export class EventStepper {
     this.effects = new EffectExecutor(world);
     this.isGranted = world.spec.algorithm.leadershipRule === 'granted';
   }
-
 
   /** Starts an event: counts it and adds its header to the hash and the trace. */
   begin(kind: number, actor: Actor | null, ref: number): void {
@@ -59,7 +65,12 @@ export class EventStepper {
     if (this.world.effects !== null) this.notifyObserver(actor, before, this.states(actor), flying);
   }
 
-  private notifyObserver(actor: Actor | null, before: LayerStates, after: LayerStates, flying: MessageEnvelope | null): void {
+  private notifyObserver(
+    actor: Actor | null,
+    before: LayerStates,
+    after: LayerStates,
+    flying: MessageEnvelope | null,
+  ): void {
     const { world } = this;
     const trace = world.observer?.trace ?? null;
     const number = world.events - 1;
@@ -101,13 +112,22 @@ export class EventStepper {
     const { world } = this;
     world.leadershipDirty = false;
     const { spec, actors, links, us } = world;
-    for (const change of findLeadershipChanges(spec.algorithm, actors, links, world.leaderships, us, world.view)) {
+    for (const change of findLeadershipChanges(
+      spec.algorithm,
+      actors,
+      links,
+      world.leaderships,
+      us,
+      world.view,
+    )) {
       if ('seated' in change) {
         world.leaderships = [...world.leaderships, change.seated];
         const { node, attempt } = change.seated;
         world.fact({ fact: 'seated', node, attempt });
       } else {
-        world.leaderships = world.leaderships.filter((leadership) => leadership !== change.unseated);
+        world.leaderships = world.leaderships.filter(
+          (leadership) => leadership !== change.unseated,
+        );
         const { node, attempt } = change.unseated;
         world.fact({ fact: 'unseated', node, attempt, why: change.why });
       }
@@ -128,7 +148,9 @@ export class EventStepper {
   private states(actor: Actor): LayerStates {
     if (this.world.effects === null) return null;
     const { parts } = actor;
-    return parts.length === 1 ? [(parts[0] as LayerRuntime).state] : parts.map(({ state }) => state);
+    return parts.length === 1
+      ? [(parts[0] as LayerRuntime).state]
+      : parts.map(({ state }) => state);
   }
 
   /** Finishes the step after its handler has returned. */
@@ -143,7 +165,6 @@ export class EventStepper {
     invoke(actor.parts[0] as LayerRuntime, this.effects.contextOf(actor, 0));
     this.close(actor, before, null);
   }
-
 
   /** Handles an item that `DueItemFilter` accepted, as one event. */
   handleItem(item: QueueItem): void {
@@ -203,14 +224,14 @@ export class EventStepper {
     actor.started = true;
     this.handle(actor, (runtime, ctx) => {
       const { part } = runtime;
-      if (initialState === null || part.onInitialState === undefined) part.onStart(runtime.state, ctx);
+      if (initialState === null || part.onInitialState === undefined)
+        part.onStart(runtime.state, ctx);
       else part.onInitialState(runtime.state, initialState, ctx);
       this.startWorkloadLayer(actor, 'onStart');
     });
     this.world.starting = false;
     this.drain(actor);
   }
-
 
   private arrive(actor: Actor, flying: MessageEnvelope): void {
     const { world } = this;
@@ -288,14 +309,17 @@ export class EventStepper {
     return this.world.links.isNewConnection(flying.from, flying.to);
   }
 
-
   private fireTimer(actor: Actor, index: number): void {
     const slot = actor.slots[index] as TimerSlot;
     const { part, name, key } = slot;
     slot.armed = false;
     if (slot.entrySeq === slot.seq) slot.entrySeq = -1;
     const partName = actor.parts[part]?.name ?? '';
-    this.begin(EVENT_KIND.timer, actor, this.world.observer?.trace?.timerId(partName, name, key) ?? -1);
+    this.begin(
+      EVENT_KIND.timer,
+      actor,
+      this.world.observer?.trace?.timerId(partName, name, key) ?? -1,
+    );
     this.byHand = slot.byHand;
     slot.byHand = false;
     this.world.hash.word(slot.word);
@@ -337,7 +361,6 @@ export class EventStepper {
       runtime.part.actions?.[action]?.(runtime.state, args, ctx);
     });
   }
-
 
   /** Schedules a non-empty inbox to be handled, item by item, starting now. */
   drain(actor: Actor): void {

@@ -9,7 +9,7 @@ import type { ToyState } from './testing/toyAlgorithm';
 import { Trace } from './trace';
 
 describe('messages', () => {
-  it("accounts for every send as delivered, dropped with a reason, or in flight (E3)", () => {
+  it('accounts for every send as delivered, dropped with a reason, or in flight (E3)', () => {
     const { trace, kernel } = runKernelToEnd(createFaultyToySpec());
     const fates = new Map<string, number>();
     for (let sent = 0; sent < trace.sends; sent++) {
@@ -22,8 +22,10 @@ describe('messages', () => {
       expect(fates.get(fate)).toBeGreaterThan(0);
   });
 
-  it("drops a lost message halfway to its arrival time", () => {
-    const { trace } = runKernelToEnd(createFaultyToySpec({ link: { ...createFaultyToySpec().link, loss: 0.5 } }));
+  it('drops a lost message halfway to its arrival time', () => {
+    const { trace } = runKernelToEnd(
+      createFaultyToySpec({ link: { ...createFaultyToySpec().link, loss: 0.5 } }),
+    );
     let lost = 0;
     for (let index = 0; index < trace.sends; index++) {
       const sent = trace.sent(index);
@@ -34,7 +36,7 @@ describe('messages', () => {
     expect(lost).toBeGreaterThan(20);
   });
 
-  it("applies cuts and crashes at delivery time (E4)", () => {
+  it('applies cuts and crashes at delivery time (E4)', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 1000 });
     driver.do({ do: 'timeout', node: 'n1' }).cut('n1', 'n2').settle();
     const fate = (to: string): string | undefined =>
@@ -45,13 +47,13 @@ describe('messages', () => {
     expect(fate('n3')).toBe('delivered');
   });
 
-  it("delivers a message whose link was cut and restored while it was in flight", () => {
+  it('delivers a message whose link was cut and restored while it was in flight', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.hup('n1').cut('n1', 'n2').heal().settle();
     expect(driver.state<ToyState>('n2').leader).toBe('n1');
   });
 
-  it("blocks message types until they are unblocked", () => {
+  it('blocks message types until they are unblocked', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver
       .do({ do: 'block', types: ['Claim'], to: 'n3' })
@@ -66,7 +68,7 @@ describe('messages', () => {
     expect(driver.state<ToyState>('n3').leader).toBe('n1');
   });
 
-  it("unblocks only the named messages and keeps blocking the rest", () => {
+  it('unblocks only the named messages and keeps blocking the rest', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     const reached = (): readonly string[] =>
       ['n2', 'n3'].filter((id) => driver.state<ToyState>(id).leader === 'n1');
@@ -89,7 +91,7 @@ describe('messages', () => {
     expect(driver.facts.at(-1)).toMatchObject({ effect: 'missed', why: 'nothingBlocked' });
   });
 
-  it("removes message blocks on heal", () => {
+  it('removes message blocks on heal', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver
       .do({ do: 'block', types: ['Claim'] })
@@ -99,7 +101,7 @@ describe('messages', () => {
     expect(driver.state<ToyState>('n3').leader).toBe('n1');
   });
 
-  it("drops messages to a crashed node unless crashedInbox is kept", () => {
+  it('drops messages to a crashed node unless crashedInbox is kept', () => {
     for (const crashedInbox of ['lost', 'kept'] as const) {
       const base = { ...createTestSpec(toyAlgorithm, { nodes: 3 }), crashedInbox };
       const kernel = new Kernel({
@@ -123,7 +125,7 @@ describe('disks', () => {
   // n1 considers itself the leader only after its disk write completes.
   const isLeader = (driver: ClusterDriver): boolean => driver.state<ToyState>('n1').leader === 'n1';
 
-  it("blocks a node at its next write while the disk is stuck, and completes the write afterward", () => {
+  it('blocks a node at its next write while the disk is stuck, and completes the write afterward', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
     driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
     expect(driver.kernel.view.node('n1').writingUntilUs).toBeNull();
@@ -137,7 +139,7 @@ describe('disks', () => {
     expect(isLeader(driver)).toBe(true);
   });
 
-  it("ignores earlier scheduled completions when the disk gets stuck during a write", () => {
+  it('ignores earlier scheduled completions when the disk gets stuck during a write', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
     driver.hup('n1');
     driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
@@ -150,21 +152,24 @@ describe('disks', () => {
   it.each([
     ['a hold', { do: 'hold', kinds: ['writes'] }, { do: 'unhold' }],
     ['a pause', { do: 'pause', node: 'n1' }, { do: 'resume', node: 'n1' }],
-  ] as const)("does not complete a write deferred by %s if the disk gets stuck meanwhile", (_, stop, resume) => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
-    driver.hup('n1');
-    driver.do(stop);
-    driver.advance(5000);
-    driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
-    driver.do(resume);
-    driver.advance(5000);
-    expect(isLeader(driver)).toBe(false);
-    driver.do({ do: 'set', disk: { node: 'n1', stuck: false } });
-    driver.settle();
-    expect(isLeader(driver)).toBe(true);
-  });
+  ] as const)(
+    'does not complete a write deferred by %s if the disk gets stuck meanwhile',
+    (_, stop, resume) => {
+      const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
+      driver.hup('n1');
+      driver.do(stop);
+      driver.advance(5000);
+      driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
+      driver.do(resume);
+      driver.advance(5000);
+      expect(isLeader(driver)).toBe(false);
+      driver.do({ do: 'set', disk: { node: 'n1', stuck: false } });
+      driver.settle();
+      expect(isLeader(driver)).toBe(true);
+    },
+  );
 
-  it("applies a new write latency to later writes", () => {
+  it('applies a new write latency to later writes', () => {
     const list = createTimedCommands([
       { atMs: 1, do: 'set', disk: { node: 'n1', writeMs: 3 } },
       { atMs: 2, do: 'timeout', node: 'n1' },
@@ -175,7 +180,7 @@ describe('disks', () => {
     expect(kernel.view.node('n1').writingUntilUs).toBe(5000);
   });
 
-  it("wipes all but the kept variables, and is skipped for an unknown variable", () => {
+  it('wipes all but the kept variables, and is skipped for an unknown variable', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.hup('n1').settle();
     driver.do({ do: 'wipe', node: 'n1', keep: ['claim'] });
@@ -189,7 +194,7 @@ describe('disks', () => {
 });
 
 describe('crash and restart', () => {
-  it("keeps only persisted state and cancels old timers (E5)", () => {
+  it('keeps only persisted state and cancels old timers (E5)', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, timers: true });
     driver.hup('n1').settle();
     driver.do({ do: 'crash', node: 'n1' });
@@ -207,7 +212,7 @@ describe('crash and restart', () => {
     expect(driver.role('n1')).toBe('follower');
   });
 
-  it("skips an inapplicable command with a reason", () => {
+  it('skips an inapplicable command with a reason', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.do({ do: 'restart', node: 'n1' }).do({ do: 'crash', node: 'leader' }).do({ do: 'heal' });
     const outcomes = driver.facts.filter((fact) => fact.fact === 'command');
@@ -216,7 +221,7 @@ describe('crash and restart', () => {
 });
 
 describe('disk writes', () => {
-  it("defers everything after persist() until the write completes", () => {
+  it('defers everything after persist() until the write completes', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 5000 });
     driver.hup('n1');
     expect(driver.role('n1')).toBe('follower');
@@ -233,7 +238,7 @@ describe('disk writes', () => {
     expect(driver.state<ToyState>('n1').stable.claims).toBe(0);
   });
 
-  it("queues messages in the inbox while a write is in progress", () => {
+  it('queues messages in the inbox while a write is in progress', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 5000 });
     driver.hup('n1').hup('n2').settle();
     const arrives = driver.steps.filter((step) => step.event.kind === 'arrive');
@@ -247,7 +252,7 @@ describe('disk writes', () => {
 });
 
 describe('pause', () => {
-  it("queues timers and messages, and handles them in the requested order on resume (E11)", () => {
+  it('queues timers and messages, and handles them in the requested order on resume (E11)', () => {
     const order = (resumeFirst: 'timers' | 'messages'): string[] => {
       const kernel = new Kernel({
         ...createTestSpec(toyAlgorithm, { nodes: 3, timers: true, params: { waitMs: 50 } }),
@@ -271,7 +276,7 @@ describe('pause', () => {
 });
 
 describe('links', () => {
-  it("cuts and restores one direction of a link", () => {
+  it('cuts and restores one direction of a link', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.do({ do: 'cut', from: 'n1', to: ['n2', 'n3'], oneWay: true });
     expect(driver.kernel.view.linked('n1', 'n2')).toBe(false);
@@ -281,7 +286,7 @@ describe('links', () => {
     expect(driver.kernel.view.groups).toEqual([['n1', 'n2', 'n3']]);
   });
 
-  it("puts nodes not named in a partition into one additional group", () => {
+  it('puts nodes not named in a partition into one additional group', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 5 });
     driver.do({ do: 'partition', groups: [['n2'], ['n4']] });
     expect(driver.kernel.view.groups).toEqual([['n1', 'n3', 'n5'], ['n2'], ['n4']]);

@@ -80,7 +80,9 @@ export class LayerContext implements MessageContext {
   get now(): Micros {
     // Fast path: nearly every step reads the time, and most layers never use the wall clock.
     if (this.readsWall === undefined) return getLocalTime(this.actor, this.host.us);
-    return this.readsWall(this.host.params) ? this.wallTime : getLocalTime(this.actor, this.host.us);
+    return this.readsWall(this.host.params)
+      ? this.wallTime
+      : getLocalTime(this.actor, this.host.us);
   }
   get wallTime(): Micros {
     return getLocalTime(this.actor, this.host.us) + this.actor.clock.aheadUs;

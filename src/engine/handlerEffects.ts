@@ -59,7 +59,20 @@ function createEnvelope(
 ): MessageEnvelope {
   const from = sender.index;
   const byHand = false;
-  return { sent, from, to, part, type, message, number, copy, sentUs, arrivesUs, plannedFate, byHand };
+  return {
+    sent,
+    from,
+    to,
+    part,
+    type,
+    message,
+    number,
+    copy,
+    sentUs,
+    arrivesUs,
+    plannedFate,
+    byHand,
+  };
 }
 
 function findMessageType({ types }: LayerRuntime, name: string): CompiledMessageType | undefined {
@@ -130,7 +143,9 @@ export class EffectExecutor implements HandlerHost {
       effects: startedWrite.effects,
     };
     actor.parts.forEach((runtime, part) => {
-      runtime.state = startedWrite.visibleStates[part] as (typeof startedWrite.visibleStates)[number];
+      runtime.state = startedWrite.visibleStates[
+        part
+      ] as (typeof startedWrite.visibleStates)[number];
     });
     this.awaitWrite(actor, startedWrite.untilUs);
   }
@@ -180,7 +195,6 @@ export class EffectExecutor implements HandlerHost {
     }
   }
 
-
   send(actor: Actor, part: number, to: NodeId, unprefixedMessage: AnyMessage): void {
     if (this.startedWrite !== null) {
       this.startedWrite.effects.push({ do: 'send', part, to, message: unprefixedMessage });
@@ -191,7 +205,9 @@ export class EffectExecutor implements HandlerHost {
     const type = findMessageType(runtime, unprefixedMessage.type);
     const target = findActorIndex(world.actors, to);
     if (type === undefined || target < 0) {
-      throw new Error(`${actor.id} sent ${unprefixedMessage.type} to ${to}: no such message type or node`);
+      throw new Error(
+        `${actor.id} sent ${unprefixedMessage.type} to ${to}: no such message type or node`,
+      );
     }
     // Messages of embedded layers carry their prefixed wire name as their type.
     const message = part === 0 ? unprefixedMessage : { ...unprefixedMessage, type: type.wire };
@@ -208,7 +224,14 @@ export class EffectExecutor implements HandlerHost {
       world.effects?.push({ do: 'send', sent: -1, to, message });
       return;
     }
-    this.transmit(actor, runtime, target, this.findReceivingLayer(target, part, runtime.name), type, message);
+    this.transmit(
+      actor,
+      runtime,
+      target,
+      this.findReceivingLayer(target, part, runtime.name),
+      type,
+      message,
+    );
   }
 
   /** Notifies every node connected to a crashed process that the connection has closed. */
@@ -219,7 +242,8 @@ export class EffectExecutor implements HandlerHost {
         const { connection } = runtime.part;
         if (other === crashed || !other.up || connection === undefined) continue;
         const isOpen =
-          connection.isOpen(runtime.state, crashed.id) || this.startsConnected(other, runtime, crashed);
+          connection.isOpen(runtime.state, crashed.id) ||
+          this.startsConnected(other, runtime, crashed);
         if (!isOpen) continue;
         const type = findMessageType(runtime, connection.closed) as CompiledMessageType;
         world.hash.word(EFFECT_HASH_TAGS.send);
@@ -273,12 +297,16 @@ export class EffectExecutor implements HandlerHost {
     const plannedFate = lossDraw < rules.loss ? FATE.lost : 0;
     const sent = world.sendCount++;
     world.observer?.sends?.add(world.events - 1, type.wire);
-    this.launch(createEnvelope(sent, actor, target, at, type, message, number, false, us, due, plannedFate));
+    this.launch(
+      createEnvelope(sent, actor, target, at, type, message, number, false, us, due, plannedFate),
+    );
     if (ordered || duplicateDraw >= rules.duplicate) return;
     const late = us + sampleDelay(rules.delay, lateDraw);
     const copyDue = inOrder ? world.links.inOrder(link, late) : world.links.noteDue(link, late);
     const copy = world.sendCount++;
-    this.launch(createEnvelope(copy, actor, target, at, type, message, number, true, us, copyDue, 0));
+    this.launch(
+      createEnvelope(copy, actor, target, at, type, message, number, true, us, copyDue, 0),
+    );
   }
 
   /** Finds the receiver's layer with the sender's layer name, falling back to the same index. */
@@ -306,7 +334,6 @@ export class EffectExecutor implements HandlerHost {
     const { sent, message } = flying;
     world.effects.push({ do: 'send', sent, to: receiver.id, message });
   }
-
 
   /** Returns the slot index for a (layer, name, key) timer, creating the slot on first use. */
   slotOf(actor: Actor, part: number, name: string, key: string): number {
@@ -377,7 +404,6 @@ export class EffectExecutor implements HandlerHost {
     slot.armed = false;
     this.world.effects?.push({ do: 'cancelTimer', name, key });
   }
-
 
   persist(actor: Actor): void {
     if (this.persisted) throw new Error(`${actor.id} called persist() twice in one step`);
@@ -450,7 +476,6 @@ export class EffectExecutor implements HandlerHost {
     this.world.effects?.push({ do: 'attempt', key });
     this.world.fact({ fact: 'attempt', node: actor.id, key });
   }
-
 
   rule(actor: Actor, part: number, id: string): void {
     if (this.startedWrite !== null) this.startedWrite.effects.push({ do: 'rule', part, id });

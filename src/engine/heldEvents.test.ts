@@ -32,7 +32,7 @@ const listPending = (driver: ClusterDriver): string[] =>
   });
 
 describe('hold', () => {
-  it("stops due events from happening and reports the run as held", () => {
+  it('stops due events from happening and reports the run as held', () => {
     const driver = startWithHold();
     expect(driver.kernel.view.holding).toEqual(['messages', 'timers', 'writes']);
     const { events } = driver.kernel;
@@ -55,14 +55,14 @@ describe('hold', () => {
     expect(countReceived(driver)).toEqual([1, 0, 1]);
   });
 
-  it("releases events that a second hold does not cover", () => {
+  it('releases events that a second hold does not cover', () => {
     const driver = startWithHold().advance(20_000);
     driver.do({ do: 'hold', nodes: ['n2'] });
     expect(countReceived(driver)).toEqual([0, 0, 1]);
     expect(listPending(driver)).toContain('n1>n2#1@n2 held');
   });
 
-  it("holds due timers but still fires manually triggered ones", () => {
+  it('holds due timers but still fires manually triggered ones', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold', kinds: ['timers'] }).advance(1_000_000);
     expect(driver.trace.sends).toBe(0);
@@ -72,7 +72,7 @@ describe('hold', () => {
 });
 
 describe('choose', () => {
-  it("delivers an overdue message immediately", () => {
+  it('delivers an overdue message immediately', () => {
     const driver = startWithHold().advance(30_000);
     driver.do({ do: 'choose', message: 'n1>n3#1' });
     expect(driver.steps.at(-1)).toMatchObject({ node: 'n3', byHand: true, event: { us: 30_000 } });
@@ -80,7 +80,7 @@ describe('choose', () => {
     expect(getLastCommand(driver).message).toBe(1);
   });
 
-  it("releases only the chosen event, at its due time", () => {
+  it('releases only the chosen event, at its due time', () => {
     const driver = startWithHold();
     const due = driver.kernel.us + 10_000;
     driver.do({ do: 'choose', message: 'n1>n2#1' }).advance(100_000);
@@ -89,7 +89,7 @@ describe('choose', () => {
     expect(step).toMatchObject({ node: 'n2', byHand: false, event: { us: due } });
   });
 
-  it("fires a held timer, but not one that has since been canceled", () => {
+  it('fires a held timer, but not one that has since been canceled', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold' }).advance(500_000);
     driver.do({ do: 'choose', node: 'n3', timer: 'wait' });
@@ -99,7 +99,7 @@ describe('choose', () => {
     expect(getLastCommand(driver).why).toBe('notPending');
   });
 
-  it("completes a held disk write", () => {
+  it('completes a held disk write', () => {
     const driver = startWithHold({ writeUs: 2000 }).advance(20_000);
     expect(driver.kernel.view.node('n1').writingUntilUs).not.toBeNull();
     driver.do({ do: 'choose', node: 'n1', write: true });
@@ -107,7 +107,7 @@ describe('choose', () => {
     expect(driver.role('n1')).toBe('leader');
   });
 
-  it("is skipped if the event is not pending or there is no hold", () => {
+  it('is skipped if the event is not pending or there is no hold', () => {
     const driver = startWithHold();
     driver.do({ do: 'choose', message: 'n1>n2#7' });
     expect(getLastCommand(driver).why).toBe('notPending');
@@ -119,7 +119,7 @@ describe('choose', () => {
 });
 
 describe('unhold', () => {
-  it("releases all events in the order in which they became due", () => {
+  it('releases all events in the order in which they became due', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold' }).hup('n1').advance(15_000);
     driver.hup('n2').advance(500_000);
@@ -133,7 +133,7 @@ describe('unhold', () => {
     expect(driver.kernel.ended).toBeNull();
   });
 
-  it("discards the timers and writes of a node that crashed during the hold", () => {
+  it('discards the timers and writes of a node that crashed during the hold', () => {
     const driver = startWithHold({ writeUs: 2000 }).advance(20_000);
     driver.do({ do: 'crash', node: 'n1' });
     expect(listPending(driver).filter((one) => !one.startsWith('wait'))).toEqual([
@@ -147,7 +147,7 @@ describe('unhold', () => {
   });
 });
 
-it("restores the hold and its held and chosen events from a snapshot", () => {
+it('restores the hold and its held and chosen events from a snapshot', () => {
   const driver = startWithHold({ timers: true }).advance(30_000);
   driver.do({ do: 'choose', message: 'n1>n3#1' });
   const snapshot = driver.kernel.snapshot();

@@ -29,7 +29,8 @@ export class HoldCommands {
     const nodes = found === null ? null : found.map((actor) => actor.index);
     const held = world.holding.change({ kinds, nodes });
     for (const item of held) {
-      if (world.holding.covers(getHeldKind(item), item.actor, item.seq)) world.holding.holdAgain(item);
+      if (world.holding.covers(getHeldKind(item), item.actor, item.seq))
+        world.holding.holdAgain(item);
       else this.release(item);
     }
     world.fact({ fact: 'holding', kinds });

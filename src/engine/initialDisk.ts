@@ -17,7 +17,12 @@ export function writeInitialDisk(world: World, actor: Actor): void {
   const { state: initialState } = world.spec.initial;
   const runtime = actor.parts[0] as LayerRuntime;
   const { onInitialState } = runtime.part;
-  if (initialState === null || onInitialState === undefined || !Object.hasOwn(initialState.logs, actor.id)) return;
+  if (
+    initialState === null ||
+    onInitialState === undefined ||
+    !Object.hasOwn(initialState.logs, actor.id)
+  )
+    return;
   const host: HandlerHost = {
     us: world.us,
     params: world.params,

@@ -19,10 +19,12 @@ describe('determinism', () => {
     expect(unobserved.kernel.hash()).toBe(observed.kernel.hash());
     expect(unobserved.kernel.events).toBe(observed.kernel.events);
     expect(observed.trace.length).toBe(observed.kernel.events);
-    expect(runKernelToEnd(createFaultyToySpec({ seed: '8' })).kernel.hash()).not.toBe(observed.kernel.hash());
+    expect(runKernelToEnd(createFaultyToySpec({ seed: '8' })).kernel.hash()).not.toBe(
+      observed.kernel.hash(),
+    );
   });
 
-  it("resumes identically from a snapshot taken at any event", () => {
+  it('resumes identically from a snapshot taken at any event', () => {
     const fullRun = runKernelToEnd(createFaultyToySpec(), false).kernel;
     const writes = createFaultyToySpec({ disk: { loUs: 1000, hiUs: 9000 } });
     for (const runSpec of [createFaultyToySpec(), writes]) {
@@ -45,7 +47,7 @@ describe('determinism', () => {
     expect(fullRun.events).toBeGreaterThan(300);
   });
 
-  it("is unaffected by constant clock offsets", () => {
+  it('is unaffected by constant clock offsets', () => {
     const plain = runKernelToEnd(createFaultyToySpec(), false).kernel.hash();
     const clocks = new Map([
       ['n1', { ppm: 0, offsetUs: 123_456 }],
@@ -71,10 +73,13 @@ describe('order and time', () => {
     }
   });
 
-  it("executes a command first at its timestamp, or after the given number of events", () => {
+  it('executes a command first at its timestamp, or after the given number of events', () => {
     const at = (after: number): number => {
       const { steps } = runKernelToEnd(
-        createFaultyToySpec({ commands: createTimedCommands([{ atMs: 0, after, do: 'crash', node: 'n5' }]), untilUs: 1000 }),
+        createFaultyToySpec({
+          commands: createTimedCommands([{ atMs: 0, after, do: 'crash', node: 'n5' }]),
+          untilUs: 1000,
+        }),
       );
       return steps.findIndex((step) => step.event.kind === 'command');
     };
@@ -126,7 +131,7 @@ describe('order and time', () => {
 });
 
 describe('clocks', () => {
-  it("fires a timer exactly when the local clock reaches its due time", () => {
+  it('fires a timer exactly when the local clock reaches its due time', () => {
     for (const ppm of [0, 100_000, -100_000, 333_333, -1]) {
       const clocks = new Map([['n1', { ppm, offsetUs: 17 }]]);
       const kernel = new Kernel({
@@ -142,10 +147,14 @@ describe('clocks', () => {
   });
 });
 
-describe("initial state", () => {
-  it("spreads the first timers over their whole range when initial timers are random", () => {
+describe('initial state', () => {
+  it('spreads the first timers over their whole range when initial timers are random', () => {
     const dues = (timers: 'fresh' | 'random'): number[] => {
-      const base = createTestSpec(toyAlgorithm, { nodes: 50, timers: true, params: { waitMs: 100 } });
+      const base = createTestSpec(toyAlgorithm, {
+        nodes: 50,
+        timers: true,
+        params: { waitMs: 100 },
+      });
       const kernel = new Kernel({ ...base, initial: { timers, state: null } });
       for (let start = 0; start < 50; start++) kernel.step();
       return kernel.view.ids.map((id) => kernel.view.node(id).timers[0]?.dueUs ?? -1);
@@ -163,8 +172,8 @@ describe("initial state", () => {
   });
 });
 
-describe("leadership", () => {
-  it("establishes a leader that a majority follows, until a partition removes the majority", () => {
+describe('leadership', () => {
+  it('establishes a leader that a majority follows, until a partition removes the majority', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 5 });
     driver.hup('n1').settle();
     expect(driver.kernel.view.leaderships.map((leadership) => leadership.node)).toEqual(['n1']);
@@ -175,8 +184,8 @@ describe("leadership", () => {
   });
 });
 
-describe("run limits", () => {
-  it("stops an endless loop of events at one timestamp and reports the limit", () => {
+describe('run limits', () => {
+  it('stops an endless loop of events at one timestamp and reports the limit', () => {
     const base = toyAlgorithm.kinds['node']?.parts['toy'] as ProtocolLayer;
     const storm: ProtocolLayer = {
       ...base,
@@ -196,14 +205,16 @@ describe("run limits", () => {
     expect(kernel.events).toBe(RUN_LIMITS.instantEvents);
   });
 
-  it("reports why the run ended", () => {
-    expect(runKernelToEnd(createFaultyToySpec({ untilUs: 100_000 })).kernel.ended?.reason).toBe('until');
+  it('reports why the run ended', () => {
+    expect(runKernelToEnd(createFaultyToySpec({ untilUs: 100_000 })).kernel.ended?.reason).toBe(
+      'until',
+    );
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 });
     expect(driver.kernel.ended?.reason).toBe('quiet');
   });
 });
 
-describe("golden trace format", () => {
+describe('golden trace format', () => {
   it('shows events, effects and facts', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 });
     driver.hup('n2').settle();

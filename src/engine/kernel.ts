@@ -78,7 +78,6 @@ export class Kernel {
     return this.world.hash.digest();
   }
 
-
   /** Handles exactly one event; false if there is none (see `ended`), or none up to `limitUs`. */
   step(limitUs: Micros = Infinity): boolean {
     if (this.findExceededLimit() !== null) return false;
@@ -168,7 +167,6 @@ export class Kernel {
     else queue.pop();
   }
 
-
   /** Replaces the command list. Commands that have already been executed must stay the same. */
   setCommands(commands: readonly CommandSpec[]): void {
     const { seed } = this.spec;
@@ -198,7 +196,6 @@ export class Kernel {
     const waits = command.spec.after > (us === command.us ? instantCount : 0);
     return waits && item?.time === command.us ? null : command;
   }
-
 
   snapshot(): KernelSnapshot {
     return { world: this.world.save(), fired: this.fired };

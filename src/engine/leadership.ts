@@ -17,7 +17,11 @@ function isLinkedBothWays(links: NetworkLinks, a: Actor, b: Actor): boolean {
 }
 
 /** Returns the running candidates with two-way links to `leader`, including the leader itself. */
-function getReachableCandidates(actors: readonly Actor[], links: NetworkLinks, leader: Actor): readonly Actor[] {
+function getReachableCandidates(
+  actors: readonly Actor[],
+  links: NetworkLinks,
+  leader: Actor,
+): readonly Actor[] {
   return actors.filter(
     (actor) => actor.candidate && actor.up && isLinkedBothWays(links, leader, actor),
   );
@@ -35,7 +39,8 @@ function isMajority(
   world: WorldView,
 ): boolean {
   const groups = algorithm.voters?.(world, leader.id) ?? null;
-  if (groups === null) return supporters.length * 2 > actors.filter((actor) => actor.candidate).length;
+  if (groups === null)
+    return supporters.length * 2 > actors.filter((actor) => actor.candidate).length;
   return groups.every(
     (group) => supporters.filter(({ id }) => group.includes(id)).length * 2 > group.length,
   );
@@ -48,7 +53,8 @@ function satisfiesLeadershipRule(
   leader: Actor,
   world: WorldView,
 ): boolean {
-  if (algorithm.leadershipRule === 'granted') return algorithm.authority(world)?.leader === leader.id;
+  if (algorithm.leadershipRule === 'granted')
+    return algorithm.authority(world)?.leader === leader.id;
   const reachable = getReachableCandidates(actors, links, leader);
   const believers = reachable.filter((actor) => actor.leader === leader.id);
   if (algorithm.leadershipRule === 'component') return believers.length === reachable.length;

@@ -107,7 +107,11 @@ export class LinkCommands {
   }
 
   /** Changes link settings for future sends. Messages already in flight are unaffected. */
-  set(command: LinkSettingsCommand, spec: Partial<LinkSpec>, finder: TargetResolver): CommandResult {
+  set(
+    command: LinkSettingsCommand,
+    spec: Partial<LinkSpec>,
+    finder: TargetResolver,
+  ): CommandResult {
     const { world } = this;
     if ('network' in command) {
       this.setRules(null, command.network, spec);

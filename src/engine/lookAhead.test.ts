@@ -29,7 +29,7 @@ function getTimerFireTimes(kernel: Kernel, trace: Trace): number[] {
 }
 
 describe('a timer of a paused node', () => {
-  it("fires on time if the node resumes before it is due", () => {
+  it('fires on time if the node resumes before it is due', () => {
     const resumed = createSingleNodeSpec([
       { atMs: 10, do: 'pause', node: 'n1' },
       { atMs: 50, do: 'resume', node: 'n1' },
@@ -37,7 +37,7 @@ describe('a timer of a paused node', () => {
     expect(getTimerFireTimes(new Kernel(resumed), new Trace(['n1']))[0]).toBe(100);
   });
 
-  it("fires on resume if it became due during the pause", () => {
+  it('fires on resume if it became due during the pause', () => {
     const resumed = createSingleNodeSpec([
       { atMs: 10, do: 'pause', node: 'n1' },
       { atMs: 150, do: 'resume', node: 'n1' },
@@ -46,8 +46,8 @@ describe('a timer of a paused node', () => {
   });
 });
 
-describe("the oldest in-flight message", () => {
-  it("has the earliest send time, or null if nothing is in flight", () => {
+describe('the oldest in-flight message', () => {
+  it('has the earliest send time, or null if nothing is in flight', () => {
     const kernel = new Kernel(createFaultyToySpec());
     expect(kernel.oldestFlightUs()).toBe(null);
     for (let event = 0; event < 400; event++) {
@@ -58,8 +58,8 @@ describe("the oldest in-flight message", () => {
   });
 });
 
-describe("a truncated trace", () => {
-  it("restores which messages were queued and which were in flight", () => {
+describe('a truncated trace', () => {
+  it('restores which messages were queued and which were in flight', () => {
     const writes = createFaultyToySpec({ disk: { loUs: 3000, hiUs: 9000 } });
     const start = (): { kernel: Kernel; trace: Trace; fates: () => string[] } => {
       const kernel = new Kernel(writes);

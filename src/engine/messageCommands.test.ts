@@ -30,7 +30,7 @@ function countReceived(driver: ClusterDriver, node: NodeId): number {
 }
 
 describe('drop', () => {
-  it("drops the message immediately and never delivers it", () => {
+  it('drops the message immediately and never delivers it', () => {
     const driver = startWithClaimsInFlight();
     driver.advance(3000).do({ do: 'drop', message: 'n1>n2#1' });
     const sent = driver.trace.sent(0);
@@ -41,7 +41,7 @@ describe('drop', () => {
     expect([countReceived(driver, 'n2'), countReceived(driver, 'n3')]).toEqual([0, 1]);
   });
 
-  it("removes a message from the inbox of a paused node", () => {
+  it('removes a message from the inbox of a paused node', () => {
     const driver = startWithClaimsInFlight().do({ do: 'pause', node: 'n2' });
     driver.advance(20_000);
     expect(driver.kernel.view.node('n2').inbox).toBe(1);
@@ -53,7 +53,7 @@ describe('drop', () => {
 });
 
 describe('deliver', () => {
-  it("delivers immediately and marks the step as manual", () => {
+  it('delivers immediately and marks the step as manual', () => {
     const driver = startWithClaimsInFlight();
     const { us } = driver.kernel;
     driver.do({ do: 'deliver', message: 'n1>n3#1', type: 'Claim' });
@@ -62,7 +62,7 @@ describe('deliver', () => {
     expect([countReceived(driver, 'n2'), countReceived(driver, 'n3')]).toEqual([1, 1]);
   });
 
-  it("delivers a message that would have been lost", () => {
+  it('delivers a message that would have been lost', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 });
     driver.do({ do: 'set', network: { loss: 1 } }, { loss: 1 }).hup('n1');
     driver.do({ do: 'deliver', message: 'n1>n2#1' }).settle();
@@ -71,7 +71,7 @@ describe('deliver', () => {
 });
 
 describe('delay', () => {
-  it("postpones the arrival by exactly the given time", () => {
+  it('postpones the arrival by exactly the given time', () => {
     const driver = startWithClaimsInFlight();
     const arrives = driver.kernel.us + 10_000;
     driver.do({ do: 'delay', message: 'n1>n2#1', byMs: 25 }).settle();
@@ -81,7 +81,7 @@ describe('delay', () => {
     expect(other).toMatchObject({ byHand: false, event: { us: arrives } });
   });
 
-  it("is skipped for a message already queued in an inbox", () => {
+  it('is skipped for a message already queued in an inbox', () => {
     const driver = startWithClaimsInFlight().do({ do: 'pause', node: 'n2' });
     driver.advance(20_000);
     expect(getSkipReason(driver, { do: 'delay', message: 'n1>n2#1', byMs: 5 })).toBe('waiting');
@@ -90,7 +90,7 @@ describe('delay', () => {
 });
 
 describe('duplicate', () => {
-  it("creates one copy with its own name and delay", () => {
+  it('creates one copy with its own name and delay', () => {
     const driver = startWithClaimsInFlight();
     driver.advance(4000).do({ do: 'duplicate', message: 'n1>n2#1' });
     const names = driver.kernel.flights().map((flight) => flight.name);
@@ -99,24 +99,26 @@ describe('duplicate', () => {
     expect([countReceived(driver, 'n2'), countReceived(driver, 'n3')]).toEqual([2, 1]);
   });
 
-  it("does not duplicate a copy or duplicate a message twice", () => {
+  it('does not duplicate a copy or duplicate a message twice', () => {
     const driver = startWithClaimsInFlight().do({ do: 'duplicate', message: 'n1>n2#1' });
     expect(getSkipReason(driver, { do: 'duplicate', message: 'n1>n2#1' })).toBe('alreadyCopied');
     expect(getSkipReason(driver, { do: 'duplicate', message: 'n1>n2#1b' })).toBe('alreadyCopied');
   });
 });
 
-describe("a message that is not in flight", () => {
-  it("skips the command with a reason", () => {
+describe('a message that is not in flight', () => {
+  it('skips the command with a reason', () => {
     const driver = startWithClaimsInFlight();
     expect(getSkipReason(driver, { do: 'drop', message: 'n1>n2#2' })).toBe('notInFlight');
-    expect(getSkipReason(driver, { do: 'drop', message: 'n1>n2#1', type: 'Fine' })).toBe('otherType');
+    expect(getSkipReason(driver, { do: 'drop', message: 'n1>n2#1', type: 'Fine' })).toBe(
+      'otherType',
+    );
     driver.settle();
     expect(getSkipReason(driver, { do: 'deliver', message: 'n1>n2#1' })).toBe('notInFlight');
   });
 });
 
-it("resumes identically from a snapshot taken between a manual command and its effect", () => {
+it('resumes identically from a snapshot taken between a manual command and its effect', () => {
   const driver = startWithClaimsInFlight().do({ do: 'delay', message: 'n1>n2#1', byMs: 25 });
   const snapshot = driver.kernel.snapshot();
   driver.settle();

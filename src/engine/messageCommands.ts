@@ -19,12 +19,16 @@ export interface MessageLocation {
 }
 
 /** Finds a message by name among those in flight or queued in an inbox. */
-export function findMessage(world: World, { message, type }: MessageSelector): MessageLocation | SkipReason {
+export function findMessage(
+  world: World,
+  { message, type }: MessageSelector,
+): MessageLocation | SkipReason {
   let found: MessageLocation | null = null;
   const visit = (flying: MessageEnvelope, item: QueueItem | null): void => {
     const from = world.actors[flying.from]?.id ?? '';
     const to = world.actors[flying.to]?.id ?? '';
-    if (formatMessageName(from, to, flying.number, flying.copy) === message) found = { flying, item };
+    if (formatMessageName(from, to, flying.number, flying.copy) === message)
+      found = { flying, item };
   };
   forEachInFlight(world, (item) => visit(item.flying as MessageEnvelope, item));
   for (const actor of world.actors) {
@@ -110,7 +114,15 @@ export class MessageCommands {
     const arrivesUs = world.us + sampleDelay(world.links.rulesOf(link).delay, finder.draw());
     const sent = world.sendCount++;
     const { us: sentUs } = world;
-    this.effects.launch({ ...flying, sent, copy: true, sentUs, arrivesUs, plannedFate: 0, byHand: true });
+    this.effects.launch({
+      ...flying,
+      sent,
+      copy: true,
+      sentUs,
+      arrivesUs,
+      plannedFate: 0,
+      byHand: true,
+    });
     return null;
   }
 }

@@ -121,7 +121,11 @@ function hashSimpleValue(value: unknown): number | null {
 }
 
 /** Adds the fields of a message, or of a list entry, to the hash. */
-export function hashMessageFields(hasher: RollingHash, schema: CompiledSchema, value: object): void {
+export function hashMessageFields(
+  hasher: RollingHash,
+  schema: CompiledSchema,
+  value: object,
+): void {
   const record = value as Readonly<Record<string, unknown>>;
   const { fields, hash } = schema;
   let at = 0;

@@ -7,7 +7,12 @@ import type { InFlightMessage, PendingEvent, TimerView, Micros } from './protoco
 import { formatMessageName } from './trace';
 import type { QueueItem, World } from './world';
 
-function toInFlightMessage(world: World, flying: MessageEnvelope, waiting: boolean, held: boolean): InFlightMessage {
+function toInFlightMessage(
+  world: World,
+  flying: MessageEnvelope,
+  waiting: boolean,
+  held: boolean,
+): InFlightMessage {
   const from = (world.actors[flying.from] as Actor).id;
   const to = (world.actors[flying.to] as Actor).id;
   return {

@@ -381,7 +381,11 @@ export interface Presentation {
     readonly durable: boolean;
     readonly help?: string;
   }[];
-  readonly decorations: (state: LayerState, world: WorldView, node: NodeId) => readonly Decoration[];
+  readonly decorations: (
+    state: LayerState,
+    world: WorldView,
+    node: NodeId,
+  ) => readonly Decoration[];
   /**
    * Text keys for the algorithm's assumptions, and for the differences between this implementation
    * and its source.

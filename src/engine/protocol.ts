@@ -38,7 +38,6 @@ export type Json =
   | readonly Json[]
   | { readonly [key: string]: Json };
 
-
 /**
  * The type of a message field, which determines how it is hashed and displayed. Any kind can be
  * hashed as null; nullable fields use `intOrNull` and its siblings so that their types allow it.
@@ -113,8 +112,9 @@ export type ElectionMessages<T extends string = string> = {
 };
 
 /** A client request sent to the cluster by a user or a workload. */
-export type ClientOperation = { readonly put: readonly [string, string] } | { readonly get: string };
-
+export type ClientOperation =
+  | { readonly put: readonly [string, string] }
+  | { readonly get: string };
 
 /**
  * The state of a protocol layer, as plain JSON. Nested fields are readonly, so handlers can assign
@@ -144,7 +144,6 @@ export interface InitialState {
   /** Terms of the entries of each node's log, by node; nodes not named have an empty log. */
   readonly logs: { readonly [node: NodeId]: readonly number[] };
 }
-
 
 /** The API through which a handler interacts with the simulation. */
 export interface Context<
@@ -263,7 +262,6 @@ export interface LayerCall {
   readonly call: string;
   readonly [argument: string]: unknown;
 }
-
 
 /**
  * Makes a function type bivariant, so that a concrete layer is assignable to the general
@@ -587,4 +585,6 @@ export interface RuleCondition {
  * which all hold exactly when the rule was applied (an empty list means it is unconditional).
  * Loaded on demand; runs do not depend on it.
  */
-export type RuleConditionTable = { readonly [rule: string]: (step: Step) => readonly RuleCondition[] | null };
+export type RuleConditionTable = {
+  readonly [rule: string]: (step: Step) => readonly RuleCondition[] | null;
+};

@@ -274,7 +274,6 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
 /** The reason a leadership period ended. */
 export type LeadershipEndReason = 'crashed' | 'steppedDown' | 'linksLost' | 'leaseLost';
 
-
 /** An established leader: a node that currently satisfies the algorithm's leadership rule. */
 export interface Leadership {
   readonly node: NodeId;

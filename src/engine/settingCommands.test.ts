@@ -27,22 +27,22 @@ function runWithClockChange(change: { ppm?: number; jumpMs?: number }): {
 }
 
 describe('clock', () => {
-  it("fires a timer sooner on a fast clock: 60 local ms at rate 1.5 take 40 ms", () => {
+  it('fires a timer sooner on a fast clock: 60 local ms at rate 1.5 take 40 ms', () => {
     expect(runWithClockChange({ ppm: 500_000 })).toMatchObject({ rangUs: 80_000, shownUs: 40_000 });
   });
 
-  it("fires a timer later on a slow clock, rounding up: 60 local ms at rate 0.7", () => {
+  it('fires a timer later on a slow clock, rounding up: 60 local ms at rate 0.7', () => {
     const { rangUs } = runWithClockChange({ ppm: -300_000 });
     expect(rangUs).toBe(40_000 + Math.ceil(60_000 / 0.7));
   });
 
-  it("applies a jump to the wall clock but not to the monotonic clock or timers", () => {
+  it('applies a jump to the wall clock but not to the monotonic clock or timers', () => {
     const unmoved = { rangUs: 100_000, shownUs: 40_000 };
     expect(runWithClockChange({ jumpMs: 250 })).toMatchObject({ ...unmoved, wallUs: 290_000 });
     expect(runWithClockChange({ jumpMs: -10 })).toMatchObject({ ...unmoved, wallUs: 30_000 });
   });
 
-  it("shows a jump to a layer that reads the wall clock", () => {
+  it('shows a jump to a layer that reads the wall clock', () => {
     const { node } = toyAlgorithm.kinds;
     const seen: number[] = [];
     const part: ProtocolLayer = {
@@ -80,8 +80,12 @@ describe('clock', () => {
 });
 
 describe('set', () => {
-  it("applies a parameter change at its next use and leaves armed timers unchanged", () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 2, params: { waitMs: [100, 100] }, timers: true });
+  it('applies a parameter change at its next use and leaves armed timers unchanged', () => {
+    const driver = new ClusterDriver(toyAlgorithm, {
+      nodes: 2,
+      params: { waitMs: [100, 100] },
+      timers: true,
+    });
     driver.advance(50_000).do({ do: 'set', params: { waitMs: 7 } });
     expect(driver.kernel.view.node('n1').timers[0]?.dueUs).toBe(100_000);
     driver.do({ do: 'crash', node: 'n2' }).do({ do: 'restart', node: 'n2' });
@@ -89,13 +93,13 @@ describe('set', () => {
     expect(driver.kernel.view.params).toMatchObject({ waitUs: [7000, 7000], beatUs: 40_000 });
   });
 
-  it("changes the settings of one link only", () => {
+  it('changes the settings of one link only', () => {
     const { trace } = runKernelToEnd({
       ...createTestSpec(toyAlgorithm, { nodes: 3, timers: true, delayUs: 1000 }),
       untilUs: 2_000_000,
-      commands: createTimedCommands([{ atMs: 500, do: 'set', link: { from: 'n1', to: 'n2', loss: 1 } }]).map(
-        (one) => ({ ...one, rules: { loss: 1 } }),
-      ),
+      commands: createTimedCommands([
+        { atMs: 500, do: 'set', link: { from: 'n1', to: 'n2', loss: 1 } },
+      ]).map((one) => ({ ...one, rules: { loss: 1 } })),
     });
     const lostOn = new Set<string>();
     for (let sent = 0; sent < trace.sends; sent++) {
@@ -106,8 +110,10 @@ describe('set', () => {
     expect([...lostOn].sort((a, b) => (a < b ? -1 : 1))).toEqual(['n1>n2', 'n2>n1']);
   });
 
-  it("keeps new messages behind earlier ones after switching to FIFO", () => {
-    const baseSpec = createFaultyToySpec({ commands: createTimedCommands([{ atMs: 300, do: 'set', network: { fifo: true } }]) });
+  it('keeps new messages behind earlier ones after switching to FIFO', () => {
+    const baseSpec = createFaultyToySpec({
+      commands: createTimedCommands([{ atMs: 300, do: 'set', network: { fifo: true } }]),
+    });
     const { trace, steps } = runKernelToEnd({
       ...baseSpec,
       link: { ...baseSpec.link, delay: { dist: 'uniform', loUs: 1000, hiUs: 200_000 } },
@@ -132,7 +138,7 @@ describe('set', () => {
 });
 
 describe('facts', () => {
-  it("record the concrete links that a command affected, even if it named a role", () => {
+  it('record the concrete links that a command affected, even if it named a role', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 }).hup('n2').settle();
     const seen = driver.facts.length;
     const delay = { dist: 'uniform', loUs: 2000, hiUs: 9000 } as const;
@@ -162,7 +168,7 @@ describe('facts', () => {
 });
 
 describe('wipe', () => {
-  it("erases the durable state that survives a crash", () => {
+  it('erases the durable state that survives a crash', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 }).hup('n1').settle();
     driver.do({ do: 'crash', node: 'n1' });
     expect(driver.state<ToyState>('n1').stable.claims).toBe(1);
@@ -178,7 +184,7 @@ describe('wipe', () => {
 });
 
 describe('act', () => {
-  it("performs a declared action and skips an unknown one", () => {
+  it('performs a declared action and skips an unknown one', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 });
     driver.do({ do: 'act', node: 'n2', action: 'shout', args: 'loud' });
     expect(driver.state<ToyState>('n2').heard).toBe(1000);
@@ -187,7 +193,7 @@ describe('act', () => {
     expect(driver.facts.at(-1)).toMatchObject({ fact: 'command', why: 'noAction' });
   });
 
-  it("is queued until a paused node resumes", () => {
+  it('is queued until a paused node resumes', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 }).do({ do: 'pause', node: 'n2' });
     driver.do({ do: 'act', node: 'n2', action: 'shout', args: null });
     expect(driver.state<ToyState>('n2').heard).toBe(0);
@@ -201,7 +207,7 @@ describe('resume', () => {
     ['timers', ['timer', 'deliver']],
     // A claim handled first resets the timer, so the order decides whether the timer fires.
     ['messages', ['deliver']],
-  ] as const)("handles %s first if the pause requested it", (resumeFirst, kinds) => {
+  ] as const)('handles %s first if the pause requested it', (resumeFirst, kinds) => {
     const live = new ClusterDriver(toyAlgorithm, { nodes: 2, delayUs: 1000, timers: true });
     live.do({ do: 'pause', node: 'n2', resumeFirst }).hup('n1').advance(400_000);
     const before = live.steps.length;
@@ -213,8 +219,10 @@ describe('resume', () => {
 });
 
 describe('a node that has not started yet', () => {
-  it("queues events until its restart and handles them right afterward", () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 }).do({ do: 'hold' }).hup('n1');
+  it('queues events until its restart and handles them right afterward', () => {
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 })
+      .do({ do: 'hold' })
+      .hup('n1');
     driver.do({ do: 'crash', node: 'n2' }).advance(20_000);
     // Both commands run at the same timestamp, so the message is released before the node is back
     // up.
@@ -243,8 +251,11 @@ describe('a node that has not started yet', () => {
     expect(facts).not.toContainEqual(expect.objectContaining({ effect: 'missed' }));
   });
 
-  it("loses its inbox in a crash, even if it restarts immediately", () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 }).do({ do: 'pause', node: 'n2' });
+  it('loses its inbox in a crash, even if it restarts immediately', () => {
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 }).do({
+      do: 'pause',
+      node: 'n2',
+    });
     driver.hup('n1').advance(20_000);
     driver.doAll([
       { do: 'crash', node: 'n2' },

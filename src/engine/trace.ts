@@ -102,7 +102,6 @@ export class Trace {
 
   constructor(private readonly ids: readonly NodeId[]) {}
 
-
   /** Appends an event; `actor` is an index among all actors, or -1. */
   addEvent(us: Micros, kind: number, actor: number, ref: number): void {
     const at = this.length++;
@@ -209,7 +208,6 @@ export class Trace {
     }
   }
 
-
   timeUs(event: number): Micros {
     return this.time[event] as number;
   }
@@ -297,7 +295,12 @@ export class Trace {
     const ended = fate === 'flying' || fate === 'waiting' ? -1 : (this.sendEnd[index] as number);
     return {
       index,
-      name: formatMessageName(from, to, this.sendNumber[index] as number, this.sendCopy[index] === 1),
+      name: formatMessageName(
+        from,
+        to,
+        this.sendNumber[index] as number,
+        this.sendCopy[index] === 1,
+      ),
       from,
       to,
       type: this.types[this.sendType[index] as number] as string,

@@ -250,7 +250,11 @@ export class World {
   }
 
   /** Schedules a restart or request at the current time, ahead of the queue. */
-  scheduleImmediate(due: QueueItemKind, actor: Actor, request: ExternalRequest | null = null): void {
+  scheduleImmediate(
+    due: QueueItemKind,
+    actor: Actor,
+    request: ExternalRequest | null = null,
+  ): void {
     this.immediate.push(this.item(this.us, this.seq++, due, actor, null, -1, request, -1));
   }
 

@@ -28,7 +28,8 @@ export function buildImageCaption(
   const end = findDeadEnd(run);
   const when = instant(run.playhead.us);
   // "The scenario is over" would not describe the image, so describe the cluster's state instead.
-  if (end !== null) return { when, text: say(isScenarioEnd(end) ? explainLeadershipStatus(run) : end.phrase) };
+  if (end !== null)
+    return { when, text: say(isScenarioEnd(end) ? explainLeadershipStatus(run) : end.phrase) };
   const current = getCurrentCaption(run, pace !== null, pace ?? 'auto');
   // Nothing has happened yet, and a prompt to press Play makes no sense in an image.
   if (current === null) return { when: '', text: '' };
@@ -38,7 +39,10 @@ export function buildImageCaption(
   const isStale =
     pace === null && us !== run.playhead.us && !isNotableEvent(run, run.playhead.event - 1);
   if (isStale) return { when, text: say(explainLeadershipStatus(run)) };
-  return { when: us === null ? '' : instant(us), text: formatCaptionText(run, current, say, MAX_CAPTION_LENGTH) };
+  return {
+    when: us === null ? '' : instant(us),
+    text: formatCaptionText(run, current, say, MAX_CAPTION_LENGTH),
+  };
 }
 
 /** Wraps text into lines of at most `widthPx`. `firstPx` is the indent of the first line. */
@@ -63,7 +67,12 @@ const STEP_PX = 16;
  * Wraps text into as few lines as possible, of similar length, to avoid a lone word on the last
  * line.
  */
-export function wrapBalancedLines(text: string, sizePx: number, widthPx: number, firstPx = 0): string[] {
+export function wrapBalancedLines(
+  text: string,
+  sizePx: number,
+  widthPx: number,
+  firstPx = 0,
+): string[] {
   let lines = wrapGreedily(text, sizePx, widthPx, firstPx);
   for (let px = widthPx - STEP_PX; lines.length > 1 && px > widthPx / 2; px -= STEP_PX) {
     const narrower = wrapGreedily(text, sizePx, px, firstPx);

@@ -36,7 +36,12 @@ export function drawCharts({ title, charts, how }: ChartGroup): SvgDrawing {
     line: number,
     attributes: { readonly [name: string]: string | number },
   ) => {
-    appendSvgNode(shape, 'text', { x: MARGIN, y: y + line * 0.72, fill: 'var(--ink)', ...attributes }, text);
+    appendSvgNode(
+      shape,
+      'text',
+      { x: MARGIN, y: y + line * 0.72, fill: 'var(--ink)', ...attributes },
+      text,
+    );
     y += line;
   };
   for (const line of wrapBalancedLines(title, TITLE_PX, inner)) {
@@ -64,5 +69,9 @@ export function renderChartsSvg(
 ): string {
   const drawing = drawCharts(charts);
   const unit = Math.ceil(Math.max(drawing.width / 16, drawing.height / 9));
-  return renderSvgDocument(style.wide ? centerDrawing(drawing, 16 * unit, 9 * unit) : drawing, style, scale);
+  return renderSvgDocument(
+    style.wide ? centerDrawing(drawing, 16 * unit, 9 * unit) : drawing,
+    style,
+    scale,
+  );
 }

@@ -38,15 +38,27 @@ function addCluster(
   const head = { x: MARGIN, y: 30, 'font-size': 22, 'font-weight': 700, fill: 'var(--ink)' };
   appendSvgNode(side, 'text', head, name);
   const stageHeight = height - HEAD_PX - CAPTION_LINES * CAPTION_LINE - 12;
-  const { shape } = paintStage(run, createStaticView(formatter, { width, height: stageHeight }, stage));
+  const { shape } = paintStage(
+    run,
+    createStaticView(formatter, { width, height: stageHeight }, stage),
+  );
   delete shape.attribs['viewBox'];
   shape.setAttribute('transform', `translate(0 ${HEAD_PX})`);
   side.appendChild(shape);
   const { when, text } = buildImageCaption(run, formatter, null);
-  const captionLines = wrapBalancedLines(`${when} ${text}`.trim(), CAPTION_PX, width - 2 * MARGIN).slice(0, CAPTION_LINES);
+  const captionLines = wrapBalancedLines(
+    `${when} ${text}`.trim(),
+    CAPTION_PX,
+    width - 2 * MARGIN,
+  ).slice(0, CAPTION_LINES);
   captionLines.forEach((line, index) => {
     const y = HEAD_PX + stageHeight + (index + 1) * CAPTION_LINE;
-    appendSvgNode(side, 'text', { x: MARGIN, y, 'font-size': CAPTION_PX, fill: 'var(--ink)' }, line);
+    appendSvgNode(
+      side,
+      'text',
+      { x: MARGIN, y, 'font-size': CAPTION_PX, fill: 'var(--ink)' },
+      line,
+    );
   });
 }
 

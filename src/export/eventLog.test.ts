@@ -22,7 +22,7 @@ const lines = (run: Session, format: EventLogOptions['format'], all = false): re
   formatEventLog(run, { format, range: RANGE, all });
 
 describe('a sequence diagram', () => {
-  it("has an arrow for each non-routine message and a note for each key event", async () => {
+  it('has an arrow for each non-routine message and a note for each key event', async () => {
     const run = await createCrashSession();
     const diagram = lines(run, 'mermaid');
     expect(diagram[0]).toBe('sequenceDiagram');
@@ -36,7 +36,7 @@ describe('a sequence diagram', () => {
     expect(lines(run, 'mermaid', true).length).toBeGreaterThan(diagram.length);
   });
 
-  it("does not depend on the playhead position", async () => {
+  it('does not depend on the playhead position', async () => {
     const run = await createCrashSession();
     const fullDiagram = lines(run, 'mermaid');
     for (const us of [0, 1_000_000, 1_214_000]) {
@@ -159,7 +159,7 @@ describe('vector clocks', () => {
 });
 
 describe('a log for ShiViz', () => {
-  it("matches its own parser expression and has valid vector clocks", async () => {
+  it('matches its own parser expression and has valid vector clocks', async () => {
     const [pattern = '', runs, ...log] = lines(await createCrashSession(), 'shiviz');
     expect(runs).toBe('');
     const found = [...log.join('\n').matchAll(new RegExp(`^${pattern}$`, 'gm'))];
@@ -183,7 +183,7 @@ describe('a log for ShiViz', () => {
   });
 });
 
-it("writes one JSON line for each event in the range", async () => {
+it('writes one JSON line for each event in the range', async () => {
   const events = lines(await createCrashSession(), 'ndjson').map(
     (line) => JSON.parse(line) as { atMs: number },
   );

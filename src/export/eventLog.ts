@@ -32,7 +32,10 @@ export interface EventLogOptions {
   readonly all: boolean;
 }
 
-export function formatEventLog(run: RunView, { format, range, all }: EventLogOptions): readonly string[] {
+export function formatEventLog(
+  run: RunView,
+  { format, range, all }: EventLogOptions,
+): readonly string[] {
   const from = run.trace.countAt(range.fromUs - 1);
   const to = run.trace.countAt(range.toUs);
   switch (format) {

@@ -86,9 +86,12 @@ describe.each(await loadScenarioLibrary())('$id', (entry) => {
     return result;
   }
 
-  it.each(Object.keys(EVENT_FORMAT_EXTENSIONS) as EventLogFormat[])('events --format %s', async (format) => {
-    await CHECKS[format]((await runOnScenario('events', '--format', format, '--all')).stdout);
-  });
+  it.each(Object.keys(EVENT_FORMAT_EXTENSIONS) as EventLogFormat[])(
+    'events --format %s',
+    async (format) => {
+      await CHECKS[format]((await runOnScenario('events', '--format', format, '--all')).stdout);
+    },
+  );
 
   it.each(IMAGE_VIEWS)('picture --what %s', async (subject) => {
     checkSvg((await runOnScenario('picture', '--what', subject)).stdout);

@@ -30,12 +30,16 @@ export interface ExportFormatter {
   readonly fineAxis: (us: Micros, stepUs: Micros) => string;
 }
 
-export function createExportFormatter({ presentation }: Pick<Algorithm, 'presentation'>): ExportFormatter {
+export function createExportFormatter({
+  presentation,
+}: Pick<Algorithm, 'presentation'>): ExportFormatter {
   const i18n = createInstance();
   const uiTexts = { ...pageTexts, ...legendTexts, ...timeTexts, ...timelineTexts };
   void i18n.init({
     lng: LANGUAGE,
-    resources: { [LANGUAGE]: { page: uiTexts, face: presentation.texts.en, [NARRATION_NAMESPACE]: narration } },
+    resources: {
+      [LANGUAGE]: { page: uiTexts, face: presentation.texts.en, [NARRATION_NAMESPACE]: narration },
+    },
     keySeparator: false,
     nsSeparator: ':',
     interpolation: { escapeValue: false },

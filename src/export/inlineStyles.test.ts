@@ -18,34 +18,34 @@ function renderStyled(
   return serializeSvg(group);
 }
 
-describe("inlineStyles", () => {
-  it("uses the colors of the requested theme", () => {
+describe('inlineStyles', () => {
+  it('uses the colors of the requested theme', () => {
     expect(renderStyled('path', 'stage-link')).toContain('stroke="#8a8377"');
     expect(renderStyled('path', 'stage-link', '', 'night')).toContain('stroke="#7b8596"');
   });
 
-  it("applies the more specific selector regardless of order", () => {
+  it('applies the more specific selector regardless of order', () => {
     expect(renderStyled('circle', 'node-disc', 'node')).toContain('fill="#f1ece3"');
     expect(renderStyled('circle', 'node-disc', 'node is-seated')).toContain('fill="#e69f00"');
   });
 
-  it("inherits CSS variables from ancestors", () => {
+  it('inherits CSS variables from ancestors', () => {
     expect(renderStyled('path', 'pill-sign', 'pill tone-no')).toContain('stroke="#d55e00"');
   });
 
-  it("removes attributes that only the app needs", () => {
+  it('removes attributes that only the app needs', () => {
     const text = renderStyled('path', 'stage-link', 'stage-svg');
     expect(text).not.toMatch(/class|data-|aria-|var\(|cursor/);
   });
 
-  it("draws a text outline as a separate element under the text", () => {
+  it('draws a text outline as a separate element under the text', () => {
     const text = renderStyled('text', 'label-name');
     expect(text.match(/<text/g)).toHaveLength(2);
     expect(text.indexOf('stroke="#faf7f2"')).toBeLessThan(text.indexOf('fill="#1f2430"'));
     expect(text).not.toContain('paint-order');
   });
 
-  it("removes invisible elements", () => {
+  it('removes invisible elements', () => {
     const group = new SvgNode('g');
     appendSvgNode(group, 'circle', { class: 'node-hit', r: 9 });
     appendSvgNode(group, 'path', { d: 'M0 0', display: 'none', stroke: '#000' });
@@ -56,7 +56,7 @@ describe("inlineStyles", () => {
 });
 
 describe('text', () => {
-  it("escapes markup and replaces characters that XML forbids", () => {
+  it('escapes markup and replaces characters that XML forbids', () => {
     const group = new SvgNode('g');
     appendSvgNode(group, 'text', {}, '<b a="1">&amp;\u0007\uD83D 🎉</b>');
     expect(serializeSvg(group)).toBe(

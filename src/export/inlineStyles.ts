@@ -140,7 +140,8 @@ function resolveValue(value: string, variables: CssValues): string {
 /** Attributes that an exported image does not need. */
 const PAGE_ONLY_ATTRIBUTES = /^(class|role|tabindex|focusable|aria-|data-)/;
 
-const isTransparent = (paint: string | undefined): boolean => paint === 'none' || paint === 'transparent';
+const isTransparent = (paint: string | undefined): boolean =>
+  paint === 'none' || paint === 'transparent';
 
 function isInvisible({ name, attribs, children }: Element): boolean {
   if (name === 'g' && children.length === 0) return true;

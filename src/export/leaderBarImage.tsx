@@ -2,7 +2,13 @@
 import type { ReactNode } from 'react';
 import type { Micros } from '../engine/protocol';
 import { LeaderBarPatterns } from '../render/leader-bar/LeaderBarPatterns';
-import { LeaderBarTimeAxis, SelfDeclaredLeaderLabels, LeaderBarEventMarkers, LeaderBarBody, TALL_LEADER_BAR_ROWS } from '../render/leader-bar/LeaderBarBody';
+import {
+  LeaderBarTimeAxis,
+  SelfDeclaredLeaderLabels,
+  LeaderBarEventMarkers,
+  LeaderBarBody,
+  TALL_LEADER_BAR_ROWS,
+} from '../render/leader-bar/LeaderBarBody';
 import { getKeyEventMarkers } from '../scene/leader-bar/keyEventMarkers';
 import { isSplitBrain } from '../narration/leaderConflict';
 import { buildLeaderBarLayout } from '../scene/leader-bar/leaderBarLayout';
@@ -20,7 +26,10 @@ const MARGIN = 24;
 const LEGEND_GAP = 12;
 
 /** Legend entries for the unlabeled parts: leaderless gaps and self-belief lines. */
-function buildExtraLegendEntries({ gaps, lines }: Pick<LeaderBarLayout, 'gaps' | 'lines'>, { t }: ExportFormatter) {
+function buildExtraLegendEntries(
+  { gaps, lines }: Pick<LeaderBarLayout, 'gaps' | 'lines'>,
+  { t }: ExportFormatter,
+) {
   const gap = (
     <rect className="strip__gap" x={0} y={-6} width={13} height={12} fill="url(#strip-hatch)" />
   );
@@ -86,19 +95,32 @@ export function drawLeaderBar(
 }
 
 /** Draws one legend for the symbols of all the given leader bars. */
-export function drawLeaderBarLegend(leaderBars: readonly DrawnLeaderBar[], formatter: ExportFormatter, width: number): SymbolLegend {
+export function drawLeaderBarLegend(
+  leaderBars: readonly DrawnLeaderBar[],
+  formatter: ExportFormatter,
+  width: number,
+): SymbolLegend {
   const marks = leaderBars.flatMap(({ picture }) => picture.marks);
   const seen = new Set(marks.flatMap(({ signs }) => signs.map(({ kind }) => kind)));
   const gaps = leaderBars.flatMap(({ picture }) => picture.gaps);
   const lines = leaderBars.flatMap(({ picture }) => picture.lines);
-  return drawSymbolLegend(seen, formatter, width, buildExtraLegendEntries({ gaps, lines }, formatter));
+  return drawSymbolLegend(
+    seen,
+    formatter,
+    width,
+    buildExtraLegendEntries({ gaps, lines }, formatter),
+  );
 }
 
 /**
  * Spans only the simulated part of the run. Unlike the app, an image needs no space for future
  * events.
  */
-export function drawLeaderBarWithLegend(run: RunView, formatter: ExportFormatter, widthPx: number): SvgDrawing {
+export function drawLeaderBarWithLegend(
+  run: RunView,
+  formatter: ExportFormatter,
+  widthPx: number,
+): SvgDrawing {
   const width = widthPx - 2 * MARGIN;
   const leaderBar = drawLeaderBar(run, formatter, width, Math.max(1, run.frontier.us));
   const legend = drawLeaderBarLegend([leaderBar], formatter, width);

@@ -53,8 +53,11 @@ export function formatMermaidDiagram(
   const lines = ['sequenceDiagram'];
   const title = escapeMermaidText(scenario.name ?? '');
   if (title !== '') lines.push(`title: ${title}`);
-  for (const [id, name] of participants) lines.push(`participant ${name} as ${escapeMermaidText(id)}`);
-  const ends = [...new Set([participants.get(world.ids[0] ?? ''), participants.get(world.ids.at(-1) ?? '')])];
+  for (const [id, name] of participants)
+    lines.push(`participant ${name} as ${escapeMermaidText(id)}`);
+  const ends = [
+    ...new Set([participants.get(world.ids[0] ?? ''), participants.get(world.ids.at(-1) ?? '')]),
+  ];
 
   const arrow = (sent: number): void => {
     const message = trace.sent(sent);
@@ -76,7 +79,11 @@ export function formatMermaidDiagram(
     // A message from a node to itself crosses no link, so the trace has no record of it.
     const sent = trace.messageOf(event);
     if (sent >= 0 && (kind === 'deliver' || kind === 'drop')) arrow(sent);
-    for (let keyEvent = keyEvents[nextKeyEvent]; keyEvent?.event === event; keyEvent = keyEvents[++nextKeyEvent]) {
+    for (
+      let keyEvent = keyEvents[nextKeyEvent];
+      keyEvent?.event === event;
+      keyEvent = keyEvents[++nextKeyEvent]
+    ) {
       lines.push(
         `Note over ${ends.join(',')}: ${formatNote(`${instant(keyEvent.us)}: ${say(keyEvent.phrase)}`)}`,
       );

@@ -35,7 +35,8 @@ function appendElement({ type, props }: ReactElement<Props>, parent: SvgNode): v
   }
   const shape = new SvgNode(String(type));
   for (const [prop, value] of Object.entries(rest)) {
-    if (value !== undefined && value !== null) shape.setAttribute(toAttributeName(prop), String(value));
+    if (value !== undefined && value !== null)
+      shape.setAttribute(toAttributeName(prop), String(value));
   }
   parent.appendChild(shape);
   appendNode(children as ReactNode, shape);

@@ -6,20 +6,28 @@ import type { ImageOptions } from './runImage';
 import { IMAGE_VIEWS, renderRunSvg } from './runImage';
 
 async function createPartitionedSession(): Promise<Session> {
-  const run = await createTestSession({ ...CRASH_AND_PARTITION_SCENARIO, name: 'A </title><script> & "x"' });
+  const run = await createTestSession({
+    ...CRASH_AND_PARTITION_SCENARIO,
+    name: 'A </title><script> & "x"',
+  });
   run.seekUs(3_500_000);
   run.seekUs(2_600_000);
   return run;
 }
 
-const DEFAULT_OPTIONS: ImageOptions = { subject: 'stage', look: 'paper', transparent: false, wide: false };
+const DEFAULT_OPTIONS: ImageOptions = {
+  subject: 'stage',
+  look: 'paper',
+  transparent: false,
+  wide: false,
+};
 /** Removes the embedded font data. */
 const stripFont = (svg: string): string => svg.replace(/base64,[^)]*/, '');
 const extractTexts = (svg: string): readonly string[] =>
   [...svg.matchAll(/<text[^>]*>([^<]*)</g)].map(([, texts = '']) => texts);
 
-describe.each(IMAGE_VIEWS)("an image of the %s", (subject) => {
-  it("is a standalone SVG", async () => {
+describe.each(IMAGE_VIEWS)('an image of the %s', (subject) => {
+  it('is a standalone SVG', async () => {
     const svg = renderRunSvg(await createPartitionedSession(), { ...DEFAULT_OPTIONS, subject });
     expect(svg).toContain('font-family:&apos;Atkinson Hyperlegible Next&apos;');
     expect(svg).toContain('src:url(data:font/woff2;base64,');
@@ -29,22 +37,26 @@ describe.each(IMAGE_VIEWS)("an image of the %s", (subject) => {
     expect(svg).toContain('<title>A &lt;/title&gt;&lt;script&gt; &amp; &quot;x&quot;</title>');
   });
 
-  it("is byte-identical every time", async () => {
+  it('is byte-identical every time', async () => {
     const options = { ...DEFAULT_OPTIONS, subject, wide: true };
-    expect(renderRunSvg(await createPartitionedSession(), options)).toBe(renderRunSvg(await createPartitionedSession(), options));
+    expect(renderRunSvg(await createPartitionedSession(), options)).toBe(
+      renderRunSvg(await createPartitionedSession(), options),
+    );
   });
 
-  it("is 16:9 when wide, and has no background when transparent", async () => {
+  it('is 16:9 when wide, and has no background when transparent', async () => {
     const run = await createPartitionedSession();
     const svg = renderRunSvg(run, { ...DEFAULT_OPTIONS, subject, wide: true });
     expect(svg).toMatch(/^<svg [^>]*width="1280" height="720"/);
     const background = /<rect width="[\d.]+" height="[\d.]+" fill="#faf7f2"\/>/;
     expect(svg).toMatch(background);
-    expect(renderRunSvg(run, { ...DEFAULT_OPTIONS, subject, transparent: true })).not.toMatch(background);
+    expect(renderRunSvg(run, { ...DEFAULT_OPTIONS, subject, transparent: true })).not.toMatch(
+      background,
+    );
   });
 });
 
-it("shows the current caption and legend under the cluster view", async () => {
+it('shows the current caption and legend under the cluster view', async () => {
   const run = await createPartitionedSession();
   const texts = extractTexts(renderRunSvg(run, DEFAULT_OPTIONS));
   for (const node of run.world.ids) expect(texts).toContain(node);
@@ -53,8 +65,10 @@ it("shows the current caption and legend under the cluster view", async () => {
   expect(texts).toContain('network partition');
 });
 
-it("labels the leaders on the leader bar and explains its symbols", async () => {
-  const texts = extractTexts(renderRunSvg(await createPartitionedSession(), { ...DEFAULT_OPTIONS, subject: 'strip' }));
+it('labels the leaders on the leader bar and explains its symbols', async () => {
+  const texts = extractTexts(
+    renderRunSvg(await createPartitionedSession(), { ...DEFAULT_OPTIONS, subject: 'strip' }),
+  );
   expect(texts.filter((one) => / was the leader$/.test(one)).length).toBeGreaterThan(0);
   expect(texts).toEqual(expect.arrayContaining(['crash', 'network partition', 'no leader']));
 });

@@ -51,11 +51,24 @@ function drawView(run: RunView, options: ImageOptions): SvgDrawing {
     case 'stage': {
       const { width, height } = SLIDE_VIEWBOX_SIZE;
       const stageSize = wide ? { width, height: getStageHeight(height) } : size;
-      const stage = paintStage(run, createStaticView(formatter, stageSize, options.stage ?? DEFAULT_STAGE_OPTIONS));
-      return drawStageWithCaption(run, formatter, buildImageCaption(run, formatter, null), stage, wide ? height : null);
+      const stage = paintStage(
+        run,
+        createStaticView(formatter, stageSize, options.stage ?? DEFAULT_STAGE_OPTIONS),
+      );
+      return drawStageWithCaption(
+        run,
+        formatter,
+        buildImageCaption(run, formatter, null),
+        stage,
+        wide ? height : null,
+      );
     }
     case 'strip': {
-      const drawing = drawLeaderBarWithLegend(run, formatter, wide ? LEADER_BAR_SLIDE_SIZE.width : size.width);
+      const drawing = drawLeaderBarWithLegend(
+        run,
+        formatter,
+        wide ? LEADER_BAR_SLIDE_SIZE.width : size.width,
+      );
       return wide ? centerDrawing(drawing, drawing.width, LEADER_BAR_SLIDE_SIZE.height) : drawing;
     }
     case 'timeline': {
@@ -68,7 +81,11 @@ function drawView(run: RunView, options: ImageOptions): SvgDrawing {
 /** Returns a standalone SVG document. */
 export function renderRunSvg(run: RunView, options: ImageOptions): string {
   const drawing = drawView(run, options);
-  return renderSvgDocument(drawing, options, options.wide ? SLIDE_SIZE_PX.width / drawing.width : 1);
+  return renderSvgDocument(
+    drawing,
+    options,
+    options.wide ? SLIDE_SIZE_PX.width / drawing.width : 1,
+  );
 }
 
 /** Draws the clusters side by side, always in the 16:9 slide layout. */

@@ -46,7 +46,10 @@ export function formatShivizLog(
     clock.set(host, (clock.get(host) ?? 0) + 1);
     clocks.set(host, clock);
     const description = `${instant(trace.timeUs(event))} ${say(describeEvent(run, event))}`;
-    lines.push(description.replace(/\s+/g, ' '), `${host} ${JSON.stringify(Object.fromEntries(clock))}`);
+    lines.push(
+      description.replace(/\s+/g, ' '),
+      `${host} ${JSON.stringify(Object.fromEntries(clock))}`,
+    );
   };
 
   for (let event = from; event < to; event++) {

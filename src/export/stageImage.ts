@@ -84,27 +84,44 @@ function layoutLegend(
   const entries = [...metrics, ...marks].filter(
     (entry, at, all) => all.findIndex((one) => one.words === entry.words) === at,
   );
-  const widths = entries.map((one) => one.wide + estimateTextWidth(one.words, LEGEND_PX, one.wide === 0));
+  const widths = entries.map(
+    (one) => one.wide + estimateTextWidth(one.words, LEGEND_PX, one.wide === 0),
+  );
   return layoutLegendEntries(widths, { width, lines: LEGEND_LINES, gap: 16, morePx: 0 }).map(
     ({ index, x, line }) => ({ ...entries[index]!, x, line }),
   );
 }
 
 function addLegend(parent: SvgNode, entries: readonly PlacedLegendEntry[], y: number): void {
-  const legend = appendSvgNode(parent, 'g', { class: 'legend', transform: `translate(${MARGIN} ${y})` });
+  const legend = appendSvgNode(parent, 'g', {
+    class: 'legend',
+    transform: `translate(${MARGIN} ${y})`,
+  });
   for (const { x, line, mark, wide, words, look } of entries) {
     const middle = (line + 0.5) * LEGEND_LINE;
-    const place = appendSvgNode(legend, 'g', { transform: `translate(${x + wide / 2 - 2} ${middle})` });
+    const place = appendSvgNode(legend, 'g', {
+      transform: `translate(${x + wide / 2 - 2} ${middle})`,
+    });
     // Each symbol comes wrapped in its own `<svg>` element. Copy only its children, because the
     // group already positions them.
     for (const svg of mark.children) {
       for (const child of [...(svg as SvgNode).children]) place.appendChild(child);
     }
-    appendSvgNode(legend, 'text', { x: x + wide, y: middle + 5, 'font-size': LEGEND_PX, ...look }, words);
+    appendSvgNode(
+      legend,
+      'text',
+      { x: x + wide, y: middle + 5, 'font-size': LEGEND_PX, ...look },
+      words,
+    );
   }
 }
 
-function addCaption(parent: SvgNode, { when, text }: ImageCaption, width: number, y: number): number {
+function addCaption(
+  parent: SvgNode,
+  { when, text }: ImageCaption,
+  width: number,
+  y: number,
+): number {
   const whenPx = when === '' ? 0 : estimateTextWidth(when, CAPTION_PX) * 0.82 + 12;
   const lines = wrapBalancedLines(text, CAPTION_PX, width - 2 * MARGIN, whenPx);
   const at = (line: number): number => y + line * CAPTION_LINE + 21;
@@ -114,7 +131,12 @@ function addCaption(parent: SvgNode, { when, text }: ImageCaption, width: number
     appendSvgNode(parent, 'text', { x: MARGIN, y: at(0), ...small }, when);
   }
   lines.forEach((line, index) => {
-    appendSvgNode(parent, 'text', { x: MARGIN + (index === 0 ? whenPx : 0), y: at(index), ...look }, line);
+    appendSvgNode(
+      parent,
+      'text',
+      { x: MARGIN + (index === 0 ? whenPx : 0), y: at(index), ...look },
+      line,
+    );
   });
   return lines.length * CAPTION_LINE;
 }

@@ -212,7 +212,11 @@ export class SvgCanvasContext {
   ): void {
     const size = Number.parseFloat(this.state.font);
     const anchor = ANCHORS[this.state.textAlign];
-    const place = { x: roundToTenth(x), y: roundToTenth(y + BASELINE_OFFSET_EM * size), 'font-size': size };
+    const place = {
+      x: roundToTenth(x),
+      y: roundToTenth(y + BASELINE_OFFSET_EM * size),
+      'font-size': size,
+    };
     this.appendShape(
       'text',
       { ...place, ...(anchor !== undefined && { 'text-anchor': anchor }), ...paint },
@@ -220,7 +224,11 @@ export class SvgCanvasContext {
     );
   }
 
-  private appendShape(tag: string, attributes: { readonly [name: string]: string | number }, text = ''): void {
+  private appendShape(
+    tag: string,
+    attributes: { readonly [name: string]: string | number },
+    text = '',
+  ): void {
     const { globalAlpha, transform, parent } = this.state;
     if (attributes['d'] === '') return;
     appendSvgNode(
@@ -237,5 +245,10 @@ export class SvgCanvasContext {
 }
 
 function toRectAttributes(x: number, y: number, width: number, height: number) {
-  return { x: roundToTenth(x), y: roundToTenth(y), width: roundToTenth(width), height: roundToTenth(height) };
+  return {
+    x: roundToTenth(x),
+    y: roundToTenth(y),
+    width: roundToTenth(width),
+    height: roundToTenth(height),
+  };
 }

@@ -73,7 +73,11 @@ export function renderSvgDocument(
   before.push(appendSvgNode(new SvgNode('g'), 'style', {}, FONT_CSS));
   if (!style.transparent) {
     before.push(
-      new SvgNode('rect', { width, height, fill: getThemeTokens(style.look)['--ground'] ?? 'none' }),
+      new SvgNode('rect', {
+        width,
+        height,
+        fill: getThemeTokens(style.look)['--ground'] ?? 'none',
+      }),
     );
   }
   for (const one of before) prepend(shape, one);

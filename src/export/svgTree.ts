@@ -57,10 +57,12 @@ export function appendSvgNode(
   return shape;
 }
 
-export const getChildElements = (shape: Element): readonly Element[] => shape.children.filter(isTag);
+export const getChildElements = (shape: Element): readonly Element[] =>
+  shape.children.filter(isTag);
 
 /** The casts are safe because `SvgNode` has every `SVGElement` member that the painters use. */
-export const createSvgElement: SvgElementFactory = (tag) => new SvgNode(tag) as unknown as SVGElement;
+export const createSvgElement: SvgElementFactory = (tag) =>
+  new SvgNode(tag) as unknown as SVGElement;
 
 export const asSvgElement = (shape: SvgNode): SVGElement => shape as unknown as SVGElement;
 

@@ -63,7 +63,8 @@ export function drawTimeline(
     formatter,
     width - 2 * MARGIN,
   );
-  const plotHeight = height - TOP - legend.height - LEGEND_GAP - (legend.height > 0 ? MARGIN / 2 : 0);
+  const plotHeight =
+    height - TOP - legend.height - LEGEND_GAP - (legend.height > 0 ? MARGIN / 2 : 0);
   const picture = buildResolvedTimeline(run, {
     window,
     width,
@@ -83,7 +84,10 @@ export function drawTimeline(
   const colors = getThemeTokens(theme);
   const token = (name: string): string => colors[`--${name}`] ?? '';
   const shape = new SvgNode('g');
-  const context = new SvgCanvasContext(appendSvgNode(shape, 'g', { transform: `translate(0 ${TOP})` }), ID);
+  const context = new SvgCanvasContext(
+    appendSvgNode(shape, 'g', { transform: `translate(0 ${TOP})` }),
+    ID,
+  );
   const painter = new TimelinePainter(
     context as unknown as CanvasRenderingContext2D,
     (px) => context.tile(px) as unknown as HTMLCanvasElement,

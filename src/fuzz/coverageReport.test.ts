@@ -35,15 +35,22 @@ beforeAll(async () => {
   }
 });
 
-describe("coverage report", () => {
+describe('coverage report', () => {
   // Raft has the most fault experiments. The other algorithms are as slow, so only the deep tests
   // run them.
-  it.each(isDeepTestRun ? ['raft', 'bully', 'ring', 'zookeeper-fle'] : isFullTestRun ? ['raft'] : [])(
-    "passes every coverage goal and fault experiment of %s",
+  it.each(
+    isDeepTestRun ? ['raft', 'bully', 'ring', 'zookeeper-fle'] : isFullTestRun ? ['raft'] : [],
+  )(
+    'passes every coverage goal and fault experiment of %s',
     (id) => {
       const { algorithm, properties } = getLoaded(id);
       const streamed: CoverageRow[] = [];
-      const report = buildCoverageReport(algorithm, properties, SEEDS, (row) => void streamed.push(row));
+      const report = buildCoverageReport(
+        algorithm,
+        properties,
+        SEEDS,
+        (row) => void streamed.push(row),
+      );
       if (isDeepTestRun) process.stdout.write(`${report.rows.map(formatRow).join('\n')}\n`);
       expect(report.rows.filter(({ verdict }) => verdict !== 'ok').map(formatRow)).toEqual([]);
       expect(report.ok).toBe(true);
@@ -67,28 +74,34 @@ describe("coverage report", () => {
     return runFaultExperiment(experiment, 10, algorithm, properties);
   };
 
-  it("reports weak if the fault has no effect", () => {
+  it('reports weak if the fault has no effect', () => {
     const experiment = getFirstExperiment('bully');
-    const row = runExperiment({ ...experiment, scenario: (seed) => experiment.scenario(seed, false) });
+    const row = runExperiment({
+      ...experiment,
+      scenario: (seed) => experiment.scenario(seed, false),
+    });
     expect(row).toMatchObject({ verdict: 'weak', with: 0, without: 0 });
     expect(row.why).toBe('The fault had the expected effect in only 0 of 10 runs.');
   });
 
-  it("reports leaks if the effect occurs without the fault", () => {
+  it('reports leaks if the effect occurs without the fault', () => {
     const experiment = getFirstExperiment('bully');
-    const row = runExperiment({ ...experiment, scenario: (seed) => experiment.scenario(seed, true) });
+    const row = runExperiment({
+      ...experiment,
+      scenario: (seed) => experiment.scenario(seed, true),
+    });
     expect(row).toMatchObject({ verdict: 'leaks', with: 10, without: 10 });
     expect(row.why).toMatch(/^The effect also occurred without the fault \(seeds: 1, 2/);
   });
 
-  it("reports leaks if an unexpected property is violated", () => {
+  it('reports leaks if an unexpected property is violated', () => {
     const experiment = getFaultExperiments('raft').find(({ id }) => id === 'raft/disk-lost');
     const row = runExperiment({ ...(experiment ?? getFirstExperiment('raft')), unbroken: ['R4'] });
     expect(row.verdict).toBe('leaks');
     expect(row.why).toMatch(/^Unexpected violations: R4 with seed 1/);
   });
 
-  it("reports vacuous if a rule is never applied", () => {
+  it('reports vacuous if a rule is never applied', () => {
     const { algorithm } = getLoaded('bully');
     const unusedRule = { id: 'XX9', source: '', group: 'Never', lines: [] };
     const rows = measureCoverage({ ...algorithm, rules: [...algorithm.rules, unusedRule] }, 5);
@@ -100,7 +113,9 @@ describe("coverage report", () => {
     });
   });
 
-  it("gives the same row for the same seeds", () => {
-    expect(runExperiment(getFirstExperiment('bully'))).toEqual(runExperiment(getFirstExperiment('bully')));
+  it('gives the same row for the same seeds', () => {
+    expect(runExperiment(getFirstExperiment('bully'))).toEqual(
+      runExperiment(getFirstExperiment('bully')),
+    );
   });
 });

@@ -28,7 +28,8 @@ export function buildCoverageReport(
 ): CoverageReport {
   const { id, workload } = algorithm;
   // Coverage goals belong to the algorithm, so they are measured only without a workload.
-  const rows: CoverageRow[] = workload === undefined ? [...measureCoverage(algorithm, seedsASide)] : [];
+  const rows: CoverageRow[] =
+    workload === undefined ? [...measureCoverage(algorithm, seedsASide)] : [];
   rows.forEach(onRow);
   for (const experiment of getFaultExperiments(workload?.id ?? id)) {
     if (experiment.scenario('1', true).algorithm !== id) continue;

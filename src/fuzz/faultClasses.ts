@@ -4,7 +4,11 @@
  */
 import { listVariants } from '../engine/variants';
 import type { Algorithm } from '../engine/protocol';
-import { getActionNames, supportsClientRequests, getLiveParams } from '../scenario/algorithmCompatibility';
+import {
+  getActionNames,
+  supportsClientRequests,
+  getLiveParams,
+} from '../scenario/algorithmCompatibility';
 import type { TrialRandom } from './trialRandom';
 
 export const FAULT_CLASSES = [
@@ -36,7 +40,10 @@ export type FaultClass = (typeof FAULT_CLASSES)[number];
 const HARMLESS_CLASSES: readonly FaultClass[] = ['request'];
 
 /** Returns the fault classes that apply to at least one variant of the algorithm. */
-export function listFaultClasses(algorithm: Algorithm, allowsDiskLoss: boolean): readonly FaultClass[] {
+export function listFaultClasses(
+  algorithm: Algorithm,
+  allowsDiskLoss: boolean,
+): readonly FaultClass[] {
   const variants = listVariants(algorithm);
   return FAULT_CLASSES.filter((one) => {
     if (one === 'wipe') return allowsDiskLoss;
@@ -51,7 +58,10 @@ export function listFaultClasses(algorithm: Algorithm, allowsDiskLoss: boolean):
  * Enables each class with probability 1/2. One trial in four gets only one or two classes, so that
  * properties with many assumptions are also tested.
  */
-export function pickFaultClasses(classes: readonly FaultClass[], random: TrialRandom): ReadonlySet<FaultClass> {
+export function pickFaultClasses(
+  classes: readonly FaultClass[],
+  random: TrialRandom,
+): ReadonlySet<FaultClass> {
   const isGentle = random.chance(1, 4);
   const tossed = classes.filter(() => random.chance(1, 2));
   if (!isGentle) return new Set(tossed);

@@ -49,7 +49,7 @@ describe.each(IDS)('trials of %s', (id) => {
     expect(new Set(documents).size).toBe(SEEDS.length);
   });
 
-  it("replay identically in a session", () => {
+  it('replay identically in a session', () => {
     const algorithm = getAlgorithm(id);
     for (const seed of SEEDS.slice(0, 8)) {
       const trial = generateTrial(algorithm, seed);
@@ -59,10 +59,13 @@ describe.each(IDS)('trials of %s', (id) => {
     }
   });
 
-  it("end with a healthy core, which is a majority if the algorithm needs one", () => {
+  it('end with a healthy core, which is a majority if the algorithm needs one', () => {
     const algorithm = getAlgorithm(id);
     for (const seed of SEEDS) {
-      const { core, scenario, calmUs, demandUs, deadlineUs, endUs } = generateTrial(algorithm, seed);
+      const { core, scenario, calmUs, demandUs, deadlineUs, endUs } = generateTrial(
+        algorithm,
+        seed,
+      );
       const { nodes } = scenario;
       const size = typeof nodes === 'number' ? nodes : nodes.length;
       if (algorithm.leadershipRule === 'majority') expect(core.length * 2).toBeGreaterThan(size);
@@ -74,7 +77,7 @@ describe.each(IDS)('trials of %s', (id) => {
   });
 });
 
-it("restarts the core before requiring a leader if nodes rejoin only by restarting", () => {
+it('restarts the core before requiring a leader if nodes rejoin only by restarting', () => {
   const raft = getAlgorithm('raft');
   for (const seed of SEEDS) {
     const { scenario, core, calmUs, demandUs } = generateTrial(
@@ -111,8 +114,8 @@ const COMMANDS_BY_CLASS: readonly (readonly [FaultClass, readonly string[]])[] =
   ['hold', ['hold', 'choose']],
 ];
 
-describe("fault classes", () => {
-  it("generate commands only when enabled", () => {
+describe('fault classes', () => {
+  it('generate commands only when enabled', () => {
     const algorithm = getAlgorithm('raft');
     const done = new Map<string, number>();
     for (const seed of SEEDS) {
@@ -130,7 +133,7 @@ describe("fault classes", () => {
     expect(unused).toEqual([]);
   });
 
-  it("are enabled in about half of the trials", () => {
+  it('are enabled in about half of the trials', () => {
     const algorithm = getAlgorithm('raft');
     const counts = new Map<FaultClass, number>();
     const seeds = Array.from({ length: 400 }, (_, index) => `half ${index}`);
@@ -146,7 +149,7 @@ describe("fault classes", () => {
     }
   });
 
-  it("can be chosen explicitly", () => {
+  it('can be chosen explicitly', () => {
     const algorithm = getAlgorithm('raft');
     const trial = generateTrial(algorithm, 'x', { exactly: ['crash', 'loss'], nodes: 5 });
     expect(trial.classes).toEqual(['crash', 'loss']);
@@ -154,7 +157,7 @@ describe("fault classes", () => {
     expect(typeof nodes === 'number' ? nodes : nodes.length).toBe(5);
   });
 
-  it("exclude disk loss for algorithms that use a disk", () => {
+  it('exclude disk loss for algorithms that use a disk', () => {
     expect(isDiskless(getAlgorithm('raft'))).toBe(false);
     expect(isDiskless(getAlgorithm('bully'))).toBe(true);
     expect(listFaultClasses(getAlgorithm('raft'), false)).not.toContain('wipe');

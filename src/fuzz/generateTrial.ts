@@ -86,16 +86,25 @@ export function isDiskless(algorithm: Algorithm): boolean {
 }
 
 /** Picks the core and the times of the recovery phase. */
-function generateRecoveryPlan(algorithm: Algorithm, setting: ClusterSetup, draws: TrialRandom): RecoveryPlan {
+function generateRecoveryPlan(
+  algorithm: Algorithm,
+  setting: ClusterSetup,
+  draws: TrialRandom,
+): RecoveryPlan {
   const { ids, shortestMs, longestMs } = setting;
   const calmMs = roundToMicrosecond(longestMs * draws.integer(3, 12) + 200);
   // A message of the fault phase takes at most six times the shortest timeout, and a manual command
   // may delay it twice.
   const drainMs = roundToMicrosecond(shortestMs * 13);
-  const demandMs = roundToMicrosecond(calmMs + drainMs + MAX_TIMEOUT_SCALE * longestMs + shortestMs);
+  const demandMs = roundToMicrosecond(
+    calmMs + drainMs + MAX_TIMEOUT_SCALE * longestMs + shortestMs,
+  );
   const core = pickCoreNodes(algorithm, ids, draws);
   const canLose = algorithm.recovers !== false && core.length > getMinCoreSize(algorithm, ids);
-  const blowMs = canLose && draws.chance(1, 2) ? roundToMicrosecond(demandMs + LEADER_CRASH_UNITS * longestMs) : null;
+  const blowMs =
+    canLose && draws.chance(1, 2)
+      ? roundToMicrosecond(demandMs + LEADER_CRASH_UNITS * longestMs)
+      : null;
   return { core, calmMs, drainMs, demandMs, blowMs };
 }
 
@@ -108,7 +117,9 @@ function pickCommandTimes(
   draws: TrialRandom,
 ): Micros[] {
   if (!isOn) return [];
-  return Array.from({ length: draws.integer(1, maxCount) }, () => msToUs(draws.ms(fromMs, plan.calmMs)));
+  return Array.from({ length: draws.integer(1, maxCount) }, () =>
+    msToUs(draws.ms(fromMs, plan.calmMs)),
+  );
 }
 
 /**
@@ -125,7 +136,11 @@ function maybeGenerateDiskFaults(
 }
 
 /** A seed always gives the same trial, as long as the generator and the algorithm are unchanged. */
-export function generateTrial(baseAlgorithm: Algorithm, seed: string, options: TrialOptions = {}): FuzzTrial {
+export function generateTrial(
+  baseAlgorithm: Algorithm,
+  seed: string,
+  options: TrialOptions = {},
+): FuzzTrial {
   const draws = new TrialRandom(`trial/${baseAlgorithm.id}/${seed}`);
   const classes = options.classes ?? listFaultClasses(baseAlgorithm, isDiskless(baseAlgorithm));
   const picked = pickFaultClasses(classes, draws);
@@ -140,12 +155,21 @@ export function generateTrial(baseAlgorithm: Algorithm, seed: string, options: T
   // A chosen fault class may not apply to the chosen variant.
   const possible = new Set(listFaultClasses(algorithm, true).filter((one) => on.has(one)));
   const context = { algorithm, setting, draws, fromMs, untilMs, on: possible };
-  const faults = [...generateRandomFaults(context), ...maybeGenerateDiskFaults(context, seed, options)];
+  const faults = [
+    ...generateRandomFaults(context),
+    ...maybeGenerateDiskFaults(context, seed, options),
+  ];
   const recovery = buildRecoveryCommands(algorithm, setting, plan, faults, draws);
   const stayMs = STABLE_LEADER_UNITS * longestMs;
-  const deadlineMs = roundToMicrosecond((plan.blowMs ?? plan.demandMs) + RECOVERY_DEADLINE_UNITS * longestMs);
+  const deadlineMs = roundToMicrosecond(
+    (plan.blowMs ?? plan.demandMs) + RECOVERY_DEADLINE_UNITS * longestMs,
+  );
   const endMs = roundToMicrosecond(deadlineMs + stayMs);
-  const script: Scenario = { ...scenario, commands: sortByTime([...faults, ...recovery]), untilMs: endMs };
+  const script: Scenario = {
+    ...scenario,
+    commands: sortByTime([...faults, ...recovery]),
+    untilMs: endMs,
+  };
   const manualPlan = {
     messageUs: pickCommandTimes(on.has('message'), 10, fromMs, plan, draws),
     chooseUs: pickCommandTimes(on.has('hold'), 12, fromMs, plan, draws),

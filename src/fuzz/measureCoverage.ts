@@ -20,7 +20,9 @@ function createCoverageProbe(algorithm: Algorithm, markReached: (id: string) => 
     assumes: '',
     source: 'properties that must be seen',
     start: (run) => {
-      const observers = listCoverageObservers(algorithm).map((createObserver) => createObserver(run, markReached));
+      const observers = listCoverageObservers(algorithm).map((createObserver) =>
+        createObserver(run, markReached),
+      );
       return {
         see: (step, facts) => {
           for (const observer of observers) observer(step, facts);
@@ -65,7 +67,8 @@ function createGoalRow(goal: CoverageGoal, seen: number, seeds: number): Coverag
       : `Reached in ${seen} of ${seeds} runs, but the goal is at least ${required}.`;
   const verdict = seen >= required ? 'ok' : 'vacuous';
   const counts = { with: seen, without: null, seeds };
-  const fault = typeof goal.where === 'function' ? 'a dedicated scenario' : SOURCE_LABELS[goal.where];
+  const fault =
+    typeof goal.where === 'function' ? 'a dedicated scenario' : SOURCE_LABELS[goal.where];
   return { id: goal.id, kind: 'REACH', what: goal.what, fault, ...counts, verdict, why };
 }
 

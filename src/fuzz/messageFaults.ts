@@ -25,7 +25,11 @@ const MAX_EVENTS_TO_WAIT = 60;
  * Drops, duplicates, delivers or delays one message that is in flight or in an inbox. Returns null
  * if there is none.
  */
-function pickMessageFault(flights: readonly InFlightMessage[], plan: ManualCommandPlan, random: TrialRandom): CommandAction | null {
+function pickMessageFault(
+  flights: readonly InFlightMessage[],
+  plan: ManualCommandPlan,
+  random: TrialRandom,
+): CommandAction | null {
   if (flights.length === 0) return null;
   const { name, message } = random.pick(flights);
   const one = { message: name, ...(random.chance(1, 2) && { type: message.type }) };
@@ -44,7 +48,10 @@ function pickMessageFault(flights: readonly InFlightMessage[], plan: ManualComma
 /**
  * Returns a `choose` command for one held message, timer or disk write, or null if nothing is held.
  */
-function pickHeldEvent(pending: readonly PendingEvent[], random: TrialRandom): CommandAction | null {
+function pickHeldEvent(
+  pending: readonly PendingEvent[],
+  random: TrialRandom,
+): CommandAction | null {
   const held = pending.filter((one) => one.held);
   if (held.length === 0) return null;
   const one = random.pick(held);

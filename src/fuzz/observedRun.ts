@@ -38,7 +38,7 @@ export class ObservedRun {
 
   /** The number of messages that the network has duplicated so far. */
   get duplicated(): number {
-    return this.monitor.mark().ledger.stats.duplicated;
+    return this.monitor.mark().faultStats.stats.duplicated;
   }
 
   private see(step: Step): void {

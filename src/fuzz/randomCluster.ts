@@ -86,7 +86,10 @@ function generateParams(
  * Returns the duration parameters in milliseconds. Lists of numbers are skipped, because they are
  * timestamps and may be 0.
  */
-function listDurationsMs({ params, presentation, resolveParams }: Algorithm, given: Params): readonly number[] {
+function listDurationsMs(
+  { params, presentation, resolveParams }: Algorithm,
+  given: Params,
+): readonly number[] {
   const times = params
     .filter(({ unit, shape }) => unit === 'ms' && shape !== 'numbers')
     .flatMap(({ name }) => given[name] ?? [])
@@ -145,7 +148,11 @@ function generateLogs(ids: readonly NodeId[], random: TrialRandom): Map<NodeId, 
   return logs;
 }
 
-function generateInitialState(algorithm: Algorithm, nodes: Scenario['nodes'], random: TrialRandom): InitialConfig {
+function generateInitialState(
+  algorithm: Algorithm,
+  nodes: Scenario['nodes'],
+  random: TrialRandom,
+): InitialConfig {
   const timers = random.pick(['fresh', 'random'] as const);
   if (!supportsInitialState(algorithm) || random.chance(3, 4)) return { timers };
   const ids = getCandidateIds(nodes);
@@ -177,7 +184,10 @@ function generateNetwork(
   if (on.has('links') && ids.length > 1) {
     for (let count = random.integer(1, 3); count > 0; count--) {
       const [from = '', to = ''] = random.shuffled(ids);
-      links[`${from}>${to}`] = { delayMs: generateDelay(maxDelayMs, random), fifo: random.chance(1, 3) };
+      links[`${from}>${to}`] = {
+        delayMs: generateDelay(maxDelayMs, random),
+        fifo: random.chance(1, 3),
+      };
     }
   }
   return {
@@ -233,7 +243,8 @@ export function generateClusterSetup(
   random: TrialRandom,
   nodes?: number,
 ): ClusterSetup {
-  const variant = baseAlgorithm.variants === undefined ? null : random.pick(baseAlgorithm.variantNames);
+  const variant =
+    baseAlgorithm.variants === undefined ? null : random.pick(baseAlgorithm.variantNames);
   const algorithm = applyVariant(baseAlgorithm, variant);
   const list = generateNodes(random, nodes);
   const ids = getCandidateIds(list);

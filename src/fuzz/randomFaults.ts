@@ -4,10 +4,20 @@
  * message, are generated separately.
  */
 import type { Algorithm, Json } from '../engine/protocol';
-import { getActionNames, getTimerNames, getMessageWireNames } from '../scenario/algorithmCompatibility';
+import {
+  getActionNames,
+  getTimerNames,
+  getMessageWireNames,
+} from '../scenario/algorithmCompatibility';
 import { usesConnections } from '../scenario/algorithmTraits';
 import { HOLDABLE_EVENT_KINDS } from '../scenario/commandSchema';
-import type { Command, CommandAction, LinkRules, CommandTarget, CommandTargets } from '../scenario/types';
+import type {
+  Command,
+  CommandAction,
+  LinkRules,
+  CommandTarget,
+  CommandTargets,
+} from '../scenario/types';
 import type { TrialRandom } from './trialRandom';
 import type { FaultClass } from './faultClasses';
 import type { ClusterSetup } from './randomCluster';
@@ -44,7 +54,12 @@ function pickLaterTime({ draws, untilMs, setting }: FaultContext, atMs: number):
 }
 
 /** Returns the fault and, three times out of four, the command that ends it. */
-function withRecovery(context: FaultContext, atMs: number, fault: CommandAction, end: CommandAction): FaultCommands {
+function withRecovery(
+  context: FaultContext,
+  atMs: number,
+  fault: CommandAction,
+  end: CommandAction,
+): FaultCommands {
   const first: Command = { atMs, ...fault };
   if (context.draws.chance(1, 4)) return [first];
   return [first, { atMs: pickLaterTime(context, atMs), ...end }];
@@ -59,7 +74,12 @@ function getBaselineRules({ setting }: FaultContext): LinkRules {
 /** Applies the link rules and usually restores the defaults later. */
 function withTemporaryRules(context: FaultContext, atMs: number, rules: LinkRules): FaultCommands {
   const baseline = getBaselineRules(context);
-  return withRecovery(context, atMs, { do: 'set', network: rules }, { do: 'set', network: baseline });
+  return withRecovery(
+    context,
+    atMs,
+    { do: 'set', network: rules },
+    { do: 'set', network: baseline },
+  );
 }
 
 /** Half of the time, the delay is so short that a disk write may still be in progress. */
@@ -79,7 +99,10 @@ function crashDuringElection(context: FaultContext, atMs: number): FaultCommands
   const node = context.draws.pick(context.setting.ids);
   const crashMs = pickTimeSoonAfter(context, atMs);
   const end: CommandAction = { do: 'restart', node };
-  return [{ atMs, do: 'timeout', node }, ...withRecovery(context, crashMs, createCrash(context, node), end)];
+  return [
+    { atMs, do: 'timeout', node },
+    ...withRecovery(context, crashMs, createCrash(context, node), end),
+  ];
 }
 
 /** Sends the leader a request, and crashes it before the request completes. */
@@ -94,8 +117,10 @@ function crashDuringRequest(context: FaultContext, atMs: number): FaultCommands 
 
 const crash: FaultGenerator = (context, atMs) => {
   // Elections and writes are short, so a crash at a random time would rarely hit one.
-  if (context.on.has('timeout') && context.draws.chance(1, 3)) return crashDuringElection(context, atMs);
-  if (context.on.has('request') && context.draws.chance(1, 3)) return crashDuringRequest(context, atMs);
+  if (context.on.has('timeout') && context.draws.chance(1, 3))
+    return crashDuringElection(context, atMs);
+  if (context.on.has('request') && context.draws.chance(1, 3))
+    return crashDuringRequest(context, atMs);
   const node = pickTarget(context);
   const isId = context.setting.everyone.some((id) => id === node);
   return withRecovery(context, atMs, createCrash(context, node), {
@@ -120,7 +145,10 @@ const pause: FaultGenerator = (context, atMs) => {
     const forMs = draws.ms(0.001, draws.pick([setting.shortestMs, 2 * setting.longestMs]));
     return [{ atMs, do: 'pause', node, forMs, resumeFirst }];
   }
-  const end: CommandAction = { do: 'resume', node: draws.chance(1, 2) ? node : [...setting.everyone] };
+  const end: CommandAction = {
+    do: 'resume',
+    node: draws.chance(1, 2) ? node : [...setting.everyone],
+  };
   return withRecovery(context, atMs, { do: 'pause', node, resumeFirst }, end);
 };
 
@@ -129,13 +157,23 @@ const partition: FaultGenerator = (context, atMs) => {
   const { ids, everyone } = setting;
   // Separates the candidates from each other, while servers and clients can reach both sides.
   if (everyone.length > ids.length && draws.chance(1, 3)) {
-    return withRecovery(context, atMs, { do: 'partition', groups: [draws.some(ids)] }, { do: 'heal' });
+    return withRecovery(
+      context,
+      atMs,
+      { do: 'partition', groups: [draws.some(ids)] },
+      { do: 'heal' },
+    );
   }
   const [one, ...rest] = draws.shuffled(setting.everyone);
   if (one === undefined || rest.length === 0) return [];
   const first: CommandTarget[] = draws.chance(1, 3) ? ['leader'] : [one];
   if (first[0] === one) first.push(...rest.slice(0, draws.integer(0, rest.length - 1)));
-  return withRecovery(context, atMs, { do: 'partition', groups: [first, ['rest']] }, { do: 'heal' });
+  return withRecovery(
+    context,
+    atMs,
+    { do: 'partition', groups: [first, ['rest']] },
+    { do: 'heal' },
+  );
 };
 
 const cut: FaultGenerator = (context, atMs) => {
@@ -149,7 +187,8 @@ const cut: FaultGenerator = (context, atMs) => {
   // A role may resolve to a different node by then, so `join` may restore other links than were
   // cut.
   const end: CommandAction = draws.chance(1, 4) ? { do: 'heal' } : { do: 'join', ...ends };
-  const faultCommand: CommandAction = to === 'rest' ? { do: 'cut', from, to, oneWay } : { do: 'cut', ...ends };
+  const faultCommand: CommandAction =
+    to === 'rest' ? { do: 'cut', from, to, oneWay } : { do: 'cut', ...ends };
   return withRecovery(context, atMs, faultCommand, to === 'rest' ? { do: 'heal' } : end);
 };
 
@@ -255,7 +294,9 @@ const jump: FaultGenerator = (context, atMs) => {
 };
 
 const timeout: FaultGenerator = (context, atMs) => {
-  const timer = context.draws.chance(1, 2) ? context.draws.pick(getTimerNames(context.algorithm)) : '';
+  const timer = context.draws.chance(1, 2)
+    ? context.draws.pick(getTimerNames(context.algorithm))
+    : '';
   return [{ atMs, do: 'timeout', node: pickTarget(context), ...(timer !== '' && { timer }) }];
 };
 
@@ -263,7 +304,11 @@ const request: FaultGenerator = (context, atMs) => {
   const { draws } = context;
   const node = draws.chance(3, 4) ? 'leader' : pickTarget(context);
   const key = `k${draws.integer(1, 3)}`;
-  const put: CommandAction = { do: 'request', node, op: { put: [key, `v${draws.integer(1, 99)}`] } };
+  const put: CommandAction = {
+    do: 'request',
+    node,
+    op: { put: [key, `v${draws.integer(1, 99)}`] },
+  };
   const get: CommandAction = { do: 'request', node, op: { get: key } };
   const count = draws.integer(1, 4);
   return Array.from({ length: count }, (_, index) => ({
@@ -274,7 +319,9 @@ const request: FaultGenerator = (context, atMs) => {
 
 const act: FaultGenerator = (context, atMs) => {
   const { algorithm, draws, setting } = context;
-  const changes = getActionNames(algorithm).filter((name) => algorithm.presentation.aboutNodes?.[name]);
+  const changes = getActionNames(algorithm).filter(
+    (name) => algorithm.presentation.aboutNodes?.[name],
+  );
   const others = getActionNames(algorithm).filter((name) => !changes.includes(name));
   // Membership changes get only half of the picks, however many there are, so that other actions
   // still occur.

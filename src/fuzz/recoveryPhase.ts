@@ -30,7 +30,10 @@ export interface RecoveryPlan {
 }
 
 /** Returns the smallest core that can be expected to elect a leader. */
-export function getMinCoreSize({ leadershipRule, quorum }: Algorithm, ids: readonly NodeId[]): number {
+export function getMinCoreSize(
+  { leadershipRule, quorum }: Algorithm,
+  ids: readonly NodeId[],
+): number {
   return leadershipRule === 'majority' || quorum === true ? Math.floor(ids.length / 2) + 1 : 1;
 }
 
@@ -131,7 +134,8 @@ export function buildRecoveryCommands(
   const { ids, everyone, calmRules, liveParams, longestMs } = setup;
   // Non-candidate nodes are always repaired, whichever nodes form the core.
   const node = [...core, ...everyone.filter((id) => !ids.includes(id))];
-  const has = (commandName: Command['do']): boolean => faults.some((command) => command.do === commandName);
+  const has = (commandName: Command['do']): boolean =>
+    faults.some((command) => command.do === commandName);
   const hasParams = faults.some((command) => command.do === 'set' && 'params' in command);
   const hasDisks = faults.some((command) => command.do === 'set' && 'disk' in command);
   const writeMs = setup.scenario.disk?.writeMs ?? 0;

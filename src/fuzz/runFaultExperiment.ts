@@ -69,7 +69,11 @@ function runSide(
   return { seen, broken };
 }
 
-function evaluateSides(faulty: SideResult, control: SideResult, seeds: number): readonly [CoverageVerdict, string] {
+function evaluateSides(
+  faulty: SideResult,
+  control: SideResult,
+  seeds: number,
+): readonly [CoverageVerdict, string] {
   const broken = [...faulty.broken, ...control.broken];
   if (broken.length > 0)
     return ['leaks', `Unexpected violations: ${broken.slice(0, 5).join(', ')}.`];

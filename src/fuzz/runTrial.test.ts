@@ -51,8 +51,8 @@ function evaluate(algorithm: Algorithm): TrialOutcome {
   return runTrial(trial, algorithm, properties, { twice: true });
 }
 
-describe("runTrial", () => {
-  it("passes for correct Raft and reports the recovery time", () => {
+describe('runTrial', () => {
+  it('passes for correct Raft and reports the recovery time', () => {
     const outcome = evaluate(raft);
     expect(outcome).toMatchObject({ verdict: 'fine', why: '', broken: [] });
     expect(outcome.settledUs).not.toBeNull();
@@ -60,7 +60,7 @@ describe("runTrial", () => {
     expect(outcome.seen).toContain('do:request');
   });
 
-  it("reports an error thrown by a handler", () => {
+  it('reports an error thrown by a handler', () => {
     const outcome = evaluate(
       mutateElectionTimeout(() => {
         throw new Error('out of votes');
@@ -69,7 +69,7 @@ describe("runTrial", () => {
     expect(outcome).toMatchObject({ verdict: 'crash', why: 'out of votes' });
   });
 
-  it("detects a run that differs when repeated", () => {
+  it('detects a run that differs when repeated', () => {
     let calls = 0;
     const outcome = evaluate(
       mutateElectionTimeout((original, ctx) => {
@@ -81,7 +81,7 @@ describe("runTrial", () => {
     expect(outcome.verdict).toBe('nondeterminism');
   });
 
-  it("detects a core without a leader", () => {
+  it('detects a core without a leader', () => {
     const outcome = evaluate(
       mutateElectionTimeout((_original, ctx) => {
         ctx.setTimer('election', 100_000);
@@ -91,7 +91,7 @@ describe("runTrial", () => {
     expect(outcome.settledUs).toBeNull();
   });
 
-  it("detects a core without a leader even if no properties are checked", () => {
+  it('detects a core without a leader even if no properties are checked', () => {
     const idle = mutateElectionTimeout((_original, ctx) => ctx.setTimer('election', 100_000));
     const outcome = runTrial(trial, idle, []);
     expect(outcome.verdict).toBe('liveness');
@@ -99,7 +99,7 @@ describe("runTrial", () => {
     expect(outcome.why).toMatch(/^The healthy nodes .*: n1 has no leader, n2 has no leader\.$/);
   });
 
-  it("reports a violated property with its event", () => {
+  it('reports a violated property with its event', () => {
     const outcome = evaluate(
       mutateRaft((part) => ({
         ...part,
@@ -118,7 +118,7 @@ describe("runTrial", () => {
     expect(outcome.why).toMatch(/^R\d+ at event \d+/);
   });
 
-  it("stops an endless run at the resource limit", () => {
+  it('stops an endless run at the resource limit', () => {
     const outcome = evaluate(
       mutateElectionTimeout((_original, ctx) => {
         ctx.setTimer('election', 0);

@@ -61,7 +61,9 @@ function findAgreedLeader(
   const isRestartedLeader = kernel.spec.algorithm.workload !== undefined && view.node(leader).up;
   if (!live.includes(leader) && !isRestartedLeader) return null;
   const agrees = live.every((id) => view.node(id).belief.leader === leader);
-  return agrees && view.leaderships.some((leadership) => leadership.node === leader) ? leader : null;
+  return agrees && view.leaderships.some((leadership) => leadership.node === leader)
+    ? leader
+    : null;
 }
 
 /** Tracks which leader the core agrees on, and since when. */
@@ -88,7 +90,11 @@ class LeaderAgreementTracker {
   /** The longer of the recovery times after the faults and after the leader crash. */
   get waitedUs(): Micros {
     const { calmUs, blowUs } = this.trial;
-    return Math.max(0, this.firstUs, this.sinceUs - (this.hasLeaderCrashed ? (blowUs ?? 0) : calmUs));
+    return Math.max(
+      0,
+      this.firstUs,
+      this.sinceUs - (this.hasLeaderCrashed ? (blowUs ?? 0) : calmUs),
+    );
   }
 
   update(): void {
@@ -190,7 +196,11 @@ function hasMembershipChanged({ spec, kernel }: ObservedRun): boolean {
 }
 
 /** Explains why the core has no stable leader. Empty if it has one, or if none is required. */
-function describeStall(run: ObservedRun, trial: FuzzTrial, agreement: LeaderAgreementTracker): string {
+function describeStall(
+  run: ObservedRun,
+  trial: FuzzTrial,
+  agreement: LeaderAgreementTracker,
+): string {
   const { core, demandUs, blowUs, deadlineUs } = trial;
   if (agreement.hasLeader && agreement.sinceUs <= deadlineUs) return '';
   const { algorithm, params } = run.spec;
@@ -205,7 +215,8 @@ function describeStall(run: ObservedRun, trial: FuzzTrial, agreement: LeaderAgre
   return `The healthy nodes did not agree on a stable leader within ${ms} ms of the last fault: ${beliefs.join(', ')}.`;
 }
 
-const isUnexpectedViolation = ({ verdict }: PropertyResult): boolean => verdict === 'bug' || verdict === 'stalled';
+const isUnexpectedViolation = ({ verdict }: PropertyResult): boolean =>
+  verdict === 'bug' || verdict === 'stalled';
 
 function decideVerdict(
   run: ObservedRun,
@@ -269,7 +280,8 @@ export function runTrial(
   const { kernel } = run;
   const endUs = kernel.us;
   const overall = stop?.verdict === 'crash' ? [] : run.findings(endUs);
-  const late = stop?.verdict === 'crash' || hasNonCoreNodeUp(run, trial) ? [] : run.lateFindings(endUs);
+  const late =
+    stop?.verdict === 'crash' || hasNonCoreNodeUp(run, trial) ? [] : run.lateFindings(endUs);
   const broken = [...overall, ...late]
     .filter(isUnexpectedViolation)
     .sort((a, b) => (a.breach?.event ?? 0) - (b.breach?.event ?? 0));

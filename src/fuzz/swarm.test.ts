@@ -23,7 +23,7 @@ async function requireAlgorithm(id: string): Promise<Algorithm> {
   return (await loadAlgorithm(id)) as Algorithm;
 }
 
-describe.each(algorithmRegistry.map(({ id }) => id))("fuzzing %s", (id) => {
+describe.each(algorithmRegistry.map(({ id }) => id))('fuzzing %s', (id) => {
   it(`satisfies every property in ${RUNS} random trials`, { timeout: 120_000 }, async () => {
     const algorithm = await requireAlgorithm(id);
     const properties = await loadProperties(id);
@@ -39,19 +39,26 @@ describe.each(algorithmRegistry.map(({ id }) => id))("fuzzing %s", (id) => {
   });
 });
 
-describe.each(algorithmRegistry.map(({ id }) => id))("trials of %s with faults aligned to a time grid", (id) => {
-  it.each(sampleTestCases([60, 5, 250]))("pass with a grid of %d ms", { timeout: 60_000 }, async (gridMs) => {
-    const algorithm = await requireAlgorithm(id);
-    const properties = await loadProperties(id);
-    const found: string[] = [];
-    for (let seed = 1; seed <= GRID_RUNS; seed++) {
-      const trial = alignTrialToGrid(generateTrial(algorithm, `grid ${seed}`), gridMs);
-      const { verdict, why } = runTrial(trial, algorithm, properties);
-      if (verdict !== 'fine') found.push(`${seed} ${verdict} ${why}`);
-    }
-    expect(found).toEqual([]);
-  });
-});
+describe.each(algorithmRegistry.map(({ id }) => id))(
+  'trials of %s with faults aligned to a time grid',
+  (id) => {
+    it.each(sampleTestCases([60, 5, 250]))(
+      'pass with a grid of %d ms',
+      { timeout: 60_000 },
+      async (gridMs) => {
+        const algorithm = await requireAlgorithm(id);
+        const properties = await loadProperties(id);
+        const found: string[] = [];
+        for (let seed = 1; seed <= GRID_RUNS; seed++) {
+          const trial = alignTrialToGrid(generateTrial(algorithm, `grid ${seed}`), gridMs);
+          const { verdict, why } = runTrial(trial, algorithm, properties);
+          if (verdict !== 'fine') found.push(`${seed} ${verdict} ${why}`);
+        }
+        expect(found).toEqual([]);
+      },
+    );
+  },
+);
 
 describe('regressions', () => {
   it.each(FAILED_SEEDS)(
@@ -67,7 +74,7 @@ describe('regressions', () => {
     },
   );
 
-  it.each(REGRESSION_LINKS)("$algorithm is fixed: $was", async ({ algorithm: id, link }) => {
+  it.each(REGRESSION_LINKS)('$algorithm is fixed: $was', async ({ algorithm: id, link }) => {
     const loaded = await loadScenarioLink(link);
     if (!loaded.ok) throw new Error(loaded.problems.map(({ problem }) => problem).join(' '));
     await loadProperties(id);
@@ -78,8 +85,8 @@ describe('regressions', () => {
   });
 });
 
-describe("swarm report", () => {
-  it("does not depend on how the seeds are split into jobs", async () => {
+describe('swarm report', () => {
+  it('does not depend on how the seeds are split into jobs', async () => {
     const algorithm = await requireAlgorithm('bully');
     const properties = await loadProperties('bully');
     const inJobsOf = (size: number) =>
@@ -93,7 +100,7 @@ describe("swarm report", () => {
     expect(inJobsOf(30)).toMatchObject({ runs: 30, firstSeed: 5, failures: [] });
   });
 
-  it("includes everything needed to reproduce a failure", async () => {
+  it('includes everything needed to reproduce a failure', async () => {
     const original = await requireAlgorithm('bully');
     const broken: Algorithm = { ...original, version: 7, leadershipRule: 'majority' };
     const properties = await loadProperties('bully');

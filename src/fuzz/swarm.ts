@@ -97,7 +97,11 @@ function toSortedCounts(counts: ReadonlyMap<string, number>): NamedCounts {
   return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function createFailure(trial: FuzzTrial, outcome: TrialOutcome, algorithm: Algorithm): SwarmFailure {
+function createFailure(
+  trial: FuzzTrial,
+  outcome: TrialOutcome,
+  algorithm: Algorithm,
+): SwarmFailure {
   const { seed, verdict, why } = outcome;
   const made = getCurrentVersions(algorithm);
   const link = encodeLink({ scenario: trial.scenario, made });
@@ -144,7 +148,10 @@ export function runSwarmJob(
 }
 
 /** Lists the items that a large swarm must reach. A missed item is a blind spot of the fuzzer. */
-function listRequiredCoverage(algorithm: Algorithm, properties: readonly Property[]): readonly string[] {
+function listRequiredCoverage(
+  algorithm: Algorithm,
+  properties: readonly Property[],
+): readonly string[] {
   // A workload's conditional properties may assume something that this algorithm never has, such as
   // a majority.
   const isRequired = ({ kind }: Property): boolean =>
@@ -162,16 +169,29 @@ function listRequiredCoverage(algorithm: Algorithm, properties: readonly Propert
     'heal',
     'block',
   ];
-  const otherCommands = ['unblock', 'set', 'clock', 'drop', 'duplicate', 'delay', 'deliver', 'timeout'];
+  const otherCommands = [
+    'unblock',
+    'set',
+    'clock',
+    'drop',
+    'duplicate',
+    'delay',
+    'deliver',
+    'timeout',
+  ];
   const holdCommands = ['hold', 'choose', 'unhold'];
-  const optionalCommands = (['wipe', 'request', 'act'] as const).filter((one) => classes.includes(one));
+  const optionalCommands = (['wipe', 'request', 'act'] as const).filter((one) =>
+    classes.includes(one),
+  );
   const fates = ['delivered', 'lost', 'cut', 'crashed', 'blocked', 'byHand'];
   // Goals that random trials rarely reach have dedicated runs, and are not required here.
   const dedicatedGoals = listCoverageGoals(algorithm).filter(({ where }) => where !== 'swarm');
   const isRare = (name: string): boolean => dedicatedGoals.some(({ id }) => id === name);
   return [
     ...classes.map((name) => `class:${name}`),
-    ...[...faultCommands, ...otherCommands, ...holdCommands, ...optionalCommands].map((commandName) => `do:${commandName}`),
+    ...[...faultCommands, ...otherCommands, ...holdCommands, ...optionalCommands].map(
+      (commandName) => `do:${commandName}`,
+    ),
     ...fates.map((fate) => `fate:${fate}`),
     ...new Set(listVariants(algorithm).flatMap(listVariantGoals)),
     ...requiredProperties.map(({ id }) => `asked:${id}`),

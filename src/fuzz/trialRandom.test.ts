@@ -7,7 +7,7 @@ import { TrialRandom } from './trialRandom';
 
 const LIST = ['a', 'b', 'c', 'd', 'e'] as const;
 
-describe("random choices", () => {
+describe('random choices', () => {
   it('are the same for the same seed', () => {
     const all = (seed: string): unknown[] => {
       const random = new TrialRandom(seed);
@@ -17,7 +17,7 @@ describe("random choices", () => {
     expect(all('x')).not.toEqual(all('y'));
   });
 
-  it("stay within their bounds and round times to microseconds", () => {
+  it('stay within their bounds and round times to microseconds', () => {
     const random = new TrialRandom('bounds');
     for (let round = 0; round < 500; round++) {
       const ms = random.ms(0.5, 2);
@@ -31,7 +31,7 @@ describe("random choices", () => {
     expect(random.integer(4, 2)).toBe(4);
   });
 
-  it("preserve order in subsets and keep all items in a shuffle", () => {
+  it('preserve order in subsets and keep all items in a shuffle', () => {
     const random = new TrialRandom('order');
     for (let round = 0; round < 100; round++) {
       const some = random.subset(LIST, 3);

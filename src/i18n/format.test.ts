@@ -3,9 +3,12 @@ import { expect, it } from 'vitest';
 import { formatClock, formatTime, formatNumber } from './format';
 
 const createEnglishFormat = (minDecimals: number, maxDecimals: number): Intl.NumberFormat =>
-  new Intl.NumberFormat('en', { minimumFractionDigits: minDecimals, maximumFractionDigits: maxDecimals });
+  new Intl.NumberFormat('en', {
+    minimumFractionDigits: minDecimals,
+    maximumFractionDigits: maxDecimals,
+  });
 
-it("formats times in the first two seconds like Intl.NumberFormat", () => {
+it('formats times in the first two seconds like Intl.NumberFormat', () => {
   const [timeFormat, clockFormat] = [createEnglishFormat(0, 1), createEnglishFormat(1, 1)];
   const mismatches: string[] = [];
   for (let us = 0; us < 2_000_000; us += 50) {
@@ -16,7 +19,7 @@ it("formats times in the first two seconds like Intl.NumberFormat", () => {
   expect(mismatches).toEqual([]);
 });
 
-it("formats integers and fractions like Intl.NumberFormat", () => {
+it('formats integers and fractions like Intl.NumberFormat', () => {
   for (const decimals of [0, 1, 2, 4]) {
     const format = createEnglishFormat(0, decimals);
     for (let value = -5; value < 1200; value += 0.25) {
@@ -25,6 +28,6 @@ it("formats integers and fractions like Intl.NumberFormat", () => {
   }
 });
 
-it("uses Intl.NumberFormat for other languages", () => {
+it('uses Intl.NumberFormat for other languages', () => {
   expect(formatNumber(2.5, 1, 'de')).toBe('2,5');
 });

@@ -7,7 +7,11 @@ import type { Micros } from '../engine/protocol';
  */
 const formats = new Map<string, Intl.NumberFormat>();
 
-function getNumberFormat(language: string, minDecimals: number, maxDecimals: number): Intl.NumberFormat {
+function getNumberFormat(
+  language: string,
+  minDecimals: number,
+  maxDecimals: number,
+): Intl.NumberFormat {
   const key = `${language} ${minDecimals} ${maxDecimals}`;
   let format = formats.get(key);
   if (format === undefined) {
@@ -44,7 +48,8 @@ export function formatTime(us: Micros, language: string): string {
 /** Always shows one decimal, so that the clock's width does not jitter. */
 export function formatClock(us: Micros, language: string): string {
   const ms = us / 1000;
-  const text = roundWithoutIntl(ms, 1, language)?.toFixed(1) ?? getNumberFormat(language, 1, 1).format(ms);
+  const text =
+    roundWithoutIntl(ms, 1, language)?.toFixed(1) ?? getNumberFormat(language, 1, 1).format(ms);
   return `${text} ms`;
 }
 

@@ -21,7 +21,9 @@ export function initTranslations(page: Texts, narration: Texts): void {
   void i18next.use(initReactI18next).init({
     lng: 'en',
     fallbackLng: 'en',
-    resources: { en: { [PAGE_NAMESPACE]: { ...page, ...lazyTexts }, [NARRATION_NAMESPACE]: narration } },
+    resources: {
+      en: { [PAGE_NAMESPACE]: { ...page, ...lazyTexts }, [NARRATION_NAMESPACE]: narration },
+    },
     ns: [PAGE_NAMESPACE, NARRATION_NAMESPACE],
     defaultNS: PAGE_NAMESPACE,
     keySeparator: false,
@@ -46,7 +48,10 @@ let variantCount = 0;
  * Returns the i18next namespace of an algorithm or variant, and registers its texts on first use.
  * Variants get separate namespaces because they may define different texts for the same key.
  */
-export function getAlgorithmNamespace({ id, presentation }: Pick<Algorithm, 'id' | 'presentation'>): string {
+export function getAlgorithmNamespace({
+  id,
+  presentation,
+}: Pick<Algorithm, 'id' | 'presentation'>): string {
   const texts = presentation.texts.en;
   let namespace = namespaces.get(texts);
   if (namespace === undefined || !i18next.hasResourceBundle('en', namespace)) {

@@ -77,19 +77,23 @@ function getSessionRows(scenario: Scenario, algorithm: Algorithm, seed: string):
   }));
 }
 
-function rows(scenario: Scenario, algorithm: Algorithm, election: ElectionSelection): readonly LabRow[] {
+function rows(
+  scenario: Scenario,
+  algorithm: Algorithm,
+  election: ElectionSelection,
+): readonly LabRow[] {
   return runBatch({ scenario, firstSeed: 11, runs: 8, election }, algorithm).rows;
 }
 
 const SEEDS = Array.from({ length: 8 }, (_, n) => String(11 + n));
 
-describe("batch runner", () => {
+describe('batch runner', () => {
   it.each([
     ['a crashed leader of Raft', CRASH, raft],
     ['Raft among losses, copies, slow disks, pauses and cuts', ROUGH, raft],
     ['Bully in two halves', SPLIT, bully],
     ['two leaders of Bully that nothing will part', QUIET, bully],
-  ] as const)("matches a full session: %s", (_, scenario, algorithm) => {
+  ] as const)('matches a full session: %s', (_, scenario, algorithm) => {
     const expected = SEEDS.flatMap((seed) => getSessionRows(scenario, algorithm, seed));
     expect(expected.length).toBeGreaterThan(SEEDS.length);
     const actual = rows(scenario, algorithm, 'all').map(
@@ -107,7 +111,7 @@ describe("batch runner", () => {
     expect(rows(CRASH, raft, 2)).toEqual(last);
   });
 
-  it("adds a row for a run without the requested election", () => {
+  it('adds a row for a run without the requested election', () => {
     const third = rows(CRASH, raft, 3);
     expect(third.map(({ seed }) => seed)).toEqual(SEEDS);
     for (const row of third) {
@@ -116,14 +120,14 @@ describe("batch runner", () => {
     }
   });
 
-  it("leaves an election open if the run ends first", () => {
+  it('leaves an election open if the run ends first', () => {
     const cut = rows({ ...CRASH, untilMs: 1020 }, raft, 'last');
     for (const row of cut) {
       expect(row).toMatchObject({ startMs: 1000, endMs: null, electedMs: null, winner: null });
     }
   });
 
-  it("gives the same result regardless of earlier runs", () => {
+  it('gives the same result regardless of earlier runs', () => {
     const batch = new BatchRunner(ROUGH, raft);
     const alone = new BatchRunner(ROUGH, raft).run('17', 'all');
     for (const seed of ['5', '99', '6']) batch.run(seed, 'all');
@@ -131,7 +135,7 @@ describe("batch runner", () => {
     expect(batch.run('18', 'all')).not.toEqual(alone);
   });
 
-  it("reports a run that reaches a resource limit", () => {
+  it('reports a run that reaches a resource limit', () => {
     // Zero timeouts and delays, which validation would reject, keep virtual time from advancing.
     const endless: Scenario = {
       v: 2,

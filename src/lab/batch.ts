@@ -170,7 +170,11 @@ export class BatchRunner {
     private readonly algorithm: Algorithm,
     private readonly properties: readonly Property[] = [],
   ) {
-    this.complete = { seed: '', ...scenario, untilMs: scenario.untilMs ?? DEFAULT_HEADLESS_UNTIL_MS };
+    this.complete = {
+      seed: '',
+      ...scenario,
+      untilMs: scenario.untilMs ?? DEFAULT_HEADLESS_UNTIL_MS,
+    };
   }
 
   /**
@@ -182,7 +186,8 @@ export class BatchRunner {
     this.log.clear();
     const spec = this.createSpec(seed, overrides);
     const kernel = new Kernel(spec);
-    const evaluator = this.properties.length > 0 ? new PropertyEvaluator(spec, this.properties, facts) : null;
+    const evaluator =
+      this.properties.length > 0 ? new PropertyEvaluator(spec, this.properties, facts) : null;
     kernel.observe({
       trace: evaluator?.trace ?? null,
       facts,
@@ -232,13 +237,18 @@ export class BatchRunner {
       ...(fromUs !== undefined && {
         compared: {
           leaderlessMs: sumSpansInRange(leaderless, fromUs, endUs) / 1000,
-          splitBrainMs: computeSplitBrainUs(clipSpansFrom(history.selfBeliefs, fromUs), endUs) / 1000,
+          splitBrainMs:
+            computeSplitBrainUs(clipSpansFrom(history.selfBeliefs, fromUs), endUs) / 1000,
         },
       }),
     };
     const end = findEndState(history);
     const ongoing = spec.algorithm.workload?.ongoing?.(kernel.view) ?? [];
-    const buildRow = (election: ElectionRecord | null, metrics: ElectionMetrics, sends: MessageCounts): LabRow =>
+    const buildRow = (
+      election: ElectionRecord | null,
+      metrics: ElectionMetrics,
+      sends: MessageCounts,
+    ): LabRow =>
       createRow(run, metrics, sends, findElectionOutcome(election, history, end, selection), [
         ...listCensoredMetrics(election, end),
         ...ongoing.map((name) => `workload.${name}`),
@@ -247,7 +257,10 @@ export class BatchRunner {
       let metrics = computeElectionMetrics(one, leaderless);
       // The election is still open, but the outage is over, so its length is known.
       if (one.endUs === null && end.hasLeader) {
-        metrics = { ...metrics, downtimeMs: sumSpansInRange(leaderless, one.startUs, endUs) / 1000 };
+        metrics = {
+          ...metrics,
+          downtimeMs: sumSpansInRange(leaderless, one.startUs, endUs) / 1000,
+        };
       }
       return buildRow(one, metrics, this.log.between(one.startEvent, one.endEvent));
     });

@@ -63,7 +63,10 @@ export function findElectionOutcome(
 }
 
 /** The names of the cluster's metrics that the end of the run cut off. */
-export function listCensoredMetrics(election: ElectionRecord | null, end: EndState): readonly string[] {
+export function listCensoredMetrics(
+  election: ElectionRecord | null,
+  end: EndState,
+): readonly string[] {
   const names: string[] = [];
   const hasEnded = election !== null && election.endUs !== null;
   if (!hasEnded && !end.hasLeader) names.push(...ELECTION_METRICS);

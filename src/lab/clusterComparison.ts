@@ -115,9 +115,13 @@ class ProbeRun {
 }
 
 /** Returns the first time at which all the clusters have a leader when run without commands. */
-export function findAllHaveLeaderUs(scenarios: readonly Scenario[], algorithms: readonly Algorithm[]): Micros {
+export function findAllHaveLeaderUs(
+  scenarios: readonly Scenario[],
+  algorithms: readonly Algorithm[],
+): Micros {
   const probes = scenarios.map(
-    (scenario, index) => new ProbeRun({ ...scenario, commands: [] }, algorithms[index] as Algorithm),
+    (scenario, index) =>
+      new ProbeRun({ ...scenario, commands: [] }, algorithms[index] as Algorithm),
   );
   let us: Micros = 0;
   for (let before = -1; before < us;) {
@@ -154,7 +158,10 @@ function applySwap(scenario: Scenario, swap: NodeSwap | null = null): Scenario {
   return { ...scenario, commands: swapNodesInCommands(scenario.commands ?? [], swap) };
 }
 
-function computeSeedTiming(given: readonly Scenario[], algorithms: readonly Algorithm[]): SeedTiming {
+function computeSeedTiming(
+  given: readonly Scenario[],
+  algorithms: readonly Algorithm[],
+): SeedTiming {
   const fromUs = findAllHaveLeaderUs(given, algorithms);
   const shiftUs = fromUs + getScenarioShiftUs(given[0] as Scenario);
   const getAlgorithm = (index: number): Algorithm => algorithms[index] as Algorithm;
@@ -167,10 +174,17 @@ function computeSeedTiming(given: readonly Scenario[], algorithms: readonly Algo
   );
   const scenarios = clusters.map(({ scenario }, index) => applySwap(scenario, swaps[index]));
   const detectionUs = Math.max(
-    ...scenarios.map((one, index) => 1000 * getTimingPeriodsMs(one, getAlgorithm(index)).detectionMs),
+    ...scenarios.map(
+      (one, index) => 1000 * getTimingPeriodsMs(one, getAlgorithm(index)).detectionMs,
+    ),
   );
-  const lastUs = Math.max(...scenarios.map((one, index) => findLastCommandEndUs(one, getAlgorithm(index))));
-  const limitUs = Math.min(lastUs + RECOVERY_TIMEOUT_FACTOR * detectionUs, shiftUs + 1000 * MAX_TIME_MS);
+  const lastUs = Math.max(
+    ...scenarios.map((one, index) => findLastCommandEndUs(one, getAlgorithm(index))),
+  );
+  const limitUs = Math.min(
+    lastUs + RECOVERY_TIMEOUT_FACTOR * detectionUs,
+    shiftUs + 1000 * MAX_TIME_MS,
+  );
   // An undetected fault looks like recovery, so every cluster first runs for the slowest cluster's
   // detection time.
   const ends = scenarios.map((one, index) => {
@@ -241,7 +255,9 @@ export function applySharedFaults(
   const periods = scenarios.map(
     (one, index) => getTimingPeriodsMs(one, algorithms[index] as Algorithm).routineMs,
   );
-  const { commands = [], shiftMs = 0 } = vary ? withRandomFaultOffset(first, Math.max(...periods)) : first;
+  const { commands = [], shiftMs = 0 } = vary
+    ? withRandomFaultOffset(first, Math.max(...periods))
+    : first;
   return scenarios.map(({ untilMs: _, ...one }) => ({ ...one, commands, shiftMs }));
 }
 
@@ -254,7 +270,10 @@ export interface ComparisonRequest extends Omit<CompareJob, 'claims'> {
  * Runs all seeds of all clusters. The scenarios must come from `applySharedFaults` and be
  * validated.
  */
-export async function runComparison(request: ComparisonRequest, runJobs: JobRunner): Promise<Comparison> {
+export async function runComparison(
+  request: ComparisonRequest,
+  runJobs: JobRunner,
+): Promise<Comparison> {
   const { scenarios, runs, properties } = request;
   const claims = properties !== undefined && { claims: true };
   const jobs = splitSeedRange(request).map((range) => ({ scenarios, ...range, ...claims }));

@@ -27,7 +27,7 @@ const starts = (scenario: Scenario, election: ElectionSelection): readonly (numb
 ];
 
 describe('the election after the first fault', () => {
-  it("is the one caused by the crash, not the initial or a later one", () => {
+  it('is the one caused by the crash, not the initial or a later one', () => {
     const twice = withCommands(
       { atMs: 1000, do: 'crash', node: 'leader' },
       { atMs: 2500, do: 'crash', node: 'leader' },
@@ -36,7 +36,7 @@ describe('the election after the first fault', () => {
     expect(starts(twice, 'last')).toEqual([2500]);
   });
 
-  it("skips the initial election if a fault is present from the start", () => {
+  it('skips the initial election if a fault is present from the start', () => {
     const blocked = withCommands(
       { atMs: 0, do: 'block', types: ['AppendEntriesReply'], to: 'n1' },
       { atMs: 1000, do: 'crash', node: 'leader' },
@@ -44,18 +44,18 @@ describe('the election after the first fault', () => {
     expect(starts(blocked, 'fault')).toEqual([1000]);
   });
 
-  it("is the election open during the fault if no other follows", () => {
+  it('is the election open during the fault if no other follows', () => {
     expect(starts(withCommands({ atMs: 20, do: 'crash', node: 'n1' }), 'fault')).toEqual([0]);
   });
 
-  it("is absent if the fault had no effect or the leader survived", () => {
+  it('is absent if the fault had no effect or the leader survived', () => {
     const noEffect = withCommands({ atMs: 1, do: 'crash', node: 'leader' });
     expect(starts(noEffect, 'fault')).toEqual([null]);
     const followerCrash = withCommands({ atMs: 2000, do: 'crash', node: 'follower' });
     expect(starts(followerCrash, 'fault')).toEqual([null]);
   });
 
-  it("covers the whole downtime when split votes take several terms", () => {
+  it('covers the whole downtime when split votes take several terms', () => {
     const opened = getAlgorithmLibraryEntries(raft)
       .find(({ id }) => id === 'raft/published-downtime')
       ?.load();
@@ -69,14 +69,18 @@ describe('the election after the first fault', () => {
   });
 });
 
-describe("the default election selection", () => {
-  it("is `fault` if the scenario has a fault, and otherwise `last`", () => {
-    expect(getDefaultElectionSelection(withCommands({ atMs: 1, do: 'pause', node: 'n1' }))).toBe('fault');
-    expect(getDefaultElectionSelection(withCommands({ atMs: 1, do: 'timeout', node: 'n1' }))).toBe('last');
+describe('the default election selection', () => {
+  it('is `fault` if the scenario has a fault, and otherwise `last`', () => {
+    expect(getDefaultElectionSelection(withCommands({ atMs: 1, do: 'pause', node: 'n1' }))).toBe(
+      'fault',
+    );
+    expect(getDefaultElectionSelection(withCommands({ atMs: 1, do: 'timeout', node: 'n1' }))).toBe(
+      'last',
+    );
     expect(getDefaultElectionSelection({ v: 2, algorithm: 'raft', nodes: 5 })).toBe('last');
   });
 
-  it("counts the same commands as faults as the UI does", () => {
+  it('counts the same commands as faults as the UI does', () => {
     const marked = Object.entries(KEY_EVENT_KINDS)
       .filter(([, { sign }]) => ['crash', 'tear', 'fault'].includes(sign))
       .map(([kind]) => kind);

@@ -57,11 +57,17 @@ function triggerElections({ others, atMs, unitMs }: StableCluster): readonly Com
 }
 
 /** Changes the network settings and then triggers three elections. */
-function createNetworkFault(rules: (cluster: StableCluster) => NetworkConfig): FaultTableRow['createCommands'] {
+function createNetworkFault(
+  rules: (cluster: StableCluster) => NetworkConfig,
+): FaultTableRow['createCommands'] {
   return (cluster) => [
     { atMs: cluster.atMs, do: 'set', network: rules(cluster) },
     ...triggerElections(cluster),
-    { atMs: roundToMicrosecond(cluster.atMs + 3 * cluster.unitMs), do: 'timeout', node: 'follower' },
+    {
+      atMs: roundToMicrosecond(cluster.atMs + 3 * cluster.unitMs),
+      do: 'timeout',
+      node: 'follower',
+    },
   ];
 }
 
@@ -69,7 +75,9 @@ function createNetworkFault(rules: (cluster: StableCluster) => NetworkConfig): F
  * Combines clock faults with message delays close to the assumed bound. If leadership requires a
  * majority or a grant, the leader is then isolated, so that only its clock can make it step down.
  */
-function createClockFault(set: (cluster: StableCluster) => readonly Command[]): FaultTableRow['createCommands'] {
+function createClockFault(
+  set: (cluster: StableCluster) => readonly Command[],
+): FaultTableRow['createCommands'] {
   return (cluster) => [
     { atMs: cluster.atMs, do: 'set', network: { delayMs: [14, 22] } },
     ...set(cluster),
@@ -99,7 +107,14 @@ function createDriftFault(leaderPpm: number, othersPpm: number): FaultTableRow['
  * partitioned nodes, they form a majority that has never seen the entry. Two more disks are wiped
  * later.
  */
-function createDiskLossCommands({ leader, others, atMs, unitMs, serves, isBacked }: StableCluster): readonly Command[] {
+function createDiskLossCommands({
+  leader,
+  others,
+  atMs,
+  unitMs,
+  serves,
+  isBacked,
+}: StableCluster): readonly Command[] {
   const [a = '', b = '', c = '', d = ''] = others;
   const at = (units: number): number => roundToMicrosecond(atMs + units * unitMs);
   const partition: Command = {
@@ -133,7 +148,11 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
     'the leader and one other node crash (two of five)',
     (cluster) => [
       { atMs: cluster.atMs, do: 'crash', node: [cluster.leader, cluster.others[0] ?? 'any'] },
-      { atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs), do: 'timeout', node: 'follower' },
+      {
+        atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs),
+        do: 'timeout',
+        node: 'follower',
+      },
     ],
   ),
   createRow(
@@ -142,7 +161,11 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
     'the leader and two other nodes crash (three of five)',
     (cluster) => [
       { atMs: cluster.atMs, do: 'crash', node: [cluster.leader, ...cluster.others.slice(0, 2)] },
-      { atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs), do: 'timeout', node: 'follower' },
+      {
+        atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs),
+        do: 'timeout',
+        node: 'follower',
+      },
     ],
   ),
   createRow(
@@ -151,11 +174,24 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
     'the leader crashes and restarts with its disk intact',
     (cluster) => [
       { atMs: cluster.atMs, do: 'crash', node: cluster.leader },
-      { atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs), do: 'timeout', node: 'follower' },
-      { atMs: roundToMicrosecond(cluster.atMs + 2.5 * cluster.unitMs), do: 'restart', node: cluster.leader },
+      {
+        atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs),
+        do: 'timeout',
+        node: 'follower',
+      },
+      {
+        atMs: roundToMicrosecond(cluster.atMs + 2.5 * cluster.unitMs),
+        do: 'restart',
+        node: cluster.leader,
+      },
     ],
   ),
-  createRow('disk-lost', 'disk loss', 'the disks of a majority of nodes are wiped', createDiskLossCommands),
+  createRow(
+    'disk-lost',
+    'disk loss',
+    'the disks of a majority of nodes are wiped',
+    createDiskLossCommands,
+  ),
   createRow(
     'loss',
     'message loss ≤ 10%',
@@ -172,7 +208,9 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
     'delay',
     'delay > timeout',
     'messages take up to 1.5 times the failure detection time to arrive',
-    createNetworkFault(({ unitMs }) => ({ delayMs: [roundToMicrosecond(unitMs / 20), roundToMicrosecond(unitMs * 1.5)] })),
+    createNetworkFault(({ unitMs }) => ({
+      delayMs: [roundToMicrosecond(unitMs / 20), roundToMicrosecond(unitMs * 1.5)],
+    })),
   ),
   createRow(
     'partition',
@@ -184,7 +222,11 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
         do: 'partition',
         groups: [[cluster.leader, cluster.others[0] ?? ''], cluster.others.slice(1)],
       },
-      { atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs), do: 'timeout', node: cluster.others[1] ?? '' },
+      {
+        atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs),
+        do: 'timeout',
+        node: cluster.others[1] ?? '',
+      },
     ],
   ),
   createRow(
@@ -206,11 +248,25 @@ export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
     'pause > timeout or lease',
     'the leader pauses for twice the failure detection time',
     (cluster) => [
-      { atMs: cluster.atMs, do: 'pause', node: cluster.leader, forMs: roundToMicrosecond(2 * cluster.unitMs) },
-      { atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs), do: 'timeout', node: cluster.others[1] ?? '' },
+      {
+        atMs: cluster.atMs,
+        do: 'pause',
+        node: cluster.leader,
+        forMs: roundToMicrosecond(2 * cluster.unitMs),
+      },
+      {
+        atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs),
+        do: 'timeout',
+        node: cluster.others[1] ?? '',
+      },
     ],
   ),
-  createRow('drift-inside', 'clock drift within bound', 'clock rates differ by 0.1%', createDriftFault(-500, 500)),
+  createRow(
+    'drift-inside',
+    'clock drift within bound',
+    'clock rates differ by 0.1%',
+    createDriftFault(-500, 500),
+  ),
   createRow(
     'drift-beyond',
     'clock drift beyond bound',

@@ -37,13 +37,13 @@ async function shard(name: string, firstSeed: number, runs: number): Promise<Rep
 const unsharded = await shard('whole', 5, 12);
 const [a, b, c] = [await shard('a', 5, 4), await shard('b', 9, 5), await shard('c', 14, 3)];
 
-it("merges shards in any order, including their property reports", () => {
+it('merges shards in any order, including their property reports', () => {
   expect(unsharded.file.claims?.some(({ broken }) => broken > 0)).toBe(true);
   expect(mergeShards([c, a, b])).toEqual(unsharded.file);
   expect(mergeShards([unsharded])).toEqual(unsharded.file);
 });
 
-it("explains why gaps, overlaps and mismatched shards are rejected", () => {
+it('explains why gaps, overlaps and mismatched shards are rejected', () => {
   expect(mergeShards([a, c])).toBe(
     'A shard is missing between a and c. No report contains seeds 9 to 13.',
   );
@@ -55,7 +55,9 @@ it("explains why gaps, overlaps and mismatched shards are rejected", () => {
     'a and l measure different elections. Use the same --election for all shards.',
   );
   const { claims: _, ...unchecked } = b.file;
-  expect(mergeShards([a, { name: 'u', file: unchecked }])).toMatch(/^a and u did not check the same/);
+  expect(mergeShards([a, { name: 'u', file: unchecked }])).toMatch(
+    /^a and u did not check the same/,
+  );
 });
 
 it('merges shards that have no outcomes, and counts those rows as unknown', () => {

@@ -51,7 +51,9 @@ function findShardMismatch(before: ReportShard, after: ReportShard): string | nu
 }
 
 /** Sums each property's counts across all shards. */
-function mergePropertyReports(files: readonly LabReportFile[]): readonly PropertyReport[] | undefined {
+function mergePropertyReports(
+  files: readonly LabReportFile[],
+): readonly PropertyReport[] | undefined {
   return files[0]?.claims?.map((first, index) => {
     const same = files.flatMap(({ claims = [] }) => claims[index] ?? []);
     const sum = (select: (claim: PropertyReport) => number): number =>

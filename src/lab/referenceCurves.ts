@@ -50,7 +50,10 @@ const changRoberts = (value: Json): number | null => {
 };
 
 /** Returns the curves that apply to a sweep of this scenario over the parameter `over`. */
-export function findReferenceCurves({ algorithm, params }: Scenario, over: string): readonly ReferenceCurve[] {
+export function findReferenceCurves(
+  { algorithm, params }: Scenario,
+  over: string,
+): readonly ReferenceCurve[] {
   const variant = params?.['variant'];
   if (algorithm === 'raft' && over === 'electionTimeoutMs') {
     const at = (value: Json): number | null => FIGURE_16[JSON.stringify(value)] ?? null;

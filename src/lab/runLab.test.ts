@@ -39,8 +39,8 @@ const createShuffledRunner =
     return Promise.resolve(answers);
   };
 
-describe("runLab", () => {
-  it("splits the seeds into jobs without gaps or overlaps", () => {
+describe('runLab', () => {
+  it('splits the seeds into jobs without gaps or overlaps', () => {
     for (const runs of [1, 7, 40, 41, 999, 20_001]) {
       const jobs = createLabJobs(createRequest(runs));
       let next = 100;
@@ -53,18 +53,21 @@ describe("runLab", () => {
     }
   });
 
-  it("gives the same report for any job order and split", async () => {
+  it('gives the same report for any job order and split', async () => {
     const { report } = await runLab(createRequest(60), createShuffledRunner('one'));
     expect(report.perRun.map(({ seed }) => seed)).toEqual(
       Array.from({ length: 60 }, (_, n) => String(100 + n)),
     );
     expect(report.unfinished).toBe(0);
-    expect(await runLab(createRequest(60), createShuffledRunner('another'))).toEqual({ report, stopped: [] });
+    expect(await runLab(createRequest(60), createShuffledRunner('another'))).toEqual({
+      report,
+      stopped: [],
+    });
     const atOnce = runBatch({ ...createRequest(60), firstSeed: 100 }, raft);
     expect(atOnce.rows).toEqual(report.perRun);
   });
 
-  it("exports CSV with a column for each message type", async () => {
+  it('exports CSV with a column for each message type', async () => {
     const { report } = await runLab(createRequest(5), createShuffledRunner('one'));
     const [head = '', ...lines] = formatLabCsv(report.perRun);
     const names = head.split(',');
@@ -81,7 +84,7 @@ describe("runLab", () => {
     });
   });
 
-  it("quotes CSV cells that contain commas or quotes", () => {
+  it('quotes CSV cells that contain commas or quotes', () => {
     const [, line = ''] = formatLabCsv([
       {
         seed: '1',

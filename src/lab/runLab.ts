@@ -46,7 +46,12 @@ export function splitSeedRange({ runs, firstSeed }: SeedRange): readonly SeedRan
   return ranges;
 }
 
-export function createLabJobs({ scenario, election, properties, ...seeds }: LabRequest): readonly LabJob[] {
+export function createLabJobs({
+  scenario,
+  election,
+  properties,
+  ...seeds
+}: LabRequest): readonly LabJob[] {
   const claims = properties !== undefined && { claims: true };
   return splitSeedRange(seeds).map((range) => ({ scenario, ...range, election, ...claims }));
 }

@@ -26,7 +26,10 @@ function dependsOnSeed(scenario: Scenario, algorithm: Algorithm): boolean {
 }
 
 /** Returns the scenario once for each variant and each choice of each parameter. */
-function listParameterChoices(scenario: Scenario, { params, variantNames }: Algorithm): readonly Scenario[] {
+function listParameterChoices(
+  scenario: Scenario,
+  { params, variantNames }: Algorithm,
+): readonly Scenario[] {
   const variants = variantNames.length === 0 ? [{}] : variantNames.map((variant) => ({ variant }));
   const chosen: readonly { readonly [name: string]: Json }[] = [
     {},
@@ -47,15 +50,17 @@ async function findSeedDependentScenarios(id: string, kind?: string) {
     commands: [{ atMs: 500, do: 'crash', node: 'leader' }],
     untilMs: 1500,
   };
-  const drawn = listParameterChoices(scenario, algorithm).filter((one) => dependsOnSeed(one, algorithm));
+  const drawn = listParameterChoices(scenario, algorithm).filter((one) =>
+    dependsOnSeed(one, algorithm),
+  );
   return { algorithm, drawn };
 }
 
-describe("a lab row", () => {
+describe('a lab row', () => {
   const kinds = [undefined, ...workloadKinds];
 
   it.each(kinds)(
-    "matches a single run when the seed affects the setup (workload: %s)",
+    'matches a single run when the seed affects the setup (workload: %s)',
     async (kind) => {
       const found: string[] = [];
       for (const { id } of algorithmRegistry) {
@@ -67,7 +72,8 @@ describe("a lab row", () => {
             algorithm,
           );
           const hashes = SEEDS.map(
-            (seed) => buildRunSummary(runToEnd({ ...scenario, seed }, algorithm, () => [])).traceHash,
+            (seed) =>
+              buildRunSummary(runToEnd({ ...scenario, seed }, algorithm, () => [])).traceHash,
           );
           expect(rows.map(({ traceHash }) => traceHash)).toEqual(hashes);
         }

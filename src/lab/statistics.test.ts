@@ -25,8 +25,8 @@ const row = (seed: string, downtimeMs: number | null, splitBrainMs = 0): LabRow 
   ...(downtimeMs === null && { neverRecovered: ELECTION_METRICS }),
 });
 
-describe("computeDistribution", () => {
-  it("uses nearest-rank percentiles", () => {
+describe('computeDistribution', () => {
+  it('uses nearest-rank percentiles', () => {
     expect([5, 25, 50, 75, 95, 99].map((percent) => computePercentile(hundred, percent))).toEqual([
       5, 25, 50, 75, 95, 99,
     ]);
@@ -35,20 +35,20 @@ describe("computeDistribution", () => {
     expect(computePercentile([1, 2, 3, 4], 50)).toBe(2);
   });
 
-  it("gives bit-identical results for any input order", () => {
+  it('gives bit-identical results for any input order', () => {
     const odd = [0.1, 1e9, 0.2, 3.3, 1e-7, 12345.678, 0.7];
     expect(computeDistribution(odd)).toEqual(computeDistribution([...odd].reverse()));
     expect(computeDistribution(odd)).toMatchObject({ min: 1e-7, p50: 0.7, max: 1e9 });
   });
 
-  it("returns null rather than zero for an empty input", () => {
+  it('returns null rather than zero for an empty input', () => {
     const { neverRecovered, ...statistics } = computeDistribution([]);
     expect(neverRecovered).toBe(0);
     expect(Object.values(statistics)).toEqual(Array.from({ length: 9 }, () => null));
   });
 });
 
-describe("buildLabReport", () => {
+describe('buildLabReport', () => {
   it('ranks a run that never recovered above all others', () => {
     const rows = [row('1', 100), row('2', null), row('3', 300)];
     const { runs, unfinished, measures, perRun } = buildLabReport(rows, 3);
@@ -67,8 +67,12 @@ describe("buildLabReport", () => {
     expect(perRun).toEqual(rows);
   });
 
-  it("counts split-brain time once per run, however many elections the run had", () => {
+  it('counts split-brain time once per run, however many elections the run had', () => {
     const rows = [row('1', 1, 80), row('1', 2, 80), row('1', null, 80), row('2', 4, 0)];
-    expect(buildLabReport(rows, 2).measures.splitBrainMs).toMatchObject({ min: 0, max: 80, mean: 40 });
+    expect(buildLabReport(rows, 2).measures.splitBrainMs).toMatchObject({
+      min: 0,
+      max: 80,
+      mean: 40,
+    });
   });
 });

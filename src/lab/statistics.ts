@@ -47,7 +47,10 @@ export interface LabReport {
     /** The workload's metrics by name. Absent if the scenario has no workload. */
     readonly workload?: { readonly [figure: string]: MetricDistribution };
     /** Measured from the start of the comparison. Present only when clusters are compared. */
-    readonly compared?: { readonly leaderlessMs: MetricDistribution; readonly splitBrainMs: MetricDistribution };
+    readonly compared?: {
+      readonly leaderlessMs: MetricDistribution;
+      readonly splitBrainMs: MetricDistribution;
+    };
   };
   /** The results of the property checks. Absent unless they were requested. */
   readonly claims?: readonly PropertyReport[];
@@ -137,7 +140,10 @@ export function buildLabReport(rows: readonly LabRow[], runs: number): LabReport
     );
   const metricNames = listWorkloadMetrics(firstOfRun);
   const workload = Object.fromEntries(
-    metricNames.map((name) => [name, computeDistribution(firstOfRun.map((row) => readWorkloadMetric(row, name)))]),
+    metricNames.map((name) => [
+      name,
+      computeDistribution(firstOfRun.map((row) => readWorkloadMetric(row, name))),
+    ]),
   );
   const outcomes = Object.fromEntries(
     ELECTION_OUTCOMES.map((name) => [name, rows.filter(({ outcome }) => outcome === name).length]),

@@ -32,7 +32,10 @@ function suggestValues(value: Json, unit?: string): readonly Json[] | null {
  * Lists the node count and loss rate first, then the algorithm's sweepable parameters, then the
  * workload's.
  */
-export function listSweepSuggestions(scenario: Scenario, baseAlgorithm: Algorithm): readonly SweepSuggestion[] {
+export function listSweepSuggestions(
+  scenario: Scenario,
+  baseAlgorithm: Algorithm,
+): readonly SweepSuggestion[] {
   const algorithm = selectVariant(baseAlgorithm, scenario.params);
   const params = getParamsWithDefaults(scenario, algorithm);
   const { workload } = scenario;

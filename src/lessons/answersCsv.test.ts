@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest';
 import { formatAnswersCsv } from './answersCsv';
 
-it("writes one row per answer and escapes spreadsheet formulas", () => {
+it('writes one row per answer and escapes spreadsheet formulas', () => {
   const right = { task: 'Crash it', solved: true, event: 12, atMs: -1.5, acts: 1, link: '#s=a' };
   const why = 'The link is corrupted, so it was not graded.';
   const none = {

@@ -35,13 +35,13 @@ describe("a scene's comparison cluster", () => {
     ]);
   });
 
-  it("keeps its own faults", async () => {
+  it('keeps its own faults', async () => {
     const own = { atMs: 700, do: 'pause', node: 'n1' };
     const { runs } = await loadComparisons([CRASH], { ...BULLY, commands: [own] });
     expect(runs).toMatchObject([{ commands: [own] }]);
   });
 
-  it("omits commands that its algorithm does not support", async () => {
+  it('omits commands that its algorithm does not support', async () => {
     const { runs } = await loadComparisons(
       [CRASH, { atMs: 900, do: 'block', types: ['RequestVote'] }],
       BULLY,
@@ -49,7 +49,7 @@ describe("a scene's comparison cluster", () => {
     expect(runs?.[0]?.commands).toEqual([CRASH]);
   });
 
-  it("is identified in the path of a validation problem", async () => {
+  it('is identified in the path of a validation problem', async () => {
     const wrong = { ...BULLY, params: { heartbeatMs: 5 } };
     expect(await loadComparisons([], BULLY, wrong)).toEqual({
       runs: [],

@@ -48,7 +48,10 @@ export async function loadComparisonRuns(
     const inheritsCommands = scenario.commands === undefined;
     // A cluster with its own commands is a recorded run, which must replay exactly as it was saved.
     const start = inheritsCommands ? makeStartReachable({ scenario, algorithm }, first) : scenario;
-    const fit = adaptScenarioToAlgorithm({ ...start, ...(inheritsCommands && { commands, shiftMs }) }, algorithm);
+    const fit = adaptScenarioToAlgorithm(
+      { ...start, ...(inheritsCommands && { commands, shiftMs }) },
+      algorithm,
+    );
     if (!fit.ok) return fit;
     const run = { scenario: fit.value.scenario, algorithm };
     runs.push(inheritsCommands ? { scenario: retargetFaults(run, first), algorithm } : run);

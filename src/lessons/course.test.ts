@@ -17,7 +17,7 @@ import type { AnswerOption, Scene } from './types';
 const lessons = await loadLessonCatalog();
 
 describe.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s', (id, { load }) => {
-  it("passes the checks for every scene", async () => {
+  it('passes the checks for every scene', async () => {
     const lesson = await load();
     const solutions = await loadBuiltInSolutions(id, lesson);
     for (const loaded of lesson.scenes) {
@@ -31,7 +31,7 @@ describe.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s', (id, 
     }
   });
 
-  it("has instructor notes in every scene", async () => {
+  it('has instructor notes in every scene', async () => {
     const { lesson } = await load();
     expect(lesson.scenes.filter(({ notes }) => notes === undefined)).toEqual([]);
   });
@@ -47,7 +47,7 @@ function isRecognizedFromLink({ scenario, algorithm }: LoadedScene): boolean {
   return opened.ok && isRunOfScene(scenario, opened.value.scenario);
 }
 
-it("lists the course first and has no solutions for unknown lessons", () => {
+it('lists the course first and has no solutions for unknown lessons', () => {
   const ids = lessons.map(({ id }) => id);
   const isCourse = lessons.map(({ algorithm }) => algorithm === null);
   expect(isCourse.lastIndexOf(true)).toBeLessThan(
@@ -91,7 +91,7 @@ it('introduces each exam term in bold, in exactly one scene of the first lesson'
   }
 });
 
-describe("detection of broken conditions", () => {
+describe('detection of broken conditions', () => {
   /** Never met in these runs, because nodes do not crash on their own. */
   const NEVER = { when: 'crashes', node: 'n1', nth: 50 } as const;
   const YES: AnswerOption = {
@@ -135,24 +135,26 @@ describe("detection of broken conditions", () => {
     },
   });
 
-  it("reports no problems when all conditions are met", async () => {
+  it('reports no problems when all conditions are met', async () => {
     expect(await getProblems(SCENE)).toBe('');
     expect(await getProblems(TASK)).toBe('');
   });
 
-  it("reports a \"from\" or \"until\" that is never reached", async () => {
+  it('reports a "from" or "until" that is never reached', async () => {
     expect(await getProblems({ ...SCENE, from: NEVER })).toContain('"from" is never reached.');
     expect(await getProblems({ ...SCENE, until: NEVER })).toContain('"until" is never reached.');
   });
 
-  it("reports a question with no correct answer or with several", async () => {
-    expect(await getProblems(answers({ right: NEVER }, {}))).toBe('None of the answers is correct.');
+  it('reports a question with no correct answer or with several', async () => {
+    expect(await getProblems(answers({ right: NEVER }, {}))).toBe(
+      'None of the answers is correct.',
+    );
     expect(await getProblems(answers({}, { right: { not: NEVER } }))).toBe(
       'More than one answer is correct: "yes", "no".',
     );
   });
 
-  it("reports an unmet goal, a goal met without any action, and too many actions", async () => {
+  it('reports an unmet goal, a goal met without any action, and too many actions', async () => {
     const task = TASK.task as NonNullable<Scene['task']>;
     const withGoal = (goal: typeof task.goal): Scene => ({ ...TASK, task: { ...task, goal } });
     expect(await getProblems(withGoal(NEVER))).toBe(

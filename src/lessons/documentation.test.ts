@@ -68,7 +68,7 @@ async function expectValid(scene: object): Promise<void> {
   expect(read.ok ? [] : read.problems).toEqual([]);
 }
 
-it("the example lesson passes its checks, and its solution solves the task", async () => {
+it('the example lesson passes its checks, and its solution solves the task', async () => {
   const read = await readLesson(LESSON, 'link');
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const solutions = readSolutions(SOLUTIONS, read.value);
@@ -80,14 +80,14 @@ it("the example lesson passes its checks, and its solution solves the task", asy
   expect(reports[1]?.task?.solution?.solved).toBe(true);
 });
 
-it("lists all top-level keys of a lesson", () => {
+it('lists all top-level keys of a lesson', () => {
   const [sentence = ''] = /^A lesson has the keys .*$/m.exec(PAGE) ?? [];
   expect(extractNames(sentence)).toEqual(Object.keys(LESSON_KEYS));
 });
 
 describe('the table of keys', () => {
   const rows = readTable('Keys', 'Key');
-  it("lists every scene key", () => {
+  it('lists every scene key', () => {
     expect(rows.map(([key]) => extractNames(key)[0])).toEqual(Object.keys(SCENE_KEYS));
   });
   it.each(rows)('%s: %s is valid', async (key, example) => {
@@ -99,12 +99,12 @@ describe('the tables of conditions', () => {
   it.each(readTable('Conditions', 'Condition'))('%s: %s is valid', async (_name, example) => {
     await expectValid({ task: { text: 'x', goal: parseJsonCell(example) } });
   });
-  it.each(readTable('Conditions', 'State'))("%s is a valid state condition", async (state) => {
+  it.each(readTable('Conditions', 'State'))('%s is a valid state condition', async (state) => {
     await expectValid({ from: { when: extractNames(state)[0], forMs: 5 } });
   });
 });
 
-it("the metric tables list every metric and placeholder, with the descriptions used in the code", async () => {
+it('the metric tables list every metric and placeholder, with the descriptions used in the code', async () => {
   const rows = readTable('Metrics', 'Metric');
   const getMetricNames = (owner: string): string[] =>
     rows.filter(([, rowOwner]) => rowOwner === owner).flatMap(([names]) => extractNames(names));
@@ -116,7 +116,9 @@ it("the metric tables list every metric and placeholder, with the descriptions u
     const algorithm = (await loadAlgorithmWithWorkload('raft', kind))!;
     await loadProperties('raft', kind);
     const scenario = { v: 2, algorithm: 'raft', nodes: 3, workload: { kind } } as const;
-    const names = listMetricNames(createSession(scenario, algorithm)).slice(getMetricNames('every run').length);
+    const names = listMetricNames(createSession(scenario, algorithm)).slice(
+      getMetricNames('every run').length,
+    );
     expect(getMetricNames(`\`${kind}\``).sort(compareText)).toEqual([...names].sort(compareText));
   }
   expect(

@@ -9,7 +9,11 @@ import { startGrading, findAnsweredLessonTitle } from './grading';
 import type { GradedAnswer, GradingJob } from './grading';
 import { readLesson } from './readLesson';
 import type { LoadedLesson, LoadedScene } from './readLesson';
-import { GRADING_TEST_LESSON, createAnswerLink, createClassSubmissions } from './testing/sampleAnswers';
+import {
+  GRADING_TEST_LESSON,
+  createAnswerLink,
+  createClassSubmissions,
+} from './testing/sampleAnswers';
 import type { Lesson } from './types';
 
 function gradeAll(lesson: LoadedLesson, text: string): GradingJob {
@@ -49,7 +53,7 @@ function tamperWithLink(link: string, change: (content: LinkContent) => unknown)
   return packScenarioFragment(JSON.stringify(change(JSON.parse(text.value) as LinkContent)));
 }
 
-it("grades the submissions of an entire class", async () => {
+it('grades the submissions of an entire class', async () => {
   const { text, expected } = await createClassSubmissions();
   const { answers, skippedLines, found, isCut } = gradeAll(lesson, text);
   const results = answers.map(({ by, task, solved, acts }) => ({ by, task, solved, acts }));
@@ -62,10 +66,15 @@ it("grades the submissions of an entire class", async () => {
   expect(damaged[0]).toMatchObject({ note: 'Student 4', why: expect.stringMatching(/Copy the/) });
 });
 
-describe("answer metadata in a link", () => {
-  it("is not trusted", () => {
+describe('answer metadata in a link', () => {
+  it('is not trusted', () => {
     const lazy = createAnswerLink(lesson, splitBrainScene, [], 'Eve');
-    expect(gradeSingleLink(lazy)).toMatchObject({ by: 'Eve', task: 'Two at once', solved: false, acts: 0 });
+    expect(gradeSingleLink(lazy)).toMatchObject({
+      by: 'Eve',
+      task: 'Two at once',
+      solved: false,
+      acts: 0,
+    });
     const claims = tamperWithLink(createAnswerLink(lesson, crashScene, [CRASH]), (content) => ({
       ...content,
       answer: { task: 'Two at once', lesson: lesson.lesson.title },
@@ -73,9 +82,11 @@ describe("answer metadata in a link", () => {
     expect(gradeSingleLink(claims)).toMatchObject({ task: 'Two at once', solved: false });
   });
 
-  it("is optional: among tasks with the same run, the solved one is chosen", () => {
+  it('is optional: among tasks with the same run, the solved one is chosen', () => {
     const bare = (link: string): string => tamperWithLink(link, ({ answer: _, ...rest }) => rest);
-    expect(gradeSingleLink(bare(createAnswerLink(lesson, splitBrainScene, [PARTITION])))).toMatchObject({
+    expect(
+      gradeSingleLink(bare(createAnswerLink(lesson, splitBrainScene, [PARTITION]))),
+    ).toMatchObject({
       by: '',
       task: 'Two at once',
       solved: true,
@@ -83,30 +94,39 @@ describe("answer metadata in a link", () => {
     });
   });
 
-  it("does not help if user actions are disguised as scripted commands or the seed is changed", () => {
-    const smuggled = tamperWithLink(createAnswerLink(lesson, splitBrainScene, [PARTITION]), (content) => ({
-      ...content,
-      scenario: { ...content.scenario, commands: [PARTITION] },
-    }));
+  it('does not help if user actions are disguised as scripted commands or the seed is changed', () => {
+    const smuggled = tamperWithLink(
+      createAnswerLink(lesson, splitBrainScene, [PARTITION]),
+      (content) => ({
+        ...content,
+        scenario: { ...content.scenario, commands: [PARTITION] },
+      }),
+    );
     expect(gradeSingleLink(smuggled)).toMatchObject({
       task: null,
       solved: false,
       acts: null,
       why: expect.stringMatching(/the scenario itself was modified/) as string,
     });
-    const easier = tamperWithLink(createAnswerLink(lesson, splitBrainScene, [PARTITION]), (content) => ({
-      ...content,
-      scenario: { ...content.scenario, seed: '9' },
-    }));
+    const easier = tamperWithLink(
+      createAnswerLink(lesson, splitBrainScene, [PARTITION]),
+      (content) => ({
+        ...content,
+        scenario: { ...content.scenario, seed: '9' },
+      }),
+    );
     expect(gradeSingleLink(easier)).toMatchObject({ task: null, solved: false });
   });
 });
 
-it("reports when the goal was met and whether the action limit was exceeded", () => {
+it('reports when the goal was met and whether the action limit was exceeded', () => {
   const { event, atMs } = gradeSingleLink(createAnswerLink(lesson, crashScene, [CRASH]));
   expect(atMs).toBe(500);
   expect(event).toBeGreaterThan(1);
-  const busy = createAnswerLink(lesson, splitBrainScene, [{ atMs: 400, do: 'pause', node: 'n1', forMs: 1 }, PARTITION]);
+  const busy = createAnswerLink(lesson, splitBrainScene, [
+    { atMs: 400, do: 'pause', node: 'n1', forMs: 1 },
+    PARTITION,
+  ]);
   expect(gradeSingleLink(busy)).toMatchObject({
     solved: false,
     acts: 2,
@@ -114,19 +134,24 @@ it("reports when the goal was met and whether the action limit was exceeded", ()
   });
 });
 
-it("counts actions taken before the scene starts", () => {
+it('counts actions taken before the scene starts', () => {
   const [early] = [{ atMs: 1, do: 'pause', node: 'n1', forMs: 1, origin: 'hand' }] as const;
-  const link = tamperWithLink(createAnswerLink(lesson, splitBrainScene, [PARTITION]), (content) => ({
-    ...content,
-    scenario: { ...content.scenario, commands: [early, { ...PARTITION, origin: 'hand' }] },
-  }));
+  const link = tamperWithLink(
+    createAnswerLink(lesson, splitBrainScene, [PARTITION]),
+    (content) => ({
+      ...content,
+      scenario: { ...content.scenario, commands: [early, { ...PARTITION, origin: 'hand' }] },
+    }),
+  );
   expect(gradeSingleLink(link)).toMatchObject({ solved: false, acts: 2 });
 });
 
-it("notes that an unsolved run from another version may have had a different outcome", () => {
+it('notes that an unsolved run from another version may have had a different outcome', () => {
   const older = (link: string): string =>
     tamperWithLink(link, (content) => ({ ...content, made: { ...content.made, engine: 999 } }));
-  expect(gradeSingleLink(older(createAnswerLink(lesson, splitBrainScene, [PARTITION])))).toMatchObject({ solved: true });
+  expect(
+    gradeSingleLink(older(createAnswerLink(lesson, splitBrainScene, [PARTITION]))),
+  ).toMatchObject({ solved: true });
   const wrong = gradeSingleLink(older(createAnswerLink(lesson, splitBrainScene, [CRASH])));
   expect(wrong).toMatchObject({
     solved: false,
@@ -134,7 +159,7 @@ it("notes that an unsolved run from another version may have had a different out
   });
 });
 
-it("enforces the limits on events per run and on the number of answers", () => {
+it('enforces the limits on events per run and on the number of answers', () => {
   const solved = createAnswerLink(lesson, crashScene, [CRASH]);
   const links = [solved, createAnswerLink(lesson, splitBrainScene, []), solved];
   const events = (gradeSingleLink(solved).event ?? 0) + 1;
@@ -147,13 +172,13 @@ it("enforces the limits on events per run and on the number of answers", () => {
   ]);
 });
 
-it("counts a link repeated on one line once, but counts it again on another line", () => {
+it('counts a link repeated on one line once, but counts it again on another line', () => {
   const link = `http://127.0.0.1/${createAnswerLink(lesson, crashScene, [CRASH])}`;
   const mail = `Ada: <a href="${link}">${link}</a>\nCy: ${link}<${link}>\nBob: ${link}`;
   expect(gradeAll(lesson, mail).answers.map(({ note }) => note)).toEqual(['Ada', 'Cy', 'Bob']);
 });
 
-it("returns no answers for text without links", () => {
+it('returns no answers for text without links', () => {
   expect(gradeAll(lesson, 'Hello\n\nsee you')).toMatchObject({
     answers: [],
     skippedLines: ['Hello', 'see you'],

@@ -57,7 +57,10 @@ interface GradingLimits {
   readonly answers: number;
   readonly events: number;
 }
-const DEFAULT_LIMITS: GradingLimits = { answers: MAX_GRADED_ANSWERS, events: MAX_EVENTS_PER_ANSWER };
+const DEFAULT_LIMITS: GradingLimits = {
+  answers: MAX_GRADED_ANSWERS,
+  events: MAX_EVENTS_PER_ANSWER,
+};
 
 const createUngradedResult = (why: string): GradingResult => ({
   task: null,
@@ -68,7 +71,11 @@ const createUngradedResult = (why: string): GradingResult => ({
   why,
 });
 
-function createGradingResult({ scene, task }: TaskReplayer, state: TaskState, isOtherVersion: boolean): GradingResult {
+function createGradingResult(
+  { scene, task }: TaskReplayer,
+  state: TaskState,
+  isOtherVersion: boolean,
+): GradingResult {
   const { solved, met, at, acts } = state;
   const { atMost = Infinity } = task;
   const why =
@@ -154,7 +161,8 @@ function* gradeLink(
   eventsMax: number,
 ): IncrementalWork<Omit<GradedAnswer, 'note'>> {
   const decoded = decodeLink(fragment);
-  if (!decoded.ok) return { by: '', link: fragment, ...createUngradedResult(formatFirstProblem(decoded)) };
+  if (!decoded.ok)
+    return { by: '', link: fragment, ...createUngradedResult(formatFirstProblem(decoded)) };
   const { answer } = decoded.value;
   const verdict = yield* gradeRun(tasks, decoded.value, eventsMax);
   return { by: answer?.by ?? '', link: fragment, ...verdict };
@@ -168,7 +176,8 @@ function formatFirstProblem(result: Result<unknown>): string {
 const UNKNOWN_TASK_MESSAGE = 'This run does not belong to any task in this lesson.';
 const OTHER_VERSION_MESSAGE =
   'This answer was created with a different version of Conclave, so its run cannot be compared with the task.';
-const MODIFIED_SCENARIO_MESSAGE = 'This run does not match the task, because the scenario itself was modified.';
+const MODIFIED_SCENARIO_MESSAGE =
+  'This run does not match the task, because the scenario itself was modified.';
 
 function* gradeRun(
   tasks: readonly TaskReplayer[],
@@ -187,8 +196,14 @@ function* gradeRun(
   const isOtherVersion = hasDifferentVersions(made, algorithm);
   const content = validateDecodedLink(link, algorithm);
   if (!content.ok) return createUngradedResult(formatFirstProblem(content));
-  const { scenario } = migrateBullyEventCounts({ scenario: content.value.scenario }, made, algorithm);
-  const matchingTasks = sameAlgorithmTasks.filter(({ scene }) => isRunOfScene(scene.scenario, scenario));
+  const { scenario } = migrateBullyEventCounts(
+    { scenario: content.value.scenario },
+    made,
+    algorithm,
+  );
+  const matchingTasks = sameAlgorithmTasks.filter(({ scene }) =>
+    isRunOfScene(scene.scenario, scenario),
+  );
   // Several tasks may start from the same run. Prefer the task that the link names, or else any
   // task that the run solves.
   const scenes = tasks.map(({ scene }) => scene);
@@ -207,7 +222,9 @@ function* gradeRun(
   }
   if (verdict !== null) return verdict;
   if (isOtherVersion) return createUngradedResult(OTHER_VERSION_MESSAGE);
-  return createUngradedResult(sameAlgorithmTasks.some(isNamed) ? MODIFIED_SCENARIO_MESSAGE : UNKNOWN_TASK_MESSAGE);
+  return createUngradedResult(
+    sameAlgorithmTasks.some(isNamed) ? MODIFIED_SCENARIO_MESSAGE : UNKNOWN_TASK_MESSAGE,
+  );
 }
 
 /** Maximum number of links to inspect when looking for the lesson title. */
@@ -226,6 +243,10 @@ export function findAnsweredLessonTitle(text: string): string | null {
   return null;
 }
 
-export function startGrading(lesson: LoadedLesson, text: string, most: GradingLimits = DEFAULT_LIMITS): GradingJob {
+export function startGrading(
+  lesson: LoadedLesson,
+  text: string,
+  most: GradingLimits = DEFAULT_LIMITS,
+): GradingJob {
   return new GradingJob(lesson, text, most);
 }

@@ -26,9 +26,22 @@
  * Grading is imported from its own module, so that playing a lesson does not load the HTML and CSV
  * parsers.
  */
-export type { Lesson, Scene, Question, AnswerOption, Task, SceneBoundary, SceneView } from './types';
+export type {
+  Lesson,
+  Scene,
+  Question,
+  AnswerOption,
+  Task,
+  SceneBoundary,
+  SceneView,
+} from './types';
 export type { LoadedLesson, LoadedScene } from './readLesson';
-export { convertUserCommandsToScript, loadSceneScenario, readLesson, readLessonText } from './readLesson';
+export {
+  convertUserCommandsToScript,
+  loadSceneScenario,
+  readLesson,
+  readLessonText,
+} from './readLesson';
 export { loadComparisonRuns } from './comparisonRuns';
 export { encodeLessonLink, readLessonLink } from './lessonLink';
 export { parseLessonSchema } from './lessonSchema';
@@ -37,6 +50,10 @@ export { startSceneDryRun } from './sceneDryRun';
 export type { GoalResult } from '../session/goals';
 export type { TaskState } from './sceneProgress';
 export { evaluateAnswerOptions, findSceneEnd, seekToPosition, evaluateTask } from './sceneProgress';
-export { fillPlaceholders, getAvailablePlaceholders, escapeUnknownPlaceholders } from './placeholders';
+export {
+  fillPlaceholders,
+  getAvailablePlaceholders,
+  escapeUnknownPlaceholders,
+} from './placeholders';
 export type { CatalogLesson } from './lessonCatalog';
 export { loadLessonCatalog } from './lessonCatalog';

@@ -9,7 +9,8 @@ import type { Lesson } from './types';
 const LESSON_LINK: LinkKind = { prefix: '#l=', of: 'lesson' };
 
 /** Returns the URL fragment for a lesson. Fails if the lesson is too large for a link. */
-export const encodeLessonLink = (lesson: Lesson): Result<string> => encodeJsonFragment(LESSON_LINK, lesson);
+export const encodeLessonLink = (lesson: Lesson): Result<string> =>
+  encodeJsonFragment(LESSON_LINK, lesson);
 
 /** Loads a lesson from a URL fragment or a full URL. */
 export async function readLessonLink(url: string): Promise<Result<LoadedLesson>> {
@@ -21,5 +22,7 @@ export async function readLessonLink(url: string): Promise<Result<LoadedLesson>>
 export function looksLikeLessonLink(text: string): boolean {
   const [firstWord = ''] = text.trimStart().split(/\s/, 1);
   const { prefix } = LESSON_LINK;
-  return firstWord.startsWith(prefix) || (/^[a-z]+:\/\//i.test(firstWord) && firstWord.includes(prefix));
+  return (
+    firstWord.startsWith(prefix) || (/^[a-z]+:\/\//i.test(firstWord) && firstWord.includes(prefix))
+  );
 }

@@ -25,17 +25,30 @@ import {
   MAX_PLAYBACK_SPEED,
   MIN_PLAYBACK_SPEED,
 } from '../scenario/limits';
-import { anyJsonSchema, looseObjectSchema, optionalKey, createKeyCollectingFactory } from '../scenario/sharedSchemas';
+import {
+  anyJsonSchema,
+  looseObjectSchema,
+  optionalKey,
+  createKeyCollectingFactory,
+} from '../scenario/sharedSchemas';
 import type { ObjectSchemaFactory } from '../scenario/sharedSchemas';
 import { isJsonObject, copyAsPlainJson } from '../scenario/plainJson';
 import { formatAlternatives, quoteValue, failWithProblem } from '../scenario/validationProblems';
 import { normalizeDocumentKeys } from '../scenario/normalizeSpelling';
 import type { Goal, StateCondition, Result, Scenario } from '../scenario/types';
-import { MAX_TASK_ACTIONS, MAX_METRIC_BOUND, MAX_SUBGOALS, MAX_GOAL_DEPTH, MAX_ANSWER_OPTIONS, MAX_SCENES } from './limits';
+import {
+  MAX_TASK_ACTIONS,
+  MAX_METRIC_BOUND,
+  MAX_SUBGOALS,
+  MAX_GOAL_DEPTH,
+  MAX_ANSWER_OPTIONS,
+  MAX_SCENES,
+} from './limits';
 import type { Lesson, LessonVersion, SceneBoundary, Scene } from './types';
 
 const STATE_CONDITION_NAMES = ['led', 'rivals', 'leaderless', 'majorityLost'] as const;
-const isStateConditionName = (word: unknown): boolean => STATE_CONDITION_NAMES.some((one) => one === word);
+const isStateConditionName = (word: unknown): boolean =>
+  STATE_CONDITION_NAMES.some((one) => one === word);
 /** Keys that identify the kind of a goal. A goal has exactly one of them. */
 const GOAL_KEYS = ['when', 'figure', 'all', 'any', 'not', 'then'] as const;
 
@@ -60,7 +73,11 @@ function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): 
   const amount = numberSchema({ min: 0, max: MAX_METRIC_BOUND });
   const simple = {
     when: object(conditionFields),
-    figure: object({ figure: singleLineTextSchema(), atLeast: optionalKey(amount), atMost: optionalKey(amount) }),
+    figure: object({
+      figure: singleLineTextSchema(),
+      atLeast: optionalKey(amount),
+      atMost: optionalKey(amount),
+    }),
   };
   const inner = depth > 1 ? createGoalSchema(object, depth - 1) : null;
   const list = inner && listSchema(inner, 1, MAX_SUBGOALS, 'conditions');
@@ -79,7 +96,10 @@ function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): 
         kind === undefined
           ? `${quoteValue(value)} is not a valid condition.`
           : `A condition can have only one of ${given.join(' and ')}.`;
-      return report(what, `Use an object with one of these keys: ${formatAlternatives(GOAL_KEYS)}.`);
+      return report(
+        what,
+        `Use an object with one of these keys: ${formatAlternatives(GOAL_KEYS)}.`,
+      );
     }
     if (kind === 'figure') return simple.figure;
     if (kind === 'when') {
@@ -97,12 +117,16 @@ function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): 
 function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
   const condition = createGoalSchema(object);
   const instant = object({ atMs: numberSchema(TIME_BOUNDS) });
-  const moment = dispatchSchema<SceneBoundary>((value) => (hasKey(value, 'atMs') ? instant : condition));
+  const moment = dispatchSchema<SceneBoundary>((value) =>
+    hasKey(value, 'atMs') ? instant : condition,
+  );
   const title = singleLineTextSchema(MAX_LABEL_CODE_POINTS);
   const prose = multilineTextSchema(MAX_ABOUT_CODE_POINTS);
   const scenario = dispatchSchema<Scene['scenario']>((value) =>
     // A value that is not a library ID is checked later by the scenario validator.
-    typeof value === 'string' ? singleLineTextSchema() : (anyJsonSchema as unknown as FieldSchema<Scene['scenario']>),
+    typeof value === 'string'
+      ? singleLineTextSchema()
+      : (anyJsonSchema as unknown as FieldSchema<Scene['scenario']>),
   );
   const option = object({ text: prose, right: condition, because: prose, see: optionalKey(title) });
   const scene: FieldSchema<Scene> = object({
@@ -110,12 +134,19 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     part: optionalKey(title),
     scenario,
     beside: optionalKey(
-      listSchema(anyJsonSchema as unknown as FieldSchema<Scenario>, 1, MAX_COMPARED_CLUSTERS - 1, 'additional clusters'),
+      listSchema(
+        anyJsonSchema as unknown as FieldSchema<Scenario>,
+        1,
+        MAX_COMPARED_CLUSTERS - 1,
+        'additional clusters',
+      ),
     ),
     from: optionalKey(moment),
     until: optionalKey(moment),
     say: optionalKey(prose),
-    ask: optionalKey(object({ text: prose, options: listSchema(option, 2, MAX_ANSWER_OPTIONS, 'answers') })),
+    ask: optionalKey(
+      object({ text: prose, options: listSchema(option, 2, MAX_ANSWER_OPTIONS, 'answers') }),
+    ),
     task: optionalKey(
       object({
         text: prose,
@@ -144,7 +175,9 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
 }
 
 const keys = new Set<string>();
-const strictLessonSchema: FieldSchema<Lesson> = createLessonSchema(createKeyCollectingFactory(keys));
+const strictLessonSchema: FieldSchema<Lesson> = createLessonSchema(
+  createKeyCollectingFactory(keys),
+);
 const looseLessonSchema: FieldSchema<Lesson> = createLessonSchema(looseObjectSchema);
 
 /**
@@ -160,7 +193,11 @@ export function parseLessonSchema(document: unknown, mode: ValidationMode): Resu
   }
   const written = parseWithSchema(strictLessonSchema, looseLessonSchema, plain.value, mode);
   if (mode === 'link' || (written.ok && written.notes === undefined)) return written;
-  const { document: corrected, notes } = normalizeDocumentKeys(plain.value, [...keys], ['scenario', 'beside']);
+  const { document: corrected, notes } = normalizeDocumentKeys(
+    plain.value,
+    [...keys],
+    ['scenario', 'beside'],
+  );
   if (notes.length === 0) return written;
   const read = parseWithSchema(strictLessonSchema, looseLessonSchema, corrected, mode);
   if (read.ok) return { ...read, notes: [...notes, ...(read.notes ?? [])] };

@@ -18,7 +18,8 @@ function serializeSetup(scenario: Scenario): string {
 export function isRunOfScene(script: Scenario, scenario: Scenario): boolean {
   const { commands: scripted = [] } = script;
   const { commands = [] } = scenario;
-  const matchesScript = (list: readonly Command[]): boolean => JSON.stringify(list) === JSON.stringify(scripted);
+  const matchesScript = (list: readonly Command[]): boolean =>
+    JSON.stringify(list) === JSON.stringify(scripted);
   return (
     serializeSetup(script) === serializeSetup(scenario) &&
     matchesScript(commands.slice(0, scripted.length)) &&

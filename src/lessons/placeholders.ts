@@ -25,10 +25,12 @@ function findLeadershipAt({ reigns }: GoalSource, us: Micros): LeadershipPeriod 
   return reigns.findLast(({ fromUs, toUs }) => fromUs <= us && (toUs === null || toUs > us));
 }
 
-const formatLeaderAt = (run: GoalSource, us: Micros): string => findLeadershipAt(run, us)?.leader ?? 'nobody';
+const formatLeaderAt = (run: GoalSource, us: Micros): string =>
+  findLeadershipAt(run, us)?.leader ?? 'nobody';
 
 /** Formats the term, ballot or epoch of the leader at the given time. */
-const formatAttemptAt = (run: GoalSource, us: Micros): string => String(findLeadershipAt(run, us)?.attempt ?? 'none');
+const formatAttemptAt = (run: GoalSource, us: Micros): string =>
+  String(findLeadershipAt(run, us)?.attempt ?? 'none');
 
 /** Placeholders that are available in addition to the run's metrics. */
 const BUILT_IN_PLACEHOLDERS: Readonly<Record<string, PlaceholderFormatter>> = {
@@ -45,7 +47,9 @@ const BUILT_IN_PLACEHOLDERS: Readonly<Record<string, PlaceholderFormatter>> = {
       ({ endUs }) => endUs !== null && endUs > from.us && endUs <= to.us,
     );
     const spans = findLeaderlessSpans(run.reigns, to.us);
-    return formatRoundedDuration(last ? sumSpansInRange(spans, last.startUs, last.endUs ?? to.us) / 1000 : 0);
+    return formatRoundedDuration(
+      last ? sumSpansInRange(spans, last.startUs, last.endUs ?? to.us) / 1000 : 0,
+    );
   },
   /** The duration of the time range. */
   lengthMs: (_run, from, to) => formatRoundedDuration((to.us - from.us) / 1000),
@@ -63,8 +67,14 @@ export function findPlaceholders(text: string): readonly string[] {
   return [...text.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
 }
 
-function formatPlaceholder(name: string, run: GoalSource, from: Playhead, to: Playhead): string | null {
-  if (Object.hasOwn(BUILT_IN_PLACEHOLDERS, name)) return BUILT_IN_PLACEHOLDERS[name]?.(run, from, to) ?? null;
+function formatPlaceholder(
+  name: string,
+  run: GoalSource,
+  from: Playhead,
+  to: Playhead,
+): string | null {
+  if (Object.hasOwn(BUILT_IN_PLACEHOLDERS, name))
+    return BUILT_IN_PLACEHOLDERS[name]?.(run, from, to) ?? null;
   const value = getMetricOverRange(run, name, from, to);
   if (value === null) return null;
   return name.endsWith('Ms') ? formatRoundedDuration(value) : String(Math.round(value * 100) / 100);
@@ -74,8 +84,16 @@ function formatPlaceholder(name: string, run: GoalSource, from: Playhead, to: Pl
  * Replaces placeholders with values measured between `from` and `to`. Unknown placeholders are left
  * unchanged.
  */
-export function fillPlaceholders(text: string, run: GoalSource, from: Playhead, to: Playhead): string {
-  return text.replace(PLACEHOLDER, (placeholder, name: string) => formatPlaceholder(name, run, from, to) ?? placeholder);
+export function fillPlaceholders(
+  text: string,
+  run: GoalSource,
+  from: Playhead,
+  to: Playhead,
+): string {
+  return text.replace(
+    PLACEHOLDER,
+    (placeholder, name: string) => formatPlaceholder(name, run, from, to) ?? placeholder,
+  );
 }
 
 /**
@@ -83,5 +101,7 @@ export function fillPlaceholders(text: string, run: GoalSource, from: Playhead, 
  * placeholder.
  */
 export function escapeUnknownPlaceholders(text: string, names: readonly string[]): string {
-  return text.replace(PLACEHOLDER, (placeholder, name: string) => (names.includes(name) ? placeholder : `{${name}}`));
+  return text.replace(PLACEHOLDER, (placeholder, name: string) =>
+    names.includes(name) ? placeholder : `{${name}}`,
+  );
 }

@@ -217,7 +217,7 @@ const SEMANTIC_CASES: readonly Case[] = [
 describe.each([
   ['its form', SCHEMA_CASES],
   ['what it means', SEMANTIC_CASES],
-])("rejects a lesson because of %s", (_, cases) => {
+])('rejects a lesson because of %s', (_, cases) => {
   it.each(cases)('%s', async (_name, document, path, message) => {
     const problems = await getProblems(document);
     expect(problems.map((one) => one.path)).toEqual([path]);
@@ -225,7 +225,7 @@ describe.each([
   });
 });
 
-it("loads the scenario and algorithm of every scene", async () => {
+it('loads the scenario and algorithm of every scene', async () => {
   const payments = { ...SCENE, title: 'Two', scenario: 'payments/twice' };
   const figure = { figure: 'doubleCharges', atLeast: 1 };
   const read = await readLesson(
@@ -238,7 +238,7 @@ it("loads the scenario and algorithm of every scene", async () => {
   expect(scenes.map(({ scenario }) => scenario.v)).toEqual([2, 2]);
 });
 
-it("drops unknown keys from a file with a note, but rejects them in a link", async () => {
+it('drops unknown keys from a file with a note, but rejects them in a link', async () => {
   const document = {
     ...scene({ colour: 'red', task: { text: 'a', goal: { ...CRASH, x: 1 } } }),
     y: 1,
@@ -250,8 +250,8 @@ it("drops unknown keys from a file with a note, but rejects them in a link", asy
   expect((await getProblems(document, 'link')).map(({ path }) => path)).toEqual(paths);
 });
 
-describe("malicious documents", () => {
-  it("cannot pollute prototypes or exceed the size and depth limits", async () => {
+describe('malicious documents', () => {
+  it('cannot pollute prototypes or exceed the size and depth limits', async () => {
     const evil = JSON.stringify(scene({})).replace(
       '"title":"One"',
       '"title":"One","__proto__":{"x":1}',
@@ -265,8 +265,14 @@ describe("malicious documents", () => {
     expect(await getProblems(lesson(...Array.from({ length: 201 }, () => SCENE)))).toHaveLength(1);
   });
 
-  it("get short, printable error messages for any value at any path", async () => {
-    const original = scene({ from: { atMs: 5 }, until: CRASH, say: 'x', ask: ASK, show: { pace: 5 } });
+  it('get short, printable error messages for any value at any path', async () => {
+    const original = scene({
+      from: { atMs: 5 },
+      until: CRASH,
+      say: 'x',
+      ask: ASK,
+      show: { pace: 5 },
+    });
     const paths = listPaths(original);
     await fc.assert(
       fc.asyncProperty(
@@ -305,7 +311,7 @@ function replaceAtPath(original: unknown, [key, ...rest]: Path, value: unknown):
   return { ...object, [key]: replaceAtPath(object[key], rest, value) };
 }
 
-it("corrects the case of keys in a file and suggests the closest key for a typo", async () => {
+it('corrects the case of keys in a file and suggests the closest key for a typo', async () => {
   const { title, ...rest } = SCENE;
   const scenario = { ...BULLY, Seed: '7' };
   const written = { ...lesson({ ...rest, Title: title, scenario, saay: 'x' }), About: 'Why.' };

@@ -8,7 +8,12 @@ import { parseJsonFile } from '../scenario/parseJsonText';
 import { findLibraryEntry } from '../scenario/scenarioLibrary';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import { ProblemCollector } from '../scenario/semanticChecks';
-import { createProblem, quoteValue, failWithProblems, failWithProblem } from '../scenario/validationProblems';
+import {
+  createProblem,
+  quoteValue,
+  failWithProblems,
+  failWithProblem,
+} from '../scenario/validationProblems';
 import type { ValidationMode } from '../scenario/validateScenario';
 import type { Command, Problem, Result, Scenario } from '../scenario/types';
 import { getScenarioShiftUs } from '../scenario/commandTimeShift';
@@ -56,7 +61,10 @@ export function convertUserCommandsToScript(scenario: Scenario): Scenario {
 }
 
 /** Loads a scene's scenario and algorithm from a scenario library ID or an inline scenario. */
-export async function loadSceneScenario(scenario: Scene['scenario'], mode: ValidationMode): Promise<Result<Run>> {
+export async function loadSceneScenario(
+  scenario: Scene['scenario'],
+  mode: ValidationMode,
+): Promise<Result<Run>> {
   if (typeof scenario !== 'string') {
     const read = await loadScenarioDocument(scenario, mode);
     const warning = read.ok ? findVersionWarning(read.value) : null;
@@ -106,7 +114,10 @@ export async function readLesson(
     if (!others.ok) problems.push(...others.problems);
     else {
       notes.push(...(others.notes ?? []));
-      const beside = others.value.map((one) => ({ ...one, scenario: convertUserCommandsToScript(one.scenario) }));
+      const beside = others.value.map((one) => ({
+        ...one,
+        scenario: convertUserCommandsToScript(one.scenario),
+      }));
       scenes.push({ scene, scenario, algorithm, ...(beside.length > 0 && { beside }) });
     }
   }

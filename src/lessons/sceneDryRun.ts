@@ -86,7 +86,8 @@ export class SceneDryRun {
     if (found !== null) this.onPositionFound(found);
     else if (!hasReachedDeadline) return false;
     else if (search.watch !== null || frontier.us < search.lastUs) this.onSearchFailed(ended);
-    else if (search.lastUs < (this.from?.us ?? 0)) this.missing = { of: 'until', why: END_BEFORE_START_MESSAGE };
+    else if (search.lastUs < (this.from?.us ?? 0))
+      this.missing = { of: 'until', why: END_BEFORE_START_MESSAGE };
     else this.onPositionFound({ event: session.trace.countAt(search.lastUs), us: search.lastUs });
     return this.done;
   }
@@ -108,7 +109,9 @@ export class SceneDryRun {
       return;
     }
     this.until = position;
-    this.options = this.optionWatches.map((answer) => evaluateWatcher(answer, this.session, position));
+    this.options = this.optionWatches.map((answer) =>
+      evaluateWatcher(answer, this.session, position),
+    );
   }
 
   private onSearchFailed(ended: RunEnd | null): void {

@@ -42,28 +42,38 @@ describe('a task', () => {
     loaded = await load(TASK);
   });
 
-  it("starts just after the event that meets its \"from\" condition", () => {
+  it('starts just after the event that meets its "from" condition', () => {
     const { session, from } = openScene(loaded);
     expect(session.playhead).toEqual(from);
     expect(session.reigns[0]?.fromEvent).toBe(from.event - 1);
   });
 
-  it("is solved once the goal is met, but not before or after an undo", () => {
+  it('is solved once the goal is met, but not before or after an undo', () => {
     const { session, from } = openScene(loaded);
     session.act({ do: 'partition', groups: [['n5'], ['rest']] });
     session.seekUs(from.us + 5_000_000);
     const { at, ...state } = evaluateTask(session, task, from);
     expect(state).toEqual({ solved: true, met: true, acts: 1 });
     seekToPosition(session, { event: session.trace.countAt(at!.us - 1), us: at!.us - 1 });
-    expect(evaluateTask(session, task, from)).toEqual({ solved: false, met: false, at: null, acts: 1 });
+    expect(evaluateTask(session, task, from)).toEqual({
+      solved: false,
+      met: false,
+      at: null,
+      acts: 1,
+    });
     seekToPosition(session, at!);
     expect(evaluateTask(session, task, from).solved).toBe(true);
     session.undo();
     session.seekUs(from.us + 5_000_000);
-    expect(evaluateTask(session, task, from)).toEqual({ solved: false, met: false, at: null, acts: 0 });
+    expect(evaluateTask(session, task, from)).toEqual({
+      solved: false,
+      met: false,
+      at: null,
+      acts: 0,
+    });
   });
 
-  it("is met but not solved if it takes too many actions, and ignores later actions", () => {
+  it('is met but not solved if it takes too many actions, and ignores later actions', () => {
     const { session, from } = openScene(loaded);
     session.act({ do: 'pause', node: 'n1', forMs: 1 });
     session.act({ do: 'partition', groups: [['n5'], ['rest']] });
@@ -72,7 +82,7 @@ describe('a task', () => {
     expect(evaluateTask(session, task, from)).toMatchObject({ solved: false, met: true, acts: 2 });
   });
 
-  it("ends when its \"until\" condition is met, or after one minute", () => {
+  it('ends when its "until" condition is met, or after one minute', () => {
     const { session, from } = openScene(loaded);
     session.seekUs(from.us + 1_000_000);
     expect(findSceneEnd(session, TASK, from)).toBeNull();
@@ -85,7 +95,7 @@ describe('a task', () => {
     expect(findSceneEnd(session, TASK, from)?.us).toBe(from.us + 60_000_000);
   });
 
-  it("can have a goal that is only evaluated at the end of the scene", async () => {
+  it('can have a goal that is only evaluated at the end of the scene', async () => {
     const goal = { all: [{ when: 'crashes' }, { figure: 'leaders', atMost: 0 }] } as const;
     const quiet = { text: 'Crash one without an election.', goal };
     const { session, from } = openScene(await load({ ...TASK, task: quiet }));
@@ -95,7 +105,7 @@ describe('a task', () => {
   });
 });
 
-it("the correct answer changes when the user changes the run", async () => {
+it('the correct answer changes when the user changes the run', async () => {
   const ask = {
     text: 'Does the leader last?',
     options: [
@@ -118,7 +128,7 @@ it("the correct answer changes when the user changes the run", async () => {
   expect(answers()).toEqual([false, true]);
 });
 
-describe("a scene dry run", () => {
+describe('a scene dry run', () => {
   const SCENE: Scene = {
     title: 'Charged',
     scenario: 'payments/twice',
@@ -126,7 +136,7 @@ describe("a scene dry run", () => {
     say: '{{doubleCharges}} too many, {{ leader }} leads, {{crashes}} crashes.',
   };
 
-  it("gives the same result with small and large slices", async () => {
+  it('gives the same result with small and large slices', async () => {
     const loaded = await load(SCENE);
     const [small, large] = [startSceneDryRun(loaded), startSceneDryRun(loaded)];
     let slices = 1;
@@ -138,7 +148,7 @@ describe("a scene dry run", () => {
     expect(small.fill(SCENE.say ?? '')).toBe(large.fill(SCENE.say ?? ''));
   });
 
-  it("ends at the \"until\" time, at the end of the scenario, or after 10 s", async () => {
+  it('ends at the "until" time, at the end of the scenario, or after 10 s', async () => {
     const bully = { v: 2, algorithm: 'bully', nodes: 3 } as const;
     const findEndUs = async (scene: Partial<Scene>): Promise<number | undefined> => {
       const dryRun = startSceneDryRun(await load({ title: 'One', scenario: bully, ...scene }));
@@ -150,7 +160,7 @@ describe("a scene dry run", () => {
     expect(await findEndUs({ from: { atMs: 50 } })).toBe(10_050_000);
   });
 
-  it("starts before the first event, or after all events at the \"from\" time", async () => {
+  it('starts before the first event, or after all events at the "from" time', async () => {
     const findStart = async (scene: Partial<Scene>): Promise<Playhead | null> => {
       const raft = { title: 'One', scenario: 'raft/old-leader' };
       const dryRun = startSceneDryRun(await load({ ...raft, ...scene }));
@@ -166,7 +176,7 @@ describe("a scene dry run", () => {
     expect(await findStart({ from: { atMs: 400 } })).toEqual(session.playhead);
   });
 
-  it("reports an end time that precedes the start", async () => {
+  it('reports an end time that precedes the start', async () => {
     const late = { from: { when: 'seated' }, until: { atMs: 1 } } as const;
     const dryRun = startSceneDryRun(await load({ ...TASK, ...late }));
     while (!dryRun.advance());
@@ -174,8 +184,8 @@ describe("a scene dry run", () => {
   });
 });
 
-describe("placeholders in lesson text", () => {
-  it("formats durations with rounding and a unit", () => {
+describe('placeholders in lesson text', () => {
+  it('formats durations with rounding and a unit', () => {
     const times = [0, 0.04, 9.94, 9.96, 287.4, 999.4, 999.6, 1234, 9949, 9951, 61_000].map(
       formatRoundedDuration,
     );
@@ -194,7 +204,7 @@ describe("placeholders in lesson text", () => {
     ]);
   });
 
-  it("fills in values from the time range and leaves unknown placeholders unchanged", async () => {
+  it('fills in values from the time range and leaves unknown placeholders unchanged', async () => {
     const { scenario, algorithm } = await load({ title: 'One', scenario: 'raft/leader-crashes' });
     const session = createSession(scenario, algorithm);
     session.seekUs(3_000_000);
@@ -206,6 +216,8 @@ describe("placeholders in lesson text", () => {
     expect(fillPlaceholders(text, session, at(900_000), at(2_000_000))).toBe(
       `${first!.leader} ${second!.leader} 1 ${down} 1.1 s {{nothing}} {leader}`,
     );
-    expect(fillPlaceholders('{{leader}} {{crashes}}', session, at(0), at(1_000_000))).toBe('nobody 1');
+    expect(fillPlaceholders('{{leader}} {{crashes}}', session, at(0), at(1_000_000))).toBe(
+      'nobody 1',
+    );
   });
 });

@@ -29,7 +29,9 @@ export function getSceneDeadlineUs({ until }: Scene, run: RunView, from: Playhea
   if (until !== undefined && 'atMs' in until) return msToUs(until.atMs);
   const { untilMs } = run.scenario;
   if (untilMs !== undefined) return msToUs(untilMs);
-  return from.us + msToUs(until === undefined ? DEFAULT_SCENE_DURATION_MS : CONDITION_SEARCH_LIMIT_MS);
+  return (
+    from.us + msToUs(until === undefined ? DEFAULT_SCENE_DURATION_MS : CONDITION_SEARCH_LIMIT_MS)
+  );
 }
 
 interface CachedWatch {

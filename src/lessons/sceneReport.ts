@@ -82,7 +82,13 @@ function getGoalMetricNames(goal: Goal): readonly string[] {
   return 'then' in goal ? goal.then.flatMap(getGoalMetricNames) : [];
 }
 
-function createOptionReports({ scene: { scene }, run, from, until, options }: SceneDryRun): OptionReport[] {
+function createOptionReports({
+  scene: { scene },
+  run,
+  from,
+  until,
+  options,
+}: SceneDryRun): OptionReport[] {
   if (from === null || until === null) return [];
   return (scene.ask?.options ?? []).map(({ text, right, because }, at) => {
     const names = getGoalMetricNames(right);
@@ -121,7 +127,11 @@ export function playSceneWithCommands(
   return session;
 }
 
-function listCommandsBetween(run: Session, from: Playhead, until: Playhead): SceneReport['commands'] {
+function listCommandsBetween(
+  run: Session,
+  from: Playhead,
+  until: Playhead,
+): SceneReport['commands'] {
   return run.commands.flatMap((record) => {
     const { outcome } = record;
     if (outcome === null || outcome.event < from.event || outcome.event >= until.event) return [];
@@ -179,5 +189,9 @@ function createTaskReport(
   if (solution === undefined) return { text, solvedByDoingNothing };
   const tried = playSceneWithCommands(scene, from, solution);
   const { solved, acts, at } = evaluateTask(tried, task, from, true);
-  return { text, solvedByDoingNothing, solution: { solved, acts, by: createPositionReport(tried, at) } };
+  return {
+    text,
+    solvedByDoingNothing,
+    solution: { solved, acts, by: createPositionReport(tried, at) },
+  };
 }

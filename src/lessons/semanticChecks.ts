@@ -186,7 +186,12 @@ export function checkClosingText({ end = '' }: Lesson, found: ProblemCollector):
  * Validates the scene at index `at` against a new session of its scenario, and adds any problems to
  * `found`.
  */
-export function checkScene(lesson: Lesson, at: number, run: Session, found: ProblemCollector): void {
+export function checkScene(
+  lesson: Lesson,
+  at: number,
+  run: Session,
+  found: ProblemCollector,
+): void {
   const scene = lesson.scenes[at] as Scene;
   const titles = lesson.scenes.map(({ title }) => title);
   if (titles.indexOf(scene.title) < at) {

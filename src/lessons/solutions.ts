@@ -3,7 +3,13 @@
  * tasks. Solutions are kept in a separate file so that sharing a lesson does not reveal them.
  */
 import { isJsonObject, copyAsPlainJson } from '../scenario/plainJson';
-import { formatAlternatives, createProblem, quoteValue, failWithProblems, failWithProblem } from '../scenario/validationProblems';
+import {
+  formatAlternatives,
+  createProblem,
+  quoteValue,
+  failWithProblems,
+  failWithProblem,
+} from '../scenario/validationProblems';
 import { validateScenario } from '../scenario/validateScenario';
 import type { Command, Problem, Result } from '../scenario/types';
 import { findTaskByTitle } from './formerTitles';
@@ -20,7 +26,11 @@ export function readSolutions(document: unknown, { scenes }: LoadedLesson): Resu
   if (!plain.ok) return plain;
   const hint = 'Example: {"Scene title": [{"atMs": 1000, "do": "crash", "node": "leader"}]}.';
   if (!isJsonObject(plain.value)) {
-    return failWithProblem('', `The solutions must be a JSON object, not ${quoteValue(plain.value)}.`, hint);
+    return failWithProblem(
+      '',
+      `The solutions must be a JSON object, not ${quoteValue(plain.value)}.`,
+      hint,
+    );
   }
   const tasks = scenes.filter(({ scene }) => scene.task !== undefined);
   const solutions = new Map<string, readonly Command[]>();
@@ -29,8 +39,11 @@ export function readSolutions(document: unknown, { scenes }: LoadedLesson): Resu
     const taskScene = findTaskByTitle(scenes, title);
     if (taskScene === undefined) {
       const titles = tasks.map(({ scene }) => scene.title);
-      const known = titles.length === 0 ? 'The lesson has no tasks.' : `Tasks: ${formatAlternatives(titles)}.`;
-      problems.push(createProblem([title], `No scene titled ${quoteValue(title)} contains a task.`, known));
+      const known =
+        titles.length === 0 ? 'The lesson has no tasks.' : `Tasks: ${formatAlternatives(titles)}.`;
+      problems.push(
+        createProblem([title], `No scene titled ${quoteValue(title)} contains a task.`, known),
+      );
       continue;
     }
     const read = validateScenario({ ...taskScene.scenario, commands }, taskScene.algorithm, 'link');

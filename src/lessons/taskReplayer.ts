@@ -47,7 +47,8 @@ export class TaskReplayer {
     );
     const lastCommandMs = scenario.commands?.at(-1)?.atMs;
     const lastCommandUs = typeof lastCommandMs === 'number' ? msToUs(lastCommandMs) : 0;
-    const lastUs = endUs ?? getSceneDeadlineUs(scene, run, { ...from, us: Math.max(from.us, lastCommandUs) });
+    const lastUs =
+      endUs ?? getSceneDeadlineUs(scene, run, { ...from, us: Math.max(from.us, lastCommandUs) });
     for (;;) {
       const left = eventsMax - run.frontier.event;
       const hasReachedDeadline = run.computeTo(lastUs, Math.min(EVENTS_PER_SLICE, left));

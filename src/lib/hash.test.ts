@@ -10,12 +10,12 @@ function digest(...words: readonly number[]): string {
   return hasher.digest();
 }
 
-it("produces the same digests in every build and browser", () => {
+it('produces the same digests in every build and browser', () => {
   expect(digest(1, 2, 3)).toMatchInlineSnapshot(`"8ae6e97045629ae19e57329fea84dd50"`);
   expect(hashText('RequestVote')).toMatchInlineSnapshot(`3743895542`);
 });
 
-it("distinguishes order, length, sign and large numbers", () => {
+it('distinguishes order, length, sign and large numbers', () => {
   const inputs = [
     [],
     [0],
@@ -32,7 +32,7 @@ it("distinguishes order, length, sign and large numbers", () => {
   expect(digests.size).toBe(inputs.length);
 });
 
-it("has no collisions in either half of the digest among 100,000 consecutive inputs", () => {
+it('has no collisions in either half of the digest among 100,000 consecutive inputs', () => {
   const seen = [new Set<string>(), new Set<string>()];
   for (let i = 0; i < 100_000; i++) {
     const text = digest(7, i);
@@ -42,7 +42,7 @@ it("has no collisions in either half of the digest among 100,000 consecutive inp
   expect(seen.map((set) => set.size)).toEqual([100_000, 100_000]);
 });
 
-it("resumes from a saved state", () => {
+it('resumes from a saved state', () => {
   const hasher = new RollingHash();
   hasher.word(1);
   const saved = hasher.save();

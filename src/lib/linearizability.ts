@@ -39,7 +39,10 @@ function areZonesCompatible(a: ValueZone, b: ValueZone): boolean {
  * violating read is ignored when later reads are checked. `initial` is the register's value before
  * any write.
  */
-export function findNonLinearizableReads(operations: readonly RegisterOperation[], initial: number): readonly number[] {
+export function findNonLinearizableReads(
+  operations: readonly RegisterOperation[],
+  initial: number,
+): readonly number[] {
   const zones = new Map<number, ValueZone>([[initial, INITIAL_ZONE]]);
   for (const { kind, value, from, to } of operations) {
     if (kind === 'write') zones.set(value, { from, end: to ?? Infinity, begin: from });
@@ -56,7 +59,11 @@ export function findNonLinearizableReads(operations: readonly RegisterOperation[
       violations.push(at);
       continue;
     }
-    const extended = { ...previous, end: Math.min(previous.end, end), begin: Math.max(previous.begin, from) };
+    const extended = {
+      ...previous,
+      end: Math.min(previous.end, end),
+      begin: Math.max(previous.begin, from),
+    };
     let isLinearizable = true;
     for (const [other, zone] of zones) {
       if (other === value || areZonesCompatible(extended, zone)) continue;

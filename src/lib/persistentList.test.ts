@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { append, getItem, emptyList, slice, toArray, truncate } from './persistentList';
 import type { PersistentList } from './persistentList';
 
-it("behaves like an array that is copied on every change", () => {
+it('behaves like an array that is copied on every change', () => {
   const step = fc.oneof(
     fc.record({ append: fc.array(fc.nat(9), { maxLength: 150 }) }),
     fc.record({ truncate: fc.nat(300) }),

@@ -37,7 +37,10 @@ export function discardPrefix<T>(list: PersistentList<T>, count: number): Persis
     const first = chunkIndex * CHUNK_SIZE;
     if (first >= count) return chunk;
     if (first + CHUNK_SIZE <= count) return DISCARDED_CHUNK as unknown as readonly T[];
-    const discarded = DISCARDED_CHUNK.slice(0, Math.min(count - first, chunk.length)) as unknown as T[];
+    const discarded = DISCARDED_CHUNK.slice(
+      0,
+      Math.min(count - first, chunk.length),
+    ) as unknown as T[];
     return [...discarded, ...chunk.slice(discarded.length)];
   });
   return { length: list.length, chunks };

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { PriorityQueue } from './priorityQueue';
 
-it("returns items with equal times in insertion order", () => {
+it('returns items with equal times in insertion order', () => {
   const queue = new PriorityQueue<{ time: number; seq: number }>();
   for (let seq = 0; seq < 12; seq++) queue.push({ time: 5, seq });
   const seen = Array.from({ length: 12 }, () => queue.pop()?.seq);
@@ -11,7 +11,7 @@ it("returns items with equal times in insertion order", () => {
   expect(queue.pop()).toBeUndefined();
 });
 
-it("matches a sorted array for any sequence of pushes and pops", () => {
+it('matches a sorted array for any sequence of pushes and pops', () => {
   fc.assert(
     fc.property(
       fc.array(fc.option(fc.nat(20), { freq: 3, nil: null }), { maxLength: 300, size: 'max' }),

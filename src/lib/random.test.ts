@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { RandomStream } from './random';
 
-it("produces the same numbers for the same seed and different numbers for another", () => {
+it('produces the same numbers for the same seed and different numbers for another', () => {
   const first = (seed: string): number[] => {
     const stream = new RandomStream(seed);
     return Array.from({ length: 5 }, () => stream.between(0, 999_999));

@@ -35,7 +35,10 @@ function createRun(commands: readonly TimedCommand[], more: Partial<Scenario> = 
 }
 
 /** Returns the caption of each command in a run, in order. */
-function getCommandCaptions(commands: readonly TimedCommand[], more: Partial<Scenario> = {}): readonly string[] {
+function getCommandCaptions(
+  commands: readonly TimedCommand[],
+  more: Partial<Scenario> = {},
+): readonly string[] {
   const run = createRun(commands, more).runUntil(3e6);
   const events = run.facts.flatMap((fact) => (fact.fact === 'command' ? [fact.event] : []));
   return getKeyEvents(run)
@@ -43,8 +46,8 @@ function getCommandCaptions(commands: readonly TimedCommand[], more: Partial<Sce
     .map(formatKeyEvent);
 }
 
-describe("command captions", () => {
-  it("describes commands on single messages", () => {
+describe('command captions', () => {
+  it('describes commands on single messages', () => {
     expect(
       getCommandCaptions([
         { atMs: 1, do: 'drop', message: 'n1>n2#1' },
@@ -60,7 +63,7 @@ describe("command captions", () => {
     ]);
   });
 
-  it("describes clock and disk commands", () => {
+  it('describes clock and disk commands', () => {
     expect(
       getCommandCaptions([
         { atMs: 100, do: 'clock', node: 'n2', ppm: 50_000 },
@@ -96,7 +99,7 @@ describe("command captions", () => {
     ]);
   });
 
-  it("describes changes to link rules and parameters", () => {
+  it('describes changes to link rules and parameters', () => {
     const curve = { dist: 'longTail', p50: 5, p99: 90, min: 1 } as const;
     expect(
       getCommandCaptions([
@@ -117,7 +120,7 @@ describe("command captions", () => {
     ]);
   });
 
-  it("describes holding and releasing events", () => {
+  it('describes holding and releasing events', () => {
     const captions = getCommandCaptions(
       [
         { atMs: 2, do: 'hold', kinds: ['messages', 'timers'], nodes: ['n2', 'n4'] },
@@ -148,22 +151,30 @@ describe("command captions", () => {
   });
 });
 
-describe("injected faults as key events", () => {
-  it("marks a fault on the leader bar and shows it in the caption", () => {
+describe('injected faults as key events', () => {
+  it('marks a fault on the leader bar and shows it in the caption', () => {
     const run = createRun([
       { atMs: 500, do: 'clock', node: 'n2', ppm: 1000 },
       { atMs: 900, do: 'set', network: { loss: 0.5 } },
     ]).runUntil(1e6);
     const { all } = getKeyEvents(run);
     const faults = all.filter(({ us }) => us === 5e5 || us === 9e5);
-    expect(faults.map((keyEvent) => [keyEvent.kind, KEY_EVENT_KINDS[keyEvent.kind].sign, isSymbolAlwaysShown(keyEvent)])).toEqual([
+    expect(
+      faults.map((keyEvent) => [
+        keyEvent.kind,
+        KEY_EVENT_KINDS[keyEvent.kind].sign,
+        isSymbolAlwaysShown(keyEvent),
+      ]),
+    ).toEqual([
       ['clock', 'fault', true],
       ['set', 'fault', true],
     ]);
-    expect(formatPhrase(getPlaybackCaption(run, 5e5, 10).phrase, translate)).toBe("n2's clock now runs 0.1% fast.");
+    expect(formatPhrase(getPlaybackCaption(run, 5e5, 10).phrase, translate)).toBe(
+      "n2's clock now runs 0.1% fast.",
+    );
   });
 
-  it("counts a disk wipe as a crash only if the node was up", () => {
+  it('counts a disk wipe as a crash only if the node was up', () => {
     const run = createRun([
       { atMs: 500, do: 'wipe', node: 'n2' },
       { atMs: 600, do: 'wipe', node: 'n2' },
@@ -173,8 +184,8 @@ describe("injected faults as key events", () => {
   });
 });
 
-describe("a run whose remaining events are all on hold", () => {
-  it("offers to release the held events", () => {
+describe('a run whose remaining events are all on hold', () => {
+  it('offers to release the held events', () => {
     const { untilMs: _open, ...open } = createTestScenario(raft, {
       initial: { leader: 'n1' },
       commands: [{ atMs: 5, do: 'hold' }],
@@ -186,12 +197,14 @@ describe("a run whose remaining events are all on hold", () => {
     expect(formatPhrase(end?.phrase ?? { key: '' }, translate)).toMatch(
       /on hold\. Nothing will happen until you release one\.$/,
     );
-    expect(formatKeyEvent(getKeyEvents(run).all.at(-1))).toMatch(/^All remaining events are on hold\.$/);
+    expect(formatKeyEvent(getKeyEvents(run).all.at(-1))).toMatch(
+      /^All remaining events are on hold\.$/,
+    );
   });
 });
 
-describe("a run whose held events can no longer happen", () => {
-  it("offers a restart instead of a release", () => {
+describe('a run whose held events can no longer happen', () => {
+  it('offers a restart instead of a release', () => {
     const { untilMs: _open, ...open } = createTestScenario(raft, {
       commands: [
         { atMs: 5, do: 'hold', kinds: ['timers'] },
@@ -227,8 +240,8 @@ const commandArbitrary: fc.Arbitrary<object> = fc.oneof(
   fc.constant({ do: 'unhold' }),
 );
 
-describe("findSentenceErrors", () => {
-  it("detects a false disk wipe, a wrong clock rate, a false release and a wrong message", () => {
+describe('findSentenceErrors', () => {
+  it('detects a false disk wipe, a wrong clock rate, a false release and a wrong message', () => {
     const checkWithInjectedError = (from: string, to: string): readonly string[] => {
       const errors: string[] = [];
       const commands: readonly TimedCommand[] = [
@@ -255,10 +268,13 @@ describe("findSentenceErrors", () => {
   });
 });
 
-describe("every event has an accurate sentence in runs with random commands", () => {
+describe('every event has an accurate sentence in runs with random commands', () => {
   it.each([
     ['raft', raft],
-    ['raft without sentences of its own', { ...raft, presentation: { ...raft.presentation, sentences: {} } }],
+    [
+      'raft without sentences of its own',
+      { ...raft, presentation: { ...raft.presentation, sentences: {} } },
+    ],
     ['bully', bully],
     ['the toy', toyAlgorithm],
   ] as readonly (readonly [string, Algorithm])[])('%s', (_, algorithm) => {

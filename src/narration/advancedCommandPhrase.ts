@@ -4,18 +4,34 @@
  * by the event that delivers or drops it.
  */
 import type { NodeId, Phrase } from '../engine/protocol';
-import type { CommandAction, DiskChange, HeldEventKind, LinkRules, CommandTargets } from '../scenario/types';
+import type {
+  CommandAction,
+  DiskChange,
+  HeldEventKind,
+  LinkRules,
+  CommandTargets,
+} from '../scenario/types';
 import type { RunView } from '../session/types';
 import type { CommandFact } from './factSummary';
 import { formatCaptionMessageName } from './captionMessageName';
-import { formatNameList, createNarrationPhrase, formatSimulationTime, markAsTranslationKey } from './phraseFormat';
+import {
+  formatNameList,
+  createNarrationPhrase,
+  formatSimulationTime,
+  markAsTranslationKey,
+} from './phraseFormat';
 import type { PhraseValues } from './phraseFormat';
 
 type CommandOfType<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
 
 /** Creates the phrase `key` for one target node, or `key` + "Many" for several. */
-export function createPhraseForNodes(key: string, targets: readonly NodeId[], values: PhraseValues = {}): Phrase {
-  if (targets.length === 1) return createNarrationPhrase(key, { node: targets[0] ?? '', ...values });
+export function createPhraseForNodes(
+  key: string,
+  targets: readonly NodeId[],
+  values: PhraseValues = {},
+): Phrase {
+  if (targets.length === 1)
+    return createNarrationPhrase(key, { node: targets[0] ?? '', ...values });
   return createNarrationPhrase(`${key}Many`, { nodes: formatNameList(targets), ...values });
 }
 
@@ -34,7 +50,10 @@ function getMessageValues(run: RunView, { message = -1 }: CommandFact): PhraseVa
   return { message: formatCaptionMessageName(run, run.message(message)), from, to };
 }
 
-export function describeClockCommand(deed: CommandOfType<'clock'>, targets: readonly NodeId[]): Phrase {
+export function describeClockCommand(
+  deed: CommandOfType<'clock'>,
+  targets: readonly NodeId[],
+): Phrase {
   const { ppm, jumpMs = 0 } = deed;
   const rate = ppm === undefined ? '' : ppm > 0 ? 'Fast' : ppm < 0 ? 'Slow' : 'True';
   const jump = jumpMs > 0 ? 'Ahead' : jumpMs < 0 ? 'Back' : '';
@@ -62,8 +81,13 @@ export function describeMessageCommand(
   }
 }
 
-export function describeChooseCommand(run: RunView, deed: CommandOfType<'choose'>, command: CommandFact): Phrase {
-  if ('message' in deed) return createNarrationPhrase('chooseMessage', getMessageValues(run, command));
+export function describeChooseCommand(
+  run: RunView,
+  deed: CommandOfType<'choose'>,
+  command: CommandFact,
+): Phrase {
+  if ('message' in deed)
+    return createNarrationPhrase('chooseMessage', getMessageValues(run, command));
   if ('write' in deed) return createPhraseForNodes('chooseWrite', command.targets);
   const wait = run.algorithm.presentation.waits[deed.timer];
   const timer = wait === undefined ? deed.timer : markAsTranslationKey(wait.word);
@@ -76,16 +100,25 @@ const HELD_KIND_INITIALS: readonly (readonly [HeldEventKind, string])[] = [
   ['writes', 'W'],
 ];
 
-export function describeHoldCommand({ kinds, nodes }: CommandOfType<'hold'>, targets: readonly NodeId[]): Phrase {
-  const letters = HELD_KIND_INITIALS.filter(([kind]) => kinds === undefined || kinds.includes(kind));
+export function describeHoldCommand(
+  { kinds, nodes }: CommandOfType<'hold'>,
+  targets: readonly NodeId[],
+): Phrase {
+  const letters = HELD_KIND_INITIALS.filter(
+    ([kind]) => kinds === undefined || kinds.includes(kind),
+  );
   const key = `hold${letters.map(([, one]) => one).join('')}`;
-  return nodes === undefined ? createNarrationPhrase(key) : createNarrationPhrase(`${key}Some`, { nodes: formatNameList(targets) });
+  return nodes === undefined
+    ? createNarrationPhrase(key)
+    : createNarrationPhrase(`${key}Some`, { nodes: formatNameList(targets) });
 }
 
 // Settings
 
 /** Formats parameters and values as they appear in a scenario, so they need no translation. */
-function formatParamAssignments(params: CommandOfType<'set'> & { readonly params: object }): string {
+function formatParamAssignments(
+  params: CommandOfType<'set'> & { readonly params: object },
+): string {
   return Object.entries(params.params)
     .map(([name, value]) => `${name} = ${Array.isArray(value) ? value.join('–') : String(value)}`)
     .join(', ');
@@ -118,15 +151,20 @@ function getSingleNamedNode(targets: CommandTargets, done: readonly NodeId[]): N
   return one !== undefined && done.includes(one) ? one : null;
 }
 
-function describeDiskChange({ writeMs = 0, stuck }: DiskChange, targets: readonly NodeId[]): Phrase {
+function describeDiskChange(
+  { writeMs = 0, stuck }: DiskChange,
+  targets: readonly NodeId[],
+): Phrase {
   if (stuck === true) return createPhraseForNodes('diskStuck', targets);
   const slowest = typeof writeMs === 'number' ? writeMs : writeMs[1];
-  if (slowest > 0) return createPhraseForNodes('diskSlow', targets, { span: formatSpanMs(slowest) });
+  if (slowest > 0)
+    return createPhraseForNodes('diskSlow', targets, { span: formatSpanMs(slowest) });
   return createPhraseForNodes(stuck === false ? 'diskWorks' : 'diskFast', targets);
 }
 
 export function describeSetCommand(deed: CommandOfType<'set'>, targets: readonly NodeId[]): Phrase {
-  if ('params' in deed) return createNarrationPhrase('setParams', { what: formatParamAssignments(deed) });
+  if ('params' in deed)
+    return createNarrationPhrase('setParams', { what: formatParamAssignments(deed) });
   if ('network' in deed) {
     const { key, values } = describeLinkRules(deed.network);
     return createNarrationPhrase(`setNetwork${key}`, values);
@@ -137,7 +175,10 @@ export function describeSetCommand(deed: CommandOfType<'set'>, targets: readonly
   const from = getSingleNamedNode(link.from, targets);
   const to = getSingleNamedNode(link.to, targets);
   if (from === null || to === null) {
-    return createNarrationPhrase(`setLinkSome${key}`, { ...values, nodes: formatNameList(targets) });
+    return createNarrationPhrase(`setLinkSome${key}`, {
+      ...values,
+      nodes: formatNameList(targets),
+    });
   }
   const place = link.oneWay === true ? 'LinkOneWay' : 'Link';
   return createNarrationPhrase(`set${place}${key}`, { ...values, from, to });

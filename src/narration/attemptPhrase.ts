@@ -49,5 +49,9 @@ export function createAttemptPhrase(
 ): Phrase {
   const badge = attempt === null ? null : getCaptionAttemptLabelKey(run);
   if (badge === null || attempt === null) return createNarrationPhrase(key, values);
-  return createNarrationPhrase(`${key}In`, { ...values, word: markAsTranslationKey(badge), attempt });
+  return createNarrationPhrase(`${key}In`, {
+    ...values,
+    word: markAsTranslationKey(badge),
+    attempt,
+  });
 }

@@ -49,7 +49,8 @@ export function advanceAutoPlayback(
   let arrived = true;
   for (let substep = 1; secondsLeft > 0 && arrived; substep++) {
     const pace = Math.max(msPerSecond, auto.msPerSecond);
-    const span = substep === MAX_SUBSTEPS ? secondsLeft : Math.min(secondsLeft, substepUs / (pace * 1000));
+    const span =
+      substep === MAX_SUBSTEPS ? secondsLeft : Math.min(secondsLeft, substepUs / (pace * 1000));
     msPerSecond = easeSpeed(msPerSecond, auto.msPerSecond, span);
     exactUs += msPerSecond * 1000 * span;
     secondsLeft -= span;

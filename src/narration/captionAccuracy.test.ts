@@ -9,7 +9,12 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithmRegistry } from '../algorithms/registry';
 import { qualifyRaftLeaderInCaption } from '../algorithms/shared/raftLeaderCaptions';
 import type { Algorithm } from '../engine/protocol';
-import { defineCaptionAccuracyTests, defineCaptionAccuracyTest, createTrialSeeds, verifyRandomRuns } from './testing/captionAccuracySuite';
+import {
+  defineCaptionAccuracyTests,
+  defineCaptionAccuracyTest,
+  createTrialSeeds,
+  verifyRandomRuns,
+} from './testing/captionAccuracySuite';
 import type { CaptionTransform } from './testing/verifyTrialCaptions';
 import { verifyTrialCaptions } from './testing/verifyTrialCaptions';
 
@@ -21,7 +26,10 @@ function withoutRuleSentences(algorithm: Algorithm): Algorithm {
 /** Applies the wording that a coordination service uses for the election among its servers. */
 function withServerWording(algorithm: Algorithm): Algorithm {
   const { presentation } = algorithm;
-  const entries = Object.entries(presentation.texts.en).map(([key, text]) => [key, qualifyRaftLeaderInCaption(key, text)]);
+  const entries = Object.entries(presentation.texts.en).map(([key, text]) => [
+    key,
+    qualifyRaftLeaderInCaption(key, text),
+  ]);
   const en = Object.fromEntries(entries) as Algorithm['presentation']['texts']['en'];
   return { ...algorithm, presentation: { ...presentation, texts: { en } } };
 }
@@ -32,18 +40,24 @@ const restoreLeaderWording: CaptionTransform = ({ key }, text) => {
   return text.replaceAll('Raft leader', 'leader');
 };
 
-describe("captions match what happened in the run", async () => {
+describe('captions match what happened in the run', async () => {
   await defineCaptionAccuracyTests(algorithmRegistry.filter((_, index) => index % 2 === 0));
   defineCaptionAccuracyTest('raft without sentences of its own', 12, withoutRuleSentences(raft));
-  defineCaptionAccuracyTest('raft among the servers of a store', 12, withServerWording(raft), restoreLeaderWording);
+  defineCaptionAccuracyTest(
+    'raft among the servers of a store',
+    12,
+    withServerWording(raft),
+    restoreLeaderWording,
+  );
   defineCaptionAccuracyTest('bully without sentences of its own', 12, withoutRuleSentences(bully));
 });
 
-describe("the caption verifier", () => {
+describe('the caption verifier', () => {
   /** Returns the errors found in Raft runs when `transform` falsifies their captions. */
-  const verifyWithInjectedError = (transform: CaptionTransform, runs = 8): readonly string[] => verifyRandomRuns(raft, runs, transform).wrong;
+  const verifyWithInjectedError = (transform: CaptionTransform, runs = 8): readonly string[] =>
+    verifyRandomRuns(raft, runs, transform).wrong;
 
-  it("detects a wrong vote count", () => {
+  it('detects a wrong vote count', () => {
     const counted = verifyWithInjectedError(({ key, values }, text) =>
       key === 'say.RVR3.other'
         ? text.replace(/with \d+ of/, `with ${String(values?.['no'] ?? 0)} of`)
@@ -52,7 +66,7 @@ describe("the caption verifier", () => {
     expect(counted.length).toBeGreaterThan(5);
   });
 
-  it("detects a wrong timeout duration and a wrong term", () => {
+  it('detects a wrong timeout duration and a wrong term', () => {
     const longer = verifyWithInjectedError((_sentence, text) =>
       text.replace(/a leader for (\d+) ms/, (_, ms: string) => `a leader for ${Number(ms) + 2} ms`),
     );
@@ -66,7 +80,7 @@ describe("the caption verifier", () => {
     expect(later.length).toBeGreaterThan(5);
   });
 
-  it("detects a false leader, a wrong reason and an unknown node", () => {
+  it('detects a false leader, a wrong reason and an unknown node', () => {
     const other = verifyWithInjectedError((_sentence, text) =>
       text.replace(/^There is no leader.*? (n\d+)/, '$1 is the leader. $1'),
     );
@@ -74,14 +88,17 @@ describe("the caption verifier", () => {
     // Few runs have a stale leader that simply has not been notified yet. The 34th seed is the
     // first, so start there.
     const runs = [...createTrialSeeds(60).slice(33), ...createTrialSeeds(33)];
-    const blamePartition: CaptionTransform = (_sentence, text) => text.replace('yet.', 'because of the partition.');
-    const isFound = runs.some((seed) => verifyTrialCaptions(raft, seed, blamePartition).wrong.length > 0);
+    const blamePartition: CaptionTransform = (_sentence, text) =>
+      text.replace('yet.', 'because of the partition.');
+    const isFound = runs.some(
+      (seed) => verifyTrialCaptions(raft, seed, blamePartition).wrong.length > 0,
+    );
     expect(isFound).toBe(true);
     const unknownNode = verifyWithInjectedError((_sentence, text) => text.replace(/^n1\b/, 'n77'));
     expect(unknownNode.length).toBeGreaterThan(50);
   });
 
-  it("reports a sentence that matches no claim", () => {
+  it('reports a sentence that matches no claim', () => {
     const { unchecked } = verifyRandomRuns(raft, 1, () => 'Things go on.');
     expect(unchecked.size).toBeGreaterThan(20);
   });

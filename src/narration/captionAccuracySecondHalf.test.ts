@@ -6,6 +6,6 @@ import { describe } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
 import { defineCaptionAccuracyTests } from './testing/captionAccuracySuite';
 
-describe("captions match what happened in the run", async () => {
+describe('captions match what happened in the run', async () => {
   await defineCaptionAccuracyTests(algorithmRegistry.filter((_, index) => index % 2 === 1));
 });

@@ -17,7 +17,9 @@ async function loadCaptions(): Promise<readonly string[]> {
   const algorithms = await Promise.all(algorithmRegistry.map(({ load }) => load()));
   const loaded = await Promise.all(workloadRegistry.map(({ load }) => load()));
   const presentations = [
-    ...algorithms.flatMap(({ algorithm }) => listVariants(algorithm)).map(({ presentation }) => presentation),
+    ...algorithms
+      .flatMap(({ algorithm }) => listVariants(algorithm))
+      .map(({ presentation }) => presentation),
     ...loaded.map(({ workload }) => workload.presentation),
   ];
   const own = presentations

@@ -71,7 +71,8 @@ class ClaimPropagation {
     for (; this.facts < facts.length; this.facts++) {
       const fact = facts[this.facts];
       if (fact === undefined || fact.event > event) break;
-      if (fact.fact === 'attempt' && fact.key === this.attempt) this.markInformed(fact.node, fact.event);
+      if (fact.fact === 'attempt' && fact.key === this.attempt)
+        this.markInformed(fact.node, fact.event);
     }
     if (event === this.claim.since) this.markInformed(this.claim.node, event);
   }
@@ -112,7 +113,11 @@ const caches = new WeakMap<RunView, PropagationCache>();
  * Returns the tracker for how far a claim has spread. Cheap if the run has not grown since the last
  * call.
  */
-export function getClaimPropagation(run: RunView, claim: LeaderClaim, isNumbered: boolean): ClaimPropagation {
+export function getClaimPropagation(
+  run: RunView,
+  claim: LeaderClaim,
+  isNumbered: boolean,
+): ClaimPropagation {
   let cache = caches.get(run);
   if (cache === undefined || cache.revision !== run.revision) {
     cache = { revision: run.revision, claims: new Map() };

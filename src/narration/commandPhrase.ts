@@ -11,22 +11,44 @@ import { createAttemptPhrase } from './attemptPhrase';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEventDescription } from './keyEvent';
 import { getRunHistory } from './runHistory';
-import { describeChooseCommand, describeClockCommand, describeHoldCommand, describeMessageCommand, describeSetCommand, createPhraseForNodes } from './advancedCommandPhrase';
+import {
+  describeChooseCommand,
+  describeClockCommand,
+  describeHoldCommand,
+  describeMessageCommand,
+  describeSetCommand,
+  createPhraseForNodes,
+} from './advancedCommandPhrase';
 import { getPartitionSides } from '../lib/partitionSides';
 import { findNewLeaderClaims } from './factSummary';
 import type { CommandFact, FactSummary } from './factSummary';
 import { describeLeaderConflict } from './leaderConflict';
-import { formatNameList, formatCommaList, createNarrationPhrase, formatSimulationTime, markAsTranslationKey } from './phraseFormat';
+import {
+  formatNameList,
+  formatCommaList,
+  createNarrationPhrase,
+  formatSimulationTime,
+  markAsTranslationKey,
+} from './phraseFormat';
 
 /** Describes a command that has fired, including one that had no effect. */
-export function describeCommand(run: RunView, command: CommandFact, summary: FactSummary): KeyEventDescription {
+export function describeCommand(
+  run: RunView,
+  command: CommandFact,
+  summary: FactSummary,
+): KeyEventDescription {
   const { deed, targets } = command;
-  if (command.effect === 'missed') return createKeyEventDescription('missed', [], createNarrationPhrase(`missed.${command.why}`));
+  if (command.effect === 'missed')
+    return createKeyEventDescription('missed', [], createNarrationPhrase(`missed.${command.why}`));
   const refusals = summary.refusals.filter(({ index }) => index === command.index);
   const [refusal] = refusals;
   if (refusal !== undefined && refusals.length === targets.length) {
     const why = SKIP_REASONS[refusal.why].brief;
-    return createKeyEventDescription('missed', targets, createNarrationPhrase('refused', { node: formatNameList(targets), why }));
+    return createKeyEventDescription(
+      'missed',
+      targets,
+      createNarrationPhrase('refused', { node: formatNameList(targets), why }),
+    );
   }
   switch (deed.do) {
     case 'crash':
@@ -54,10 +76,18 @@ export function describeCommand(run: RunView, command: CommandFact, summary: Fac
       return createKeyEventDescription('heal', [], createNarrationPhrase('heal'));
     case 'cut':
     case 'join':
-      return createKeyEventDescription(deed.do, targets, describeLinkChange(deed, targets, summary));
+      return createKeyEventDescription(
+        deed.do,
+        targets,
+        describeLinkChange(deed, targets, summary),
+      );
     case 'block':
     case 'unblock':
-      return createKeyEventDescription(deed.do, targets, createNarrationPhrase(deed.do, { types: formatNameList(deed.types) }));
+      return createKeyEventDescription(
+        deed.do,
+        targets,
+        createNarrationPhrase(deed.do, { types: formatNameList(deed.types) }),
+      );
     case 'timeout':
       return describeTimeout(run, deed, targets, summary);
     case 'request':
@@ -74,7 +104,9 @@ export function describeCommand(run: RunView, command: CommandFact, summary: Fac
  */
 function describeManualCommand(
   run: RunView,
-  deed: CommandAction & { do: 'drop' | 'duplicate' | 'delay' | 'deliver' | 'set' | HoldCommandName },
+  deed: CommandAction & {
+    do: 'drop' | 'duplicate' | 'delay' | 'deliver' | 'set' | HoldCommandName;
+  },
   command: CommandFact,
 ): KeyEventDescription {
   const { targets } = command;
@@ -83,13 +115,29 @@ function describeManualCommand(
     case 'duplicate':
     case 'delay':
     case 'deliver':
-      return createKeyEventDescription(deed.do, targets, describeMessageCommand(run, deed, command));
+      return createKeyEventDescription(
+        deed.do,
+        targets,
+        describeMessageCommand(run, deed, command),
+      );
     case 'set':
-      return createKeyEventDescription('set', 'link' in deed || 'disk' in deed ? targets : [], describeSetCommand(deed, targets));
+      return createKeyEventDescription(
+        'set',
+        'link' in deed || 'disk' in deed ? targets : [],
+        describeSetCommand(deed, targets),
+      );
     case 'hold':
-      return createKeyEventDescription('hold', deed.nodes === undefined ? [] : targets, describeHoldCommand(deed, targets));
+      return createKeyEventDescription(
+        'hold',
+        deed.nodes === undefined ? [] : targets,
+        describeHoldCommand(deed, targets),
+      );
     case 'choose':
-      return createKeyEventDescription('choose', targets, describeChooseCommand(run, deed, command));
+      return createKeyEventDescription(
+        'choose',
+        targets,
+        describeChooseCommand(run, deed, command),
+      );
     case 'unhold':
       return createKeyEventDescription('unhold', [], createNarrationPhrase('unhold'));
   }
@@ -124,36 +172,65 @@ function describeCrash(
   const [node] = targets;
   if (node === undefined || targets.length > 1) {
     const kind = summary.crashed.length > 0 ? 'crash' : 'wipe';
-    return createKeyEventDescription(kind, targets, withLostMajority(createPhraseForNodes(what, targets), summary));
+    return createKeyEventDescription(
+      kind,
+      targets,
+      withLostMajority(createPhraseForNodes(what, targets), summary),
+    );
   }
-  if (!summary.crashed.includes(node)) return createKeyEventDescription('wipe', targets, createNarrationPhrase('wipeDown', { node }));
+  if (!summary.crashed.includes(node))
+    return createKeyEventDescription('wipe', targets, createNarrationPhrase('wipeDown', { node }));
   const lost = summary.unseated.find((seat) => seat.node === node);
   if (lost !== undefined) {
-    return createKeyEventDescription('crash', targets, createAttemptPhrase(run, `${what}Leader`, lost.attempt, { node }));
+    return createKeyEventDescription(
+      'crash',
+      targets,
+      createAttemptPhrase(run, `${what}Leader`, lost.attempt, { node }),
+    );
   }
   const wasClaimingLeadership = summary.before.some((claim) => claim.node === node);
-  if (wasClaimingLeadership) return createKeyEventDescription('crash', targets, createNarrationPhrase(`${what}Believer`, { node }));
-  return createKeyEventDescription('crash', targets, withLostMajority(createNarrationPhrase(what, { node }), summary));
+  if (wasClaimingLeadership)
+    return createKeyEventDescription(
+      'crash',
+      targets,
+      createNarrationPhrase(`${what}Believer`, { node }),
+    );
+  return createKeyEventDescription(
+    'crash',
+    targets,
+    withLostMajority(createNarrationPhrase(what, { node }), summary),
+  );
 }
 
 /**
  * A restarted node can become the leader immediately if the algorithm lets the highest-ranked node
  * declare itself leader.
  */
-function describeRestart(run: RunView, targets: readonly NodeId[], summary: FactSummary): KeyEventDescription {
+function describeRestart(
+  run: RunView,
+  targets: readonly NodeId[],
+  summary: FactSummary,
+): KeyEventDescription {
   const claimant = findNewLeaderClaims(summary).find(({ node }) => targets.includes(node));
   const history = getRunHistory(run);
   const wiped = targets.some((id) => history.node(id).wiped.after(summary.event));
   const [node] = targets;
   if (claimant === undefined || node === undefined || targets.length > 1) {
-    const sentence = wiped ? createPhraseForNodes('restartWiped', targets) : createPhraseForNodes('restart', targets);
+    const sentence = wiped
+      ? createPhraseForNodes('restartWiped', targets)
+      : createPhraseForNodes('restart', targets);
     return createKeyEventDescription('restart', targets, sentence);
   }
   const other = summary.after.find((claim) => claim.node !== node);
   if (other === undefined) {
     const key = wiped ? 'restartWipedLeads' : 'restartLeads';
     const sentence = createAttemptPhrase(run, key, claimant.attempt, { node });
-    return createKeyEventDescription('restart', targets, sentence, KEY_EVENT_KINDS.accepted.gravity);
+    return createKeyEventDescription(
+      'restart',
+      targets,
+      sentence,
+      KEY_EVENT_KINDS.accepted.gravity,
+    );
   }
   const sentence = describeLeaderConflict(run, summary.until, 'restarts');
   return createKeyEventDescription(
@@ -221,12 +298,25 @@ function describeTimeout(
   }
   const opened = summary.attempts.find((attempt) => attempt.node === node);
   if (opened !== undefined) {
-    return createKeyEventDescription('timeout', targets, createAttemptPhrase(run, 'timeoutAttempt', opened.key, { node }));
+    return createKeyEventDescription(
+      'timeout',
+      targets,
+      createAttemptPhrase(run, 'timeoutAttempt', opened.key, { node }),
+    );
   }
   const wait = deed.timer === undefined ? undefined : run.algorithm.presentation.waits[deed.timer];
-  if (deed.timer === undefined) return createKeyEventDescription('timeout', targets, createNarrationPhrase('timeout', { node }));
+  if (deed.timer === undefined)
+    return createKeyEventDescription(
+      'timeout',
+      targets,
+      createNarrationPhrase('timeout', { node }),
+    );
   const timer = wait === undefined ? deed.timer : markAsTranslationKey(wait.word);
-  return createKeyEventDescription('timeout', targets, createNarrationPhrase('timeoutNamed', { node, timer }));
+  return createKeyEventDescription(
+    'timeout',
+    targets,
+    createNarrationPhrase('timeoutNamed', { node, timer }),
+  );
 }
 
 /**
@@ -239,25 +329,42 @@ function findNodeIds(args: unknown): string[] {
 }
 
 /** Describes an action sent to a node, naming any other nodes that the action concerns. */
-function describeAction(run: RunView, deed: CommandAction & { do: 'act' }, targets: readonly NodeId[]): Phrase {
+function describeAction(
+  run: RunView,
+  deed: CommandAction & { do: 'act' },
+  targets: readonly NodeId[],
+): Phrase {
   const { action, args = null } = deed;
   const isAbout = run.algorithm.presentation.aboutNodes?.[action] !== undefined;
   const subjects = isAbout ? findNodeIds(args) : [];
   const values = { action: getActionLabel(run, action) };
   if (subjects.length === 0) return createPhraseForNodes('act', targets, values);
-  return createNarrationPhrase('actAbout', { node: formatNameList(targets), whom: formatNameList(subjects), ...values });
+  return createNarrationPhrase('actAbout', {
+    node: formatNameList(targets),
+    whom: formatNameList(subjects),
+    ...values,
+  });
 }
 
 /** Returns the presentation's label for an action, or the raw action name if it has none. */
 function getActionLabel(run: RunView, action: string): string {
   const key = `action.${action}`;
-  return run.algorithm.presentation.texts.en[key] === undefined ? action : markAsTranslationKey(key);
+  return run.algorithm.presentation.texts.en[key] === undefined
+    ? action
+    : markAsTranslationKey(key);
 }
 
-function describeRequest(deed: CommandAction & { do: 'request' }, targets: readonly NodeId[]): Phrase {
+function describeRequest(
+  deed: CommandAction & { do: 'request' },
+  targets: readonly NodeId[],
+): Phrase {
   const node = formatNameList(targets);
   if ('put' in deed.op) {
-    return createNarrationPhrase('requestPut', { node, item: deed.op.put[0], value: deed.op.put[1] });
+    return createNarrationPhrase('requestPut', {
+      node,
+      item: deed.op.put[0],
+      value: deed.op.put[1],
+    });
   }
   return createNarrationPhrase('requestGet', { node, item: deed.op.get });
 }

@@ -30,7 +30,8 @@ export function canCommunicate({ world }: RunView, a: NodeId, b: NodeId): boolea
 export function describeIsolatedLeader(run: RunView): Phrase | null {
   const { world, algorithm } = run;
   const [seat, second] = world.leaderships;
-  if (seat === undefined || second !== undefined || algorithm.leadershipRule !== 'granted') return null;
+  if (seat === undefined || second !== undefined || algorithm.leadershipRule !== 'granted')
+    return null;
   const { node } = seat;
   if (world.node(node).belief.leader !== node || world.node(node).paused) return null;
   const servers = getCoordinationServers(run);
@@ -47,7 +48,9 @@ export function describeIsolatedLeader(run: RunView): Phrase | null {
     .decorations(world.node(node).state, world, node)
     .find((one) => one.kind === 'lease');
   const left = formatTimeUntil(run, lease?.service ?? null);
-  return left === null ? createNarrationPhrase(key, values) : createNarrationPhrase(`${key}Until`, { ...values, left });
+  return left === null
+    ? createNarrationPhrase(key, values)
+    : createNarrationPhrase(`${key}Until`, { ...values, left });
 }
 
 /** Describes a node that the servers list as the leader while no node believes it is the leader. */

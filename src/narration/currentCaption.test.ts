@@ -23,7 +23,12 @@ function getPausedCaption(session: Session, maxLength: number): string {
   const translate = createTestTranslator(session.algorithm.presentation.texts.en);
   const caption = getCurrentCaption(session, false, 'auto');
   if (caption === null) return '';
-  return formatCaptionText(session, caption, (phrase: Phrase) => formatPhrase(phrase, translate), maxLength);
+  return formatCaptionText(
+    session,
+    caption,
+    (phrase: Phrase) => formatPhrase(phrase, translate),
+    maxLength,
+  );
 }
 
 const partitionScenario: Scenario = {
@@ -34,10 +39,12 @@ const partitionScenario: Scenario = {
   commands: [{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }],
 };
 
-it("explains why a node is the initial leader", () => {
+it('explains why a node is the initial leader', () => {
   const crash = getAlgorithmPresets(bully).find(({ id }) => id === 'leader-crashes');
   const session = openSession(bully, crash?.scenario as unknown as Scenario, 100);
-  expect(getPausedCaption(session, 400)).toBe('n5 is the initial leader because it has the highest ID.');
+  expect(getPausedCaption(session, 400)).toBe(
+    'n5 is the initial leader because it has the highest ID.',
+  );
 });
 
 it('composes at most two sentences, and never puts a node name right after a number', () => {
@@ -54,7 +61,7 @@ it('composes at most two sentences, and never puts a node name right after a num
   expect(composed).toBeGreaterThan(50);
 });
 
-describe("the caption of a paused run with conflicting leaders", () => {
+describe('the caption of a paused run with conflicting leaders', () => {
   it('names the leader and explains why the stale leader has not stepped down', () => {
     const session = openSession(raft, partitionScenario, 2900);
     const text = getPausedCaption(session, 400);
@@ -64,14 +71,14 @@ describe("the caption of a paused run with conflicting leaders", () => {
     expect(text).toMatch(/has not seen term \d+ because of the partition\.$/);
   });
 
-  it("replaces a routine event with the conflict when both do not fit", () => {
+  it('replaces a routine event with the conflict when both do not fit', () => {
     const session = openSession(raft, partitionScenario, 2900);
     expect(getPausedCaption(session, 120)).toMatch(
       /^n\d is the leader for term \d+, but n\d believes it is still/,
     );
   });
 
-  it("stays within the length limit and always names both leaders", () => {
+  it('stays within the length limit and always names both leaders', () => {
     const two = getAlgorithmPresets(bully).find(({ id }) => id === 'two-leaders');
     const scenario = two?.scenario as unknown as Scenario;
     const session = openSession(bully, scenario, 6000);
@@ -89,7 +96,7 @@ describe("the caption of a paused run with conflicting leaders", () => {
     expect(both).toBeGreaterThan(10);
   });
 
-  it("does not repeat the conflict when the event sentence already describes it", () => {
+  it('does not repeat the conflict when the event sentence already describes it', () => {
     const session = openSession(raft, partitionScenario, 900);
     session.act({ do: 'partition', groups: [['leader'], ['rest']] });
     expect(

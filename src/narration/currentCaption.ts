@@ -37,7 +37,11 @@ export interface CurrentCaption {
  * During playback, returns the most important recent key event. While paused, returns the sentence
  * for the last event, or the scenario's text for its highlight.
  */
-export function getCurrentCaption(run: RunView, playing: boolean, pace: number | 'auto'): CurrentCaption | null {
+export function getCurrentCaption(
+  run: RunView,
+  playing: boolean,
+  pace: number | 'auto',
+): CurrentCaption | null {
   const { event, us } = run.playhead;
   if (playing) return { ...getPlaybackCaption(run, us, pace), rivals: null, standing: null };
   if (event === 0) return null;
@@ -47,7 +51,8 @@ export function getCurrentCaption(run: RunView, playing: boolean, pace: number |
   const brief = describeLeaderConflictBriefly(run, event);
   const isConflictDescribed = highlight !== null || /:(rivals|manyLeaders)/.test(phrase.key);
   const rivals = isConflictDescribed || full === null || brief === null ? null : { full, brief };
-  const isStateDescribed = highlight !== null || full !== null || isLeaderCreatingEvent(run, event - 1);
+  const isStateDescribed =
+    highlight !== null || full !== null || isLeaderCreatingEvent(run, event - 1);
   const clusterState = isStateDescribed ? null : explainLeadershipStatus(run);
   return {
     phrase,
@@ -100,7 +105,9 @@ export function formatCaptionText(
   const brief = getFirstSentence(state);
   if (isNotable())
     return join(text, state) ?? join(text, brief) ?? join(text, getMainClause(brief)) ?? text;
-  const isIdle = run.world.leaderships.length > 0 && !run.flights().some((flight) => isNotableMessage(run, flight));
+  const isIdle =
+    run.world.leaderships.length > 0 &&
+    !run.flights().some((flight) => isNotableMessage(run, flight));
   const alone = (isIdle ? join(state, formatText(plain('nothingNew'))) : undefined) ?? state;
   return join(state, text) ?? (alone.length < maxLength ? alone : (join(brief, text) ?? state));
 }

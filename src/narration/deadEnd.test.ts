@@ -21,15 +21,19 @@ function createRun(commands: readonly Command[], more: Partial<Scenario> = {}): 
 const CRASH = (...nodes: string[]): Command => ({ atMs: 1000, do: 'crash', node: nodes });
 
 const formatDeadEnd = (run: RecordedRun): string =>
-  formatPhrase(findDeadEnd(run)?.phrase ?? { key: '' }, createTestTranslator(run.algorithm.presentation.texts.en));
+  formatPhrase(
+    findDeadEnd(run)?.phrase ?? { key: '' },
+    createTestTranslator(run.algorithm.presentation.texts.en),
+  );
 
-describe("findDeadEnd", () => {
-  it("returns null while a leader is established or can still be elected", () => {
+describe('findDeadEnd', () => {
+  it('returns null while a leader is established or can still be elected', () => {
     const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }]);
-    for (const us of [0, 1e5, 9e5, 1e6, 1.1e6, 2e6]) expect(findDeadEnd(run.runUntil(us))).toBeNull();
+    for (const us of [0, 1e5, 9e5, 1e6, 1.1e6, 2e6])
+      expect(findDeadEnd(run.runUntil(us))).toBeNull();
   });
 
-  it("offers to restart the last crashed node when the majority is lost", () => {
+  it('offers to restart the last crashed node when the majority is lost', () => {
     const run = createRun([CRASH('n5'), CRASH('n2'), CRASH('n4')]).runUntil(1.5e6);
     const end = findDeadEnd(run);
     expect(end).toMatchObject({ remedy: 'restart', node: 'n4' });
@@ -38,7 +42,7 @@ describe("findDeadEnd", () => {
     );
   });
 
-  it("reports that a leader without a majority cannot make progress", () => {
+  it('reports that a leader without a majority cannot make progress', () => {
     const rest: Command[] = ['n1', 'n2', 'n3'].map((node) => ({ atMs: 1000, do: 'crash', node }));
     const run = createRun(rest, { initial: { leader: 'n5' } }).runUntil(1.01e6);
     expect(formatDeadEnd(run)).toBe(
@@ -57,7 +61,7 @@ describe("findDeadEnd", () => {
     expect(findDeadEnd(cut)).toMatchObject({ remedy: 'heal' });
   });
 
-  it("names the crashed node that breaks a ring and offers to restart it", () => {
+  it('names the crashed node that breaks a ring and offers to restart it', () => {
     const scenario = { v: 2, algorithm: 'ring', nodes: 5, seed: '7', commands: [CRASH('leader')] };
     const run = new RecordedRun(scenario as Scenario, ring).runUntil(6e6);
     expect(formatDeadEnd(run)).toBe(
@@ -69,7 +73,7 @@ describe("findDeadEnd", () => {
     expect(new RecordedRun(repaired, ring).runUntil(6e6).world.leaderships).toHaveLength(1);
   });
 
-  it("names the leader of a partitioned ring and offers a new election after it heals", () => {
+  it('names the leader of a partitioned ring and offers a new election after it heals', () => {
     const partition: Command = {
       atMs: 1000,
       do: 'partition',
@@ -101,27 +105,33 @@ describe("findDeadEnd", () => {
         Array.from({ length: 5 }, () => 'n5'),
       );
     }
-    expect(findDeadEnd(runCase('peterson', heal)), 'there not even the leader helps').toMatchObject({
-      remedy: 'replay',
-    });
+    expect(findDeadEnd(runCase('peterson', heal)), 'there not even the leader helps').toMatchObject(
+      {
+        remedy: 'replay',
+      },
+    );
   });
 
-  it("explains why nodes cut off from a chosen Paxos leader keep following it", () => {
+  it('explains why nodes cut off from a chosen Paxos leader keep following it', () => {
     const commands = [{ atMs: 1000, do: 'partition', groups: [['n4', 'n5'], ['rest']] }];
     const single = { v: 2, algorithm: 'paxos', nodes: 5, seed: '1', params: { variant: 'single' } };
-    const run = new RecordedRun({ ...single, commands } as unknown as Scenario, paxos).runUntil(6e6);
+    const run = new RecordedRun({ ...single, commands } as unknown as Scenario, paxos).runUntil(
+      6e6,
+    );
     expect(formatDeadEnd(run)).toBe(
       'The network is partitioned, but n5 remains the leader. Although n1, n2, n3 cannot reach it, the decision is final.',
     );
     expect(findDeadEnd(run)).toMatchObject({ remedy: 'heal' });
   });
 
-  it("uses the singular when one node is up", () => {
-    const run = createRun([CRASH('n1', 'n2', 'n3', 'n4')], { initial: { leader: 'n1' } }).runUntil(1.5e6);
+  it('uses the singular when one node is up', () => {
+    const run = createRun([CRASH('n1', 'n2', 'n3', 'n4')], { initial: { leader: 'n1' } }).runUntil(
+      1.5e6,
+    );
     expect(formatDeadEnd(run)).toMatch(/only 1 of 5 nodes is up\. A majority is 3/);
   });
 
-  it("returns null while a scheduled command will repair the fault", () => {
+  it('returns null while a scheduled command will repair the fault', () => {
     const crash = CRASH('n1', 'n2', 'n3', 'n4', 'n5');
     const run = createRun([crash, { atMs: 2000, do: 'restart', node: ['n1', 'n2', 'n3'] }]);
     expect(findDeadEnd(run.runUntil(1.5e6))).toBeNull();
@@ -130,13 +140,13 @@ describe("findDeadEnd", () => {
     expect(findDeadEnd(late.runUntil(2.5e6))).toMatchObject({ remedy: 'restart' });
   });
 
-  it("offers to restart a node when all are down", () => {
+  it('offers to restart a node when all are down', () => {
     const run = createRun([CRASH('n1', 'n2', 'n3', 'n4', 'n5')]).runUntil(2e6);
     expect(findDeadEnd(run)).toMatchObject({ remedy: 'restart', node: 'n5' });
     expect(findDeadEnd(run)?.phrase.key).toContain('endAllDown');
   });
 
-  it("offers to heal the network when no side has a majority", () => {
+  it('offers to heal the network when no side has a majority', () => {
     const groups = [['n1', 'n2'], ['n3', 'n4'], ['n5']];
     const run = createRun([{ atMs: 1000, do: 'partition', groups }]).runUntil(1.5e6);
     expect(findDeadEnd(run)).toMatchObject({ remedy: 'heal' });
@@ -144,18 +154,21 @@ describe("findDeadEnd", () => {
     expect(findDeadEnd(two.runUntil(1.01e6))).toBeNull();
   });
 
-  it("offers to resume a node when a majority is paused indefinitely", () => {
+  it('offers to resume a node when a majority is paused indefinitely', () => {
     const pause = (forMs?: number): Command => ({
       atMs: 5,
       do: 'pause',
       node: ['n1', 'n2', 'n3'],
       ...(forMs !== undefined && { forMs }),
     });
-    expect(findDeadEnd(createRun([pause()]).runUntil(1e6))).toMatchObject({ remedy: 'resume', node: 'n1' });
+    expect(findDeadEnd(createRun([pause()]).runUntil(1e6))).toMatchObject({
+      remedy: 'resume',
+      node: 'n1',
+    });
     expect(findDeadEnd(createRun([pause(3000)]).runUntil(1e6))).toBeNull();
   });
 
-  it("offers a new seed after repeated split votes", () => {
+  it('offers a new seed after repeated split votes', () => {
     const params = { electionTimeoutMs: [150, 150], heartbeatMs: 50 };
     const run = createRun([], { params, nodes: 4, network: { delayMs: 10 } });
     let attempts = 0;
@@ -166,7 +179,7 @@ describe("findDeadEnd", () => {
     expect(Math.ceil(attempts)).toBe(DEAD_END_ATTEMPT_COUNT);
   });
 
-  it("offers a replay at the end of the scenario, but not at earlier times", () => {
+  it('offers a replay at the end of the scenario, but not at earlier times', () => {
     const run = createRun([], { untilMs: 1000 }).runUntil(2e6);
     run.setPlayhead(1e6);
     expect(findDeadEnd(run)).toMatchObject({ remedy: 'replay' });
@@ -174,7 +187,7 @@ describe("findDeadEnd", () => {
     expect(findDeadEnd(run)).toBeNull();
   });
 
-  it("offers a new seed when a run limit stopped the run", () => {
+  it('offers a new seed when a run limit stopped the run', () => {
     const run = createRun([]).runUntil(1e6);
     for (const reason of ['guardInstant', 'guardEvents'] as const) {
       const ended = { reason, us: 1e6, detail: '' };
@@ -184,13 +197,13 @@ describe("findDeadEnd", () => {
   });
 });
 
-describe("findDeadEnd for algorithms without voting", () => {
+describe('findDeadEnd for algorithms without voting', () => {
   const runBully = (commands: readonly Command[], more: Partial<Scenario> = {}): RecordedRun => {
     const { untilMs: _until, ...open } = createTestScenario(bully, { commands });
     return new RecordedRun({ ...open, ...more }, bully);
   };
 
-  it("offers to restart or resume a node when none is running", () => {
+  it('offers to restart or resume a node when none is running', () => {
     const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
     const down = runBully([{ atMs: 1000, do: 'crash', node: all }]).runUntil(2e6);
     expect(findDeadEnd(down)).toMatchObject({ remedy: 'restart', node: 'n5' });
@@ -203,7 +216,7 @@ describe("findDeadEnd for algorithms without voting", () => {
     expect(findDeadEnd(two), 'two are enough here').toBeNull();
   });
 
-  it("names the final leaders when no events remain", () => {
+  it('names the final leaders when no events remain', () => {
     const runCase = (nodes: number, commands: readonly Command[]): string => {
       const run = runBully(commands, { nodes, untilMs: 20_000 }).runUntil(2e7);
       expect(run.ended?.reason).toBe('quiet');
@@ -223,7 +236,7 @@ describe("findDeadEnd for algorithms without voting", () => {
     );
   });
 
-  it("offers to unblock messages or heal the network when one node keeps retrying", () => {
+  it('offers to unblock messages or heal the network when one node keeps retrying', () => {
     const endless: readonly Command[] = [
       { atMs: 1000, do: 'block', types: ['COORDINATOR'] },
       { atMs: 1000, do: 'crash', node: 'n5' },

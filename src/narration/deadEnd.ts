@@ -18,7 +18,13 @@ export type { DeadEnd } from './missingQuorum';
 export const DEAD_END_ATTEMPT_COUNT = 8;
 
 /** Commands that repair a fault. While one is still scheduled, the cluster is not stuck. */
-const REPAIR_COMMANDS: ReadonlySet<string> = new Set(['restart', 'resume', 'heal', 'join', 'unblock']);
+const REPAIR_COMMANDS: ReadonlySet<string> = new Set([
+  'restart',
+  'resume',
+  'heal',
+  'join',
+  'unblock',
+]);
 
 /** Returns the dead end at the playhead, or null if the cluster may still recover. */
 export function findDeadEnd(run: RunView): DeadEnd | null {
@@ -26,7 +32,8 @@ export function findDeadEnd(run: RunView): DeadEnd | null {
 }
 
 /** Returns true if the dead end is only the scenario reaching its end time. */
-export const isScenarioEnd = (end: DeadEnd): boolean => end.phrase.key === createNarrationPhrase('endUntil').key;
+export const isScenarioEnd = (end: DeadEnd): boolean =>
+  end.phrase.key === createNarrationPhrase('endUntil').key;
 
 function findRunEnd(run: RunView): DeadEnd | null {
   const { ended, playhead, trace } = run;
@@ -36,7 +43,10 @@ function findRunEnd(run: RunView): DeadEnd | null {
       if (playhead.us < ended.us) return null;
       return { phrase: createNarrationPhrase('endUntil'), remedy: 'replay' };
     case 'quiet':
-      return findStuckCluster(run) ?? findAwaitedRepair(run) ?? { phrase: describeFinalState(run), remedy: 'replay' };
+      return (
+        findStuckCluster(run) ??
+        findAwaitedRepair(run) ?? { phrase: describeFinalState(run), remedy: 'replay' }
+      );
     case 'held': {
       // Held events of a node that has since crashed will never happen, even if released.
       const waits = run.pending().some(({ held }) => held);
@@ -50,7 +60,10 @@ function findRunEnd(run: RunView): DeadEnd | null {
     case 'guardMessages':
       return { phrase: createNarrationPhrase('endGuardMessages'), remedy: 'newSeed' };
     case 'error':
-      return { phrase: createNarrationPhrase('endError', { detail: ended.detail }), remedy: 'newSeed' };
+      return {
+        phrase: createNarrationPhrase('endError', { detail: ended.detail }),
+        remedy: 'newSeed',
+      };
   }
 }
 
@@ -71,7 +84,9 @@ function findAwaitedRepair(run: RunView): DeadEnd | null {
     const key = isRing ? 'endRingBroken' : 'endAnswerLost';
     return { phrase: createNarrationPhrase(key, { node }), remedy: 'restart', node };
   }
-  return hasCutLink(world) ? { phrase: createNarrationPhrase('endLinkLost'), remedy: 'heal' } : findStalledDisk(run);
+  return hasCutLink(world)
+    ? { phrase: createNarrationPhrase('endLinkLost'), remedy: 'heal' }
+    : findStalledDisk(run);
 }
 
 function findStalledDisk(run: RunView): DeadEnd | null {
@@ -91,10 +106,13 @@ function describeFinalState(run: RunView): Phrase {
   const leaders = candidates.filter((id) => world.node(id).belief.leader === id);
   const [node, other] = leaders;
   if (node === undefined) return createNarrationPhrase('endQuiet');
-  if (leaders.length > 2) return createNarrationPhrase('endQuietMany', { nodes: formatNameList(leaders) });
+  if (leaders.length > 2)
+    return createNarrationPhrase('endQuietMany', { nodes: formatNameList(leaders) });
   if (other !== undefined) return createNarrationPhrase('endQuietTwo', { node, other });
   const isEstablished = leaderships.some((seat) => seat.node === node);
-  return isEstablished ? explainWhyNodeLeads(run, 'endQuietLed', node) : createNarrationPhrase('endQuietBelieved', { node });
+  return isEstablished
+    ? explainWhyNodeLeads(run, 'endQuietLed', node)
+    : createNarrationPhrase('endQuietBelieved', { node });
 }
 
 function findStuckCluster(run: RunView): DeadEnd | null {
@@ -165,7 +183,9 @@ function findEndlessElection(run: RunView): DeadEnd | null {
   // Count only the attempts made since the last repair.
   const lastRepair = run.commands.findLast(
     ({ command, outcome }) =>
-      REPAIR_COMMANDS.has(command.do) && outcome?.effect !== 'missed' && (outcome?.event ?? event) < event,
+      REPAIR_COMMANDS.has(command.do) &&
+      outcome?.effect !== 'missed' &&
+      (outcome?.event ?? event) < event,
   );
   const from = Math.max(open.startEvent, lastRepair?.outcome?.event ?? 0);
   const { most, rounds, contested } = countAttempts(run, from, event);
@@ -174,9 +194,11 @@ function findEndlessElection(run: RunView): DeadEnd | null {
   // node.
   const count = byMajority ? rounds : most;
   if (count < DEAD_END_ATTEMPT_COUNT) return null;
-  if (hasCutLink(world)) return { phrase: createNarrationPhrase('endTriesCut', { count }), remedy: 'heal' };
+  if (hasCutLink(world))
+    return { phrase: createNarrationPhrase('endTriesCut', { count }), remedy: 'heal' };
   const { blocked } = getRunHistory(run).rules.after(event);
-  if (blocked.length > 0) return { phrase: createNarrationPhrase('endTriesBlocked', { count }), remedy: 'unblock' };
+  if (blocked.length > 0)
+    return { phrase: createNarrationPhrase('endTriesBlocked', { count }), remedy: 'unblock' };
   const disk = findStalledDisk(run);
   if (disk !== null) return disk;
   // Every attempt had several candidates, so the cause is randomness even if some nodes are down.
@@ -185,7 +207,8 @@ function findEndlessElection(run: RunView): DeadEnd | null {
   }
   const down = getDownCandidates(run);
   const node = findLastCrashedNode(run, down);
-  if (node === null) return { phrase: createNarrationPhrase('endTries', { count }), remedy: 'newSeed' };
+  if (node === null)
+    return { phrase: createNarrationPhrase('endTries', { count }), remedy: 'newSeed' };
   const sentence = createNarrationPhrase('endTriesDown', { count, missing: formatNameList(down) });
   return { phrase: sentence, remedy: 'restart', node };
 }

@@ -97,4 +97,7 @@ const runEndTemplates = {
   endedError: 'The run stopped because of a simulator error: {{detail}}',
 };
 
-export const deadEndTexts: { readonly [key: string]: string } = { ...deadEndTemplates, ...runEndTemplates };
+export const deadEndTexts: { readonly [key: string]: string } = {
+  ...deadEndTemplates,
+  ...runEndTemplates,
+};

@@ -75,7 +75,10 @@ const LEADERSHIP_LOSS_KEYS: Readonly<Record<LeadershipEndReason, string>> = {
  * Describes a group of facts that has no command. Returns null if the facts do not deserve a
  * caption.
  */
-export function describeElectionEvent(run: RunView, summary: FactSummary): KeyEventDescription | null {
+export function describeElectionEvent(
+  run: RunView,
+  summary: FactSummary,
+): KeyEventDescription | null {
   return (
     describeSecondLeader(run, summary) ??
     describeEstablishedLeader(run, summary) ??
@@ -98,7 +101,8 @@ function describeSecondLeader(run: RunView, summary: FactSummary): KeyEventDescr
   const sentence = describeLeaderConflict(run, until, 'takes');
   if (first === undefined || sentence === null) return null;
   const nodes = after.map((claim) => claim.node);
-  if (newClaims.length > 1 || after.length > 2) return createKeyEventDescription('twoLeaders', nodes, sentence);
+  if (newClaims.length > 1 || after.length > 2)
+    return createKeyEventDescription('twoLeaders', nodes, sentence);
   const other = nodes.find((node) => node !== first.node) ?? '';
   return createKeyEventDescription('twoLeaders', [first.node, other], sentence);
 }
@@ -108,17 +112,30 @@ function describeEstablishedLeader(run: RunView, summary: FactSummary): KeyEvent
   if (seat === undefined) return null;
   const { node, attempt } = seat;
   const total = run.world.candidates.length;
-  if (total === 1) return createKeyEventDescription('accepted', [node], createAttemptPhrase(run, 'alone', attempt, { node }));
+  if (total === 1)
+    return createKeyEventDescription(
+      'accepted',
+      [node],
+      createAttemptPhrase(run, 'alone', attempt, { node }),
+    );
   const other = summary.after.find((claim) => claim.node !== node)?.node;
   if (other === undefined) {
     const { leadsBy } = run.algorithm.presentation;
     if (leadsBy !== undefined) {
-      return createKeyEventDescription('accepted', [node], createNarrationPhrase('granted', { node, why: markAsTranslationKey(leadsBy) }));
+      return createKeyEventDescription(
+        'accepted',
+        [node],
+        createNarrationPhrase('granted', { node, why: markAsTranslationKey(leadsBy) }),
+      );
     }
     // No count here: the remaining nodes accept the leader while the caption is still shown.
     if (run.algorithm.leadershipRule === 'majority') {
       const key = areAllNodesVoters(run) ? 'acceptedByMajority' : 'acceptedByVoters';
-      return createKeyEventDescription('accepted', [node], createAttemptPhrase(run, key, attempt, { node }));
+      return createKeyEventDescription(
+        'accepted',
+        [node],
+        createAttemptPhrase(run, key, attempt, { node }),
+      );
     }
     const count = countFollowers(run, node, summary.until);
     return createKeyEventDescription(
@@ -129,7 +146,12 @@ function describeEstablishedLeader(run: RunView, summary: FactSummary): KeyEvent
   }
   const sentence = describeLeaderConflict(run, summary.until);
   if (sentence === null) return null;
-  return createKeyEventDescription('accepted', [node, other], sentence, KEY_EVENT_KINDS.twoLeaders.gravity);
+  return createKeyEventDescription(
+    'accepted',
+    [node, other],
+    sentence,
+    KEY_EVENT_KINDS.twoLeaders.gravity,
+  );
 }
 
 /** Counts the live candidates that believe in this leader, including the leader itself. */
@@ -150,23 +172,44 @@ function describeLeadershipLoss(run: RunView, summary: FactSummary): KeyEventDes
   const kind = why === 'leaseLost' ? 'leaseLost' : 'unseated';
   const reason = why === 'steppedDown' ? findStepDownReason(run, summary, node) : null;
   if (reason !== null) {
-    return createKeyEventDescription(kind, [node], createAttemptPhrase(run, 'stepsDownWhy', attempt, { node, why: reason }));
+    return createKeyEventDescription(
+      kind,
+      [node],
+      createAttemptPhrase(run, 'stepsDownWhy', attempt, { node, why: reason }),
+    );
   }
-  if (why === 'linksLost') return createKeyEventDescription(kind, [node], describeLostMajority(run, summary.until, seat));
-  return createKeyEventDescription(kind, [node], createAttemptPhrase(run, LEADERSHIP_LOSS_KEYS[why], attempt, { node }));
+  if (why === 'linksLost')
+    return createKeyEventDescription(kind, [node], describeLostMajority(run, summary.until, seat));
+  return createKeyEventDescription(
+    kind,
+    [node],
+    createAttemptPhrase(run, LEADERSHIP_LOSS_KEYS[why], attempt, { node }),
+  );
 }
 
 /** Describes a node that stops believing it is the leader after it has already lost leadership. */
-function describeStaleLeaderStepDown({ before, after, crashed }: FactSummary): KeyEventDescription | null {
+function describeStaleLeaderStepDown({
+  before,
+  after,
+  crashed,
+}: FactSummary): KeyEventDescription | null {
   const gone = before.find(
     ({ node }) => !crashed.includes(node) && after.every((one) => one.node !== node),
   );
   if (gone === undefined) return null;
-  return createKeyEventDescription('unseated', [gone.node], createNarrationPhrase('givesWay', { node: gone.node }));
+  return createKeyEventDescription(
+    'unseated',
+    [gone.node],
+    createNarrationPhrase('givesWay', { node: gone.node }),
+  );
 }
 
 /** A leader that loses its majority is unaware of it, and still believes it is the leader. */
-function describeLostMajority(run: RunView, events: number, { node, attempt }: LeadershipChange): Phrase {
+function describeLostMajority(
+  run: RunView,
+  events: number,
+  { node, attempt }: LeadershipChange,
+): Phrase {
   if (!areAllNodesVoters(run)) return createAttemptPhrase(run, 'lostVoters', attempt, { node });
   const total = run.world.candidates.length;
   const reached = getRunHistory(run).countReachable(node, events);
@@ -189,7 +232,11 @@ function describeNewClaim(run: RunView, summary: FactSummary): KeyEventDescripti
   const { node, attempt } = winner;
   const alone = countFollowers(run, node, summary.until) === 1;
   const key = alone ? 'takesLeadUnheard' : 'takesLead';
-  return createKeyEventDescription('ballotDecided', [node], createAttemptPhrase(run, key, attempt, { node }));
+  return createKeyEventDescription(
+    'ballotDecided',
+    [node],
+    createAttemptPhrase(run, key, attempt, { node }),
+  );
 }
 
 function describeAttempts(run: RunView, summary: FactSummary): KeyEventDescription | null {
@@ -199,7 +246,12 @@ function describeAttempts(run: RunView, summary: FactSummary): KeyEventDescripti
   const nodes = [...new Set(attempts.map(({ node }) => node))];
   const priority = isFirstAttempt(run, summary) ? FIRST_ATTEMPT_PRIORITY : 0;
   if (nodes.length > 1) {
-    return createKeyEventDescription('attempt', nodes, createNarrationPhrase('attemptMany', { nodes: formatNameList(nodes) }), priority);
+    return createKeyEventDescription(
+      'attempt',
+      nodes,
+      createNarrationPhrase('attemptMany', { nodes: formatNameList(nodes) }),
+      priority,
+    );
   }
   const { node } = last;
   const isAsking = run.algorithm.presentation.leadsBy !== undefined;
@@ -220,15 +272,26 @@ function isFirstAttempt(run: RunView, { event }: FactSummary): boolean {
   return open !== undefined && getRunHistory(run).attemptsIn(open.startEvent, event) === 0;
 }
 
-function describeResume(run: RunView, { resumed: nodes, attempts }: FactSummary): KeyEventDescription | null {
+function describeResume(
+  run: RunView,
+  { resumed: nodes, attempts }: FactSummary,
+): KeyEventDescription | null {
   const [node] = nodes;
   if (node === undefined) return null;
   if (nodes.length > 1) {
-    return createKeyEventDescription('resume', nodes, createNarrationPhrase('resumeMany', { nodes: formatNameList(nodes) }));
+    return createKeyEventDescription(
+      'resume',
+      nodes,
+      createNarrationPhrase('resumeMany', { nodes: formatNameList(nodes) }),
+    );
   }
   const opened = attempts.find((attempt) => attempt.node === node);
   if (opened !== undefined) {
-    return createKeyEventDescription('resume', nodes, createAttemptPhrase(run, 'resumeAttempt', opened.key, { node }));
+    return createKeyEventDescription(
+      'resume',
+      nodes,
+      createAttemptPhrase(run, 'resumeAttempt', opened.key, { node }),
+    );
   }
   return createKeyEventDescription('resume', nodes, createNarrationPhrase('resume', { node }));
 }
@@ -237,7 +300,15 @@ function opened({ election, event }: FactSummary): KeyEventDescription | null {
   if (election === null) return null;
   const { opener } = election;
   if (opener !== null) {
-    return createKeyEventDescription('electionOpened', [opener], createNarrationPhrase('openedBy', { node: opener }));
+    return createKeyEventDescription(
+      'electionOpened',
+      [opener],
+      createNarrationPhrase('openedBy', { node: opener }),
+    );
   }
-  return createKeyEventDescription('electionOpened', [], createNarrationPhrase(event === 0 ? 'openedAtStart' : 'opened'));
+  return createKeyEventDescription(
+    'electionOpened',
+    [],
+    createNarrationPhrase(event === 0 ? 'openedAtStart' : 'opened'),
+  );
 }

@@ -28,9 +28,13 @@ installHighlights(findHighlightEvent);
 
 /** Highlights are optional, except for the scenarios of complete algorithms and of workloads. */
 const isOptional = (id: string): boolean =>
-  algorithmRegistry.some((entry) => id.startsWith(`${entry.id}/`) && !isCompleteAlgorithm(entry.id));
+  algorithmRegistry.some(
+    (entry) => id.startsWith(`${entry.id}/`) && !isCompleteAlgorithm(entry.id),
+  );
 
-const all = (await loadScenarioLibrary()).filter(({ id, point }) => point !== '' || !isOptional(id));
+const all = (await loadScenarioLibrary()).filter(
+  ({ id, point }) => point !== '' || !isOptional(id),
+);
 
 /** How long to play a scenario that has no end time. Every highlight occurs before this. */
 const MAX_PLAY_MS = 15_000;
@@ -53,7 +57,8 @@ function playToHighlight(session: Session): number {
 /** Returns the playhead position after each move to the next or previous key event. */
 function collectStops(first: number, step: (events: number) => KeyEvent | null): readonly number[] {
   const places: number[] = [];
-  for (let keyEvent = step(first); keyEvent !== null; keyEvent = step(keyEvent.until)) places.push(keyEvent.until);
+  for (let keyEvent = step(first); keyEvent !== null; keyEvent = step(keyEvent.until))
+    places.push(keyEvent.until);
   return places;
 }
 
@@ -65,7 +70,8 @@ interface SceneSnapshot {
   readonly refusals: readonly number[];
 }
 
-const findSceneNode = ({ scene }: SceneSnapshot, id = '') => scene.nodes.find((node) => node.id === id);
+const findSceneNode = ({ scene }: SceneSnapshot, id = '') =>
+  scene.nodes.find((node) => node.id === id);
 
 /**
  * Returns true if the node is drawn with a crown, as the established leader or as a node that
@@ -94,7 +100,10 @@ const STATE_CLAIMS: readonly Claim[] = [
     /(?:[Bb]oth )?(n\d) and (n\d) (?:are acting as|both remain) coordinator/g,
     (snapshot, one, other) => isCrowned(snapshot, one) && isCrowned(snapshot, other),
   ],
-  [/(n\d) (?:has crashed|is down)/g, (snapshot, node) => findSceneNode(snapshot, node)?.up === false],
+  [
+    /(n\d) (?:has crashed|is down)/g,
+    (snapshot, node) => findSceneNode(snapshot, node)?.up === false,
+  ],
   [/(n\d) alone leads/g, (snapshot) => countCrowns(snapshot) === 1],
   [/(n\d) still believes (?:that it leads|it is the leader)/g, isCrowned],
   [
@@ -102,9 +111,18 @@ const STATE_CLAIMS: readonly Claim[] = [
     (snapshot, one, other) => isCrowned(snapshot, one) && isCrowned(snapshot, other),
   ],
   [/[Nn]obody leads|[Tt]here is no (?:leader|master)/g, (snapshot) => countCrowns(snapshot) === 0],
-  [/([a-z]\d)(?:, which)? is (?:dead|down)/g, (snapshot, node) => findSceneNode(snapshot, node)?.up === false],
-  [/(n\d) (?:is paused|sleeps)/g, (snapshot, node) => findSceneNode(snapshot, node)?.paused === true],
-  [/(n\d) follows (n\d)/g, (snapshot, node, leader) => findSceneNode(snapshot, node)?.belief === leader],
+  [
+    /([a-z]\d)(?:, which)? is (?:dead|down)/g,
+    (snapshot, node) => findSceneNode(snapshot, node)?.up === false,
+  ],
+  [
+    /(n\d) (?:is paused|sleeps)/g,
+    (snapshot, node) => findSceneNode(snapshot, node)?.paused === true,
+  ],
+  [
+    /(n\d) follows (n\d)/g,
+    (snapshot, node, leader) => findSceneNode(snapshot, node)?.belief === leader,
+  ],
   [/([a-z]\d)\b/g, (snapshot, node) => findSceneNode(snapshot, node) !== undefined],
 ];
 
@@ -135,18 +153,27 @@ function findFalseClaims(
 }
 
 /** Returns the claims that become false while the caption is still shown at Auto speed. */
-function findFalseClaimsWhileShown(session: Session, keyEvent: KeyEvent, text: string): readonly string[] {
+function findFalseClaimsWhileShown(
+  session: Session,
+  keyEvent: KeyEvent,
+  text: string,
+): readonly string[] {
   const later = session.facts.filter(({ event }) => event >= keyEvent.until);
   for (const { event, us } of later) {
     if (getPlaybackCaption(session, us, 'auto').beat?.event !== keyEvent.event) break;
     session.seekEvent(event + 1);
-    const wrong = findFalseClaims(text, { scene: buildFullScene(session), refusals: [] }, STATE_CLAIMS);
+    const wrong = findFalseClaims(
+      text,
+      { scene: buildFullScene(session), refusals: [] },
+      STATE_CLAIMS,
+    );
     if (wrong.length > 0) return wrong;
   }
   return [];
 }
 
-const buildFullScene = (session: Session): Scene => buildScene(session, createTestViewOptions({ messages: 'all' }));
+const buildFullScene = (session: Session): Scene =>
+  buildScene(session, createTestViewOptions({ messages: 'all' }));
 
 /** Captures the current scene and the rejections that the event sent or received. */
 function captureScene(session: Session, event: number): SceneSnapshot {
@@ -175,8 +202,8 @@ async function openScenario(id: string, change: Partial<Scenario> = {}): Promise
   return createSession({ ...scenario, ...change }, algorithm);
 }
 
-describe("highlights of library scenarios", () => {
-  it("defines a highlight for every scenario and for no unknown ones", () => {
+describe('highlights of library scenarios', () => {
+  it('defines a highlight for every scenario and for no unknown ones', () => {
     const ids = all.map(({ id }) => id);
     const owners = [...new Set(ids.map((id) => id.slice(0, id.indexOf('/'))))];
     const highlightIds = owners.flatMap((owner) =>
@@ -190,13 +217,18 @@ describe("highlights of library scenarios", () => {
     const event = playToHighlight(session);
     expect(event).toBeGreaterThanOrEqual(0);
 
-    const keyEvent = getKeyEvents(session).all.find(({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY);
+    const keyEvent = getKeyEvents(session).all.find(
+      ({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY,
+    );
     expect(keyEvent).toBeDefined();
     const { us, until } = keyEvent!;
     expect(event).toBeLessThan(until);
     session.seekEvent(until);
     const { phrase } = getPlaybackCaption(session, us, 'auto');
-    const text = formatPhrase(phrase, createTestTranslator(session.algorithm.presentation.texts.en));
+    const text = formatPhrase(
+      phrase,
+      createTestTranslator(session.algorithm.presentation.texts.en),
+    );
     expect(text).toBe(session.scenario.point?.say);
     expect(findFalseClaims(text, captureScene(session, event))).toEqual([]);
 
@@ -206,12 +238,14 @@ describe("highlights of library scenarios", () => {
     const keyEvents = getKeyEvents(session);
     expect(highlightHooks.getPhrase?.(session, until)).toEqual(phrase);
     expect(collectStops(0, (events) => keyEvents.next(events))).toContain(until);
-    expect(collectStops(session.trace.length + 1, (events) => keyEvents.previous(events))).toContain(until);
+    expect(
+      collectStops(session.trace.length + 1, (events) => keyEvents.previous(events)),
+    ).toContain(until);
   });
 });
 
-describe("a highlight", () => {
-  it("does not carry over to the next scenario opened in the session", async () => {
+describe('a highlight', () => {
+  it('does not carry over to the next scenario opened in the session', async () => {
     const session = await openScenario('bully/short-wait');
     const event = playToHighlight(session);
     expect(highlightHooks.findReached?.(session, 0, Infinity)).toBeGreaterThan(event);
@@ -221,7 +255,7 @@ describe("a highlight", () => {
     expect(highlightHooks.findReached?.(session, 0, Infinity)).toBeNull();
   });
 
-  it("is shown in full despite conflicting leaders and a short length limit", async () => {
+  it('is shown in full despite conflicting leaders and a short length limit', async () => {
     const session = await openScenario('bully/original-split');
     session.seekEvent(playToHighlight(session) + 1);
     const words = createTestTranslator(session.algorithm.presentation.texts.en);
@@ -232,21 +266,25 @@ describe("a highlight", () => {
   });
 });
 
-describe("the highlight checks", () => {
-  it("detect a highlight that never happens", async () => {
+describe('the highlight checks', () => {
+  it('detect a highlight that never happens', async () => {
     const faultFree = await openScenario('raft/old-leader', { commands: [] });
     expect(playToHighlight(faultFree)).toBe(-1);
   });
 
-  it("detect a claim that becomes false while it is shown", async () => {
+  it('detect a claim that becomes false while it is shown', async () => {
     const session = await openScenario('bully/short-wait');
     playToHighlight(session);
     session.computeTo(FOLLOW_UP_US, Infinity);
-    const keyEvent = getKeyEvents(session).all.find(({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY);
-    expect(findFalseClaimsWhileShown(session, keyEvent!, 'n3 and n4 both lead')).toEqual(['n3 and n4 both lead']);
+    const keyEvent = getKeyEvents(session).all.find(
+      ({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY,
+    );
+    expect(findFalseClaimsWhileShown(session, keyEvent!, 'n3 and n4 both lead')).toEqual([
+      'n3 and n4 both lead',
+    ]);
   });
 
-  it("reject a false example of every claim", async () => {
+  it('reject a false example of every claim', async () => {
     const session = await openScenario('bully/slow-answer');
     const event = playToHighlight(session);
     session.seekEvent(event + 1);
@@ -270,30 +308,39 @@ describe("the highlight checks", () => {
       'n1 takes the lead',
       'n1 turns to n2',
     ];
-    expect(wrong.filter((sentence) => findFalseClaims(sentence, snapshot).length === 0)).toEqual([]);
+    expect(wrong.filter((sentence) => findFalseClaims(sentence, snapshot).length === 0)).toEqual(
+      [],
+    );
     // The claim that two leaders overlap is false only in another run.
     expect(wrong).toHaveLength(STATE_CLAIMS.length + EVENT_CLAIMS.length - 1);
     const alone = await openScenario('bully/leader-crashes');
     const won = playToHighlight(alone);
     alone.seekEvent(won + 1);
-    expect(findFalseClaims('takes over before n5 has stepped down', captureScene(alone, won))).toHaveLength(1);
+    expect(
+      findFalseClaims('takes over before n5 has stepped down', captureScene(alone, won)),
+    ).toHaveLength(1);
     expect(findFalseClaims('n3 and n4 both lead, and n5 is dead', snapshot)).toEqual([]);
   });
 });
 
-describe("after a manual command", () => {
+describe('after a manual command', () => {
   it("the highlight stays a key event but uses the event's own sentence", async () => {
     const session = await openScenario('payments/fenced-bank');
     session.seekUs(900_000);
     session.act({ do: 'crash', node: 'u1' });
     const event = playToHighlight(session);
-    const keyEvent = getKeyEvents(session).all.find((one) => one.event <= event && event < one.until);
+    const keyEvent = getKeyEvents(session).all.find(
+      (one) => one.event <= event && event < one.until,
+    );
     expect(keyEvent?.phrase.key).not.toBe(HIGHLIGHT_PHRASE_KEY);
-    const text = formatPhrase(keyEvent!.phrase, createTestTranslator(session.algorithm.presentation.texts.en));
+    const text = formatPhrase(
+      keyEvent!.phrase,
+      createTestTranslator(session.algorithm.presentation.texts.en),
+    );
     expect(text).toContain('rejects the Charge from n1');
   });
 
-  it("a later command replaces the highlight in the caption", async () => {
+  it('a later command replaces the highlight in the caption', async () => {
     const session = await openScenario('payments/fenced-bank');
     session.seekEvent(playToHighlight(session) + 1);
     const { us } = session.playhead;

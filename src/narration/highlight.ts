@@ -24,10 +24,15 @@ function wasChangedByUser({ commands }: RunView, event: number): boolean {
  * Creates the highlight's key event, either standalone or as a replacement for `host`, the key
  * event that contains it.
  */
-function createHighlightKeyEvent(run: RunView, event: number, host: KeyEvent | undefined): KeyEvent {
+function createHighlightKeyEvent(
+  run: RunView,
+  event: number,
+  host: KeyEvent | undefined,
+): KeyEvent {
   const { trace, world, scenario } = run;
   const say = wasChangedByUser(run, event) ? undefined : scenario.point?.say;
-  const sentence: Phrase | null = say === undefined ? null : { key: HIGHLIGHT_PHRASE_KEY, values: { say } };
+  const sentence: Phrase | null =
+    say === undefined ? null : { key: HIGHLIGHT_PHRASE_KEY, values: { say } };
   const { gravity } = KEY_EVENT_KINDS.point;
   if (host !== undefined) {
     return { ...host, phrase: sentence ?? host.phrase, gravity: Math.max(host.gravity, gravity) };
@@ -61,13 +66,16 @@ interface HighlightCache {
  */
 export function installHighlights(findHighlightEvent: (run: RunView) => number): void {
   highlightHooks.getPhrase = (run, events) =>
-    getKeyEvents(run).all.find(({ until, phrase }) => until === events && phrase.key === HIGHLIGHT_PHRASE_KEY)?.phrase;
+    getKeyEvents(run).all.find(
+      ({ until, phrase }) => until === events && phrase.key === HIGHLIGHT_PHRASE_KEY,
+    )?.phrase;
   const caches = new WeakMap<RunView, HighlightCache>();
   highlightHooks.findReached = (run, from, to) => {
     // Getting the key events also refreshes the cached highlight.
     if (getKeyEvents(run).all.length === 0) return null;
     const beat = caches.get(run)?.beat;
-    const isReached = beat?.phrase.key === HIGHLIGHT_PHRASE_KEY && beat.until > from && beat.until <= to;
+    const isReached =
+      beat?.phrase.key === HIGHLIGHT_PHRASE_KEY && beat.until > from && beat.until <= to;
     return isReached ? beat.until : null;
   };
   highlightHooks.mark = (run, among) => {
@@ -86,7 +94,8 @@ export function installHighlights(findHighlightEvent: (run: RunView) => number):
       (beat) => beat.kind !== 'broken' && beat.event <= event && event < beat.until,
     );
     const host = among[at];
-    const beat = isSame && cached.host === host ? cached.beat : createHighlightKeyEvent(run, event, host);
+    const beat =
+      isSame && cached.host === host ? cached.beat : createHighlightKeyEvent(run, event, host);
     const next = among.findIndex((one) => one.event > event);
     const insertAt = next < 0 ? among.length : next;
     const beats = host === undefined ? among.toSpliced(insertAt, 0, beat) : among.with(at, beat);

@@ -12,7 +12,11 @@ export interface EventSymbolStyle {
    * on color alone.
    */
   readonly path: string;
-  readonly paint: { readonly fill?: SymbolColor; readonly stroke?: SymbolColor; readonly width?: number };
+  readonly paint: {
+    readonly fill?: SymbolColor;
+    readonly stroke?: SymbolColor;
+    readonly width?: number;
+  };
   /** Label used when listing the events at one position of the leader bar. */
   readonly name: string;
   /**
@@ -80,7 +84,8 @@ const SYMBOL_DEFINITIONS = {
 
 export type EventSymbol = keyof typeof SYMBOL_DEFINITIONS;
 
-export const EVENT_SYMBOL_STYLES: Readonly<Record<EventSymbol, EventSymbolStyle>> = SYMBOL_DEFINITIONS;
+export const EVENT_SYMBOL_STYLES: Readonly<Record<EventSymbol, EventSymbolStyle>> =
+  SYMBOL_DEFINITIONS;
 
 export const EVENT_SYMBOLS_BY_SEVERITY = Object.keys(EVENT_SYMBOL_STYLES) as readonly EventSymbol[];
 

@@ -30,7 +30,8 @@ const FACT_MATCHERS: { readonly [kind in KeyEventKind]?: FactMatcher } = {
   attempt: (fact, node) => fact.fact === 'attempt' && isAboutNode(fact, node),
   ballotDecided: isLeaderClaim,
   accepted: isLeaderClaim,
-  unseated: (fact, node) => fact.fact === 'belief' && fact.leader !== fact.node && isAboutNode(fact, node),
+  unseated: (fact, node) =>
+    fact.fact === 'belief' && fact.leader !== fact.node && isAboutNode(fact, node),
   leaseLost: (fact, node) => fact.fact === 'unseated' && isAboutNode(fact, node),
   electionOpened: (fact, node) => fact.fact === 'belief' && isAboutNode(fact, node),
 };
@@ -43,7 +44,8 @@ export function getKeyEventCaption(run: RunView, keyEvent: KeyEvent): KeyEventCa
   const caption = buildCaption(run, keyEvent);
   // The result of an action is known only after the next event, so do not cache the caption before
   // then.
-  if (keyEvent.kind !== 'act' || run.trace.length > keyEvent.event + 1) captionCache.set(keyEvent, caption);
+  if (keyEvent.kind !== 'act' || run.trace.length > keyEvent.event + 1)
+    captionCache.set(keyEvent, caption);
   return caption;
 }
 

@@ -15,7 +15,8 @@ import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
 
 const translate = createTestTranslator(raft.presentation.texts.en);
-const formatKeyEvent = (keyEvent: KeyEvent | null): string => (keyEvent === null ? '' : formatPhrase(keyEvent.phrase, translate));
+const formatKeyEvent = (keyEvent: KeyEvent | null): string =>
+  keyEvent === null ? '' : formatPhrase(keyEvent.phrase, translate);
 
 function createRun(commands: readonly Command[], seed = '1', untilMs = 3000): RecordedRun {
   return new RecordedRun(createTestScenario(raft, { seed, commands, untilMs }), raft);
@@ -29,12 +30,14 @@ const FAULT_COMMANDS: readonly Command[] = [
   { atMs: 2500, do: 'pause', node: 'leader', forMs: 200 },
 ];
 
-describe("key events", () => {
-  it("combines a command and its immediate effects into one key event", () => {
+describe('key events', () => {
+  it('combines a command and its immediate effects into one key event', () => {
     const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }]).runUntil(1e6);
     const at = getKeyEvents(run).all.filter(({ us }) => us === 1e6);
     expect(at.map(({ kind, node }) => [kind, node])).toEqual([['crash', run.reigns[0]?.leader]]);
-    expect(formatKeyEvent(at[0] ?? null)).toBe(`${run.reigns[0]?.leader}, the leader for term 1, crashes.`);
+    expect(formatKeyEvent(at[0] ?? null)).toBe(
+      `${run.reigns[0]?.leader}, the leader for term 1, crashes.`,
+    );
     const facts = run.facts.filter(({ us }) => us === 1e6).map(({ fact }) => fact);
     expect(facts).toEqual(['crashed', 'command', 'unseated']);
   });
@@ -46,7 +49,7 @@ describe("key events", () => {
     expect(run.trace.kind((keyEvent?.event ?? 0) + 1)).toBe('restart');
   });
 
-  it("keeps two commands with the same timestamp separate", () => {
+  it('keeps two commands with the same timestamp separate', () => {
     const run = createRun([
       { atMs: 1000, do: 'crash', node: 'leader' },
       { atMs: 1000, do: 'crash', node: 'any' },
@@ -58,7 +61,7 @@ describe("key events", () => {
     );
   });
 
-  it("names the sides of a partition and the leader that lost its majority", () => {
+  it('names the sides of a partition and the leader that lost its majority', () => {
     const run = createRun([{ atMs: 1000, do: 'partition', groups: [['leader', 'any'], ['rest']] }]);
     const keyEvent = getKeyEvents(run.runUntil(1e6)).all.at(-1) ?? null;
     const leader = run.reigns[0]?.leader ?? '';
@@ -68,7 +71,7 @@ describe("key events", () => {
     expect(formatKeyEvent(keyEvent)).toContain(`[${one}] and [${other}]`);
   });
 
-  it("reports each stage of an election: opened, attempted, decided, accepted", () => {
+  it('reports each stage of an election: opened, attempted, decided, accepted', () => {
     const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }]).runUntil(1.6e6);
     const kinds = getKeyEvents(run).all.map(({ kind }) => kind);
     expect(kinds.slice(0, 4)).toEqual(['electionOpened', 'attempt', 'ballotDecided', 'accepted']);
@@ -80,7 +83,7 @@ describe("key events", () => {
     );
   });
 
-  it("reports two leaders, and mentions the stale one when the new one is accepted", () => {
+  it('reports two leaders, and mentions the stale one when the new one is accepted', () => {
     let seen = 0;
     for (let seed = 1; seed <= 5; seed++) {
       const run = createRun(
@@ -109,21 +112,23 @@ describe("key events", () => {
     );
   });
 
-  it("reports a skipped command with the reason", () => {
+  it('reports a skipped command with the reason', () => {
     const run = createRun([{ atMs: 10, do: 'crash', node: 'leader' }]).runUntil(2e4);
     const keyEvent = getKeyEvents(run).all.at(-1) ?? null;
     expect(keyEvent?.kind).toBe('missed');
     expect(formatKeyEvent(keyEvent)).toBe('The action had no effect because there is no leader.');
   });
 
-  it("reports the end of a timed pause", () => {
-    const run = createRun([{ atMs: 1000, do: 'pause', node: 'follower', forMs: 400 }]).runUntil(1.4e6);
+  it('reports the end of a timed pause', () => {
+    const run = createRun([{ atMs: 1000, do: 'pause', node: 'follower', forMs: 400 }]).runUntil(
+      1.4e6,
+    );
     const keyEvent = getKeyEvents(run).all.find(({ us }) => us === 1.4e6) ?? null;
     expect(keyEvent?.kind).toBe('resume');
     expect(formatKeyEvent(keyEvent)).toMatch(/^n\d resumes/);
   });
 
-  it("orders key events without overlap", () => {
+  it('orders key events without overlap', () => {
     const { all } = getKeyEvents(createRun(FAULT_COMMANDS).runUntil(3e6));
     expect(all.length).toBeGreaterThan(12);
     for (const [i, keyEvent] of all.entries()) {
@@ -132,17 +137,19 @@ describe("key events", () => {
     }
   });
 
-  it("gives the same result whether queried after every event or once at the end", () => {
+  it('gives the same result whether queried after every event or once at the end', () => {
     for (const algorithm of [raft, toyAlgorithm]) {
       const scenario = createTestScenario(algorithm, { commands: FAULT_COMMANDS, untilMs: 3000 });
-      const watched = new RecordedRun(scenario, algorithm, (_step, run) => getKeyEvents(run)).runUntil(3e6);
+      const watched = new RecordedRun(scenario, algorithm, (_step, run) =>
+        getKeyEvents(run),
+      ).runUntil(3e6);
       const once = new RecordedRun(scenario, algorithm).runUntil(3e6);
       expect(getKeyEvents(watched).all).toEqual(getKeyEvents(once).all);
       expect(getKeyEvents(watched).all).toBe(getKeyEvents(watched).all);
     }
   });
 
-  it("rebuilds the list after a fork", () => {
+  it('rebuilds the list after a fork', () => {
     const run = createRun(FAULT_COMMANDS).runUntil(1.3e6);
     const before = getKeyEvents(run);
     expect(before.all.some(({ kind }) => kind === 'partition')).toBe(true);
@@ -155,10 +162,13 @@ describe("key events", () => {
     expect(getKeyEvents(run).all.some(({ kind }) => kind === 'crash')).toBe(true);
   });
 
-  it("reports a property violation at its time, and removes it when the violation is withdrawn", () => {
+  it('reports a property violation at its time, and removes it when the violation is withdrawn', () => {
     const run = createRun(FAULT_COMMANDS).runUntil(1e6);
     const event = run.trace.countAt(8e5);
-    run.broken = [createPropertyResult('M1', 'bug', event, 8e5), createPropertyResult('M2', 'lesson', event, 8e5)];
+    run.broken = [
+      createPropertyResult('M1', 'bug', event, 8e5),
+      createPropertyResult('M2', 'lesson', event, 8e5),
+    ];
     run.runUntil(1.1e6);
     const broken = getKeyEvents(run).all.filter(({ kind }) => kind === 'broken');
     expect(broken.map(formatKeyEvent)).toEqual([
@@ -171,18 +181,18 @@ describe("key events", () => {
     expect(getKeyEvents(run).all.some(({ kind }) => kind === 'broken')).toBe(false);
   });
 
-  it("reports the end of the run last", () => {
+  it('reports the end of the run last', () => {
     const run = createRun(FAULT_COMMANDS).runUntil(9e6);
     const last = getKeyEvents(run).all.at(-1);
     expect([last?.kind, last?.us, last?.until]).toEqual(['ended', 3e6, run.trace.length]);
   });
 });
 
-describe("navigating by key event", () => {
+describe('navigating by key event', () => {
   const run = createRun(FAULT_COMMANDS).runUntil(3e6);
   const keyEvents = getKeyEvents(run);
 
-  it("visits each key event once, both forward and backward", () => {
+  it('visits each key event once, both forward and backward', () => {
     const stops: number[] = [];
     for (let at = 0; ;) {
       const next = keyEvents.next(at);
@@ -201,7 +211,7 @@ describe("navigating by key event", () => {
     expect(back.reverse()).toEqual(stops.slice(0, -1));
   });
 
-  it("finds the next established leader", () => {
+  it('finds the next established leader', () => {
     for (const period of run.reigns) {
       expect(keyEvents.nextLeaderEstablished(period.fromEvent)?.us).toBe(period.fromUs);
     }
@@ -209,8 +219,8 @@ describe("navigating by key event", () => {
   });
 });
 
-describe("key event symbols", () => {
-  it("always shows faults and elections, but not individual attempts", () => {
+describe('key event symbols', () => {
+  it('always shows faults and elections, but not individual attempts', () => {
     const { all } = getKeyEvents(createRun(FAULT_COMMANDS).runUntil(3e6));
     const always = all.filter(isSymbolAlwaysShown).map(({ kind }) => kind);
     expect(always).toEqual(
@@ -220,7 +230,12 @@ describe("key event symbols", () => {
   });
 });
 
-function createPropertyResult(id: string, verdict: 'bug' | 'lesson', event: number, us: number): PropertyResult {
+function createPropertyResult(
+  id: string,
+  verdict: 'bug' | 'lesson',
+  event: number,
+  us: number,
+): PropertyResult {
   const violation = { event, us, why: 'two leaders in term 3', nodes: ['n1', 'n2'] };
   const emptyTexts = { claim: '', assumes: '', unmet: '', why: '' };
   return { id, verdict, kind: 'MUST', assumed: true, breach: violation, ...emptyTexts };

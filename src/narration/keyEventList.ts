@@ -115,12 +115,21 @@ export class KeyEventList {
     for (let i = countAtMost(this.markedUs, toUs) - 1; i >= 0; i--) {
       const keyEvent = this.marked[i] as KeyEvent;
       if (keyEvent.us <= fromUs) break;
-      if (keyEvent.gravity < minPriority || (minPriority > 0 && keyEvent.gravity === KEY_EVENT_KINDS.point.gravity)) continue;
+      if (
+        keyEvent.gravity < minPriority ||
+        (minPriority > 0 && keyEvent.gravity === KEY_EVENT_KINDS.point.gravity)
+      )
+        continue;
       if (best === null || keyEvent.gravity > best.gravity) best = keyEvent;
       // A repair hides all earlier key events, even a split brain, whose stated cause may no longer
       // exist.
-      if (KEY_EVENT_KINDS[keyEvent.kind].isClusterChange && KEY_EVENT_KINDS[keyEvent.kind].sign === 'mend') break;
-      if (KEY_EVENT_KINDS[keyEvent.kind].isClusterChange) minPriority = KEY_EVENT_KINDS.twoLeaders.gravity;
+      if (
+        KEY_EVENT_KINDS[keyEvent.kind].isClusterChange &&
+        KEY_EVENT_KINDS[keyEvent.kind].sign === 'mend'
+      )
+        break;
+      if (KEY_EVENT_KINDS[keyEvent.kind].isClusterChange)
+        minPriority = KEY_EVENT_KINDS.twoLeaders.gravity;
     }
     return best;
   }
@@ -201,7 +210,10 @@ export class KeyEventList {
     const until = group.last + 1;
     const summary = summarizeFacts(run, group.event, until, group.facts, group.election);
     const { command } = summary;
-    const description = command === null ? describeElectionEvent(run, summary) : describeCommand(run, command, summary);
+    const description =
+      command === null
+        ? describeElectionEvent(run, summary)
+        : describeCommand(run, command, summary);
     return description === null ? null : keyEvent(description, group.event, until, group.us);
   }
 
@@ -218,7 +230,9 @@ export class KeyEventList {
       .join();
     if (key === this.extraKey) return false;
     this.extraKey = key;
-    this.extra = [...violated.map(createViolationKeyEvent), ...createEndKeyEvents(run)].sort((a, b) => a.event - b.event);
+    this.extra = [...violated.map(createViolationKeyEvent), ...createEndKeyEvents(run)].sort(
+      (a, b) => a.event - b.event,
+    );
     return true;
   }
 
@@ -228,7 +242,12 @@ export class KeyEventList {
   }
 }
 
-function keyEvent(description: KeyEventDescription, event: number, until: number, us: Micros): KeyEvent {
+function keyEvent(
+  description: KeyEventDescription,
+  event: number,
+  until: number,
+  us: Micros,
+): KeyEvent {
   const node = description.nodes.length === 1 ? (description.nodes[0] ?? null) : null;
   return { ...description, event, until, us, node };
 }
@@ -249,7 +268,11 @@ function createViolationKeyEvent({ id, verdict, breach }: PropertyResult): KeyEv
   const { event, us, why, nodes } = breach as NonNullable<typeof breach>;
   const isExpected = verdict === 'lesson';
   const values = { id, why: why.replace(/\.$/, '') };
-  const description = createKeyEventDescription('broken', nodes, createNarrationPhrase(isExpected ? 'brokenLesson' : 'broken', values));
+  const description = createKeyEventDescription(
+    'broken',
+    nodes,
+    createNarrationPhrase(isExpected ? 'brokenLesson' : 'broken', values),
+  );
   const gravity = isExpected ? KEY_EVENT_KINDS.accepted.gravity + 5 : description.gravity;
   return keyEvent({ ...description, gravity }, event, event + 1, us);
 }
@@ -258,7 +281,11 @@ function createEndKeyEvents(run: RunView): readonly KeyEvent[] {
   const { ended, trace } = run;
   if (ended === null) return [];
   const key = `ended${ended.reason[0]?.toUpperCase() ?? ''}${ended.reason.slice(1)}`;
-  const description = createKeyEventDescription('ended', [], createNarrationPhrase(key, { detail: ended.detail }));
+  const description = createKeyEventDescription(
+    'ended',
+    [],
+    createNarrationPhrase(key, { detail: ended.detail }),
+  );
   return [keyEvent(description, trace.length, trace.length, ended.us)];
 }
 
@@ -272,7 +299,9 @@ export function getKeyEvents(run: RunView): KeyEventList {
   getRunHistory(run);
   let keyEvents = keyEventListCache.get(run);
   const isStale =
-    keyEvents === undefined || keyEvents.revision !== run.revision || keyEvents.length > run.facts.length;
+    keyEvents === undefined ||
+    keyEvents.revision !== run.revision ||
+    keyEvents.length > run.facts.length;
   if (keyEvents === undefined || isStale) {
     keyEvents = new KeyEventList(run, run.revision);
     keyEventListCache.set(run, keyEvents);

@@ -25,33 +25,38 @@ function createRun(
 
 function formatConflict(run: RecordedRun, events = run.trace.length): string {
   const sentence = describeLeaderConflict(run, events);
-  return sentence === null ? '' : formatPhrase(sentence, createTestTranslator(run.algorithm.presentation.texts.en));
+  return sentence === null
+    ? ''
+    : formatPhrase(sentence, createTestTranslator(run.algorithm.presentation.texts.en));
 }
 
 const SPLIT: Command = { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] };
 
-describe("conflicting leaders in Raft", () => {
+describe('conflicting leaders in Raft', () => {
   const run = createRun(raft, [SPLIT, { atMs: 3000, do: 'heal' }], { seed: '2' }).runUntil(2.9e6);
   const [old, fresh] = run.reigns;
   const term = String(fresh?.attempt);
 
-  it("names the term that the stale leader has not seen because of the partition", () => {
+  it('names the term that the stale leader has not seen because of the partition', () => {
     expect(formatConflict(run)).toBe(
       `${fresh?.leader} is the leader for term ${term}, but ${old?.leader} believes it is still the leader. ${old?.leader} has not seen term ${term} because of the partition.`,
     );
   });
 
-  it("reports the conflict during playback, as a key event and as the cluster state", () => {
+  it('reports the conflict during playback, as a key event and as the cluster state', () => {
     const us = fresh?.fromUs ?? 0;
     const keyEvent = getPlaybackCaption(run, us, 50).beat;
     expect(keyEvent?.nodes).toEqual([fresh?.leader, old?.leader]);
     expect(keyEvent?.gravity).toBeGreaterThanOrEqual(90);
     expect(getPlaybackCaption(run, us + 400_000, 50).beat).toBeNull();
-    const between = formatPhrase(getPlaybackCaption(run, us + 400_000, 50).phrase, createTestTranslator(raft.presentation.texts.en));
+    const between = formatPhrase(
+      getPlaybackCaption(run, us + 400_000, 50).phrase,
+      createTestTranslator(raft.presentation.texts.en),
+    );
     expect(between).toBe(formatConflict(run));
   });
 
-  it("gives the same text live and afterward", () => {
+  it('gives the same text live and afterward', () => {
     const live: string[] = [];
     const growing = createRun(raft, [SPLIT], { seed: '2' });
     for (let us = 0; us <= 2.9e6; us += 41_003) live.push(formatConflict(growing.runUntil(us)));
@@ -61,15 +66,19 @@ describe("conflicting leaders in Raft", () => {
     expect(live.filter((text) => text !== '').length).toBeGreaterThan(10);
   });
 
-  it("reports no conflict once the stale leader has stepped down", () => {
-    const healed = createRun(raft, [SPLIT, { atMs: 3000, do: 'heal' }], { seed: '2' }).runUntil(4e6);
+  it('reports no conflict once the stale leader has stepped down', () => {
+    const healed = createRun(raft, [SPLIT, { atMs: 3000, do: 'heal' }], { seed: '2' }).runUntil(
+      4e6,
+    );
     expect(describeLeaderConflict(healed, healed.trace.length)).toBeNull();
     expect(describeLeaderConflictBriefly(healed, healed.trace.length)).toBeNull();
-    const [stepDown] = getKeyEvents(healed).all.filter(({ us, kind }) => us > 3e6 && kind === 'unseated');
+    const [stepDown] = getKeyEvents(healed).all.filter(
+      ({ us, kind }) => us > 3e6 && kind === 'unseated',
+    );
     expect(stepDown?.node).toBe(old?.leader);
   });
 
-  it("reports a paused stale leader, and no lasting conflict after a one-way cut", () => {
+  it('reports a paused stale leader, and no lasting conflict after a one-way cut', () => {
     const oneWay = createRun(raft, [{ atMs: 1000, do: 'pause', node: 'leader' }], { seed: '2' });
     expect(formatConflict(oneWay.runUntil(2e6))).toMatch(
       /believes it is still the leader\. n\d is paused and has not/,
@@ -86,11 +95,11 @@ describe("conflicting leaders in Raft", () => {
   });
 });
 
-describe("conflicting leaders in Bully", () => {
+describe('conflicting leaders in Bully', () => {
   const preset = getAlgorithmPresets(bully).find(({ id }) => id === 'two-leaders');
   const scenario = preset?.scenario as unknown as Scenario;
 
-  it("blames the partition, then the missing notification after it heals", () => {
+  it('blames the partition, then the missing notification after it heals', () => {
     const run = new RecordedRun(scenario, bully);
     const heal = scenario.commands?.find((command) => command.do === 'heal');
     const healUs = Number(heal?.atMs) * 1000;

@@ -39,12 +39,17 @@ interface ConflictPair {
 
 function orderClaims(run: RunView, [first, second]: readonly LeaderClaim[]): ConflictPair | null {
   if (first === undefined || second === undefined) return null;
-  const isNumbered = getAttemptLabelKey(run) !== null && first.attempt !== null && second.attempt !== null;
+  const isNumbered =
+    getAttemptLabelKey(run) !== null && first.attempt !== null && second.attempt !== null;
   const firstIsAhead = isNumbered && (first.attempt ?? 0) > (second.attempt ?? 0);
   return firstIsAhead ? { ahead: first, behind: second } : { ahead: second, behind: first };
 }
 
-function findConflictReason(run: RunView, { ahead, behind }: ConflictPair, events: number): ConflictReason {
+function findConflictReason(
+  run: RunView,
+  { ahead, behind }: ConflictPair,
+  events: number,
+): ConflictReason {
   const history = getRunHistory(run);
   const propagation = getClaimPropagation(run, ahead, getAttemptLabelKey(run) !== null);
   const isPaused = history.node(behind.node).paused.after(events);
@@ -71,7 +76,8 @@ export function isSplitBrain(run: RunView, seats: readonly Pick<Leadership, 'att
   const { leadershipRule } = run.algorithm;
   const attempts = new Set(seats.map(({ attempt }) => attempt));
   return (
-    seats.length > 1 && (leadershipRule === 'component' || (leadershipRule === 'majority' && attempts.size === 1))
+    seats.length > 1 &&
+    (leadershipRule === 'component' || (leadershipRule === 'majority' && attempts.size === 1))
   );
 }
 
@@ -80,7 +86,11 @@ export function isSplitBrain(run: RunView, seats: readonly Pick<Leadership, 'att
  * there are fewer than two. By default, `opening` depends on whether the newer leader is
  * established.
  */
-export function describeLeaderConflict(run: RunView, events: number, opening?: LeaderConflictOpening): Phrase | null {
+export function describeLeaderConflict(
+  run: RunView,
+  events: number,
+  opening?: LeaderConflictOpening,
+): Phrase | null {
   const history = getRunHistory(run);
   const believers = history.believers.after(events);
   if (believers.length > 2) {
@@ -92,7 +102,8 @@ export function describeLeaderConflict(run: RunView, events: number, opening?: L
   if (pair === null) return null;
   const { ahead, behind } = pair;
   const seats = history.seats.after(events);
-  const holdsLeadership = (one: LeaderClaim): boolean => seats.some(({ node }) => node === one.node);
+  const holdsLeadership = (one: LeaderClaim): boolean =>
+    seats.some(({ node }) => node === one.node);
   const isEstablished = holdsLeadership(ahead);
   const values = { node: ahead.node, other: behind.node };
   if (isEstablished && holdsLeadership(behind) && isSplitBrain(run, seats)) {
@@ -119,7 +130,9 @@ export function describeLeaderConflictBriefly(run: RunView, events: number): Phr
   const [first, second] = believers;
   if (first === undefined || second === undefined) return null;
   if (believers.length > 2) {
-    return createNarrationPhrase('manyLeaders', { nodes: formatNameList(believers.map(({ node }) => node)) });
+    return createNarrationPhrase('manyLeaders', {
+      nodes: formatNameList(believers.map(({ node }) => node)),
+    });
   }
   return createNarrationPhrase('rivalsBrief', { node: first.node, other: second.node });
 }

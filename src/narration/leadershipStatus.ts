@@ -12,14 +12,22 @@ import { NARRATION_NAMESPACE, createNarrationPhrase, markAsTranslationKey } from
 
 /** Describes the state of the cluster at the playhead, including the reason for it. */
 export function explainLeadershipStatus(run: RunView): Phrase {
-  return describeLeadershipObstacle(run) ?? explainSoleLeader(run) ?? withWinReason(run, describeClusterState(run, run.playhead.us));
+  return (
+    describeLeadershipObstacle(run) ??
+    explainSoleLeader(run) ??
+    withWinReason(run, describeClusterState(run, run.playhead.us))
+  );
 }
 
 /** Adds the reason why a node won to a phrase that announces its election. */
 function withWinReason(run: RunView, state: Phrase): Phrase {
   const isElected = state.key.startsWith(`${NARRATION_NAMESPACE}:stateElected`);
-  const sentence = isElected ? explainWhyNodeLeads(run, 'hasWon', String(state.values?.['node'])) : state;
-  return sentence.values?.['why'] === markAsTranslationKey(`${NARRATION_NAMESPACE}:whyFromStart`) ? state : sentence;
+  const sentence = isElected
+    ? explainWhyNodeLeads(run, 'hasWon', String(state.values?.['node']))
+    : state;
+  return sentence.values?.['why'] === markAsTranslationKey(`${NARRATION_NAMESPACE}:whyFromStart`)
+    ? state
+    : sentence;
 }
 
 /**
@@ -47,22 +55,39 @@ function explainSoleLeader(run: RunView): Phrase | null {
   if (world.groups.length > 1) return null;
   const believers = world.candidates.filter((id) => world.node(id).belief.leader === id);
   if (believers.join() !== seat.node) return null;
-  return explainWhyNodeLeads(run, world.node(seat.node).paused ? 'leadsPaused' : 'leadsBy', seat.node);
+  return explainWhyNodeLeads(
+    run,
+    world.node(seat.node).paused ? 'leadsPaused' : 'leadsBy',
+    seat.node,
+  );
 }
 
 /**
  * Creates the phrase `key`, or its variant with the attempt number, explaining why `node` is the
  * leader. `fallbackReason` is used if the node simply began the run as the leader.
  */
-export function explainWhyNodeLeads(run: RunView, key: string, node: NodeId, fallbackReason = 'whyFromStart'): Phrase {
+export function explainWhyNodeLeads(
+  run: RunView,
+  key: string,
+  node: NodeId,
+  fallbackReason = 'whyFromStart',
+): Phrase {
   const { world, params, algorithm, playhead } = run;
   const { leadsBy: reason, electedBy } = algorithm.presentation;
-  if (reason !== undefined) return createNarrationPhrase(key, { node, why: markAsTranslationKey(reason) });
+  if (reason !== undefined)
+    return createNarrationPhrase(key, { node, why: markAsTranslationKey(reason) });
   const claim = getRunHistory(run)
     .believers.after(playhead.event)
     .find((one) => one.node === node);
   const began = claim !== undefined && run.trace.kind(claim.since) === 'start';
   const why = electedBy?.({ node, world, params, began }) ?? null;
-  if (why === null) return createNarrationPhrase(key, { node, why: markAsTranslationKey(`${NARRATION_NAMESPACE}:${fallbackReason}`) });
-  return createAttemptPhrase(run, key, claim?.attempt ?? null, { node, why: markAsTranslationKey(why) });
+  if (why === null)
+    return createNarrationPhrase(key, {
+      node,
+      why: markAsTranslationKey(`${NARRATION_NAMESPACE}:${fallbackReason}`),
+    });
+  return createAttemptPhrase(run, key, claim?.attempt ?? null, {
+    node,
+    why: markAsTranslationKey(why),
+  });
 }

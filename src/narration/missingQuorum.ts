@@ -72,10 +72,13 @@ function findMissingVoterQuorum(run: RunView, groups: VoterGroups): DeadEnd | nu
     }
     const [pausedNode] = paused;
     if (live.length - paused.length < needed && pausedNode !== undefined) {
-      const sentence = createNarrationPhrase('endVotersPaused', { missing: formatNameList(paused) });
+      const sentence = createNarrationPhrase('endVotersPaused', {
+        missing: formatNameList(paused),
+      });
       return { phrase: sentence, remedy: 'resume', node: pausedNode };
     }
-    if (!hasConnectedQuorum(run, live, needed)) return { phrase: createNarrationPhrase('endVotersCut'), remedy: 'heal' };
+    if (!hasConnectedQuorum(run, live, needed))
+      return { phrase: createNarrationPhrase('endVotersCut'), remedy: 'heal' };
   }
   return null;
 }
@@ -87,11 +90,15 @@ function findMissingNodeQuorum(run: RunView): DeadEnd | null {
   const node = findLastCrashedNode(run, down);
   const leader = findClaimedLeader(run);
   const phraseWithLeader = (key: string, values: PhraseValues): Phrase =>
-    leader === undefined ? createNarrationPhrase(key, values) : createNarrationPhrase(`${key}Led`, { ...values, leader });
+    leader === undefined
+      ? createNarrationPhrase(key, values)
+      : createNarrationPhrase(`${key}Led`, { ...values, leader });
   if (live.length < needed && node !== null) {
     const values = { count: live.length, total, needed, missing: formatNameList(down) };
     const none =
-      total === 1 ? createNarrationPhrase('endServerDown', { node }) : createNarrationPhrase('endNodesDown', { total });
+      total === 1
+        ? createNarrationPhrase('endServerDown', { node })
+        : createNarrationPhrase('endNodesDown', { total });
     return {
       phrase: live.length === 0 ? none : phraseWithLeader('endMajorityDown', values),
       remedy: 'restart',
@@ -101,13 +108,26 @@ function findMissingNodeQuorum(run: RunView): DeadEnd | null {
   const [pausedNode] = paused;
   const runningCount = live.length - paused.length;
   if (runningCount < needed && pausedNode !== undefined) {
-    const values = { count: runningCount, total, needed, missing: formatNameList([...down, ...paused]) };
-    return { phrase: phraseWithLeader('endMajorityPaused', values), remedy: 'resume', node: pausedNode };
+    const values = {
+      count: runningCount,
+      total,
+      needed,
+      missing: formatNameList([...down, ...paused]),
+    };
+    return {
+      phrase: phraseWithLeader('endMajorityPaused', values),
+      remedy: 'resume',
+      node: pausedNode,
+    };
   }
   if (hasConnectedQuorum(run, live, needed)) return null;
   const sentence =
     down.length > 0 && leader === undefined
-      ? createNarrationPhrase('endMajorityCutDown', { needed, total, missing: formatNameList(down) })
+      ? createNarrationPhrase('endMajorityCutDown', {
+          needed,
+          total,
+          missing: formatNameList(down),
+        })
       : phraseWithLeader('endMajorityCut', { needed, total });
   return { phrase: sentence, remedy: 'heal' };
 }
@@ -127,19 +147,27 @@ function findMissingServerQuorum(run: RunView): DeadEnd | null {
   const { total, needed, down, live, paused } = getQuorumStatus(run, ids);
   const leader = findClaimedLeader(run);
   const phraseWithLeader = (key: string, values: PhraseValues = {}): Phrase =>
-    leader === undefined ? createNarrationPhrase(key, values) : createNarrationPhrase(`${key}Led`, { ...values, leader });
+    leader === undefined
+      ? createNarrationPhrase(key, values)
+      : createNarrationPhrase(`${key}Led`, { ...values, leader });
   const node = findLastCrashedNode(run, down);
   if (live.length < needed && node !== null) {
     const many = { count: live.length, total, needed, missing: formatNameList(down) };
     const key = live.length === 0 ? 'endServersGone' : 'endServersDown';
-    const sentence = total === 1 ? phraseWithLeader('endServerDown', { node }) : phraseWithLeader(key, many);
+    const sentence =
+      total === 1 ? phraseWithLeader('endServerDown', { node }) : phraseWithLeader(key, many);
     return { phrase: sentence, remedy: 'restart', node };
   }
   const [pausedNode] = paused;
   if (live.length - paused.length < needed && pausedNode !== undefined) {
-    return { phrase: phraseWithLeader('endServerPaused', { node: pausedNode }), remedy: 'resume', node: pausedNode };
+    return {
+      phrase: phraseWithLeader('endServerPaused', { node: pausedNode }),
+      remedy: 'resume',
+      node: pausedNode,
+    };
   }
-  if (!hasConnectedQuorum(run, live, needed)) return { phrase: phraseWithLeader('endServersTorn'), remedy: 'heal' };
+  if (!hasConnectedQuorum(run, live, needed))
+    return { phrase: phraseWithLeader('endServersTorn'), remedy: 'heal' };
   const { candidates } = world;
   const isReached = candidates.some((id) => live.some((server) => canCommunicate(run, id, server)));
   if (isReached || !candidates.some((id) => world.node(id).up)) return null;

@@ -15,7 +15,11 @@ export interface NetworkRules {
   readonly blocked: readonly BlockedMessages[];
 }
 
-export const INITIAL_NETWORK_RULES: NetworkRules = { everywhere: {}, links: new Map(), blocked: [] };
+export const INITIAL_NETWORK_RULES: NetworkRules = {
+  everywhere: {},
+  links: new Map(),
+  blocked: [],
+};
 
 type RulesFact = Extract<Fact, { fact: 'rules' }>;
 
@@ -23,7 +27,10 @@ type RulesFact = Extract<Fact, { fact: 'rules' }>;
  * Returns the network rules after a `rules` fact. Rules set for all links also apply to links that
  * have their own rules.
  */
-export function applyLinkRules(current: NetworkRules, { links: named, rules }: RulesFact): NetworkRules {
+export function applyLinkRules(
+  current: NetworkRules,
+  { links: named, rules }: RulesFact,
+): NetworkRules {
   const links = new Map(current.links);
   for (const link of named ?? links.keys()) links.set(link, { ...links.get(link), ...rules });
   return named === null

@@ -3,7 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { getRunHistory } from './runHistory';
 import type { Command } from '../scenario/types';
-import { isRoutineMessage, isNotableEvent, findNextNotableEvent, findPreviousNotableEvent, isNotableMessage, hasNotableMessageInFlight } from './notableEvents';
+import {
+  isRoutineMessage,
+  isNotableEvent,
+  findNextNotableEvent,
+  findPreviousNotableEvent,
+  isNotableMessage,
+  hasNotableMessageInFlight,
+} from './notableEvents';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 
 function createRun(commands: readonly Command[] = [], seed = '1'): RecordedRun {
@@ -14,7 +21,7 @@ function getSendIndexes(run: RecordedRun): readonly number[] {
   return Array.from({ length: run.trace.sends }, (_, index) => index);
 }
 
-describe("isNotableMessage", () => {
+describe('isNotableMessage', () => {
   it("counts every vote message, but only a new leader's first heartbeats", () => {
     const run = createRun();
     const notableCounts = new Map<string, number>();
@@ -22,7 +29,8 @@ describe("isNotableMessage", () => {
       run.runUntil(us).setPlayhead(us);
       for (const flight of run.flights()) {
         const { type } = flight.message;
-        if (isNotableMessage(run, flight)) notableCounts.set(type, (notableCounts.get(type) ?? 0) + 1);
+        if (isNotableMessage(run, flight))
+          notableCounts.set(type, (notableCounts.get(type) ?? 0) + 1);
         const isVote = type.startsWith('RequestVote');
         if (isVote) expect(isNotableMessage(run, flight)).toBe(true);
         const period = run.reigns[0];
@@ -35,7 +43,7 @@ describe("isNotableMessage", () => {
     expect(run.replays).toBe(0);
   });
 
-  it("counts a lost routine message only after the loss has happened", () => {
+  it('counts a lost routine message only after the loss has happened', () => {
     const network = { delayMs: [5, 15] as const, loss: 0.05 };
     const run = new RecordedRun(createTestScenario(raft, { network }), raft).runUntil(1e6);
     const { agreed } = getRunHistory(run);
@@ -65,10 +73,10 @@ describe("isNotableMessage", () => {
   });
 });
 
-describe("hasNotableMessageInFlight", () => {
+describe('hasNotableMessageInFlight', () => {
   const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }]).runUntil(2e6);
 
-  it("agrees with a scan of all messages", () => {
+  it('agrees with a scan of all messages', () => {
     let slow = 0;
     for (let us = 0; us <= 2e6; us += 2503) {
       const votes = getSendIndexes(run)
@@ -86,8 +94,9 @@ describe("hasNotableMessageInFlight", () => {
     expect(slow).toBeGreaterThan(10);
   });
 
-  it("ignores a message that has been in flight for too long", () => {
-    const vote = getSendIndexes(run).find((index) => run.trace.sent(index).type === 'RequestVote') ?? -1;
+  it('ignores a message that has been in flight for too long', () => {
+    const vote =
+      getSendIndexes(run).find((index) => run.trace.sent(index).type === 'RequestVote') ?? -1;
     const { sentUs, endedUs } = run.trace.sent(vote);
     expect(endedUs - sentUs).toBeGreaterThan(4000);
     expect(hasNotableMessageInFlight(run, sentUs + 3000, 30_000)).toBe(true);
@@ -95,13 +104,13 @@ describe("hasNotableMessageInFlight", () => {
   });
 });
 
-describe("stepping between notable events", () => {
+describe('stepping between notable events', () => {
   const run = createRun([
     { atMs: 1000, do: 'crash', node: 'leader' },
     { atMs: 2000, do: 'restart', node: 'crashed' },
   ]).runUntil(3e6);
 
-  it("stops at commands, votes and state changes, and skips heartbeats", () => {
+  it('stops at commands, votes and state changes, and skips heartbeats', () => {
     const kinds = new Map<string, number>();
     for (let at: number | null = 0; at !== null; at = findNextNotableEvent(run, at)) {
       if (at === 0) continue;
@@ -115,11 +124,13 @@ describe("stepping between notable events", () => {
     expect(run.facts.every(({ event }) => isNotableEvent(run, event))).toBe(true);
   });
 
-  it("stops at the same events going backward", () => {
+  it('stops at the same events going backward', () => {
     const forward: number[] = [];
-    for (let at = findNextNotableEvent(run, 0); at !== null; at = findNextNotableEvent(run, at)) forward.push(at);
+    for (let at = findNextNotableEvent(run, 0); at !== null; at = findNextNotableEvent(run, at))
+      forward.push(at);
     const back: number[] = [];
-    for (let at = forward.at(-1) ?? 0; at > 0; at = findPreviousNotableEvent(run, at)) back.push(at);
+    for (let at = forward.at(-1) ?? 0; at > 0; at = findPreviousNotableEvent(run, at))
+      back.push(at);
     expect(back.reverse()).toEqual(forward);
   });
 });

@@ -72,7 +72,11 @@ function agreeOnLeader(a: Belief, b: Belief): boolean {
  * first heartbeat), if it was lost, or if it changed a role, belief or attempt. It is not notable
  * if its receiver was already down when it was sent.
  */
-export function isNotableMessage(run: RunView, message: SendRecord | InFlightMessage, event = run.playhead.event): boolean {
+export function isNotableMessage(
+  run: RunView,
+  message: SendRecord | InFlightMessage,
+  event = run.playhead.event,
+): boolean {
   if ('message' in message) {
     if (classifyMessage(run, message.sent, message.message) === SPECIAL) return true;
     return isInformative(run, message.from, message.to, event);
@@ -163,7 +167,8 @@ export function isNotableEvent(run: RunView, event: number): boolean {
   const message = trace.messageOf(event);
   if (message >= 0 && isNotableMessageEnd(run, message, event)) return true;
   const [first, end] = trace.event(event).sends;
-  for (let sent = first; sent < end; sent++) if (classifyMessage(run, sent) === SPECIAL) return true;
+  for (let sent = first; sent < end; sent++)
+    if (classifyMessage(run, sent) === SPECIAL) return true;
   return false;
 }
 

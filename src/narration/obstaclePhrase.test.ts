@@ -40,27 +40,27 @@ function parseRemainingMs(text: string, prefix: string): number | null {
   return left === undefined ? null : Number(left) * (unit === 's' ? 1000 : 1);
 }
 
-describe("a stalled disk", () => {
+describe('a stalled disk', () => {
   const stallDisks = (...node: string[]): Command => ({
     atMs: 1,
     do: 'set',
     disk: { node, stuck: true },
   });
 
-  it("is reported along with the leader", async () => {
+  it('is reported along with the leader', async () => {
     expect(getCaptionAt(await openSession('raft', [stallDisks('n1')]), 2000)).toMatch(
       /^n[2-5] is the leader, but n1 cannot respond because its disk is stalled\.$/,
     );
   });
 
-  it("is blamed instead of the seed when it prevents a majority", async () => {
+  it('is blamed instead of the seed when it prevents a majority', async () => {
     const run = await openSession('raft', [stallDisks('n1', 'n2', 'n3')]);
     run.seekUs(5_000_000);
     expect(findDeadEnd(run)).toMatchObject({ remedy: 'freeDisk', node: 'n1' });
   });
 });
 
-describe("unusual conditions under a leader", () => {
+describe('unusual conditions under a leader', () => {
   /** Collects the distinct captions of a library scenario, sampled every 10 ms. */
   async function collectCaptions(id: string): Promise<string> {
     const loaded = (await findLibraryEntry(id))?.load();
@@ -92,16 +92,16 @@ describe("unusual conditions under a leader", () => {
       /n1 is the leader, but it is paused\. When[^]*n2 is the leader, but .* it will charge the invoice[^]*has already been paid/,
     ],
     ['register/bottleneck', /n1 is the leader\. Requests are queuing/],
-  ])("are reported in %s", async (id, pattern) => {
+  ])('are reported in %s', async (id, pattern) => {
     expect(await collectCaptions(id)).toMatch(pattern);
   });
 
-  it.each(['orchestrator/respawn', 'register/calm'])("are not reported in %s", async (id) => {
+  it.each(['orchestrator/respawn', 'register/calm'])('are not reported in %s', async (id) => {
     expect(await collectCaptions(id)).not.toMatch(/leads(\.| and) |is the leader(\.|, but) /);
   });
 });
 
-it("reports that a removed node does not know it is no longer a voter", async () => {
+it('reports that a removed node does not know it is no longer a voter', async () => {
   const run = await openSession('raft', [
     { atMs: 1000, do: 'act', node: 'leader', action: 'remove', args: 'n2' },
   ]);
@@ -110,7 +110,7 @@ it("reports that a removed node does not know it is no longer a voter", async ()
   );
 });
 
-describe("counts down the lease or session of a crashed leader", () => {
+describe('counts down the lease or session of a crashed leader', () => {
   it.each([
     ['kubernetes', 25_000, 'There is no leader because n1 is down, and its lease'],
     ['etcd', 40_000, 'There is no leader because n4 is down, and its lease'],
@@ -129,7 +129,7 @@ describe("counts down the lease or session of a crashed leader", () => {
   });
 });
 
-describe("explains what an election is waiting for", () => {
+describe('explains what an election is waiting for', () => {
   it.each([
     [
       'raft',
@@ -171,7 +171,7 @@ describe("explains what an election is waiting for", () => {
   });
 });
 
-it("names the missing voters even if they are scheduled to restart", async () => {
+it('names the missing voters even if they are scheduled to restart', async () => {
   const gone: Command = { atMs: 20_000, do: 'crash', node: ['n1', 'n2', 'n5'] };
   const back: Command = { atMs: 60_000, do: 'restart', node: ['n1', 'n2', 'n5'] };
   const run = await openSession('raft', [gone, back]);
@@ -180,7 +180,7 @@ it("names the missing voters even if they are scheduled to restart", async () =>
   );
 });
 
-it("reports a leader that cannot reach the nodes that renew its lease", async () => {
+it('reports a leader that cannot reach the nodes that renew its lease', async () => {
   const cut: Command = { atMs: 20_000, do: 'partition', groups: [['leader'], ['rest']] };
   const run = await openSession('kubernetes', [{ atMs: 20_000, do: 'crash', node: 's1' }]);
   expect(getCaptionAt(run, 22_000)).toMatch(
@@ -192,7 +192,7 @@ it("reports a leader that cannot reach the nodes that renew its lease", async ()
   );
 });
 
-it("explains during playback why a node starts an election and why it wins", async () => {
+it('explains during playback why a node starts an election and why it wins', async () => {
   const run = await openSession('raft', [CRASH_LEADER]);
   run.seekUs(21e6);
   const election = run.elections.at(-1);

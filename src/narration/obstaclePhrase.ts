@@ -7,16 +7,27 @@ import type { BlockingLease, NodeId, Phrase, WorldView } from '../engine/protoco
 import type { RunView } from '../session/types';
 import { findNodeBlockedOnDisk, findMissingQuorum } from './missingQuorum';
 import { findFirstDueTimer, formatTimeUntil } from './remainingTime';
-import { describeIsolatedLeader, describeServerElection, describeUnclaimedLeadership } from './coordinationService';
+import {
+  describeIsolatedLeader,
+  describeServerElection,
+  describeUnclaimedLeadership,
+} from './coordinationService';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
 
 /** Returns null if there is no specific obstacle to report. */
 export function describeLeadershipObstacle(run: RunView): Phrase | null {
   const { world } = run;
   if (world.leaderships.length > 0)
-    return describePausedLeader(run) ?? describeIsolatedLeader(run) ?? describeStalledDisk(run) ?? describeRemovedVoter(run) ?? describeActivityUnderLeader(run);
+    return (
+      describePausedLeader(run) ??
+      describeIsolatedLeader(run) ??
+      describeStalledDisk(run) ??
+      describeRemovedVoter(run) ??
+      describeActivityUnderLeader(run)
+    );
   if (getClaimedLeaders(world).length > 0) return null;
-  const known = findMissingQuorum(run)?.phrase ?? describeAwaitedCondition(run) ?? describeBlockingLease(run);
+  const known =
+    findMissingQuorum(run)?.phrase ?? describeAwaitedCondition(run) ?? describeBlockingLease(run);
   return (
     known ??
     describeServerElection(run) ??
@@ -54,10 +65,14 @@ function describeStalledDisk(run: RunView): Phrase | null {
     if (leader === undefined || otherLeader !== undefined) return null;
     if (world.node(leader).diskStuck) return createNarrationPhrase('hangsSoon', { node: leader });
     const stalledNode = world.ids.find((id) => world.node(id).up && world.node(id).diskStuck);
-    return stalledNode === undefined ? null : createNarrationPhrase('hangsSoonLed', { node: stalledNode, leader });
+    return stalledNode === undefined
+      ? null
+      : createNarrationPhrase('hangsSoonLed', { node: stalledNode, leader });
   }
   if (otherLeader !== undefined) return null;
-  return leader === undefined ? createNarrationPhrase('hangs', { node }) : createNarrationPhrase('hangsLed', { node, leader });
+  return leader === undefined
+    ? createNarrationPhrase('hangs', { node })
+    : createNarrationPhrase('hangsLed', { node, leader });
 }
 
 /**
@@ -82,7 +97,9 @@ function describeRemovedVoter({ world, algorithm }: RunView): Phrase | null {
 function describeRemovedCandidate(run: RunView): Phrase | null {
   const voters = run.algorithm.voters?.(run.world, null)?.flat();
   const candidate = voters && getVoteTallies(run).find(({ node }) => !voters.includes(node));
-  return candidate === undefined ? null : createNarrationPhrase('unawareAsks', { node: candidate.node });
+  return candidate === undefined
+    ? null
+    : createNarrationPhrase('unawareAsks', { node: candidate.node });
 }
 
 /**
@@ -92,7 +109,9 @@ function describeRemovedCandidate(run: RunView): Phrase | null {
 function describeActivityUnderLeader({ world, algorithm }: RunView): Phrase | null {
   const [leader, otherLeader] = getClaimedLeaders(world);
   if (leader === undefined || otherLeader !== undefined || world.groups.length > 1) return null;
-  return world.node(leader).paused ? null : (algorithm.presentation.underLeader?.(world, leader) ?? null);
+  return world.node(leader).paused
+    ? null
+    : (algorithm.presentation.underLeader?.(world, leader) ?? null);
 }
 
 /**
@@ -115,7 +134,10 @@ function describeBlockingLease(run: RunView): Phrase | null {
   const values = { what: markAsTranslationKey(found.what), left };
   if (found.of === null) return createNarrationPhrase('heldBack', values);
   const key = world.node(found.of).up ? 'held' : 'heldDown';
-  return createNarrationPhrase(found.isOld === true ? 'heldOld' : key, { ...values, node: found.of });
+  return createNarrationPhrase(found.isOld === true ? 'heldOld' : key, {
+    ...values,
+    node: found.of,
+  });
 }
 
 /** Returns the algorithm's own explanation of what the election is waiting for. */
@@ -157,7 +179,9 @@ function votes(run: RunView): Phrase | null {
   if (second !== undefined) {
     // During a membership change, candidates may need different numbers of votes.
     if (all.some((one) => one.needed !== needed)) {
-      const counts = formatNameList(all.map((one) => `${one.node} has ${one.yes} of ${one.needed}`));
+      const counts = formatNameList(
+        all.map((one) => `${one.node} has ${one.yes} of ${one.needed}`),
+      );
       return createNarrationPhrase('votesOfEach', { counts });
     }
     const counts = formatNameList(all.map((one) => `${one.node} has ${one.yes}`));
@@ -165,11 +189,14 @@ function votes(run: RunView): Phrase | null {
   }
   const values = { node, count: yes, needed };
   const down = silent.filter((id) => !world.node(id).up);
-  if (down.length > 0) return createNarrationPhrase('votesDown', { ...values, others: formatNameList(down) });
+  if (down.length > 0)
+    return createNarrationPhrase('votesDown', { ...values, others: formatNameList(down) });
   const unreachable = silent.filter((id) => !world.linked(node, id));
-  if (unreachable.length > 0) return createNarrationPhrase('votesApart', { ...values, others: formatNameList(unreachable) });
+  if (unreachable.length > 0)
+    return createNarrationPhrase('votesApart', { ...values, others: formatNameList(unreachable) });
   const unheard = silent.filter((id) => !world.linked(id, node));
-  if (unheard.length > 0) return createNarrationPhrase('votesDeaf', { ...values, others: formatNameList(unheard) });
+  if (unheard.length > 0)
+    return createNarrationPhrase('votesDeaf', { ...values, others: formatNameList(unheard) });
   return createNarrationPhrase('votes', values);
 }
 
@@ -183,6 +210,8 @@ function describeFirstTimeout(run: RunView): Phrase | null {
     const { role, belief } = world.node(id);
     return belief.leader === null && algorithm.presentation.roles[role]?.glyph === 'plain';
   });
-  const first = isQuiet ? findFirstDueTimer(run, running, ({ detection }) => detection === true) : null;
+  const first = isQuiet
+    ? findFirstDueTimer(run, running, ({ detection }) => detection === true)
+    : null;
   return first && createNarrationPhrase('firstToAsk', first);
 }

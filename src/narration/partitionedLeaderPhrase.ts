@@ -30,9 +30,17 @@ export function describePartitionedLeader(
   const count = unreachable.length;
   if (count === 0) return null;
   const total = run.world.candidates.length;
-  const isMinority = count <= total / 2 && unreachable.every((id) => history.countReachable(id, events) <= total / 2);
+  const isMinority =
+    count <= total / 2 &&
+    unreachable.every((id) => history.countReachable(id, events) <= total / 2);
   const needsMajority = run.algorithm.leadershipRule === 'majority' && areAllNodesVoters(run);
   const key = isMinority && needsMajority ? 'stateApartFew' : 'stateApart';
-  const values = { node, others: formatNameList(unreachable), whom: formatNameList(servers) || 'it', count, total };
+  const values = {
+    node,
+    others: formatNameList(unreachable),
+    whom: formatNameList(servers) || 'it',
+    count,
+    total,
+  };
   return createAttemptPhrase(run, key, attempt, values);
 }

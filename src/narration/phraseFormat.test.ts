@@ -7,7 +7,13 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fillTemplate, createTestTranslator } from './testing/testTranslator';
 import { narrationTexts } from './narrationTexts';
-import { formatNameList, createNarrationPhrase, formatPhrase, formatSimulationTime, markAsTranslationKey } from './phraseFormat';
+import {
+  formatNameList,
+  createNarrationPhrase,
+  formatPhrase,
+  formatSimulationTime,
+  markAsTranslationKey,
+} from './phraseFormat';
 
 const here = import.meta.dirname;
 const sources = readdirSync(here)
@@ -20,24 +26,31 @@ function findKeysInSource(call: RegExp): string[] {
   return [...sources.matchAll(call)].map(([, key = '']) => key);
 }
 
-describe("formatPhrase", () => {
-  it("translates marked values and fills in the placeholders", () => {
+describe('formatPhrase', () => {
+  it('translates marked values and fills in the placeholders', () => {
     const t = createTestTranslator({ 'badge.term': 'term' });
-    const sentence = createNarrationPhrase('attemptIn', { node: 'n3', word: markAsTranslationKey('badge.term'), attempt: 2 });
+    const sentence = createNarrationPhrase('attemptIn', {
+      node: 'n3',
+      word: markAsTranslationKey('badge.term'),
+      attempt: 2,
+    });
     expect(formatPhrase(sentence, t)).toBe('n3 starts an election for term 2.');
   });
 
-  it("leaves a missing value or an unknown key visible in the output", () => {
+  it('leaves a missing value or an unknown key visible in the output', () => {
     expect(fillTemplate('{{a}} and {{ b }}', { b: 0 })).toBe('{{a}} and 0');
     expect(formatPhrase({ key: 'no.such' }, createTestTranslator({}))).toBe('no.such');
-    expect(formatPhrase(createNarrationPhrase('no.such'), createTestTranslator({ 'no.such': 'wrong catalogue' }))).toBe(
-      'narration:no.such',
-    );
+    expect(
+      formatPhrase(
+        createNarrationPhrase('no.such'),
+        createTestTranslator({ 'no.such': 'wrong catalogue' }),
+      ),
+    ).toBe('narration:no.such');
   });
 });
 
-describe("formatSimulationTime and formatNameList", () => {
-  it("formats times and name lists for reading", () => {
+describe('formatSimulationTime and formatNameList', () => {
+  it('formats times and name lists for reading', () => {
     expect([0, 7_460, 9_999, 212_345, 999_499, 1_250_000].map(formatSimulationTime)).toEqual([
       '0 ms',
       '7.5 ms',
@@ -51,13 +64,17 @@ describe("formatSimulationTime and formatNameList", () => {
   });
 });
 
-describe("the narration text catalog", () => {
-  it("has every key used in the source, with its attempt and lost-majority variants", () => {
-    const plain = findKeysInSource(/(?<![\w])phrase\(\s*'(\w+)'/g).concat(findKeysInSource(/tell\(\s*'(\w+)'/g));
-    const attemptKeys = findKeysInSource(/attemptPhrase\(\s*run,\s*'(\w+)'/g).concat(findKeysInSource(/tell\('(\w+)'/g));
+describe('the narration text catalog', () => {
+  it('has every key used in the source, with its attempt and lost-majority variants', () => {
+    const plain = findKeysInSource(/(?<![\w])createNarrationPhrase\(\s*'(\w+)'/g).concat(
+      findKeysInSource(/describeLeader\(\s*'(\w+)'/g),
+    );
+    const attemptKeys = findKeysInSource(/createAttemptPhrase\(\s*run,\s*'(\w+)'/g).concat(
+      findKeysInSource(/describeLeader\('(\w+)'/g),
+    );
     const lostMajorityKeys = ['crash', 'crashMany', 'wipe', 'wipeMany'];
     lostMajorityKeys.push('partition', 'cut', 'cutOneWay', 'cutSome');
-    const grouped = findKeysInSource(/several\(\s*'(\w+)'/g);
+    const grouped = findKeysInSource(/createPhraseForNodes\(\s*'(\w+)'/g);
     const wanted = [
       ...plain,
       ...attemptKeys.flatMap((key) => [key, `${key}In`]),
@@ -70,11 +87,12 @@ describe("the narration text catalog", () => {
     expect(plain.length).toBeGreaterThan(40);
     expect(attemptKeys.length).toBeGreaterThan(10);
     const hasTemplate = (key: string): boolean =>
-      narrationTexts[key] !== undefined || (`${key}_one` in narrationTexts && `${key}_other` in narrationTexts);
+      narrationTexts[key] !== undefined ||
+      (`${key}_one` in narrationTexts && `${key}_other` in narrationTexts);
     expect(wanted.filter((key) => !hasTemplate(key))).toEqual([]);
   });
 
-  it("has a sentence for every reason that a run or a leadership can end", () => {
+  it('has a sentence for every reason that a run or a leadership can end', () => {
     const upper = (text: string): string => text[0]?.toUpperCase() + text.slice(1);
     const ends = [
       'until',
@@ -100,13 +118,15 @@ describe("the narration text catalog", () => {
     expect(wanted.filter((key) => narrationTexts[key] === undefined)).toEqual([]);
   });
 
-  it("has only complete sentences with valid placeholders and no exclamation marks", () => {
+  it('has only complete sentences with valid placeholders and no exclamation marks', () => {
     const all = Object.entries(narrationTexts);
     expect(all.filter(([, text]) => text.includes('!'))).toEqual([]);
     expect(all.filter(([, text]) => text.replaceAll(/\{\{\w+\}\}/g, '').match(/[{}]/))).toEqual([]);
     const sentences = all.filter(([key]) => !/^(node|pace|why)[A-Z]/.test(key));
     expect(sentences.filter(([, text]) => !/(\.|\}\})$/.test(text))).toEqual([]);
     const attemptTemplates = all.filter(([key]) => key.endsWith('In') && key !== 'In');
-    expect(attemptTemplates.filter(([, text]) => !text.includes('{{word}} {{attempt}}'))).toEqual([]);
+    expect(attemptTemplates.filter(([, text]) => !text.includes('{{word}} {{attempt}}'))).toEqual(
+      [],
+    );
   });
 });

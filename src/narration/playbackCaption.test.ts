@@ -13,17 +13,20 @@ import { formatNameList, formatPhrase } from './phraseFormat';
 const translate = createTestTranslator(raft.presentation.texts.en);
 
 function createRun(commands: readonly Command[], seed = '1', untilMs = 4000): RecordedRun {
-  return new RecordedRun(createTestScenario(raft, { seed, commands, untilMs }), raft).runUntil(untilMs * 1000);
+  return new RecordedRun(createTestScenario(raft, { seed, commands, untilMs }), raft).runUntil(
+    untilMs * 1000,
+  );
 }
 
-const formatStateAt = (run: RecordedRun, us: number): string => formatPhrase(describeClusterState(run, us), translate);
+const formatStateAt = (run: RecordedRun, us: number): string =>
+  formatPhrase(describeClusterState(run, us), translate);
 
-describe("getPlaybackCaption", () => {
+describe('getPlaybackCaption', () => {
   const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }]);
   const [first, second] = run.reigns;
   const fresh = second?.fromUs ?? 0;
 
-  it("stops reporting conflicting leaders once the partition heals", () => {
+  it('stops reporting conflicting leaders once the partition heals', () => {
     const healed = createRun([
       { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] },
       { atMs: 1600, do: 'heal' },
@@ -34,10 +37,12 @@ describe("getPlaybackCaption", () => {
     expect(getPlaybackCaption(healed, 1_600_000, 1000).beat?.kind).toBe('heal');
   });
 
-  it("shows the most important key event of the last 1.8 wall-clock seconds, with its time", () => {
+  it('shows the most important key event of the last 1.8 wall-clock seconds, with its time', () => {
     const during = getPlaybackCaption(run, 1e6 + 80_000, 50);
     expect(during.us).toBe(1e6);
-    expect(formatPhrase(during.phrase, translate)).toBe(`${first?.leader}, the leader for term 1, crashes.`);
+    expect(formatPhrase(during.phrase, translate)).toBe(
+      `${first?.leader}, the leader for term 1, crashes.`,
+    );
     expect(getPlaybackCaption(run, 1e6 + 89_999, 50).beat?.kind).toBe('crash');
     expect(getPlaybackCaption(run, 1e6 + 90_000, 50).beat).toBeNull();
     // At a higher speed both events are within the window, and the new leader has the higher
@@ -58,19 +63,25 @@ describe("getPlaybackCaption", () => {
     const [old] = deposed.reigns;
     const endUs = old?.toUs ?? 0;
     expect(getPlaybackCaption(deposed, 999_000, 1000).beat).toMatchObject({ kind: 'accepted' });
-    expect(getPlaybackCaption(deposed, endUs, 1000).beat).toMatchObject({ kind: 'unseated', us: endUs });
+    expect(getPlaybackCaption(deposed, endUs, 1000).beat).toMatchObject({
+      kind: 'unseated',
+      us: endUs,
+    });
   });
 
   it('stops reporting a follower count that has changed', () => {
     const commands: Command[] = [{ atMs: 300, do: 'timeout', node: 'n1' }];
     const suspected = new RecordedRun(createTestScenario(bully, { commands }), bully).runUntil(1e6);
     const format = (us: number): string =>
-      formatPhrase(getPlaybackCaption(suspected, us, 1000).phrase, createTestTranslator(bully.presentation.texts.en));
+      formatPhrase(
+        getPlaybackCaption(suspected, us, 1000).phrase,
+        createTestTranslator(bully.presentation.texts.en),
+      );
     expect(format(299_000)).toBe('n5 is the leader, and 5 of 5 nodes agree.');
     expect(format(300_500)).not.toContain('5 of 5');
   });
 
-  it("describes the cluster state between key events", () => {
+  it('describes the cluster state between key events', () => {
     expect(getPlaybackCaption(run, 9e5, 50)).toMatchObject({ us: null, beat: null });
     expect(formatPhrase(getPlaybackCaption(run, 9e5, 50).phrase, translate)).toBe(
       `${first?.leader} is the leader for term 1, and all nodes agree.`,
@@ -80,7 +91,7 @@ describe("getPlaybackCaption", () => {
     );
   });
 
-  it("never reports an event after the given time", () => {
+  it('never reports an event after the given time', () => {
     for (let us = 0; us <= 2e6; us += 4441) {
       for (const pace of [1, 50, 100_000]) {
         const caption = getPlaybackCaption(run, us, pace);
@@ -90,7 +101,7 @@ describe("getPlaybackCaption", () => {
     expect(getPlaybackCaption(run, fresh - 1, 50).beat?.kind).not.toBe('accepted');
   });
 
-  it("shows a key event for 1.8 s at Auto speed and never shows it again", () => {
+  it('shows a key event for 1.8 s at Auto speed and never shows it again', () => {
     const left = new Set<unknown>();
     let before: unknown = null;
     for (let us = 0; us <= 2e6; us += 1499) {
@@ -106,15 +117,15 @@ describe("getPlaybackCaption", () => {
     expect(getPlaybackCaption(run, 0, 'auto').beat?.kind).toBe('electionOpened');
   });
 
-  it("returns the same object while the text is unchanged", () => {
+  it('returns the same object while the text is unchanged', () => {
     expect(getPlaybackCaption(run, 9.01e5, 50)).toBe(getPlaybackCaption(run, 9.1e5, 50));
     expect(getPlaybackCaption(run, 1_000_500, 50)).toBe(getPlaybackCaption(run, 1_001_000, 50));
     expect(getPlaybackCaption(run, 1_001_000, 50)).not.toBe(getPlaybackCaption(run, 9.1e5, 50));
   });
 });
 
-describe("describeClusterState", () => {
-  it("names the nodes that still follow a crashed leader, then the candidate", () => {
+describe('describeClusterState', () => {
+  it('names the nodes that still follow a crashed leader, then the candidate', () => {
     const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }]);
     const crashedLeader = run.reigns[0]?.leader ?? '';
     const others = formatNameList(run.world.candidates.filter((id) => id !== crashedLeader));
@@ -127,7 +138,7 @@ describe("describeClusterState", () => {
     );
   });
 
-  it("describes a leader without a majority, then two leaders, during a partition", () => {
+  it('describes a leader without a majority, then two leaders, during a partition', () => {
     const run = createRun([{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }], '2');
     const [old, fresh] = run.reigns;
     expect(formatStateAt(run, 1e6)).toBe(
@@ -138,7 +149,7 @@ describe("describeClusterState", () => {
     );
   });
 
-  it("describes a paused leader, a single node, and all nodes down", () => {
+  it('describes a paused leader, a single node, and all nodes down', () => {
     const paused = createRun([{ atMs: 1000, do: 'pause', node: 'leader', forMs: 60 }]);
     expect(formatStateAt(paused, 1e6)).toBe(
       `${paused.reigns[0]?.leader} is the leader for term 1, but it is paused.`,
@@ -146,10 +157,12 @@ describe("describeClusterState", () => {
     const all: Command = { atMs: 1000, do: 'crash', node: ['n1', 'n2', 'n3', 'n4', 'n5'] };
     expect(formatStateAt(createRun([all]), 1e6)).toBe('All nodes are down.');
     const one = new RecordedRun(createTestScenario(raft, { nodes: 1 }), raft).runUntil(1e6);
-    expect(formatStateAt(one, 9e5)).toBe('n1 is the leader for term 1 because it is the only node.');
+    expect(formatStateAt(one, 9e5)).toBe(
+      'n1 is the leader for term 1 because it is the only node.',
+    );
   });
 
-  it("matches the actual cluster state after every event", () => {
+  it('matches the actual cluster state after every event', () => {
     const scenario = createTestScenario(raft, {
       commands: [
         { atMs: 500, do: 'crash', node: 'leader' },
@@ -170,7 +183,8 @@ describe("describeClusterState", () => {
         seats++;
       }
       if (caption.startsWith('There is no leader')) expect(claimedLeaders).toEqual([]);
-      if (caption.includes('believes it is still the leader.')) expect(claimedLeaders.length).toBe(2);
+      if (caption.includes('believes it is still the leader.'))
+        expect(claimedLeaders.length).toBe(2);
     }).runUntil(4e6);
     expect(seats).toBeGreaterThan(100);
   });
@@ -182,7 +196,7 @@ describe('describeNode', () => {
       .map((phrase) => formatPhrase(phrase, translate))
       .join(', ');
 
-  it("lists the role, term, believed leader and paused state", () => {
+  it('lists the role, term, believed leader and paused state', () => {
     const run = createRun([{ atMs: 1000, do: 'pause', node: 'follower' }], '1', 1010);
     const leader = run.reigns[0]?.leader ?? '';
     expect(formatNode(run, leader)).toBe('leader, term 1, believes it is the leader');
@@ -190,7 +204,7 @@ describe('describeNode', () => {
     expect(formatNode(run, pausedNode)).toBe(`follower, term 1, follows ${leader}, paused`);
   });
 
-  it("reports clock drift and its rate", () => {
+  it('reports clock drift and its rate', () => {
     const run = createRun(
       [
         { atMs: 1000, do: 'clock', node: 'leader', ppm: 50_000 },
@@ -205,7 +219,7 @@ describe('describeNode', () => {
     expect(caption.filter((text) => text.includes('clock'))).toHaveLength(2);
   });
 
-  it("describes a crashed leader only as down", () => {
+  it('describes a crashed leader only as down', () => {
     const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }], '1', 1001);
     expect(formatNode(run, run.reigns[0]?.leader ?? '')).toBe('down');
   });

@@ -34,21 +34,33 @@ const lastCaptions = new WeakMap<RunView, PlaybackCaption>();
  * Returns the caption at `us`. `pace` is 'auto' or a speed in virtual ms per wall-clock second. The
  * same object is returned while the text is unchanged, so callers can compare by identity.
  */
-export function getPlaybackCaption(run: RunView, us: Micros, pace: number | 'auto'): PlaybackCaption {
+export function getPlaybackCaption(
+  run: RunView,
+  us: Micros,
+  pace: number | 'auto',
+): PlaybackCaption {
   const fromUs =
-    pace === 'auto' ? rewindByWallSeconds(run, us, CAPTION_SECONDS) : us - CAPTION_SECONDS * pace * 1000;
+    pace === 'auto'
+      ? rewindByWallSeconds(run, us, CAPTION_SECONDS)
+      : us - CAPTION_SECONDS * pace * 1000;
   // The first key event of a run is at time 0, and must be included in any window that reaches back
   // to 0.
   const keyEvents = getKeyEvents(run);
   let beat = keyEvents.findMostImportant(fromUs === 0 ? -1 : fromUs, us);
-  while (beat !== null && isOutdated(run, beat, us)) beat = keyEvents.findMostImportant(beat.us, us);
+  while (beat !== null && isOutdated(run, beat, us))
+    beat = keyEvents.findMostImportant(beat.us, us);
   const previous = lastCaptions.get(run);
   if (beat !== null && previous?.beat === beat) return previous;
   const caption: PlaybackCaption =
     beat === null
       ? { phrase: describeCurrentState(run, us), more: null, us: null, beat: null }
       : { ...getKeyEventCaption(run, beat), us: beat.us, beat };
-  if (previous !== undefined && beat === null && previous.beat === null && hasSamePhrase(previous, caption)) {
+  if (
+    previous !== undefined &&
+    beat === null &&
+    previous.beat === null &&
+    hasSamePhrase(previous, caption)
+  ) {
     return previous;
   }
   lastCaptions.set(run, caption);
@@ -67,7 +79,13 @@ function isOutdated(
 ): boolean {
   // Violations and scenario highlights report an event rather than a state, so they stay long
   // enough to be read.
-  if (keyEventUs === us || kind === 'broken' || kind === 'ended' || phrase.key === HIGHLIGHT_PHRASE_KEY) return false;
+  if (
+    keyEventUs === us ||
+    kind === 'broken' ||
+    kind === 'ended' ||
+    phrase.key === HIGHLIGHT_PHRASE_KEY
+  )
+    return false;
   const { believers } = getRunHistory(run);
   const current = believers.at(us).map((believer) => believer.node);
   if (believers.after(until).some((believer) => !current.includes(believer.node))) return true;
@@ -80,7 +98,10 @@ function isOutdated(
  * the leader takes precedence.
  */
 function describeCurrentState(run: RunView, us: Micros): Phrase {
-  return (us === run.playhead.us ? describeLeadershipObstacle(run) : null) ?? describeClusterState(run, us);
+  return (
+    (us === run.playhead.us ? describeLeadershipObstacle(run) : null) ??
+    describeClusterState(run, us)
+  );
 }
 
 function hasSamePhrase(a: PlaybackCaption, b: PlaybackCaption): boolean {

@@ -8,7 +8,13 @@ import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Command, Scenario } from '../scenario/types';
 import { advanceAutoPlayback } from './autoPlayback';
-import { computeAutoSpeed, easeSpeed, SPEED_EASE_SECONDS, PLAYBACK_SPEEDS, rewindByWallSeconds } from './playbackSpeed';
+import {
+  computeAutoSpeed,
+  easeSpeed,
+  SPEED_EASE_SECONDS,
+  PLAYBACK_SPEEDS,
+  rewindByWallSeconds,
+} from './playbackSpeed';
 import { computeAutoPlaybackSeconds } from './playbackDuration';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 
@@ -23,12 +29,14 @@ function median(numbers: readonly number[]): number {
   return [...numbers].sort((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? NaN;
 }
 
-describe("playback speeds", () => {
-  it("form a 1-2-5 series from 1 to 100,000", () => {
-    expect([PLAYBACK_SPEEDS[0], PLAYBACK_SPEEDS.at(-1), PLAYBACK_SPEEDS.length]).toEqual([1, 100_000, 16]);
+describe('playback speeds', () => {
+  it('form a 1-2-5 series from 1 to 100,000', () => {
+    expect([PLAYBACK_SPEEDS[0], PLAYBACK_SPEEDS.at(-1), PLAYBACK_SPEEDS.length]).toEqual([
+      1, 100_000, 16,
+    ]);
   });
 
-  it("drop immediately and rise within 300 ms, regardless of step size", () => {
+  it('drop immediately and rise within 300 ms, regardless of step size', () => {
     expect(easeSpeed(50, 8, 0.001)).toBe(8);
     expect(easeSpeed(8, 50, 0)).toBe(8);
     expect(easeSpeed(8, 50, SPEED_EASE_SECONDS)).toBeGreaterThan(8 + 0.94 * 42);
@@ -38,20 +46,20 @@ describe("playback speeds", () => {
   });
 });
 
-describe("computeAutoSpeed", () => {
+describe('computeAutoSpeed', () => {
   const run = createRun(1).runUntil(3e6);
   const [first, second] = run.reigns;
 
-  it("plays one routine period per second while the cluster is idle", () => {
+  it('plays one routine period per second while the cluster is idle', () => {
     expect(computeAutoSpeed(run, 9.5e5)).toEqual({ msPerSecond: 50, why: 'paceQuiet' });
   });
 
-  it("plays the longest detection timeout in 8 s while there is no leader", () => {
+  it('plays the longest detection timeout in 8 s while there is no leader', () => {
     expect(computeAutoSpeed(run, 1.05e6)).toEqual({ msPerSecond: 300 / 8, why: 'paceElection' });
     expect(computeAutoSpeed(run, 100_000).why).toBe('paceElection');
   });
 
-  it("plays the shortest delay in 0.6 s while a notable message is in flight", () => {
+  it('plays the shortest delay in 0.6 s while a notable message is in flight', () => {
     const us = (second?.fromUs ?? 0) - 1000;
     const slow = computeAutoSpeed(run, us);
     expect(slow.why).toBe('paceMessage');
@@ -59,11 +67,12 @@ describe("computeAutoSpeed", () => {
     expect(computeAutoSpeed(run, (first?.fromUs ?? 0) + 20_000).why).toBe('paceQuiet');
   });
 
-  it("gives the same speed live and in reverse order afterward", () => {
+  it('gives the same speed live and in reverse order afterward', () => {
     const live: unknown[] = [];
     const growing = createRun(1);
     const instants = Array.from({ length: 900 }, (_, i) => i * 3331);
-    for (const us of instants) live.push(computeAutoSpeed(growing.runUntil(us).setPlayhead(us), us));
+    for (const us of instants)
+      live.push(computeAutoSpeed(growing.runUntil(us).setPlayhead(us), us));
     expect(growing.replays).toBe(0);
     growing.setPlayhead(null);
     const fresh = createRun(1).runUntil(3e6);
@@ -71,7 +80,7 @@ describe("computeAutoSpeed", () => {
     expect(back.toReversed()).toEqual(live);
   });
 
-  it("does not stall on near-zero delays or exceed the maximum speed", () => {
+  it('does not stall on near-zero delays or exceed the maximum speed', () => {
     const tiny = createRun(1, { network: { delayMs: [0.001, 20] } }).runUntil(1e6);
     for (let us = 0; us <= 1e6; us += 1009) {
       expect(computeAutoSpeed(tiny, us).msPerSecond).toBeGreaterThan(4);
@@ -83,7 +92,7 @@ describe("computeAutoSpeed", () => {
     expect(computeAutoSpeed(long, 0)).toEqual({ msPerSecond: 100_000, why: 'paceQuiet' });
   });
 
-  it("does not stay slow for a follower that is down, cut off or paused", () => {
+  it('does not stay slow for a follower that is down, cut off or paused', () => {
     const faults: readonly Command[] = [
       { atMs: 1000, do: 'crash', node: 'follower' },
       { atMs: 1000, do: 'pause', node: 'follower' },
@@ -98,8 +107,8 @@ describe("computeAutoSpeed", () => {
   });
 });
 
-describe("computeAutoSpeed during a partition", () => {
-  it("slows down only for the first attempts of a node that is cut off", () => {
+describe('computeAutoSpeed during a partition', () => {
+  it('slows down only for the first attempts of a node that is cut off', () => {
     const cut: Command = { atMs: 1000, do: 'partition', groups: [['follower'], ['rest']] };
     const heal: Command = { atMs: 3000, do: 'heal' };
     const run = createRun(3, { commands: [cut, heal] }).runUntil(4e6);
@@ -116,10 +125,10 @@ describe("computeAutoSpeed during a partition", () => {
   });
 });
 
-describe("rewindByWallSeconds", () => {
+describe('rewindByWallSeconds', () => {
   const run = createRun(1).runUntil(3e6);
 
-  it("matches the computed playback duration, apart from easing", () => {
+  it('matches the computed playback duration, apart from easing', () => {
     expect(rewindByWallSeconds(run, 9.9e5, 1.8)).toBeCloseTo(9.9e5 - 90_000, 6);
     const us = (run.reigns[1]?.fromUs ?? 0) + 100_000;
     const from = rewindByWallSeconds(run, us, 2);
@@ -129,7 +138,7 @@ describe("rewindByWallSeconds", () => {
     expect(rewindByWallSeconds(run, 1000, 1.8)).toBe(0);
   });
 
-  it("never decreases as time advances", () => {
+  it('never decreases as time advances', () => {
     let last = 0;
     for (let us = 0; us <= 2e6; us += 491) {
       const from = rewindByWallSeconds(run, us, 1.8);
@@ -140,20 +149,20 @@ describe("rewindByWallSeconds", () => {
   });
 });
 
-describe("a Raft election at Auto speed", () => {
+describe('a Raft election at Auto speed', () => {
   const runs = Array.from({ length: 100 }, (_, i) => createRun(i + 1).runUntil(5e6));
   const spans = runs.flatMap((run) => {
     const period = run.reigns.find(({ fromUs }) => fromUs > 1e6);
     return period === undefined ? [] : [computeAutoPlaybackSeconds(run, 1e6, period.fromUs)];
   });
 
-  it("takes a median of 5 to 9 s from crash to new leader over 100 seeds", () => {
+  it('takes a median of 5 to 9 s from crash to new leader over 100 seeds', () => {
     expect(spans.length).toBe(100);
     expect(median(spans)).toBeGreaterThan(5);
     expect(median(spans)).toBeLessThan(9);
   });
 
-  it("shows each vote message for at least 0.6 s", () => {
+  it('shows each vote message for at least 0.6 s', () => {
     let shortest = Infinity;
     for (const run of runs.slice(0, 30)) {
       for (let index = 0; index < run.trace.sends; index++) {
@@ -166,7 +175,7 @@ describe("a Raft election at Auto speed", () => {
     expect(shortest).toBeLessThan(0.7);
   });
 
-  it("takes the computed time when played frame by frame, without skipping any vote message", () => {
+  it('takes the computed time when played frame by frame, without skipping any vote message', () => {
     const frame = 1 / 60;
     for (let seed = 1; seed <= 10; seed++) {
       const run = createRun(seed).runUntil(1e6).setPlayhead(1e6);
@@ -192,18 +201,21 @@ describe("a Raft election at Auto speed", () => {
   });
 });
 
-describe("advanceAutoPlayback", () => {
-  it("keeps fractions of a microsecond and stops when the event budget runs out", () => {
+describe('advanceAutoPlayback', () => {
+  it('keeps fractions of a microsecond and stops when the event budget runs out', () => {
     const run = createRun(1).runUntil(1e6).setPlayhead(1e6);
     let at = { exactUs: 1e6, msPerSecond: 37.5 };
     for (let i = 0; i < 1000; i++) at = advanceAutoPlayback(run, at, 1e-5, 10);
     expect(at.exactUs).toBeCloseTo(1e6 + 1000 * 1e-5 * 37_500, 3);
     const stuck = Object.create(run, { advanceTo: { value: () => false } }) as RecordedRun;
-    expect(advanceAutoPlayback(stuck, at, 1, 10)).toMatchObject({ arrived: false, exactUs: run.playhead.us });
+    expect(advanceAutoPlayback(stuck, at, 1, 10)).toMatchObject({
+      arrived: false,
+      exactUs: run.playhead.us,
+    });
   });
 });
 
-describe("a Bully election at Auto speed", () => {
+describe('a Bully election at Auto speed', () => {
   const runs = Array.from({ length: 30 }, (_, i) =>
     new RecordedRun(
       createTestScenario(bully, { seed: String(i + 1), commands: [CRASH], untilMs: 5000 }),
@@ -211,7 +223,7 @@ describe("a Bully election at Auto speed", () => {
     ).runUntil(5e6),
   );
 
-  it("shows each ELECTION, OK and COORDINATOR message for at least 0.6 s", () => {
+  it('shows each ELECTION, OK and COORDINATOR message for at least 0.6 s', () => {
     let shortest = Infinity;
     let shown = 0;
     for (const run of runs.slice(0, 10)) {
@@ -227,7 +239,7 @@ describe("a Bully election at Auto speed", () => {
     expect(shortest).toBeLessThan(0.7);
   });
 
-  it("takes a median of less than 30 s from crash to new leader", () => {
+  it('takes a median of less than 30 s from crash to new leader', () => {
     const spans = runs.flatMap((run) => {
       const period = run.reigns.find(({ fromUs }) => fromUs > 1e6);
       return period === undefined ? [] : [computeAutoPlaybackSeconds(run, 1e6, period.fromUs)];
@@ -238,8 +250,8 @@ describe("a Bully election at Auto speed", () => {
   });
 });
 
-describe("the reason shown next to the speed", () => {
-  it("reports held events instead of a message in flight during a hold", () => {
+describe('the reason shown next to the speed', () => {
+  it('reports held events instead of a message in flight during a hold', () => {
     const held = createRun(1, { commands: [CRASH, { atMs: 1200, do: 'hold' }] }).runUntil(1.21e6);
     expect(computeAutoSpeed(held, 1.205e6).why).toBe('paceHeld');
     expect(computeAutoSpeed(held, 1.1e6).why).not.toBe('paceHeld');

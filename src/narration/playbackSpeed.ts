@@ -57,7 +57,11 @@ export function computeAutoSpeed(run: RunView, us: Micros): AutoSpeed {
   const history = getRunHistory(run);
   const isHeld = history.holding.at(us).length > 0;
   const shouldSlowForMessages = history.futileAttempts.at(us) <= MAX_SLOWED_FUTILE_ATTEMPTS;
-  if (flight < slowest && shouldSlowForMessages && hasNotableMessageInFlight(run, us, MAX_SLOWED_MESSAGE_DELAYS * run.delayUs.mean)) {
+  if (
+    flight < slowest &&
+    shouldSlowForMessages &&
+    hasNotableMessageInFlight(run, us, MAX_SLOWED_MESSAGE_DELAYS * run.delayUs.mean)
+  ) {
     return { msPerSecond: flight, why: isHeld ? 'paceHeld' : 'paceMessage' };
   }
   const why = election < quiet ? 'paceElection' : 'paceQuiet';
@@ -118,7 +122,8 @@ export function rewindByWallSeconds(run: RunView, us: Micros, seconds: number): 
   let at = us;
   let left = seconds;
   for (let seen = 1; seen <= LOOKBACK_EVENTS_PER_JUMP * MAX_LOOKBACK_JUMPS; seen++) {
-    const from = seen % LOOKBACK_EVENTS_PER_JUMP === 0 ? getLastFactUs(run, at) : getPreviousEventUs(run, at);
+    const from =
+      seen % LOOKBACK_EVENTS_PER_JUMP === 0 ? getLastFactUs(run, at) : getPreviousEventUs(run, at);
     const usPerSecond = computeAutoSpeed(run, from).msPerSecond * 1000;
     if (at - from >= left * usPerSecond) return at - left * usPerSecond;
     if (from === 0) return 0;

@@ -75,5 +75,7 @@ export function findFirstDueTimer(
     })
     .sort((a, b) => a.dueUs - b.dueUs);
   const us = (first?.dueUs ?? 0) - playhead.us;
-  return first === undefined || us <= 0 ? null : { node: first.node, left: formatRemainingTime(run, us) };
+  return first === undefined || us <= 0
+    ? null
+    : { node: first.node, left: formatRemainingTime(run, us) };
 }

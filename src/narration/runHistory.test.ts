@@ -32,8 +32,8 @@ function scanLeaderClaims(facts: readonly Fact[], us: number): string {
   return JSON.stringify([...claims].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-describe("TimeSeries", () => {
-  it("returns the latest value by time and by event count", () => {
+describe('TimeSeries', () => {
+  it('returns the latest value by time and by event count', () => {
     const series = new TimeSeries('none');
     const fact = (event: number, us: number) => ({ event, us }) as unknown as Fact;
     series.push(fact(3, 10), 'a');
@@ -44,16 +44,16 @@ describe("TimeSeries", () => {
     expect(series.last).toBe('c');
   });
 
-  it("counts the sorted numbers up to a limit", () => {
+  it('counts the sorted numbers up to a limit', () => {
     expect([0, 1, 2, 3, 4].map((limit) => countAtMost([1, 1, 3], limit))).toEqual([0, 2, 2, 3, 3]);
   });
 });
 
-describe("getRunHistory", () => {
+describe('getRunHistory', () => {
   const run = new RecordedRun(FAULTS, raft).runUntil(5e6);
   const history = getRunHistory(run);
 
-  it("tracks leadership claims, live nodes and established leaders", () => {
+  it('tracks leadership claims, live nodes and established leaders', () => {
     let maxSimultaneous = 0;
     for (const { us } of run.facts) {
       const believers = [...history.believers.at(us)].sort((a, b) => (a.node < b.node ? -1 : 1));
@@ -70,14 +70,14 @@ describe("getRunHistory", () => {
     }
   });
 
-  it("reports agreement under a stable leader but not during an election", () => {
+  it('reports agreement under a stable leader but not during an election', () => {
     const period = run.reigns[0];
     expect(history.agreed.at((period?.fromUs ?? 0) + 30_000)).toBe(true);
     expect(history.agreed.at(1000)).toBe(false);
     expect(history.agreed.at(1_200_000)).toBe(false);
   });
 
-  it("counts distinct attempts in a range of events", () => {
+  it('counts distinct attempts in a range of events', () => {
     const all = run.facts.filter((fact) => fact.fact === 'attempt');
     const keys = new Set(all.map(({ key }) => key));
     expect(history.attemptsIn(0, run.trace.length)).toBe(keys.size);
@@ -85,7 +85,7 @@ describe("getRunHistory", () => {
     expect(history.attemptsIn(all[0]?.event ?? 0, (all[0]?.event ?? 0) + 1)).toBe(1);
   });
 
-  it("grows in place with the run and is rebuilt after a fork", () => {
+  it('grows in place with the run and is rebuilt after a fork', () => {
     const growing = new RecordedRun(FAULTS, raft).runUntil(4e5);
     const first = getRunHistory(growing);
     growing.runUntil(5e6);

@@ -325,9 +325,7 @@ const historyCache = new WeakMap<RunView, RunHistory>();
 export function getRunHistory(run: RunView): RunHistory {
   let history = historyCache.get(run);
   const isStale =
-    history === undefined ||
-    history.revision !== run.revision ||
-    history.length > run.facts.length;
+    history === undefined || history.revision !== run.revision || history.length > run.facts.length;
   if (history === undefined || isStale) {
     history = new RunHistory(run, run.revision);
     historyCache.set(run, history);

@@ -35,7 +35,7 @@ function getNarrationAt(run: Session, us: number): unknown {
 }
 
 describe('narration of a session', () => {
-  it("is the same whether a time is reached by playing forward or seeking backward", () => {
+  it('is the same whether a time is reached by playing forward or seeking backward', () => {
     for (const algorithm of [raft, bully, ring]) {
       const run = openSession(algorithm, [CRASH, { atMs: 1600, do: 'restart', node: 'crashed' }]);
       const forward: unknown[] = [];
@@ -52,7 +52,7 @@ describe('narration of a session', () => {
     }
   });
 
-  it("treats a manual fork like a scripted run, and reverts on undo", () => {
+  it('treats a manual fork like a scripted run, and reverts on undo', () => {
     const run = openSession(raft, [CRASH]);
     run.advanceTo(2e6, 1e6);
     const before = getKeyEvents(run).all;
@@ -72,7 +72,7 @@ describe('narration of a session', () => {
     expect(undone).toEqual(before);
   });
 
-  it("gives every event the same sentence on replay as it had live", () => {
+  it('gives every event the same sentence on replay as it had live', () => {
     for (const algorithm of [raft, bully]) {
       const run = openSession(algorithm, [CRASH]);
       const live: string[] = [];
@@ -85,19 +85,21 @@ describe('narration of a session', () => {
     }
   });
 
-  it("steps between notable events in a run that has not been narrated yet", () => {
+  it('steps between notable events in a run that has not been narrated yet', () => {
     const run = openSession(raft, [CRASH]);
     run.seekUs(2e6);
     const first = findNextNotableEvent(run, run.trace.countAt(1e6 - 1)) ?? 0;
     expect(run.trace.kind(first - 1)).toBe('command');
     const vote = findNextNotableEvent(run, first) ?? 0;
-    expect(formatText(run, describeEvent(run, vote - 1))).toMatch(/starts an election for term 2\.$/);
+    expect(formatText(run, describeEvent(run, vote - 1))).toMatch(
+      /starts an election for term 2\.$/,
+    );
     expect(findPreviousNotableEvent(run, vote)).toBe(first);
   });
 });
 
-describe("key events of Bully", () => {
-  it("reports that the highest node takes over on restart while another still leads", () => {
+describe('key events of Bully', () => {
+  it('reports that the highest node takes over on restart while another still leads', () => {
     const run = openSession(bully, [CRASH, { atMs: 3000, do: 'restart', node: 'crashed' }]);
     run.seekUs(4e6);
     const texts = getKeyEvents(run).all.map(({ phrase }) => formatText(run, phrase));
@@ -107,7 +109,7 @@ describe("key events of Bully", () => {
     );
   });
 
-  it("reports two leaders during a partition and after it heals", () => {
+  it('reports two leaders during a partition and after it heals', () => {
     const groups = [['n4', 'n5'], ['rest']];
     const run = openSession(bully, [
       { atMs: 1000, do: 'partition', groups },

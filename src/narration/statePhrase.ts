@@ -12,7 +12,12 @@ import type { LeaderClaim, RunHistory } from './runHistory';
 import { describeLeaderConflict } from './leaderConflict';
 import { areAllNodesVoters, filterClusterMembers } from './membership';
 import { getCoordinationServers } from './coordinationService';
-import { NARRATION_NAMESPACE, formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
+import {
+  NARRATION_NAMESPACE,
+  formatNameList,
+  createNarrationPhrase,
+  markAsTranslationKey,
+} from './phraseFormat';
 
 /** Returns the candidates that are up at `us`. Nonmembers are included only if no member is up. */
 function getLiveCandidates(run: RunView, history: RunHistory, us: Micros): readonly NodeId[] {
@@ -31,10 +36,14 @@ export function describeClusterState(run: RunView, us: Micros): Phrase {
   if (first === undefined) return describeLeaderlessCluster(run, history, us, live);
   if (second !== undefined) {
     // At least two nodes claim leadership here, so the fallback phrase is never used.
-    return describeLeaderConflict(run, run.trace.countAt(us)) ?? createNarrationPhrase('stateNobody');
+    return (
+      describeLeaderConflict(run, run.trace.countAt(us)) ?? createNarrationPhrase('stateNobody')
+    );
   }
   const isEstablished = history.seats.at(us).some(({ node }) => node === first.node);
-  return isEstablished ? describeEstablishedLeader(run, history, us, live, first) : describeUnestablishedLeader(run, history, us, live, first);
+  return isEstablished
+    ? describeEstablishedLeader(run, history, us, live, first)
+    : describeUnestablishedLeader(run, history, us, live, first);
 }
 
 function describeEstablishedLeader(
@@ -50,7 +59,9 @@ function describeEstablishedLeader(
   if (history.node(node).paused.at(us)) return describeLeader('statePausedLeader');
   if (run.world.candidates.length === 1) {
     const { leadsBy } = run.algorithm.presentation;
-    return leadsBy ? createNarrationPhrase('leadsBy', { node, why: markAsTranslationKey(leadsBy) }) : describeLeader('stateAlone');
+    return leadsBy
+      ? createNarrationPhrase('leadsBy', { node, why: markAsTranslationKey(leadsBy) })
+      : describeLeader('stateAlone');
   }
   const up = run.world.candidates.filter((id) => history.node(id).up.at(us));
   const partitioned = describePartitionedLeader(run, claim, up, run.trace.countAt(us));
@@ -59,12 +70,18 @@ function describeEstablishedLeader(
   if (others.length === 1) return describeLeader('stateAllButOne', { other: others[0] ?? '' });
   if (others.length > 1) return describeLeader('stateAllBut', { others: formatNameList(others) });
   if (history.cuts.at(us).size > 0) return describeLeader('stateAgreedCut');
-  const areAllUp = live.length === filterClusterMembers(run, history, us, run.world.candidates).length;
+  const areAllUp =
+    live.length === filterClusterMembers(run, history, us, run.world.candidates).length;
   return describeLeader(areAllUp ? 'stateAgreed' : 'stateAgreedUp');
 }
 
 /** Returns true if the node was the established leader in this attempt at any time up to `us`. */
-export function hasBeenLeader(run: RunView, node: NodeId, attempt: Attempt | null, us: Micros): boolean {
+export function hasBeenLeader(
+  run: RunView,
+  node: NodeId,
+  attempt: Attempt | null,
+  us: Micros,
+): boolean {
   return run.reigns.some(
     (period) => period.leader === node && period.attempt === attempt && period.fromUs <= us,
   );
@@ -88,7 +105,10 @@ function describeUnestablishedLeader(
     return createAttemptPhrase(run, 'stateLostMajority', attempt, { node });
   }
   if (run.algorithm.leadershipRule === 'granted') {
-    return createNarrationPhrase(getCoordinationServers(run).length > 0 ? 'stateUnbacked' : 'stateLapsed', { node });
+    return createNarrationPhrase(
+      getCoordinationServers(run).length > 0 ? 'stateUnbacked' : 'stateLapsed',
+      { node },
+    );
   }
   // If no other live node knows of an equal or newer attempt, this node has just won and its
   // announcement is still in flight.
@@ -113,7 +133,9 @@ function hasElectionAttempt(run: RunView, history: RunHistory, us: Micros): bool
 /** Returns the sentence that explains how a candidate wins the election. */
 function getWinCondition(run: RunView): string {
   if ('toWin' in run.algorithm.presentation.texts.en) return markAsTranslationKey('toWin');
-  return markAsTranslationKey(`${NARRATION_NAMESPACE}:${getCoordinationServers(run).length > 0 ? 'serversDecide' : 'undecided'}`);
+  return markAsTranslationKey(
+    `${NARRATION_NAMESPACE}:${getCoordinationServers(run).length > 0 ? 'serversDecide' : 'undecided'}`,
+  );
 }
 
 function describeLeaderlessCluster(
@@ -129,7 +151,10 @@ function describeLeaderlessCluster(
   });
   if (campaigning.length > 0) {
     const key = campaigning.length === 1 ? 'stateCandidate' : 'stateCandidates';
-    return createNarrationPhrase(key, { nodes: formatNameList(campaigning), how: getWinCondition(run) });
+    return createNarrationPhrase(key, {
+      nodes: formatNameList(campaigning),
+      how: getWinCondition(run),
+    });
   }
   const leaders = new Set<NodeId>();
   for (const id of live) {
@@ -138,19 +163,29 @@ function describeLeaderlessCluster(
   }
   const [leader] = leaders;
   if (leader === undefined) {
-    if (hasElectionAttempt(run, history, us)) return createNarrationPhrase('stateChoosing', { how: getWinCondition(run) });
+    if (hasElectionAttempt(run, history, us))
+      return createNarrationPhrase('stateChoosing', { how: getWinCondition(run) });
     // Clients of a coordination service open a session or read its state long before they request
     // leadership, so avoid saying that nothing has started.
-    return createNarrationPhrase(run.algorithm.presentation.layout === 'tiers' ? 'stateVacant' : 'stateNobody');
+    return createNarrationPhrase(
+      run.algorithm.presentation.layout === 'tiers' ? 'stateVacant' : 'stateNobody',
+    );
   }
-  if (leaders.size > 1) return createNarrationPhrase('stateStale', { leaders: formatNameList([...leaders]) });
+  if (leaders.size > 1)
+    return createNarrationPhrase('stateStale', { leaders: formatNameList([...leaders]) });
   const followers = live.filter((id) => history.node(id).belief.at(us).leader === leader);
   const nodes = formatNameList(followers);
   const isUp = history.node(leader).up.at(us);
   if (followers.length === 1) {
-    return createNarrationPhrase(isUp ? 'stateOneBelieves' : 'stateOneBelievesDown', { node: nodes, leader });
+    return createNarrationPhrase(isUp ? 'stateOneBelieves' : 'stateOneBelievesDown', {
+      node: nodes,
+      leader,
+    });
   }
-  return createNarrationPhrase(isUp ? 'stateSomeBelieve' : 'stateSomeBelieveDown', { nodes, leader });
+  return createNarrationPhrase(isUp ? 'stateSomeBelieve' : 'stateSomeBelieveDown', {
+    nodes,
+    leader,
+  });
 }
 
 /**
@@ -163,10 +198,16 @@ export function describeNode(run: RunView, id: NodeId): readonly Phrase[] {
   const { presentation } = run.algorithm;
   const phrases: Phrase[] = [];
   const role = presentation.roles[node.role];
-  if (role !== undefined) phrases.push(createNarrationPhrase('nodeRole', { role: markAsTranslationKey(role.word) }));
+  if (role !== undefined)
+    phrases.push(createNarrationPhrase('nodeRole', { role: markAsTranslationKey(role.word) }));
   const badge = (presentation.kinds?.[node.kind]?.badge ?? presentation.badge)(node.state);
   if (badge !== null) {
-    phrases.push(createNarrationPhrase('nodeBadge', { word: markAsTranslationKey(badge.word), value: badge.value }));
+    phrases.push(
+      createNarrationPhrase('nodeBadge', {
+        word: markAsTranslationKey(badge.word),
+        value: badge.value,
+      }),
+    );
   }
   const { leader } = node.belief;
   // A server that only grants leadership has no leader to follow.
@@ -185,6 +226,7 @@ function describeNodeImpairments(node: NodeView): readonly Phrase[] {
   else if (node.writingUntilUs !== null) phrases.push(createNarrationPhrase('nodeWriting'));
   const { ppm } = node.clock;
   const rate = String(Math.abs(ppm) / 10_000);
-  if (ppm !== 0) phrases.push(createNarrationPhrase(ppm > 0 ? 'nodeClockFast' : 'nodeClockSlow', { rate }));
+  if (ppm !== 0)
+    phrases.push(createNarrationPhrase(ppm > 0 ? 'nodeClockFast' : 'nodeClockSlow', { rate }));
   return phrases;
 }

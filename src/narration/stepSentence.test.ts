@@ -61,7 +61,7 @@ function checkAllSentences(
   return { keys, wrong: errors, run };
 }
 
-describe("every event of a complete run has an accurate sentence", () => {
+describe('every event of a complete run has an accurate sentence', () => {
   for (const [name, algorithm] of [
     ['raft', raft],
     ['raft without sentences of its own', withoutRuleSentences(raft)],
@@ -71,17 +71,23 @@ describe("every event of a complete run has an accurate sentence", () => {
   ] as const) {
     it(name, () => {
       for (let seed = 1; seed <= 4; seed++) {
-        const { wrong: errors, run } = checkAllSentences(algorithm, { ...FAULTY_SCENARIO, seed: String(seed) });
+        const { wrong: errors, run } = checkAllSentences(algorithm, {
+          ...FAULTY_SCENARIO,
+          seed: String(seed),
+        });
         expect(errors).toEqual([]);
         expect(run.trace.length).toBeGreaterThan(100);
       }
     });
   }
 
-  it("covers every message outcome and every reason for queuing", () => {
+  it('covers every message outcome and every reason for queuing', () => {
     const seenKeys = new Set<string>();
     for (let seed = 1; seed <= 4; seed++) {
-      const { keys } = checkAllSentences(withoutRuleSentences(raft), { ...FAULTY_SCENARIO, seed: String(seed) });
+      const { keys } = checkAllSentences(withoutRuleSentences(raft), {
+        ...FAULTY_SCENARIO,
+        seed: String(seed),
+      });
       for (const key of keys) seenKeys.add(key.slice('narration:'.length));
     }
     expect([...seenKeys]).toEqual(
@@ -107,10 +113,14 @@ describe("every event of a complete run has an accurate sentence", () => {
   });
 });
 
-describe("findSentenceErrors", () => {
-  it("detects a wrong node, attempt or outcome, a missing template and an omitted send", () => {
-    const checkWithInjectedError = (change: (output: Phrase, step: Step) => Phrase): readonly string[] =>
-      checkAllSentences(withoutRuleSentences(raft), { ...FAULTY_SCENARIO }, (step, run) => change(describeStep(step, run), step)).wrong;
+describe('findSentenceErrors', () => {
+  it('detects a wrong node, attempt or outcome, a missing template and an omitted send', () => {
+    const checkWithInjectedError = (
+      change: (output: Phrase, step: Step) => Phrase,
+    ): readonly string[] =>
+      checkAllSentences(withoutRuleSentences(raft), { ...FAULTY_SCENARIO }, (step, run) =>
+        change(describeStep(step, run), step),
+      ).wrong;
     const set = (name: string, value: string | number) => (output: Phrase) =>
       output.values?.[name] === undefined
         ? output
@@ -118,15 +128,23 @@ describe("findSentenceErrors", () => {
     expect(checkWithInjectedError(set('node', 'n9')).join()).toContain('names n9');
     expect(checkWithInjectedError(set('attempt', 99)).join()).toContain('names attempt 99');
     expect(
-      checkWithInjectedError((output) => ({ ...output, key: output.key.replace('dropCut', 'dropLost') })),
+      checkWithInjectedError((output) => ({
+        ...output,
+        key: output.key.replace('dropCut', 'dropLost'),
+      })),
     ).not.toEqual([]);
-    expect(checkWithInjectedError((output) => ({ ...output, key: 'narration:noSuch' })).join()).toContain('in words');
-    const dropSendClause = (output: Phrase): Phrase => ({ ...output, key: output.key.replace(/_many$/, '_') });
+    expect(
+      checkWithInjectedError((output) => ({ ...output, key: 'narration:noSuch' })).join(),
+    ).toContain('in words');
+    const dropSendClause = (output: Phrase): Phrase => ({
+      ...output,
+      key: output.key.replace(/_many$/, '_'),
+    });
     expect(checkWithInjectedError(dropSendClause).join()).toContain('hides a send');
   });
 });
 
-describe("event sentences", () => {
+describe('event sentences', () => {
   const translate = createTestTranslator(raft.presentation.texts.en);
 
   it("prefers the presentation's sentence, which gives the reason", () => {
@@ -145,11 +163,16 @@ describe("event sentences", () => {
     );
   });
 
-  it("produces readable sentences for an algorithm that defines none", () => {
+  it('produces readable sentences for an algorithm that defines none', () => {
     const output = new Set<string>();
     const bare = withoutRuleSentences(toyAlgorithm);
     const run = new RecordedRun(createTestScenario(bare, { seed: '3' }), bare, (step, view) =>
-      output.add(formatPhrase(describeStep(step, view), createTestTranslator(toyAlgorithm.presentation.texts.en))),
+      output.add(
+        formatPhrase(
+          describeStep(step, view),
+          createTestTranslator(toyAlgorithm.presentation.texts.en),
+        ),
+      ),
     ).runUntil(1e6);
     expect(run.trace.length).toBeGreaterThan(50);
     expect([...output]).toEqual(
@@ -162,7 +185,7 @@ describe("event sentences", () => {
     );
   });
 
-  it("caches the sentence by event and discards it after a fork", () => {
+  it('caches the sentence by event and discards it after a fork', () => {
     const { run } = checkAllSentences(raft, { untilMs: 400 });
     const first = describeEvent(run, 7);
     expect(describeEvent(run, 7)).toBe(first);

@@ -13,7 +13,9 @@ import { createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
 import type { PhraseValues } from './phraseFormat';
 
 export function describeStep(step: Step, run: RunView): Phrase {
-  return findRuleSentence(step, run) ?? findNoOpSentence(step, run) ?? describeGenerically(step, run);
+  return (
+    findRuleSentence(step, run) ?? findNoOpSentence(step, run) ?? describeGenerically(step, run)
+  );
 }
 
 /** Returns the presentation's sentence for the last applied rule that has one. */
@@ -40,7 +42,8 @@ function findNoOpSentence(step: Step, run: RunView): Phrase | null {
   if (getRunHistory(run).factsIn(event.number, event.number + 1).length > 0) return null;
   if (effects.some((effect) => effect.do === 'send' || effect.do === 'persist')) return null;
   const { presentation } = run.algorithm;
-  const spoken = message === null ? null : (presentation.messages[message.type]?.(message).word ?? null);
+  const spoken =
+    message === null ? null : (presentation.messages[message.type]?.(message).word ?? null);
   const result = spoken ?? presentation.waits[event.timer?.name ?? '']?.word ?? '';
   const key = `quiet.${result}`;
   const { en } = presentation.texts;
@@ -82,7 +85,9 @@ function describeCommandStep(step: Step, run: RunView): Phrase {
   if (summary.command !== null) return describeCommand(run, summary.command, summary).phrase;
   // The end of a timed pause is a separate event with no command.
   const [node] = summary.resumed;
-  return node === undefined ? createNarrationPhrase('nothing') : createNarrationPhrase('resume', { node });
+  return node === undefined
+    ? createNarrationPhrase('nothing')
+    : createNarrationPhrase('resume', { node });
 }
 
 // Messages
@@ -124,7 +129,10 @@ function describeArrival(step: Step, run: RunView): Phrase {
   const node = step.world.node(String(values['to']));
   if (!node.up) return createNarrationPhrase('arriveDown', values);
   if (node.paused) return createNarrationPhrase('arrivePaused', values);
-  return createNarrationPhrase(node.writingUntilUs === null ? 'arriveBusy' : 'arriveWriting', values);
+  return createNarrationPhrase(
+    node.writingUntilUs === null ? 'arriveBusy' : 'arriveWriting',
+    values,
+  );
 }
 
 // Events handled by a node
@@ -176,7 +184,10 @@ function getCauseClause(step: Step, run: RunView, node: NodeId): Clause {
   }
   if (kind === 'timer' && timer !== null) {
     const wait = run.algorithm.presentation.waits[timer.name];
-    return { key: 'timer', values: { timer: wait === undefined ? timer.name : markAsTranslationKey(wait.word) } };
+    return {
+      key: 'timer',
+      values: { timer: wait === undefined ? timer.name : markAsTranslationKey(wait.word) },
+    };
   }
   if (kind === 'restart' && getRunHistory(run).node(node).wiped.after(number)) {
     return { key: 'restartWiped', values: {} };
@@ -203,11 +214,17 @@ function getChangeClause(run: RunView, node: NodeId, facts: readonly Fact[]): Cl
   if (attempt !== undefined) return createAttemptClause(run, 'opens', attempt.key, {});
   const role = findLastFact('role');
   const roleStyle = role === undefined ? undefined : run.algorithm.presentation.roles[role.role];
-  if (roleStyle !== undefined) return { key: 'becomes', values: { role: markAsTranslationKey(roleStyle.word) } };
+  if (roleStyle !== undefined)
+    return { key: 'becomes', values: { role: markAsTranslationKey(roleStyle.word) } };
   return belief === undefined ? EMPTY_CLAUSE : { key: 'forgets', values: {} };
 }
 
-function createAttemptClause(run: RunView, key: string, attempt: number | null, values: PhraseValues): Clause {
+function createAttemptClause(
+  run: RunView,
+  key: string,
+  attempt: number | null,
+  values: PhraseValues,
+): Clause {
   const result = createAttemptPhrase(run, key, attempt, values);
   return { key: result.key.slice(result.key.indexOf(':') + 1), values: result.values ?? {} };
 }
@@ -230,7 +247,10 @@ function getSendClause(step: Step, run: RunView): Clause {
   const timer = step.effects.find((effect) => effect.do === 'setTimer');
   if (timer === undefined) return EMPTY_CLAUSE;
   const wait = run.algorithm.presentation.waits[timer.name];
-  return { key: 'waits', values: { wait: wait === undefined ? timer.name : markAsTranslationKey(wait.word) } };
+  return {
+    key: 'waits',
+    values: { wait: wait === undefined ? timer.name : markAsTranslationKey(wait.word) },
+  };
 }
 
 interface CachedSentence {

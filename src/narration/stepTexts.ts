@@ -78,7 +78,8 @@ function buildCombinations(): { readonly [key: string]: string } {
       for (const [send, sent] of Object.entries(SENDS)) {
         const effects = joinClauses([changed, sent]);
         let text = joinClauses([String(opening), changed, sent]);
-        if (typeof opening !== 'string') text = effects === '' ? opening[1] : `${opening[0]} ${effects}`;
+        if (typeof opening !== 'string')
+          text = effects === '' ? opening[1] : `${opening[0]} ${effects}`;
         all[`step_${cause}_${change}_${send}`] = `${text}.`;
       }
     }
@@ -86,4 +87,7 @@ function buildCombinations(): { readonly [key: string]: string } {
   return all;
 }
 
-export const stepTexts: { readonly [key: string]: string } = { ...messageTexts, ...buildCombinations() };
+export const stepTexts: { readonly [key: string]: string } = {
+  ...messageTexts,
+  ...buildCombinations(),
+};

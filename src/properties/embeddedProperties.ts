@@ -12,7 +12,13 @@ import type { Checker, Property, RunInfo, StepFilter } from './types';
  * Role and leadership facts describe the host node, so they are hidden from the embedded layer's
  * checkers.
  */
-const HOST_FACT_TYPES: readonly Fact['fact'][] = ['role', 'belief', 'attempt', 'seated', 'unseated'];
+const HOST_FACT_TYPES: readonly Fact['fact'][] = [
+  'role',
+  'belief',
+  'attempt',
+  'seated',
+  'unseated',
+];
 
 const isHostFact = ({ fact }: Fact): boolean => HOST_FACT_TYPES.includes(fact);
 
@@ -34,20 +40,26 @@ function checker(property: Property, run: RunInfo, embedding: LayerEmbedding): C
       const layerFacts = facts.length === 0 ? facts : facts.filter((fact) => !isHostFact(fact));
       const layerStep = getEmbeddedStep(step, embedding);
       // Most steps of a service do not involve the embedded layer, so the checker can skip them.
-      const isIrrelevant = layerStep.event.kind === 'arrive' && layerFacts.length === 0 && !step.byHand;
+      const isIrrelevant =
+        layerStep.event.kind === 'arrive' && layerFacts.length === 0 && !step.byHand;
       const checker = getChecker(step.world);
       return isIrrelevant && step.params === run.params ? null : checker.see(layerStep, layerFacts);
     },
     ...(judge && {
-      judge: (world, faultStats) => getChecker(world).judge?.(getEmbeddedWorld(world, embedding), faultStats) ?? null,
+      judge: (world, faultStats) =>
+        getChecker(world).judge?.(getEmbeddedWorld(world, embedding), faultStats) ?? null,
     }),
     ...(assumed && {
       assumed: (faultStats, world) =>
-        getChecker(world).assumed?.(faultStats, getEmbeddedWorld(world, embedding)) ?? { held: true, why: '' },
+        getChecker(world).assumed?.(faultStats, getEmbeddedWorld(world, embedding)) ?? {
+          held: true,
+          why: '',
+        },
     }),
     ...(occurred && { occurred: () => started?.occurred?.() === true }),
     ...(remark && {
-      remark: (world, faultStats) => getChecker(world).remark?.(getEmbeddedWorld(world, embedding), faultStats) ?? '',
+      remark: (world, faultStats) =>
+        getChecker(world).remark?.(getEmbeddedWorld(world, embedding), faultStats) ?? '',
     }),
     mark: () => started?.mark() ?? null,
     rewind: (mark) => {
@@ -66,7 +78,8 @@ export function embedProperties(
   // Properties that shared a filter still share one.
   const filters = new Map<StepFilter, StepFilter>();
   const embedFilter = (filter: StepFilter): StepFilter => {
-    const outer = filters.get(filter) ?? ((step, facts) => filter(getEmbeddedStep(step, embedding), facts));
+    const outer =
+      filters.get(filter) ?? ((step, facts) => filter(getEmbeddedStep(step, embedding), facts));
     filters.set(filter, outer);
     return outer;
   };

@@ -141,7 +141,7 @@ const is = (kind: Step['event']['kind']) => (step: Step) => step.event.kind === 
 const after = (us: number, matches: (step: Step) => boolean) => (step: Step) =>
   step.event.us > us && matches(step);
 
-describe("engine self-checks pass on correct runs", () => {
+describe('engine self-checks pass on correct runs', () => {
   it.each<[string, Algorithm, Partial<Scenario>]>([
     ['raft under everything', raft, {}],
     ['bully under everything', bully, {}],
@@ -165,7 +165,7 @@ describe("engine self-checks pass on correct runs", () => {
   });
 });
 
-describe("engine self-checks detect tampered steps", () => {
+describe('engine self-checks detect tampered steps', () => {
   it.each<[string, string, () => Tamper, RegExp]>([
     [
       'E1 time goes back',
@@ -281,8 +281,12 @@ describe("engine self-checks detect tampered steps", () => {
     expect(findViolation(id, tamper())).toMatch(why);
   });
 
-  it("E1 detects simultaneous messages handled out of scheduling order", () => {
-    const spec = createChaosSpec(raft, { network: { delayMs: 10 }, disk: { writeMs: 0 }, commands: [] });
+  it('E1 detects simultaneous messages handled out of scheduling order', () => {
+    const spec = createChaosSpec(raft, {
+      network: { delayMs: 10 },
+      disk: { writeMs: 0 },
+      commands: [],
+    });
     const steps: Step[] = [];
     run(spec, [], (step) => {
       steps.push(step);
@@ -305,7 +309,7 @@ describe("engine self-checks detect tampered steps", () => {
     expect(check(swapped)[0]).toMatch(/was due at the same instant but scheduled later/);
   });
 
-  it("E6 detects out-of-order delivery on a FIFO link", () => {
+  it('E6 detects out-of-order delivery on a FIFO link', () => {
     const spec = createChaosSpec(raft, { network: { delayMs: [1, 80] } });
     const property = properties.find((one) => one.id === 'E6');
     const claimsOrder = { ...createRunInfo(spec), keepsOrder: () => true };
@@ -316,7 +320,7 @@ describe("engine self-checks detect tampered steps", () => {
     );
   });
 
-  it("E11 detects a paused node that handles an event or loses messages", () => {
+  it('E11 detects a paused node that handles an event or loses messages', () => {
     const isPaused = (step: Step): boolean =>
       step.node !== null && step.world.node(step.node).paused;
     const works = tamperOnce(isPaused, (step) => ({ ...step, before: { stable: {} } }));
@@ -336,7 +340,7 @@ describe("engine self-checks detect tampered steps", () => {
 });
 
 describe('mark and rewind', () => {
-  it("restores every checker to its marked state", () => {
+  it('restores every checker to its marked state', () => {
     const spec = createChaosSpec(bully);
     const steps: Step[] = [];
     const facts: Fact[] = [];

@@ -4,7 +4,11 @@
  * (E8), equal hashes (E9) and rule conditions (E10).
  */
 import { cleanRestart } from './engine/crashes';
-import { noDeliveryWhenUnreachable, messageConservation, deliveryMatchesSend } from './engine/messageDelivery';
+import {
+  noDeliveryWhenUnreachable,
+  messageConservation,
+  deliveryMatchesSend,
+} from './engine/messageDelivery';
 import { holdsRespected } from './engine/holds';
 import { fifoOrder, monotonicTime } from './engine/eventOrder';
 import { pausedNodeIsIdle } from './engine/pauses';

@@ -142,7 +142,9 @@ function run(
   let reported = 0;
   const judge = (): void => {
     const faultStats = {} as Parameters<NonNullable<Checker['judge']>>[1];
-    checkers.forEach((checker, i) => (found[i] ??= checker.judge?.(kernel.view, faultStats) ?? null));
+    checkers.forEach(
+      (checker, i) => (found[i] ??= checker.judge?.(kernel.view, faultStats) ?? null),
+    );
   };
   kernel.observe({
     trace: new Trace(spec.actors.map((actor) => actor.id)),
@@ -202,7 +204,7 @@ function findViolation(id: string, spec: RunSpec, tamper?: Tamper): string | nul
   return run(spec, startChecker(id), tamper).found[0]?.why ?? null;
 }
 
-describe("engine self-checks pass under random user commands", () => {
+describe('engine self-checks pass under random user commands', () => {
   it.each([
     ['raft', raft],
     ['bully', bully],
@@ -231,8 +233,8 @@ const HELD: readonly Command[] = [
   { atMs: 900, do: 'unhold' },
 ];
 
-describe("engine self-checks detect faults involving user commands", () => {
-  it("E12 detects an event that occurs while on hold", () => {
+describe('engine self-checks detect faults involving user commands', () => {
+  it('E12 detects an event that occurs while on hold', () => {
     const spec = createRunSpec(raft, HELD);
     expect(findViolation('E12', spec)).toBeNull();
     // Hide the release from the checker, so that the following events appear to occur during the
@@ -252,7 +254,7 @@ describe("engine self-checks detect faults involving user commands", () => {
     );
   });
 
-  it("E12 detects a released timer that fires early or late", () => {
+  it('E12 detects a released timer that fires early or late', () => {
     const chosen: readonly Command[] = [
       { atMs: 1, do: 'hold', kinds: ['timers'] },
       { atMs: 2, do: 'choose', node: 'n3', timer: 'election' },
@@ -262,7 +264,9 @@ describe("engine self-checks detect faults involving user commands", () => {
     const isTimerOnN3 = (step: Step): boolean => step.event.kind === 'timer' && step.node === 'n3';
     const firesEarly: Tamper = (step) =>
       isTimerOnN3(step) ? { ...step, event: { ...step.event, us: 2001 } } : step;
-    expect(findViolation('E12', spec, firesEarly)).toMatch(/was released and processed \d+(\.\d+)? ms before/);
+    expect(findViolation('E12', spec, firesEarly)).toMatch(
+      /was released and processed \d+(\.\d+)? ms before/,
+    );
 
     // The released timer never fires: its event is hidden, and the node still has it set.
     const armed = { part: 'raft', name: 'election', key: '', setUs: 0, dueUs: 150_000 };
@@ -281,7 +285,7 @@ describe("engine self-checks detect faults involving user commands", () => {
     expect(findViolation('E12', spec, forgetful)).toMatch(/did not fire when it was due/);
   });
 
-  it("E11 detects a resumed node that handles its inbox in the wrong order", () => {
+  it('E11 detects a resumed node that handles its inbox in the wrong order', () => {
     const pause = (resumeFirst: 'timers' | 'messages'): RunSpec =>
       createRunSpec(raft, [
         { atMs: 600, do: 'pause', node: 'n1', forMs: 400, resumeFirst },
@@ -307,7 +311,7 @@ describe("engine self-checks detect faults involving user commands", () => {
     }
   });
 
-  it("E5 detects state that survives a disk wipe", () => {
+  it('E5 detects state that survives a disk wipe', () => {
     const spec = createRunSpec(raft, [
       { atMs: 900, do: 'wipe', node: 'n1' },
       { atMs: 1000, do: 'restart', node: 'n1' },
@@ -321,8 +325,10 @@ describe("engine self-checks detect faults involving user commands", () => {
     expect(findViolation('E5', spec, kept)).toMatch(/from before its disk was wiped/);
   });
 
-  it("E5 does not excuse an unset timer after a command other than timeout", () => {
-    const spec = createRunSpec(raft, [{ atMs: 700, do: 'clock', node: ['n1', 'n2', 'n3'], ppm: 1000 }]);
+  it('E5 does not excuse an unset timer after a command other than timeout', () => {
+    const spec = createRunSpec(raft, [
+      { atMs: 700, do: 'clock', node: ['n1', 'n2', 'n3'], ppm: 1000 },
+    ]);
     let armed = true;
     const unarmed: Tamper = (step) => {
       armed &&= step.event.us < 650_000;
@@ -332,7 +338,7 @@ describe("engine self-checks detect faults involving user commands", () => {
     expect(findViolation('E5', spec, unarmed)).toMatch(/had not been set/);
   });
 
-  it("E2 checks delays against the current network settings", () => {
+  it('E2 checks delays against the current network settings', () => {
     const slow = { atMs: 500, do: 'set', network: { delayMs: 60 } } as const;
     const spec = createRunSpec(raft, [slow]);
     expect(findViolation('E2', spec)).toBeNull();
@@ -342,7 +348,7 @@ describe("engine self-checks detect faults involving user commands", () => {
     );
   });
 
-  it("E2 and E3 excuse only the messages that were delayed manually", () => {
+  it('E2 and E3 excuse only the messages that were delayed manually', () => {
     const spec = createRunSpec(raft, [
       { atMs: 500, do: 'hold', kinds: ['messages'], nodes: 'n2' },
       { atMs: 900, do: 'unhold' },
@@ -353,7 +359,7 @@ describe("engine self-checks detect faults involving user commands", () => {
     expect(findViolation('E3', spec)).toBeNull();
   });
 
-  it("E6 enforces order from the time a link becomes FIFO", () => {
+  it('E6 enforces order from the time a link becomes FIFO', () => {
     const ordered = createRunSpec(raft, [
       { atMs: 300, do: 'set', network: { delayMs: [1, 80] } },
       { atMs: 900, do: 'set', network: { fifo: true } },

@@ -21,7 +21,11 @@ interface TrackedRun {
  * Tracks a run up to `us`, calling `onStep` for each step. Every 50 events the tracker is rewound
  * and replayed, to check that it gives the same result.
  */
-function trackRun(runSpec: RunSpec, us = Infinity, onStep: (step: Step) => void = () => undefined): TrackedRun {
+function trackRun(
+  runSpec: RunSpec,
+  us = Infinity,
+  onStep: (step: Step) => void = () => undefined,
+): TrackedRun {
   const kernel = new Kernel(runSpec);
   const trace = new Trace(runSpec.actors.map(({ id }) => id));
   const facts: Fact[] = [];
@@ -58,8 +62,8 @@ function trackRun(runSpec: RunSpec, us = Infinity, onStep: (step: Step) => void 
   return { kernel, trace, facts, keeper };
 }
 
-describe("fault statistics", () => {
-  it("match a naive count over the whole run", () => {
+describe('fault statistics', () => {
+  it('match a naive count over the whole run', () => {
     const { kernel, trace, facts, keeper } = trackRun(createFaultyToySpec());
     const faultStats = keeper.at(kernel.us);
     const sends = Array.from({ length: trace.sends }, (_, index) => trace.sent(index));
@@ -89,8 +93,10 @@ describe("fault statistics", () => {
     expect(faultStats.lastFaultUs).toBe(1_350_000);
   });
 
-  it("include an ongoing pause and a message still in flight", () => {
-    const paused = createFaultyToySpec({ commands: createTimedCommands([{ atMs: 500, do: 'pause', node: 'n3' }]) });
+  it('include an ongoing pause and a message still in flight', () => {
+    const paused = createFaultyToySpec({
+      commands: createTimedCommands([{ atMs: 500, do: 'pause', node: 'n3' }]),
+    });
     const { kernel, keeper } = trackRun(paused, 900_000);
     expect(keeper.at(900_000).pauseUsMax).toBe(400_000);
     expect(keeper.at(1_000_000).pauseUsMax).toBe(500_000);
@@ -100,7 +106,7 @@ describe("fault statistics", () => {
     expect(keeper.at(900_000, oldest).delayUsMax).toBeGreaterThan(380_000);
   });
 
-  it("count a forced timeout as a fault, but not a client request", () => {
+  it('count a forced timeout as a fault, but not a client request', () => {
     const asked = createFaultyToySpec({
       commands: createTimedCommands([
         { atMs: 300, do: 'timeout', node: 'n1' },
@@ -114,7 +120,7 @@ describe("fault statistics", () => {
     expect(faultStats.lastFaultUs).toBe(300_000);
   });
 
-  it("track clock changes and disk wipes", () => {
+  it('track clock changes and disk wipes', () => {
     const set = createFaultyToySpec({
       commands: createTimedCommands([
         { atMs: 200, do: 'clock', node: 'n1', ppm: 300_000 },
@@ -135,7 +141,7 @@ describe("fault statistics", () => {
     });
   });
 
-  it("count each manually scheduled event once", () => {
+  it('count each manually scheduled event once', () => {
     const held = createFaultyToySpec({
       commands: createTimedCommands([
         { atMs: 300, do: 'hold', kinds: ['messages'], nodes: 'n2' },
@@ -151,11 +157,15 @@ describe("fault statistics", () => {
     expect(ended.length).toBeGreaterThan(3);
     const faultStats = keeper.at(kernel.us);
     // The timer fired by the command counts as forced, not as manually scheduled.
-    expect(faultStats).toMatchObject({ byHand: ended.length, timersForced: 1, lastFaultUs: 900_000 });
+    expect(faultStats).toMatchObject({
+      byHand: ended.length,
+      timersForced: 1,
+      lastFaultUs: 900_000,
+    });
     expect(faultStats.delayUsMax).toBeGreaterThan(180_000);
   });
 
-  it("count messages that were manually dropped, delayed, delivered or duplicated", () => {
+  it('count messages that were manually dropped, delayed, delivered or duplicated', () => {
     const { trace } = trackRun(createFaultyToySpec({ commands: [] }), 1_000_000);
     const sends = Array.from({ length: trace.sends }, (_, index) => trace.sent(index));
     const listInFlight = (atMs: number): readonly string[] =>
@@ -185,7 +195,7 @@ describe("fault statistics", () => {
     expect(keeper.at(kernel.us).byHand).toBe(4);
   });
 
-  it("include initial clock rates and disk write times", () => {
+  it('include initial clock rates and disk write times', () => {
     const slow = createFaultyToySpec({
       clocks: new Map([['n1', { ppm: -500, offsetUs: 0 }]]),
       disk: { loUs: 2000, hiUs: 2000 },

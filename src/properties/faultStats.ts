@@ -19,7 +19,8 @@ const NON_FAULT_COMMANDS: readonly CommandAction['do'][] = ['request'];
 
 /** True for an action whose arguments tell the node to skip a safeguard. */
 function isCareless(command: CommandAction): boolean {
-  if (command.do !== 'act' || typeof command.args !== 'object' || command.args === null) return false;
+  if (command.do !== 'act' || typeof command.args !== 'object' || command.args === null)
+    return false;
   return 'careless' in command.args && command.args.careless === true;
 }
 

@@ -29,7 +29,9 @@ export function hideWorkloadFromProperties(
     return effect.do === 'rule' && effect.part === WORKLOAD_LAYER;
   };
   const isWorkloadStep = ({ part, message, event }: Step): boolean =>
-    part === WORKLOAD_LAYER || event.timer?.part === WORKLOAD_LAYER || (message !== null && types.has(message.type));
+    part === WORKLOAD_LAYER ||
+    event.timer?.part === WORKLOAD_LAYER ||
+    (message !== null && types.has(message.type));
   const stripWorkloadEffects = cacheLast((step) => {
     const { effects } = step;
     if (!effects.some(isWorkloadEffect)) return step;
@@ -45,7 +47,8 @@ export function hideWorkloadFromProperties(
       const writing = createRewindableMap<NodeId, true>();
       const filterStep = (step: Step): Step => {
         const { node, event } = step;
-        if (node === null) return isWorkloadStep(step) ? hideStep(step) : stripWorkloadEffects(step);
+        if (node === null)
+          return isWorkloadStep(step) ? hideStep(step) : stripWorkloadEffects(step);
         const isWorkloadWriteEnd = event.kind === 'written' && writing.get(node) === true;
         if (isWorkloadWriteEnd || event.kind === 'restart') writing.delete(node);
         if (isWorkloadWriteEnd) return hideStep(step);

@@ -16,7 +16,7 @@ function buildHistory(facts: readonly Fact[], nodes = NODES, seated = false): Le
 }
 
 describe('election records', () => {
-  it("start with the run and end when a leader is established", () => {
+  it('start with the run and end when a leader is established', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 5 });
     driver.hup('n2').settle();
     const { elections, reigns } = buildHistory(driver.facts);
@@ -26,14 +26,14 @@ describe('election records', () => {
     expect(reigns).toMatchObject([{ leader: 'n2', attempt: 1, fromUs: 1000, toUs: null }]);
   });
 
-  it("are not created at the start of a run with an initial leader", () => {
+  it('are not created at the start of a run with an initial leader', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 5, leader: 'n1' });
     const { elections, reigns } = buildHistory(driver.facts, NODES, true);
     expect(elections).toEqual([]);
     expect(reigns).toMatchObject([{ leader: 'n1', fromUs: 0 }]);
   });
 
-  it("start when the leader crashes and end with its successor", () => {
+  it('start when the leader crashes and end with its successor', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 5, leader: 'n1' });
     driver.advance(0).do({ do: 'crash', node: 'leader' }).hup('n3').settle();
     const { elections, reigns } = buildHistory(driver.facts, NODES, true);
@@ -42,7 +42,7 @@ describe('election records', () => {
     expect(reigns[1]).toMatchObject({ leader: 'n3', toUs: null });
   });
 
-  it("start for the side of a partition that lost its leader, and end only on that side", () => {
+  it('start for the side of a partition that lost its leader, and end only on that side', () => {
     const at = (event: number): { event: number; us: number } => ({ event, us: event * 10 });
     const all = NODES.map((node, i): Fact => ({
       ...at(i),
@@ -90,7 +90,7 @@ describe('election records', () => {
     ]);
   });
 
-  it("count the attempt with which a node abandons its leader", () => {
+  it('count the attempt with which a node abandons its leader', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, leader: 'n1' });
     driver.hup('n2').settle();
     const { elections } = buildHistory(driver.facts, ['n1', 'n2', 'n3'], true);
@@ -135,26 +135,26 @@ class FactScript {
   }
 }
 
-describe("leader loss", () => {
-  it("occurs when a node’s direct link to the leader is down, even if an indirect path exists", () => {
+describe('leader loss', () => {
+  it('occurs when a node’s direct link to the leader is down, even if an indirect path exists', () => {
     const script = FactScript.withLeader().at(10).cut('n5>n2');
     expect(script.records().elections).toMatchObject([{ startUs: 10, opener: 'n2', endUs: null }]);
     script.at(20).believe('n2', 'n2', 2).establish('n2', 2);
     expect(script.records().elections).toMatchObject([{ winner: 'n2', electedUs: 20, endUs: 20 }]);
   });
 
-  it("does not occur when a link between followers is down", () => {
+  it('does not occur when a link between followers is down', () => {
     expect(FactScript.withLeader().at(10).cut('n1>n2').records().elections).toEqual([]);
   });
 
-  it("occurs when a node stops following, unless it switches to another established leader", () => {
+  it('occurs when a node stops following, unless it switches to another established leader', () => {
     const left = FactScript.withLeader().at(10).believe('n1', null, null);
     expect(left.records().elections).toMatchObject([{ opener: 'n1' }]);
     const moved = FactScript.withLeader().at(10).believe('n4', 'n4', 2).establish('n4', 2);
     expect(moved.records().elections).toEqual([]);
   });
 
-  it("does not occur when one of two established leaders steps down", () => {
+  it('does not occur when one of two established leaders steps down', () => {
     const script = FactScript.withLeader().at(10).cut('n1>n5');
     script.at(20).believe('n1', 'n1', 2).establish('n1', 2);
     script.at(30).cut();
@@ -167,7 +167,7 @@ describe("leader loss", () => {
     ]);
   });
 
-  it("is resolved by any new leader if the node that started the election has crashed", () => {
+  it('is resolved by any new leader if the node that started the election has crashed', () => {
     const script = FactScript.withLeader().at(10).believe('n1', null, null);
     script.at(20).add({ fact: 'crashed', node: 'n1' });
     script.at(30).add({ fact: 'crashed', node: 'n5' }).depose('n5', 1, 'crashed');
@@ -177,7 +177,7 @@ describe("leader loss", () => {
     ]);
   });
 
-  it("does not occur when the same leader moves to a new attempt in one step", () => {
+  it('does not occur when the same leader moves to a new attempt in one step', () => {
     const script = FactScript.withLeader().at(10).believe('n5', 'n5', 2);
     script.depose('n5', 1, 'steppedDown').establish('n5', 2);
     const { elections, reigns } = script.records();
@@ -190,7 +190,7 @@ describe("leader loss", () => {
 });
 
 describe('rounds', () => {
-  it("count the distinct attempts between the start and end times, inclusive", () => {
+  it('count the distinct attempts between the start and end times, inclusive', () => {
     const script = FactScript.withLeader().at(5).add({ fact: 'attempt', node: 'n1', key: 7 });
     script.at(10).add({ fact: 'attempt', node: 'n1', key: 8 });
     script.at(10).believe('n1', null, null);
@@ -204,7 +204,7 @@ describe('rounds', () => {
 });
 
 describe('forks', () => {
-  it("gives the same records for incremental facts and after a rebuild", () => {
+  it('gives the same records for incremental facts and after a rebuild', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 5, timers: true });
     driver.advance(300_000).do({ do: 'crash', node: 'leader' }).advance(400_000);
     const complete = buildHistory(driver.facts);
@@ -221,7 +221,7 @@ describe('forks', () => {
     expect(grown.reigns).toEqual(buildHistory(driver.facts.slice(0, 12)).reigns);
   });
 
-  it("records which nodes believed they were the leader, and until when", () => {
+  it('records which nodes believed they were the leader, and until when', () => {
     const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.hup('n1').settle().hup('n2').settle();
     const { selfBeliefs } = buildHistory(driver.facts, ['n1', 'n2', 'n3']);

@@ -3,7 +3,14 @@
  * ARCHITECTURE.md). The records grow incrementally and are rebuilt when a fork truncates the facts.
  * The leader bar, captions and summary all rely on them.
  */
-import type { Attempt, Fact, LinkName, NodeId, LeadershipEndReason, Micros } from '../engine/protocol';
+import type {
+  Attempt,
+  Fact,
+  LinkName,
+  NodeId,
+  LeadershipEndReason,
+  Micros,
+} from '../engine/protocol';
 
 export interface LeadershipPeriodRecord {
   readonly leader: NodeId;
@@ -116,7 +123,11 @@ export class LeadershipHistory {
   private processEvent(facts: readonly Fact[]): void {
     const { event, us } = facts[this.factsProcessed] as Fact;
     this.losses = [];
-    for (let next = facts[this.factsProcessed]; next?.event === event; next = facts[this.factsProcessed]) {
+    for (
+      let next = facts[this.factsProcessed];
+      next?.event === event;
+      next = facts[this.factsProcessed]
+    ) {
       this.processFact(next);
       this.trackStartup(next);
       this.factsProcessed++;
@@ -250,7 +261,12 @@ export class LeadershipHistory {
     if (this.isConnected(leader, opener)) this.close(election, leader, event, us);
   }
 
-  private onLeadershipEnded(leader: NodeId, event: number, us: Micros, why: LeadershipEndReason): void {
+  private onLeadershipEnded(
+    leader: NodeId,
+    event: number,
+    us: Micros,
+    why: LeadershipEndReason,
+  ): void {
     const period = this.openPeriods.get(leader);
     if (period === undefined) return;
     period.toEvent = event;

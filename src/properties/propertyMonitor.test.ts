@@ -41,7 +41,10 @@ function property(
     assumes: 'calm',
     source: 'made up',
     start: () => ({
-      see: ({ event }) => (breaks && event.number === VIOLATION_EVENT ? createTestViolation(VIOLATION_EVENT, event.us) : null),
+      see: ({ event }) =>
+        breaks && event.number === VIOLATION_EVENT
+          ? createTestViolation(VIOLATION_EVENT, event.us)
+          : null,
       assumed: () => ({ held, why: held ? '' : 'it was not calm' }),
       mark: () => null,
       rewind: () => undefined,
@@ -74,17 +77,20 @@ function evaluate(...properties: readonly Property[]): readonly PropertyResult[]
 }
 
 describe('the verdict', () => {
-  it("is bug for a violated MUST property, regardless of assumptions", () => {
+  it('is bug for a violated MUST property, regardless of assumptions', () => {
     for (const held of [true, false]) {
       const [finding] = evaluate(property('MUST', { breaks: true, held }));
-      expect(finding).toMatchObject({ verdict: 'bug', breach: { event: VIOLATION_EVENT, why: 'It broke' } });
+      expect(finding).toMatchObject({
+        verdict: 'bug',
+        breach: { event: VIOLATION_EVENT, why: 'It broke' },
+      });
     }
   });
 
-  it("is an expected violation for a MUST property only if an excluded fault came first", () => {
+  it('is an expected violation for a MUST property only if an excluded fault came first', () => {
     const unless = (crashes: number): Property => ({
       ...property('MUST', { breaks: true }),
-      unless: (ledger) => (ledger.crashes >= crashes ? 'a disk was emptied' : ''),
+      unless: (faultStats) => (faultStats.crashes >= crashes ? 'a disk was emptied' : ''),
     });
     expect(evaluate(unless(0))[0]).toMatchObject({
       verdict: 'lesson',
@@ -100,7 +106,7 @@ describe('the verdict', () => {
     expect(evaluate(unbroken)[0]).toMatchObject({ verdict: 'holds', why: 'a disk was emptied' });
   });
 
-  it("is bug for a violated IF property if its assumption held, and otherwise an expected violation", () => {
+  it('is bug for a violated IF property if its assumption held, and otherwise an expected violation', () => {
     expect(evaluate(property('IF', { breaks: true }))[0]).toMatchObject({
       verdict: 'bug',
       assumed: true,
@@ -113,14 +119,18 @@ describe('the verdict', () => {
     });
   });
 
-  it("is stalled for a liveness violation, or an expected violation if its assumption failed", () => {
+  it('is stalled for a liveness violation, or an expected violation if its assumption failed', () => {
     const late = (held: boolean): Property =>
-      property('IF', { held, liveness: true, checker: { judge: () => createTestViolation(59, 1) } });
+      property('IF', {
+        held,
+        liveness: true,
+        checker: { judge: () => createTestViolation(59, 1) },
+      });
     expect(evaluate(late(true))[0]?.verdict).toBe('stalled');
     expect(evaluate(late(false))[0]?.verdict).toBe('lesson');
   });
 
-  it("is holds without a violation, and reports unmet assumptions or remarks", () => {
+  it('is holds without a violation, and reports unmet assumptions or remarks', () => {
     expect(evaluate(property('IF', { held: false }))[0]).toMatchObject({
       verdict: 'holds',
       assumed: false,
@@ -131,8 +141,8 @@ describe('the verdict', () => {
   });
 });
 
-describe("the result list", () => {
-  it("omits COUNT properties that never applied, and properties that need many seeds", () => {
+describe('the result list', () => {
+  it('omits COUNT properties that never applied, and properties that need many seeds', () => {
     const unseen = property('COUNT', { checker: { occurred: () => false } });
     const seen = property('COUNT', { checker: { occurred: () => true } });
     expect(evaluate(unseen, seen, property('TEACH'), property('REACH'))).toHaveLength(1);
@@ -140,7 +150,7 @@ describe("the result list", () => {
 });
 
 describe('rewinding', () => {
-  it("discards violations after the mark and keeps those before it", () => {
+  it('discards violations after the mark and keeps those before it', () => {
     const { monitor, kernel } = runWithMonitor([]);
     expect(monitor.findings(kernel.view, kernel.us, null)).toEqual([]);
     const again = new Kernel(createFaultyToySpec());

@@ -39,7 +39,7 @@ export interface PropertyMonitorMark {
   readonly checkers: readonly unknown[];
   readonly breaches: readonly (Violation | null)[];
   readonly excuses: readonly string[];
-  readonly ledger: ReturnType<FaultStatsTracker['mark']>;
+  readonly faultStats: ReturnType<FaultStatsTracker['mark']>;
   readonly facts: number;
 }
 
@@ -88,7 +88,11 @@ export class PropertyMonitor {
     }
   }
 
-  private check(subscribers: readonly RunningChecker[], step: Step, newFacts: readonly Fact[]): void {
+  private check(
+    subscribers: readonly RunningChecker[],
+    step: Step,
+    newFacts: readonly Fact[],
+  ): void {
     for (const one of subscribers) {
       // Only the first violation is kept, so skip a checker that has found one.
       if (one.breach !== null) continue;
@@ -116,7 +120,8 @@ export class PropertyMonitor {
     const faultStats = this.faultTracker.at(us, oldestUs);
     const results: PropertyResult[] = [];
     for (const { property, checker, breach: recorded, excuse } of this.running) {
-      const breach = recorded ?? capitalizeReason(checker.judge?.(world, faultStats, us) ?? null, world);
+      const breach =
+        recorded ?? capitalizeReason(checker.judge?.(world, faultStats, us) ?? null, world);
       if (breach === null && checker.occurred?.() === false) continue;
       const assumed =
         property.kind === 'MUST'
@@ -151,7 +156,7 @@ export class PropertyMonitor {
       checkers: this.running.map((one) => one.checker.mark()),
       breaches: this.running.map((one) => one.breach),
       excuses: this.running.map((one) => one.excuse),
-      ledger: this.faultTracker.mark(),
+      faultStats: this.faultTracker.mark(),
       facts: this.facts,
     };
   }
@@ -162,7 +167,7 @@ export class PropertyMonitor {
       one.breach = mark.breaches[index] ?? null;
       one.excuse = mark.excuses[index] ?? '';
     });
-    this.faultTracker.rewind(mark.ledger);
+    this.faultTracker.rewind(mark.faultStats);
     this.facts = mark.facts;
   }
 }
@@ -184,7 +189,11 @@ function toAssumptionStatus(why: string): AssumptionStatus {
  * Formats the reason for a verdict: the violation, the unmet assumption, or why the property holds
  * trivially.
  */
-function formatVerdictReason(breach: Violation | null, assumed: AssumptionStatus, remark: string): string {
+function formatVerdictReason(
+  breach: Violation | null,
+  assumed: AssumptionStatus,
+  remark: string,
+): string {
   if (breach === null) return assumed.held ? remark : assumed.why;
   return assumed.held || assumed.why === '' ? breach.why : `${breach.why}; ${assumed.why}`;
 }

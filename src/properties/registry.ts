@@ -16,7 +16,9 @@ interface PropertiesModule {
  * import this file without Vite.
  */
 async function loadPropertiesModule(id: string): Promise<PropertiesModule> {
-  const folders = import.meta.glob<PropertiesModule>('../{algorithms,workloads}/*/properties/index.ts');
+  const folders = import.meta.glob<PropertiesModule>(
+    '../{algorithms,workloads}/*/properties/index.ts',
+  );
   return (await findInFolder(folders, id)?.()) ?? { properties: [] };
 }
 
@@ -40,7 +42,8 @@ async function loadWorkloadProperties(kind: string) {
   ]);
   return {
     above: properties,
-    beneath: (algorithmProperties: readonly Property[]) => hideWorkloadFromProperties(algorithmProperties, messages),
+    beneath: (algorithmProperties: readonly Property[]) =>
+      hideWorkloadFromProperties(algorithmProperties, messages),
   };
 }
 

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../lib/random';
 import { createRewindableValue, createRewindableMap, createRewindableList } from './rewindable';
 
-describe("rewindable containers", () => {
-  it("return to their marked state across 3,000 random operations", () => {
+describe('rewindable containers', () => {
+  it('return to their marked state across 3,000 random operations', () => {
     const draws = new RandomStream('history');
     const map = createRewindableMap<number, number>();
     const list = createRewindableList<number>();
@@ -57,14 +57,14 @@ describe("rewindable containers", () => {
     }
   });
 
-  it("return to the initial value when rewound before any mark", () => {
+  it('return to the initial value when rewound before any mark', () => {
     const value = createRewindableValue('first');
     value.now = 'second';
     value.rewind(0);
     expect(value.now).toBe('first');
   });
 
-  it("keep one undo entry per mark and key, however often the key changes", () => {
+  it('keep one undo entry per mark and key, however often the key changes', () => {
     const map = createRewindableMap<string, number>();
     for (let event = 1; event <= 1000; event++) map.set('us', event);
     expect(map.mark()).toBe(1);

@@ -153,7 +153,10 @@ export function createRewindableList<T>(): RewindableList<T> {
 type CheckerMethods = Omit<Checker, 'mark' | 'rewind'>;
 
 /** Creates a checker whose `mark` and `rewind` cover `memory`, which must hold all of its state. */
-export function createStatefulChecker(memory: readonly Rewindable[], methods: CheckerMethods): Checker {
+export function createStatefulChecker(
+  memory: readonly Rewindable[],
+  methods: CheckerMethods,
+): Checker {
   return {
     ...methods,
     mark: () => memory.map((one) => one.mark()),
@@ -165,7 +168,9 @@ export function createStatefulChecker(memory: readonly Rewindable[], methods: Ch
 }
 
 /** Creates a checker that examines each step in isolation. */
-export function createStatelessChecker(see: (step: Step, facts: readonly Fact[]) => Violation | null): Checker {
+export function createStatelessChecker(
+  see: (step: Step, facts: readonly Fact[]) => Violation | null,
+): Checker {
   return { see, mark: () => null, rewind: () => undefined };
 }
 

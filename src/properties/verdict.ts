@@ -9,7 +9,11 @@ import type { AssumptionStatus, Violation, Property, Verdict } from './types';
  * liveness property and `bug` for any other. A MUST property assumes at most that no fault excluded
  * by its source occurred.
  */
-export function getVerdict(property: Property, violation: Violation | null, assumed: AssumptionStatus): Verdict {
+export function getVerdict(
+  property: Property,
+  violation: Violation | null,
+  assumed: AssumptionStatus,
+): Verdict {
   if (violation === null) return 'holds';
   if (!assumed.held) return 'lesson';
   return property.liveness === true ? 'stalled' : 'bug';

@@ -3,8 +3,17 @@ import type { ReactNode } from 'react';
 import type { NodeKindGlyph, MessageShape } from '../engine/protocol';
 import type { LegendKey } from '../scene/legendKey';
 import { buildMessageDotPath } from './messageDotPaths';
-import { NODE_KIND_ICON_PATHS, buildCountdownRaysPath, buildQuorumNotchPath } from './nodeIconPaths';
-import { ROLE_ICON_PATHS, STATUS_ICON_PATHS, buildArcPath, buildMessageDropPath } from './stageSvgPaths';
+import {
+  NODE_KIND_ICON_PATHS,
+  buildCountdownRaysPath,
+  buildQuorumNotchPath,
+} from './nodeIconPaths';
+import {
+  ROLE_ICON_PATHS,
+  STATUS_ICON_PATHS,
+  buildArcPath,
+  buildMessageDropPath,
+} from './stageSvgPaths';
 import { buildLegendPillPath, buildPillIconPath } from './messagePillPaths';
 import { buildEyeIconPath } from './connectionPainter';
 
@@ -22,7 +31,11 @@ function renderPill(shape: MessageShape, tone: string, initial = ''): ReactNode 
     <g className={`pill pill--${shape} tone-${tone}`}>
       <path
         className="pill-outline"
-        d={plain ? buildLegendPillPath(shape, 26, 14) : buildLegendPillPath(shape, LABELED_ICON_WIDTH - 2, 18)}
+        d={
+          plain
+            ? buildLegendPillPath(shape, 26, 14)
+            : buildLegendPillPath(shape, LABELED_ICON_WIDTH - 2, 18)
+        }
       />
       {plain ? (
         <path
@@ -52,7 +65,10 @@ function renderRing(name: string, fraction: number): ReactNode {
   return (
     <g className="node">
       <circle className="node-track" r={7} />
-      <path className={`node-ring ${name}`} d={buildArcPath(7, TOP_ANGLE, TOP_ANGLE + 2 * Math.PI * fraction)} />
+      <path
+        className={`node-ring ${name}`}
+        d={buildArcPath(7, TOP_ANGLE, TOP_ANGLE + 2 * Math.PI * fraction)}
+      />
     </g>
   );
 }
@@ -62,13 +78,21 @@ function renderGlyph(
   scale = 0.5,
 ): ReactNode {
   return (
-    <path className={`node-glyph glyph-${name}`} transform={`scale(${scale})`} d={ROLE_ICON_PATHS[name]} />
+    <path
+      className={`node-glyph glyph-${name}`}
+      transform={`scale(${scale})`}
+      d={ROLE_ICON_PATHS[name]}
+    />
   );
 }
 
 function renderNodeKind(what: NodeKindGlyph): ReactNode {
   return renderDisc(
-    <path className="node-glyph glyph-kind" transform="scale(0.45)" d={NODE_KIND_ICON_PATHS[what]} />,
+    <path
+      className="node-glyph glyph-kind"
+      transform="scale(0.45)"
+      d={NODE_KIND_ICON_PATHS[what]}
+    />,
   );
 }
 
@@ -77,7 +101,10 @@ function renderLease(danger: boolean): ReactNode {
     <g className="node">
       <circle className="node-track" r={8} />
       <path className="node-ring node-ring--service" d={buildArcPath(8, TOP_ANGLE, 2)} />
-      <path className="node-ring node-ring--holder" d={buildArcPath(4.5, TOP_ANGLE, danger ? 3.6 : 1.4)} />
+      <path
+        className="node-ring node-ring--holder"
+        d={buildArcPath(4.5, TOP_ANGLE, danger ? 3.6 : 1.4)}
+      />
       {danger && <path className="node-ring node-ring--danger" d={buildArcPath(4.5, 2, 3.6)} />}
     </g>
   );
@@ -229,8 +256,12 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   announce: (initial) => renderPill('announce', 'lead', initial),
   routine: (initial) => renderPill('routine', 'quiet', initial),
   tick: () => <path className="tick tone-quiet" d="M-5 0H5" />,
-  broken: () => <path className="stage-break stage-break--tear" d={buildMessageDropPath('tear', 0)} />,
-  lost: () => <path className="stage-break stage-break--loss" d={buildMessageDropPath('loss', 0)} />,
+  broken: () => (
+    <path className="stage-break stage-break--tear" d={buildMessageDropPath('tear', 0)} />
+  ),
+  lost: () => (
+    <path className="stage-break stage-break--loss" d={buildMessageDropPath('loss', 0)} />
+  ),
   tear: () => <path className="stage-tear-edge" d="M-6 -8L-2 -3L-6 2L-2 8M2 -8L6 -3L2 2L6 8" />,
   oneWay: () => <path className="stage-link stage-link--open" d="M-9 0H9M4 -5L9 0L4 5" />,
   ground: () => <circle className="stage-ground stage-ground--0" r={8} />,
@@ -264,7 +295,9 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
 };
 
 function renderDot(shape: MessageShape, tone: string): ReactNode {
-  return <path className={`dot dot--${shape} tone-${tone}`} d={buildMessageDotPath(shape, 0, 0, 0)} />;
+  return (
+    <path className={`dot dot--${shape} tone-${tone}`} d={buildMessageDotPath(shape, 0, 0, 0)} />
+  );
 }
 
 const DOT_ICONS: { readonly [K in LegendKey]?: ReactNode } = {

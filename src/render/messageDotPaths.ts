@@ -38,7 +38,9 @@ function getCachedPath<L extends string>(
  * Vertices of each dot as [along, across] the direction of travel, in fractions of the dot's size.
  * Null ends a subpath.
  */
-const DOT_VERTICES: { readonly [S in MessageShape]: readonly (readonly [number, number] | null)[] } = {
+const DOT_VERTICES: {
+  readonly [S in MessageShape]: readonly (readonly [number, number] | null)[];
+} = {
   request: [
     [0.62, 0],
     [-0.48, 0.48],
@@ -134,7 +136,10 @@ function buildLinePath(from: Point, x: number, y: number): string {
 }
 
 /** Builds the line behind a message, `px` long. Pass Infinity to reach back to the sender. */
-export function buildMessageTrailPath({ leaves, lineX, lineY, angle }: MessageMark, px: number): string {
+export function buildMessageTrailPath(
+  { leaves, lineX, lineY, angle }: MessageMark,
+  px: number,
+): string {
   if (px === Infinity) return buildLinePath(leaves, lineX, lineY);
   const x = lineX - Math.cos(angle) * px;
   const y = lineY - Math.sin(angle) * px;

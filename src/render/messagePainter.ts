@@ -3,7 +3,12 @@
  * ticks and dots of one style share a path, so 500 messages cost only a few DOM writes.
  */
 import type { MessageDropMark, MessageMark, Scene } from '../scene/types';
-import { buildRemainingRoutePath, buildMessageDotPath, buildMessageTrailPath, buildMessageTickPath } from './messageDotPaths';
+import {
+  buildRemainingRoutePath,
+  buildMessageDotPath,
+  buildMessageTrailPath,
+  buildMessageTickPath,
+} from './messageDotPaths';
 import type { SvgElementFactory, CachedSvgElement } from './svgElements';
 import { SvgElementPool, appendSvgChild, roundToTenth } from './svgElements';
 import { STATUS_ICON_PATHS, buildMessageDropPath } from './stageSvgPaths';
@@ -73,7 +78,9 @@ export class MessagePainter {
         held: createHeldBadge(make, root),
       };
     });
-    this.breaks = new SvgElementPool(() => ({ root: appendSvgChild(make, over, 'path', 'stage-break') }));
+    this.breaks = new SvgElementPool(() => ({
+      root: appendSvgChild(make, over, 'path', 'stage-break'),
+    }));
   }
 
   paint(scene: Scene): void {
@@ -82,13 +89,14 @@ export class MessagePainter {
     const { shown } = scene.counts;
     for (const mark of scene.messages) {
       if (mark.form === 'tick') {
-        this.add(this.small, `tick tone-${mark.colour}`, buildTickPath(mark));
+        this.add(this.small, `tick tone-${mark.color}`, buildTickPath(mark));
         continue;
       }
-      if (mark.heldBack) this.add(this.lines, `tail tail--ahead tone-${mark.colour}`, buildFullTrailPath(mark));
+      if (mark.heldBack)
+        this.add(this.lines, `tail tail--ahead tone-${mark.color}`, buildFullTrailPath(mark));
       else this.paintLine(mark, shown);
       if (mark.form === 'pill') this.paintPill(mark);
-      else this.add(this.small, `dot dot--${mark.shape} tone-${mark.colour}`, buildDotPath(mark));
+      else this.add(this.small, `dot dot--${mark.shape} tone-${mark.color}`, buildDotPath(mark));
     }
     this.pills.end();
     for (const batch of this.batches.values()) batch.path.set('d', batch.d);
@@ -100,9 +108,9 @@ export class MessagePainter {
   private paintLine(mark: MessageMark, shown: number): void {
     if (shown > MAX_MESSAGES_WITH_TRAIL) return;
     const tail = shown > MAX_MESSAGES_WITH_FULL_TRAIL ? SHORT_TRAIL_LENGTH : Infinity;
-    this.add(this.lines, `tail tone-${mark.colour}`, buildMessageTrailPath(mark, tail));
+    this.add(this.lines, `tail tone-${mark.color}`, buildMessageTrailPath(mark, tail));
     if (shown > MAX_MESSAGES_WITH_ROUTE) return;
-    this.add(this.lines, `tail tail--ahead tone-${mark.colour}`, buildRemainingRoutePath(mark));
+    this.add(this.lines, `tail tail--ahead tone-${mark.color}`, buildRemainingRoutePath(mark));
   }
 
   private paintPill(mark: MessageMark): void {
@@ -110,7 +118,7 @@ export class MessagePainter {
     const outline = buildMessagePillPath(mark);
     const state = (mark.held ? ' is-held' : '') + (mark.picked ? ' is-picked' : '');
     pill.root
-      .set('class', `pill pill--${mark.shape} tone-${mark.colour}${state}`)
+      .set('class', `pill pill--${mark.shape} tone-${mark.color}${state}`)
       .set('transform', `translate(${n(mark.x)} ${n(mark.y)})`);
     pill.copy.show(mark.copy);
     if (mark.copy) {
@@ -161,7 +169,10 @@ function buildTickPath({ x, y, angle, w }: MessageMark): string {
 function buildDotPath({ shape, x, y, angle, w, copy }: MessageMark): string {
   const one = buildMessageDotPath(shape, x, y, angle, w);
   if (!copy) return one;
-  return one + buildMessageDotPath(shape, x - Math.cos(angle) * w, y - Math.sin(angle) * w, angle, w * 0.6);
+  return (
+    one +
+    buildMessageDotPath(shape, x - Math.cos(angle) * w, y - Math.sin(angle) * w, angle, w * 0.6)
+  );
 }
 
 /** Creates a small disc with an hourglass symbol. */

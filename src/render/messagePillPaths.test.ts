@@ -16,7 +16,13 @@ const SHAPES: readonly MessageShape[] = [
   'routine',
 ];
 
-function createMark(shape: MessageShape, angle: number, shift: number, w = 104, h = 24): MessageMark {
+function createMark(
+  shape: MessageShape,
+  angle: number,
+  shift: number,
+  w = 104,
+  h = 24,
+): MessageMark {
   const [ux, uy] = [Math.cos(angle), Math.sin(angle)];
   const path = { ux, uy, outX: uy, outY: -ux } as Parameters<typeof getDistanceToLeadingEdge>[0];
   const edge = getDistanceToLeadingEdge(path, w, h, shift);
@@ -31,8 +37,8 @@ function parsePoints(d: string): readonly (readonly [number, number])[] {
     .map((pair) => pair.split(' ').map(Number) as [number, number]);
 }
 
-describe("buildMessagePillPath", () => {
-  it("points in the direction of travel for every angle and shape", () => {
+describe('buildMessagePillPath', () => {
+  it('points in the direction of travel for every angle and shape', () => {
     for (const shape of SHAPES) {
       for (let degrees = 0; degrees < 360; degrees += 7) {
         const angle = (degrees * Math.PI) / 180;
@@ -51,7 +57,7 @@ describe("buildMessagePillPath", () => {
     }
   });
 
-  it("keeps the tip on the line when the pill is shifted sideways", () => {
+  it('keeps the tip on the line when the pill is shifted sideways', () => {
     for (let degrees = 5; degrees < 360; degrees += 10) {
       const angle = (degrees * Math.PI) / 180;
       for (const shift of [-20, -8, 8, 20]) {
@@ -67,7 +73,7 @@ describe("buildMessagePillPath", () => {
     }
   });
 
-  it("gives every message shape a distinct outline", () => {
+  it('gives every message shape a distinct outline', () => {
     const outlines = SHAPES.map((shape) => buildMessagePillPath(createMark(shape, 0.3, 0)));
     // A routine message differs from a request by its dashes and the size of its arrow tip.
     expect(new Set(outlines).size).toBe(SHAPES.length);

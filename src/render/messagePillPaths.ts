@@ -9,7 +9,9 @@ import { roundToTenth } from './svgElements';
 const n = roundToTenth;
 
 /** Length and half-width of the arrow tip, in px. Requests have the largest tip. */
-const ARROW_TIP_SIZES: { readonly [S in MessageShape]: { readonly long: number; readonly half: number } } = {
+const ARROW_TIP_SIZES: {
+  readonly [S in MessageShape]: { readonly long: number; readonly half: number };
+} = {
   request: { long: 10, half: 9 },
   grant: { long: 8, half: 6 },
   refusal: { long: 8, half: 6 },

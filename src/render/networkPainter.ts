@@ -33,7 +33,7 @@ function buildSegmentPath(a: Point, b: Point): string {
 function buildCutLinkPath(link: LinkMark): string {
   const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
   const half = CUT_HALF_GAP / length;
-  const p = interpolate(link.from, link.to, Math.max(0.03, link.tearAt - half));
+  const p = interpolate(link.from, link.to, Math.max(0.03, link.partitionLineAt - half));
   const q = interpolate(link.from, link.to, Math.min(0.97, link.tearEnd + half));
   const nx = (-(link.to.y - link.from.y) / length) * 5;
   const ny = ((link.to.x - link.from.x) / length) * 5;
@@ -50,8 +50,14 @@ function buildStubPaths(link: LinkMark): string {
   const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
   const stub = STUB_LENGTH / length;
   return (
-    buildSegmentPath(link.from, interpolate(link.from, link.to, Math.min(stub, link.tearAt * 0.7))) +
-    buildSegmentPath(interpolate(link.from, link.to, Math.max(1 - stub, 1 - (1 - link.tearEnd) * 0.7)), link.to)
+    buildSegmentPath(
+      link.from,
+      interpolate(link.from, link.to, Math.min(stub, link.partitionLineAt * 0.7)),
+    ) +
+    buildSegmentPath(
+      interpolate(link.from, link.to, Math.max(1 - stub, 1 - (1 - link.tearEnd) * 0.7)),
+      link.to,
+    )
   );
 }
 
@@ -62,7 +68,10 @@ const LANE_OFFSET = 5;
 function offsetToLane(link: LinkMark, from: Point, to: Point): LinkMark {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const out = getLaneNormal((to.x - from.x) / length, (to.y - from.y) / length);
-  const move = (p: Point): Point => ({ x: p.x + out.x * LANE_OFFSET, y: p.y + out.y * LANE_OFFSET });
+  const move = (p: Point): Point => ({
+    x: p.x + out.x * LANE_OFFSET,
+    y: p.y + out.y * LANE_OFFSET,
+  });
   return { ...link, from: move(from), to: move(to) };
 }
 
@@ -130,7 +139,7 @@ export class NetworkPainter {
       .set('rx', radius * wide)
       .set('ry', radius);
     this.paintTints(scene);
-    this.paintTear(scene);
+    this.paintPartitionLine(scene);
     if (this.links !== scene.links) {
       this.links = scene.links;
       this.paintLinks(scene);
@@ -156,7 +165,7 @@ export class NetworkPainter {
     this.tints.end();
   }
 
-  private paintTear(scene: Scene): void {
+  private paintPartitionLine(scene: Scene): void {
     const { tear } = scene;
     const key =
       tear === null

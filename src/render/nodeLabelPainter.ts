@@ -89,7 +89,8 @@ export class NodeLabelPainter {
       .set('data-label', id);
     const cells = appendSvgChild(this.make, root, 'g');
     const chips = appendSvgChild(this.make, root, 'g');
-    const part = (tag: string, name: string): CachedSvgElement => appendSvgChild(this.make, root, tag, name);
+    const part = (tag: string, name: string): CachedSvgElement =>
+      appendSvgChild(this.make, root, tag, name);
     const created: LabelElements = {
       root,
       name: part('text', 'label-name'),
@@ -135,7 +136,8 @@ export class NodeLabelPainter {
     if (key === parts.key) return;
     parts.key = key;
     const boxes = getNodeLabelBoxes(node);
-    const findBox = (what: SceneElementBox['what']): SceneElementBox | undefined => boxes.find((box) => box.what === what);
+    const findBox = (what: SceneElementBox['what']): SceneElementBox | undefined =>
+      boxes.find((box) => box.what === what);
     this.paintNameAndBadge(parts, node, findBox);
     this.paintFlag(parts, node, findBox('flag'));
     this.paintTally(parts, label.tally, findBox('tally'));
@@ -230,12 +232,19 @@ export class NodeLabelPainter {
       .text(tally);
   }
 
-  private paintCells(parts: LabelElements, cells: LogCellsMark | null, box: SceneElementBox | undefined): void {
+  private paintCells(
+    parts: LabelElements,
+    cells: LogCellsMark | null,
+    box: SceneElementBox | undefined,
+  ): void {
     parts.cells.begin();
     if (cells !== null && box !== undefined) {
       cells.terms.forEach((term, index) => {
         const cell = parts.cells.next();
-        cell.root.set('transform', `translate(${n(box.x + index * LOG_CELL_SIZE)} ${n(box.y + 2)})`);
+        cell.root.set(
+          'transform',
+          `translate(${n(box.x + index * LOG_CELL_SIZE)} ${n(box.y + 2)})`,
+        );
         const kind = index < cells.committed ? 'cell is-committed' : 'cell';
         cell.root.set('class', kind);
         cell.box.set('class', 'cell-box');

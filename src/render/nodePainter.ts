@@ -116,7 +116,8 @@ export class NodePainter {
     if (known !== undefined) return known;
     const root = appendSvgChild(this.make, this.layer, 'g', 'node');
     root.set('role', 'button').set('data-node', id).set('tabindex', '-1');
-    const part = (tag: string, name: string): CachedSvgElement => appendSvgChild(this.make, root, tag, name);
+    const part = (tag: string, name: string): CachedSvgElement =>
+      appendSvgChild(this.make, root, tag, name);
     const created: NodeElements = {
       root,
       hit: part('circle', 'node-hit'),
@@ -158,7 +159,9 @@ export class NodePainter {
     const votes = getVoteRing(node);
     const outer = node.radius + Math.max(4, node.radius * 0.36) - 1;
     const radius = votes === null ? node.radius : Math.max(6, outer - getVoteRingWidth(votes) - 3);
-    parts.root.set('transform', `translate(${n(node.x)} ${n(node.y)})`).set('class', getNodeClass(node));
+    parts.root
+      .set('transform', `translate(${n(node.x)} ${n(node.y)})`)
+      .set('class', getNodeClass(node));
     parts.hit.set('r', Math.max(13, node.radius + 4));
     parts.halo.set('r', outer + (votes === null ? 3 : 8));
     parts.shade.show(node.up).set('r', radius + 0.5);

@@ -3,7 +3,11 @@
  */
 import { describe, expect, it } from 'vitest';
 import { buildScene, createSceneCache } from '../scene/buildScene';
-import { CRASH_AND_PARTITION_SCENARIO, createTestSession, createTestViewOptions } from '../scene/testing/fixtures';
+import {
+  CRASH_AND_PARTITION_SCENARIO,
+  createTestSession,
+  createTestViewOptions,
+} from '../scene/testing/fixtures';
 import { SceneSvgPainter } from './sceneSvgPainter';
 import { FakeSvgElement } from './testing/fakeSvg';
 
@@ -24,8 +28,8 @@ function createPainter() {
   return { svg, painter, spoken: describedIds };
 }
 
-describe("SceneSvgPainter", () => {
-  it("renders each node as a labeled button and hides other layers from screen readers", async () => {
+describe('SceneSvgPainter', () => {
+  it('renders each node as a labeled button and hides other layers from screen readers', async () => {
     const session = await createTestSession();
     session.seekUs(900_000);
     const { svg, painter } = createPainter();
@@ -38,7 +42,7 @@ describe("SceneSvgPainter", () => {
     expect(open.map((one) => one.attributes.get('class'))).toEqual(['layer-nodes']);
   });
 
-  it("orders node elements correctly after switching to another run", async () => {
+  it('orders node elements correctly after switching to another run', async () => {
     const { svg, painter } = createPainter();
     for (const [nodes, clients] of [
       [3, 2],
@@ -53,7 +57,7 @@ describe("SceneSvgPainter", () => {
     }
   });
 
-  it("writes nothing when the scene is unchanged", async () => {
+  it('writes nothing when the scene is unchanged', async () => {
     const session = await createTestSession();
     session.seekUs(905_000);
     const { painter } = createPainter();
@@ -64,7 +68,9 @@ describe("SceneSvgPainter", () => {
   });
 
   it("updates a node's accessible name only when its state changes", async () => {
-    const session = await createTestSession({ commands: [{ atMs: 1000, do: 'crash', node: 'leader' }] });
+    const session = await createTestSession({
+      commands: [{ atMs: 1000, do: 'crash', node: 'leader' }],
+    });
     session.seekUs(990_000);
     const { painter, spoken: describedIds } = createPainter();
     painter.paint(buildScene(session, createTestViewOptions(), cache));
@@ -79,7 +85,7 @@ describe("SceneSvgPainter", () => {
     expect(describedIds).toHaveLength(6);
   });
 
-  it("reuses pooled elements without leaking over a whole run", async () => {
+  it('reuses pooled elements without leaking over a whole run', async () => {
     const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     const { svg, painter } = createPainter();
     const sizes: number[] = [];
@@ -93,7 +99,7 @@ describe("SceneSvgPainter", () => {
     expect(sizes[2]).toBe(sizes[0]);
   });
 
-  it("removes the nodes of a replaced run", async () => {
+  it('removes the nodes of a replaced run', async () => {
     const { svg, painter } = createPainter();
     for (const nodes of [5, 3]) {
       const session = await createTestSession({ nodes });
@@ -105,7 +111,7 @@ describe("SceneSvgPainter", () => {
     expect(left).toHaveLength(3);
   });
 
-  it("writes no inline style (forbidden by the CSP) and no invalid number", async () => {
+  it('writes no inline style (forbidden by the CSP) and no invalid number', async () => {
     const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     const { svg, painter } = createPainter();
     for (let us = 0; us <= 3_400_000; us += 50_000) {

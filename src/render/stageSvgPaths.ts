@@ -23,7 +23,12 @@ export function buildArcPath(radius: number, from: number, to: number): string {
 }
 
 /** Builds a closed segment of a ring centered on the origin. */
-export function buildRingSegmentPath(inner: number, outer: number, from: number, to: number): string {
+export function buildRingSegmentPath(
+  inner: number,
+  outer: number,
+  from: number,
+  to: number,
+): string {
   const p = (radius: number, angle: number): string =>
     `${n(radius * Math.cos(angle))} ${n(radius * Math.sin(angle))}`;
   const large = to - from > Math.PI ? 1 : 0;
@@ -101,7 +106,10 @@ export function buildMessageDropPath(kind: MessageDropKind, age: number): string
 }
 
 /** Builds the filled area and the two jagged edges of a partition gap. */
-export function buildPartitionGapPaths(tear: PartitionGapMark): { readonly area: string; readonly edges: string } {
+export function buildPartitionGapPaths(tear: PartitionGapMark): {
+  readonly area: string;
+  readonly edges: string;
+} {
   let area = '';
   let edges = '';
   for (const [a, b] of tear.lines) {

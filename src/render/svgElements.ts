@@ -39,7 +39,12 @@ export function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-export function appendSvgChild(make: SvgElementFactory, parent: CachedSvgElement, tag: string, className = ''): CachedSvgElement {
+export function appendSvgChild(
+  make: SvgElementFactory,
+  parent: CachedSvgElement,
+  tag: string,
+  className = '',
+): CachedSvgElement {
   const wrapper = new CachedSvgElement(make(tag));
   if (className !== '') wrapper.set('class', className);
   parent.element.appendChild(wrapper.element);

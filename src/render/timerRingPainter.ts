@@ -41,8 +41,14 @@ export class TimerRingPainter {
     const first = ring.kind === 'countdown' && ring.first;
     this.track.set('d', buildArcPath(radius, 0, FULL_TURN));
     this.rays.show(first);
-    if (first) this.rays.set('d', buildCountdownRaysPath(radius + Math.max(3, nodeRadius * 0.13), ring.share));
-    this.ring.set('class', getRingClass(ring)).set('d', buildArcFromTop(radius, getOuterArcFraction(ring)));
+    if (first)
+      this.rays.set(
+        'd',
+        buildCountdownRaysPath(radius + Math.max(3, nodeRadius * 0.13), ring.share),
+      );
+    this.ring
+      .set('class', getRingClass(ring))
+      .set('d', buildArcFromTop(radius, getOuterArcFraction(ring)));
     this.paintLease(ring, radius - Math.max(3, nodeRadius * 0.12));
   }
 
@@ -54,7 +60,10 @@ export class TimerRingPainter {
     this.inner.set('d', buildArcFromTop(radius, lease.holder ?? 0));
     if (lease.danger === null) return;
     const [from, to] = lease.danger;
-    this.danger.set('d', buildArcPath(radius, TOP_ANGLE + FULL_TURN * from, TOP_ANGLE + FULL_TURN * to));
+    this.danger.set(
+      'd',
+      buildArcPath(radius, TOP_ANGLE + FULL_TURN * from, TOP_ANGLE + FULL_TURN * to),
+    );
   }
 }
 

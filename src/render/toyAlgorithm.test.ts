@@ -68,14 +68,15 @@ function getTextsByClass(svg: FakeSvgElement, name: string): readonly string[] {
   return findVisibleByClass(svg, name).map((element) => element.textContent);
 }
 
-describe("toy service algorithm", () => {
-  it("places the service above its clients, with the bank at the side", () => {
+describe('toy service algorithm', () => {
+  it('places the service above its clients, with the bank at the side', () => {
     const scene = buildSceneAt(10_000);
     const low = Math.max(...TOY_STORE_IDS.map((id) => getNode(scene, id).y));
     const high = Math.min(...TOY_CLIENT_IDS.map((id) => getNode(scene, id).y));
     expect(high - low).toBeGreaterThan(100);
     const bank = getNode(scene, TOY_BANK_ID);
-    for (const node of scene.nodes) if (node.id !== TOY_BANK_ID) expect(node.x).toBeLessThan(bank.x - 60);
+    for (const node of scene.nodes)
+      if (node.id !== TOY_BANK_ID) expect(node.x).toBeLessThan(bank.x - 60);
     const [a, b, c] = TOY_STORE_IDS.map((id) => getNode(scene, id));
     expect(a!.x).toBeLessThan(b!.x);
     expect(b!.x).toBeLessThan(c!.x);
@@ -84,14 +85,15 @@ describe("toy service algorithm", () => {
     expect(a!.y).toBeCloseTo(c!.y, 6);
   });
 
-  it("places the bank at the top on a phone and keeps nodes large enough", () => {
+  it('places the bank at the top on a phone and keeps nodes large enough', () => {
     const scene = buildSceneAt(10_000, { width: 390, height: 390, reserveRight: 0 });
     const bank = getNode(scene, TOY_BANK_ID);
-    for (const node of scene.nodes) if (node.id !== TOY_BANK_ID) expect(node.y).toBeGreaterThan(bank.y);
+    for (const node of scene.nodes)
+      if (node.id !== TOY_BANK_ID) expect(node.y).toBeGreaterThan(bank.y);
     for (const node of scene.nodes) expect(node.radius).toBeGreaterThanOrEqual(9);
   });
 
-  it("distinguishes node kinds by glyph and label, and draws links only between replicas", () => {
+  it('distinguishes node kinds by glyph and label, and draws links only between replicas', () => {
     const scene = buildSceneAt(10_000);
     expect(scene.nodes.map((node) => node.kind)).toEqual([
       'store',
@@ -110,7 +112,7 @@ describe("toy service algorithm", () => {
     expect(getNode(scene, 'n4').label?.flag).toEqual({ leader: null, differs: false });
   });
 
-  it("shows remaining time as arcs and adds rays to the next timeout", () => {
+  it('shows remaining time as arcs and adds rays to the next timeout', () => {
     const scene = buildSceneAt(30_000);
     expect(getNode(scene, 'n4').ring).toMatchObject({
       kind: 'countdown',
@@ -125,7 +127,7 @@ describe("toy service algorithm", () => {
     expect(findVisibleByClass(svg, 'node-rays')).toHaveLength(1);
   });
 
-  it("shows votes in voter order, with a tally", () => {
+  it('shows votes in voter order, with a tally', () => {
     const before = getNode(buildSceneAt(ASKED_US + 5000), 'n4').ring;
     expect(before).toMatchObject({ kind: 'voters', have: 0, need: 2, word: 'word.promises' });
     if (before?.kind !== 'voters') throw new Error('no ring of voters');
@@ -139,7 +141,7 @@ describe("toy service algorithm", () => {
     expect(getTextsByClass(paintScene(scene), 'vote-name')).toEqual(TOY_STORE_IDS);
   });
 
-  it("shrinks a time window arc and removes it when its timer is canceled", () => {
+  it('shrinks a time window arc and removes it when its timer is canceled', () => {
     const open = getNode(buildSceneAt(ELECTED_US + 15_000), 'n5').ring;
     expect(open).toEqual({ kind: 'window', share: 0.75, word: 'wait.answer' });
     expect(getNode(buildSceneAt(ELECTED_US + 20_000), 'n5').ring).toBeNull();
@@ -167,10 +169,16 @@ describe("toy service algorithm", () => {
     // n4's fast clock makes it request the lease earlier, so the remaining time is read from the
     // run.
     session.seekUs(us);
-    const holder = getNode(buildScene(withToyNodeKinds(session), createTestViewOptions()), 'n4').ring;
+    const holder = getNode(
+      buildScene(withToyNodeKinds(session), createTestViewOptions()),
+      'n4',
+    ).ring;
     if (holder?.kind !== 'lease' || holder.holder === null) throw new Error('no lease');
     session.seekUs(us + 30_000);
-    const later = getNode(buildScene(withToyNodeKinds(session), createTestViewOptions()), 'n4').ring;
+    const later = getNode(
+      buildScene(withToyNodeKinds(session), createTestViewOptions()),
+      'n4',
+    ).ring;
     if (later?.kind !== 'lease' || later.holder === null) throw new Error('no lease');
     // The arc uses simulation time rather than the node's clock, so 30 ms later it shows 30 ms
     // less.
@@ -179,7 +187,7 @@ describe("toy service algorithm", () => {
     expect(holder.holder).toBeLessThan(HOLDER_LEASE_US / 1.5 / HOLDER_LEASE_US);
   });
 
-  it("draws normal and dangerous arcs for deadlines in node state", () => {
+  it('draws normal and dangerous arcs for deadlines in node state', () => {
     const scene = buildSceneAt(GRANTED_US + 100_000);
     expect(getNode(scene, 'n1').ring).toEqual({
       kind: 'arc',
@@ -191,7 +199,7 @@ describe("toy service algorithm", () => {
     expect(buildLegend(scene).legendWords.arc).toBe('word.kept');
   });
 
-  it("shows tokens, fencing numbers, queues, counters, logs and connections", () => {
+  it('shows tokens, fencing numbers, queues, counters, logs and connections', () => {
     const scene = buildSceneAt(300_000);
     expect(getNode(scene, 'n4').plate).toEqual({ what: 'token', text: '40', word: '' });
     const waits = getNode(scene, 'n5');
@@ -236,7 +244,7 @@ describe("toy service algorithm", () => {
     for (const mark of flying) expect(mark.text).toBe('ASK(40)');
   });
 
-  it("produces captions from custom and generic sentences", () => {
+  it('produces captions from custom and generic sentences', () => {
     const session = createToySession();
     session.seekUs(300_000);
     const run = withToyNodeKinds(session);
@@ -251,18 +259,27 @@ describe("toy service algorithm", () => {
   });
 });
 
-describe("toy ring algorithm", () => {
-  const ring = { ...toyAlgorithm, presentation: { ...toyPresentation, kinds: {}, layout: 'ring' as const } };
+describe('toy ring algorithm', () => {
+  const ring = {
+    ...toyAlgorithm,
+    presentation: { ...toyPresentation, kinds: {}, layout: 'ring' as const },
+  };
 
-  function buildRingScene(crashed: readonly NodeId[], more: Partial<typeof toyPresentation> = {}): Scene {
-    const session = createToySession({ ...ring, presentation: { ...ring.face, ...more } }, 7);
+  function buildRingScene(
+    crashed: readonly NodeId[],
+    more: Partial<typeof toyPresentation> = {},
+  ): Scene {
+    const session = createToySession(
+      { ...ring, presentation: { ...ring.presentation, ...more } },
+      7,
+    );
     session.seekUs(20_000);
     for (const node of crashed) session.act({ do: 'crash', node });
     session.seekUs(30_000);
     return buildScene(session, createTestViewOptions());
   }
 
-  it("draws arrows and links only between neighbors", () => {
+  it('draws arrows and links only between neighbors', () => {
     const scene = buildRingScene([]);
     expect(scene.ring.map(({ from, to }) => `${from}>${to}`)).toEqual([
       'n1>n2',
@@ -278,7 +295,7 @@ describe("toy ring algorithm", () => {
     expect(buildLegend(scene).legend).toContain('ringStep');
   });
 
-  it("skips crashed nodes", () => {
+  it('skips crashed nodes', () => {
     const scene = buildRingScene(['n3', 'n4']);
     expect(scene.ring.map(({ from, to }) => `${from}>${to}`)).toEqual([
       'n1>n2',
@@ -289,10 +306,12 @@ describe("toy ring algorithm", () => {
     ]);
     expect(scene.ring.find(({ from }) => from === 'n2')?.closed).toBe(true);
     expect(buildLegend(scene).legend).toContain('closed');
-    expect(findVisibleByClass(paintScene(scene), 'ring-step--closed')[0]?.attributes.get('d')).toMatch(/^M/);
+    expect(
+      findVisibleByClass(paintScene(scene), 'ring-step--closed')[0]?.attributes.get('d'),
+    ).toMatch(/^M/);
   });
 
-  it("uses the order, successors and direction that the algorithm reports", () => {
+  it('uses the order, successors and direction that the algorithm reports', () => {
     const order = ['n1', 'n4', 'n2', 'n7', 'n3', 'n6', 'n5'];
     const scene = buildRingScene([], {
       ring: {

@@ -60,14 +60,17 @@ export class VoteRingPainter {
     let strokes = '';
     for (const segment of votes.crowd ? [] : votes.segments) {
       draw[segment.vote] += buildRingSegmentPath(inner, outer, segment.from, segment.to);
-      if (segment.vote === 'no') strokes += buildRingHatchPath(inner, outer, segment.from, segment.to);
+      if (segment.vote === 'no')
+        strokes += buildRingHatchPath(inner, outer, segment.from, segment.to);
     }
     this.yes.set('d', draw.yes);
     this.no.set('d', draw.no);
     this.pending.set('d', draw.pending);
     this.hatch.set('d', strokes);
     const gaugeRadius = outer - PLAIN_RING_WIDTH / 2;
-    this.track.set('d', votes.crowd ? buildArcPath(gaugeRadius, 0, FULL_TURN) : '').set('stroke-width', PLAIN_RING_WIDTH);
+    this.track
+      .set('d', votes.crowd ? buildArcPath(gaugeRadius, 0, FULL_TURN) : '')
+      .set('stroke-width', PLAIN_RING_WIDTH);
     this.gauge
       .set('d', votes.crowd ? buildArcPath(gaugeRadius, TOP_ANGLE, votes.filled) : '')
       .set('stroke-width', PLAIN_RING_WIDTH);

@@ -16,19 +16,29 @@ export interface AdaptedScenario {
  * Removes the commands and top-level settings that the algorithm does not support. `leftOut` counts
  * the removed items.
  */
-export function adaptScenarioToAlgorithm(scenario: Scenario, algorithm: Algorithm, leftOut = 0): Result<AdaptedScenario> {
+export function adaptScenarioToAlgorithm(
+  scenario: Scenario,
+  algorithm: Algorithm,
+  leftOut = 0,
+): Result<AdaptedScenario> {
   const checked = validateScenario(scenario, algorithm, 'link');
   if (checked.ok) return { ok: true, value: { scenario: checked.value, leftOut } };
   const unsupported = new Set(checked.problems.map(getProblemKey));
   const { commands = [] } = scenario;
   const kept = commands.filter((_, index) => !unsupported.has(`commands[${index}]`));
   const rest = Object.fromEntries(
-    Object.entries(scenario).filter(([key]) => !REMOVABLE_KEYS.includes(key) || !unsupported.has(key)),
+    Object.entries(scenario).filter(
+      ([key]) => !REMOVABLE_KEYS.includes(key) || !unsupported.has(key),
+    ),
   );
   const removedCount =
     commands.length - kept.length + Object.keys(scenario).length - Object.keys(rest).length;
   if (removedCount === 0) return failWithProblems(checked.problems);
-  return adaptScenarioToAlgorithm({ ...(rest as unknown as Scenario), commands: kept }, algorithm, leftOut + removedCount);
+  return adaptScenarioToAlgorithm(
+    { ...(rest as unknown as Scenario), commands: kept },
+    algorithm,
+    leftOut + removedCount,
+  );
 }
 
 /** Top-level settings that may be removed from a comparison cluster. */

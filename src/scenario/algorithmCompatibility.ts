@@ -91,7 +91,11 @@ export function getParamBounds(spec: ParamSpec): NumberBounds {
  * Accepts one of the parameter's choices or a list of node IDs. The caller checks that the nodes
  * exist.
  */
-function readChoiceOrNodes(spec: ParamSpec, value: Json, report: ProblemReporter): Json | undefined {
+function readChoiceOrNodes(
+  spec: ParamSpec,
+  value: Json,
+  report: ProblemReporter,
+): Json | undefined {
   const choices = spec.choices ?? [];
   if (choices.some((choice) => choice === value)) return value;
   const isList = Array.isArray(value) && value.length > 0 && value.length <= MAX_NODES;
@@ -132,7 +136,10 @@ function readParam(spec: ParamSpec, value: Json, report: ProblemReporter): Json 
       const choice = typeof value === 'string' ? matchIgnoringCase(value, choices) : null;
       return choice !== null
         ? choice
-        : report(`${quoteValue(value)} is not a valid value.`, `Use ${formatAlternatives(choices)}.`);
+        : report(
+            `${quoteValue(value)} is not a valid value.`,
+            `Use ${formatAlternatives(choices)}.`,
+          );
     }
     case 'range':
       return parseBoundedRange(value, getParamBounds(spec), report);
@@ -226,7 +233,9 @@ class ParamChecker {
         this.found.add(
           here,
           problem,
-          names.length === 0 ? 'Remove this command.' : `You can change ${formatAlternatives(names)}.`,
+          names.length === 0
+            ? 'Remove this command.'
+            : `You can change ${formatAlternatives(names)}.`,
         );
       } else {
         const read = readParam(spec, value, this.createReporter(here));
@@ -350,7 +359,11 @@ class CommandChecker {
  * Adds incompatibilities with the algorithm to `found`, and returns the normalized parameters and
  * commands.
  */
-export function checkAlgorithmCompatibility(scenario: Scenario, whole: Algorithm, found: ProblemCollector): CompatibilityResult {
+export function checkAlgorithmCompatibility(
+  scenario: Scenario,
+  whole: Algorithm,
+  found: ProblemCollector,
+): CompatibilityResult {
   const algorithm = selectVariant(whole, scenario.params);
   if (scenario.algorithm !== algorithm.id) {
     const problem = `This is a scenario for ${quoteValue(scenario.algorithm)}, not ${algorithm.id}.`;
@@ -368,7 +381,11 @@ export function checkAlgorithmCompatibility(scenario: Scenario, whole: Algorithm
   const requestedWorkload = scenario.workload?.kind;
   if (requestedWorkload !== undefined && requestedWorkload !== algorithm.workload?.id) {
     const hint = 'Open the scenario with the workload it was written for.';
-    found.add(['workload', 'kind'], `The workload ${quoteValue(requestedWorkload)} is not loaded.`, hint);
+    found.add(
+      ['workload', 'kind'],
+      `The workload ${quoteValue(requestedWorkload)} is not loaded.`,
+      hint,
+    );
   }
   const paramChecker = new ParamChecker(algorithm, getCandidateIds(scenario.nodes), found);
   const commandChecker = new CommandChecker(algorithm, paramChecker, found);
@@ -384,7 +401,12 @@ export function checkAlgorithmCompatibility(scenario: Scenario, whole: Algorithm
   }
   const { kind, ...given } = chosen;
   const workloadSpec = { id: loadedWorkload.id, variantNames: [], params: loadedWorkload.params };
-  const workloadChecker = new ParamChecker(workloadSpec, getCandidateIds(scenario.nodes), found, 'workload');
+  const workloadChecker = new ParamChecker(
+    workloadSpec,
+    getCandidateIds(scenario.nodes),
+    found,
+    'workload',
+  );
   const workload = { kind, ...workloadChecker.checkAll(given) };
   const unknownKeys = [...paramChecker.unknownKeys, ...workloadChecker.unknownKeys];
   return { params, commands, workload, unknownKeys };

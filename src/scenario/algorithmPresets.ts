@@ -18,12 +18,15 @@ const files = import.meta.glob<PresetModule>('../algorithms/*/scenarios.ts', { e
 
 export const hasOwnScenarios = (id: string): boolean => findInFolder(files, id) !== undefined;
 
-/** The scenarios in an algorithm's `scenarios.ts`, or the default ones if it has no such file. */
+/** The scenarios in an algorithm's `arbitraryScenarios.ts`, or the default ones if it has no such file. */
 export function getAlgorithmPresets(algorithm: Algorithm): readonly Preset[] {
   return findInFolder(files, algorithm.id)?.scenarios ?? createDefaultScenarios(algorithm);
 }
 
 /** Returns the algorithm's texts merged with the texts of its presets. */
-export function getTextsWithPresets({ id, presentation }: Pick<Algorithm, 'id' | 'presentation'>): Texts {
+export function getTextsWithPresets({
+  id,
+  presentation,
+}: Pick<Algorithm, 'id' | 'presentation'>): Texts {
   return { ...presentation.texts.en, ...findInFolder(files, id)?.scenarioTexts };
 }

@@ -19,8 +19,8 @@ function getProblems(more: object): readonly string[] {
   return checked.ok ? [] : checked.problems.map(({ path, problem }) => `${path}: ${problem}`);
 }
 
-describe("auxiliary nodes", () => {
-  it("follow the candidates, cannot lead, and have their own kind", () => {
+describe('auxiliary nodes', () => {
+  it('follow the candidates, cannot lead, and have their own kind', () => {
     const checked = validateScenario(createDocument({}), chubby, 'link');
     if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
     const spec = buildRunSpec(checked.value, chubby);
@@ -36,7 +36,7 @@ describe("auxiliary nodes", () => {
     expect(view.ids).toHaveLength(5);
   });
 
-  it("can be referenced by commands, links and clocks, and are sorted after the candidates", () => {
+  it('can be referenced by commands, links and clocks, and are sorted after the candidates', () => {
     const named = {
       network: { links: { 'c1>n1': { delayMs: 5 }, 'n1>c1': { delayMs: 5 } } },
       clocks: { c2: { ppm: 5 }, n1: { ppm: 5 } },
@@ -54,7 +54,7 @@ describe("auxiliary nodes", () => {
     expect(getActionNames(chubby)).toEqual(['release']);
   });
 
-  it("are rejected if unknown, used as the leader, duplicated or too many", () => {
+  it('are rejected if unknown, used as the leader, duplicated or too many', () => {
     expect(getProblems({ commands: [{ atMs: 5, do: 'crash', node: 'c3' }] })).toEqual([
       'commands[0].node: There is no node "c3".',
     ]);
@@ -69,7 +69,7 @@ describe("auxiliary nodes", () => {
     ]);
   });
 
-  it("are rejected if the algorithm adds none, but accepted if the algorithm is not loaded", () => {
+  it('are rejected if the algorithm adds none, but accepted if the algorithm is not loaded', () => {
     const crash = { v: 2, nodes: 3, commands: [{ atMs: 5, do: 'crash', node: 'c1' }] };
     expect(validateScenario({ ...crash, algorithm: 'raft' }, raft, 'link').ok).toBe(false);
     expect(validateScenario({ ...crash, algorithm: 'chubby' }, null, 'link').ok).toBe(true);

@@ -20,7 +20,7 @@ function collectTimes(value: unknown, key = ''): number[] {
   return Object.entries(value).flatMap(([name, item]) => collectTimes(item, name));
 }
 
-describe("buildRunSpec", () => {
+describe('buildRunSpec', () => {
   it('fills in every default', () => {
     const { algorithm, ...spec } = buildRunSpec(SMALL, fullStubAlgorithm);
     expect(algorithm).toBe(fullStubAlgorithm);
@@ -61,7 +61,7 @@ describe("buildRunSpec", () => {
     } satisfies Omit<RunSpec, 'algorithm'>);
   });
 
-  it("applies every scenario setting", () => {
+  it('applies every scenario setting', () => {
     const spec = buildRunSpec(
       {
         ...SMALL,
@@ -108,10 +108,12 @@ describe("buildRunSpec", () => {
     expect(spec.untilUs).toBe(8_000_000);
   });
 
-  it("accepts an initial leader without initial logs", () => {
+  it('accepts an initial leader without initial logs', () => {
     const { initial } = buildRunSpec({ ...SMALL, initial: { leader: 'n2' } }, fullStubAlgorithm);
     expect(initial.state).toEqual({ leader: 'n2', logs: {} });
-    expect(buildRunSpec({ ...SMALL, initial: { timers: 'fresh' } }, fullStubAlgorithm).initial.state).toBeNull();
+    expect(
+      buildRunSpec({ ...SMALL, initial: { timers: 'fresh' } }, fullStubAlgorithm).initial.state,
+    ).toBeNull();
   });
 
   it("keeps command time ranges and names each command's random stream", () => {
@@ -127,41 +129,50 @@ describe("buildRunSpec", () => {
     expect(buildCommandSpec(named, 3)).toMatchObject({ after: 2, key: 'first', atHiUs: 1000 });
   });
 
-  it("converts only the link settings that a set command specifies", () => {
-    const getLinkRules = (action: CommandAction) => buildCommandSpec({ atMs: 0, ...action }, 0).rules;
+  it('converts only the link settings that a set command specifies', () => {
+    const getLinkRules = (action: CommandAction) =>
+      buildCommandSpec({ atMs: 0, ...action }, 0).rules;
     expect(getLinkRules({ do: 'set', network: { delayMs: [1, 2.5], loss: 0.2 } })).toStrictEqual({
       delay: { dist: 'uniform', loUs: 1000, hiUs: 2500 },
       loss: 0.2,
     });
-    expect(getLinkRules({ do: 'set', link: { from: 'n1', to: 'rest', fifo: true } })).toStrictEqual({
-      fifo: true,
-    });
+    expect(getLinkRules({ do: 'set', link: { from: 'n1', to: 'rest', fifo: true } })).toStrictEqual(
+      {
+        fifo: true,
+      },
+    );
     expect(getLinkRules({ do: 'set', params: { tries: 2 } })).toBeUndefined();
     expect(getLinkRules({ do: 'heal' })).toBeUndefined();
   });
 
-  it("converts a new disk write latency to a range", () => {
+  it('converts a new disk write latency to a range', () => {
     const getDiskSpec = (action: CommandAction) => buildCommandSpec({ atMs: 0, ...action }, 0).disk;
     const set = { do: 'set', disk: { node: 'n1', writeMs: 3 } } as const;
     expect(getDiskSpec(set)).toEqual({ loUs: 3000, hiUs: 3000 });
     expect(getDiskSpec({ do: 'set', disk: { node: 'n1', stuck: true } })).toBeUndefined();
   });
 
-  it("keeps an explicit null for a nullable parameter", () => {
-    const always = { ...fullStubAlgorithm, params: fullStubAlgorithm.params.map((spec) => ({ ...spec, default: 7 })) };
-    expect(getParamsWithDefaults({ ...SMALL, params: { tickMs: null } }, always)['tickMs']).toBeNull();
+  it('keeps an explicit null for a nullable parameter', () => {
+    const always = {
+      ...fullStubAlgorithm,
+      params: fullStubAlgorithm.params.map((spec) => ({ ...spec, default: 7 })),
+    };
+    expect(
+      getParamsWithDefaults({ ...SMALL, params: { tickMs: null } }, always)['tickMs'],
+    ).toBeNull();
     expect(getParamsWithDefaults(SMALL, always)['tickMs']).toBe(7);
   });
 
-  it("sets no variant for an algorithm without variants", () => {
+  it('sets no variant for an algorithm without variants', () => {
     expect(buildRunSpec({ ...SMALL, algorithm: 'bare' }, minimalStubAlgorithm).params).toEqual({});
   });
 
-  it("produces only integer microseconds for any scenario", () => {
+  it('produces only integer microseconds for any scenario', () => {
     expect(msToUs(0.1 + 0.2)).toBe(300);
     fc.assert(
       fc.property(arbitraryScenario, (scenario) => {
-        for (const us of collectTimes(buildRunSpec(scenario, fullStubAlgorithm))) expect(Number.isInteger(us)).toBe(true);
+        for (const us of collectTimes(buildRunSpec(scenario, fullStubAlgorithm)))
+          expect(Number.isInteger(us)).toBe(true);
       }),
       { seed: 9, numRuns: 200, markInterruptAsFailure: true },
     );

@@ -100,7 +100,10 @@ function buildActorSpecs(
  * With `placement: "random"`, shuffles the priorities (Fisher-Yates, using the seed's `layout`
  * stream). Otherwise returns them unchanged.
  */
-function applyPlacement(priorities: readonly number[], { params, seed }: Scenario): readonly number[] {
+function applyPlacement(
+  priorities: readonly number[],
+  { params, seed }: Scenario,
+): readonly number[] {
   if (params?.['placement'] !== 'random') return priorities;
   const stream = new RandomStream(`${seed ?? DEFAULT_SEED}/layout`);
   const shuffled = [...priorities];
@@ -137,7 +140,10 @@ export function getParamsWithDefaults(
  * Returns the IDs of the non-candidate nodes that the algorithm adds to this scenario, in list
  * order.
  */
-export function getAuxiliaryNodeIds(scenario: Scenario, baseAlgorithm: Algorithm): readonly NodeId[] {
+export function getAuxiliaryNodeIds(
+  scenario: Scenario,
+  baseAlgorithm: Algorithm,
+): readonly NodeId[] {
   const algorithm = selectVariant(baseAlgorithm, scenario.params);
   return getNonCandidateIds(algorithm, getParamsWithDefaults(scenario, algorithm));
 }
@@ -219,8 +225,13 @@ export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunS
  * Returns `spec` adapted to the seed of `scenario`. Seed-independent data is shared, so that a
  * batch run builds it only once.
  */
-export function reseedRunSpec(spec: RunSpec, scenario: Scenario, baseAlgorithm: Algorithm): RunSpec {
-  const dependsOnSeed = scenario.params?.['placement'] === 'random' || Array.isArray(scenario.shiftMs);
+export function reseedRunSpec(
+  spec: RunSpec,
+  scenario: Scenario,
+  baseAlgorithm: Algorithm,
+): RunSpec {
+  const dependsOnSeed =
+    scenario.params?.['placement'] === 'random' || Array.isArray(scenario.shiftMs);
   if (dependsOnSeed) return buildRunSpec(scenario, baseAlgorithm);
   // Avoid object spread: V8 gives the first copies a different hidden class than later ones, and
   // then compiles the kernel twice.

@@ -66,12 +66,16 @@ export function sortScenarioKeys(scenario: Scenario, otherNodes: readonly string
     ...scenario,
     ...(params && { params: sortKeys(params, compareNames) }),
     ...(workload && { workload: sortWorkloadKeys(workload) }),
-    ...(network && { network: { ...network, ...(links && { links: sortKeys(links, compareLinks) }) } }),
+    ...(network && {
+      network: { ...network, ...(links && { links: sortKeys(links, compareLinks) }) },
+    }),
     ...(clocks && { clocks: sortKeys(clocks, compareNodes) }),
     ...(initial && {
       initial: { ...initial, ...(initial.logs && { logs: sortKeys(initial.logs, compareNodes) }) },
     }),
     ...(commands && { commands: commands.map(sortCommandKeys) }),
-    ...(view && { view: { ...view, ...(view.seats && { seats: sortKeys(view.seats, compareNodes) }) } }),
+    ...(view && {
+      view: { ...view, ...(view.seats && { seats: sortKeys(view.seats, compareNodes) }) },
+    }),
   };
 }

@@ -50,7 +50,11 @@ export function getScenarioTopic({ workload, clocks, commands = [] }: Scenario):
   if (clocks !== undefined) return 'time';
   if (isRace(commands)) return 'election';
   const commandNames: CommandNames = new Set(commands.map((command) => command.do));
-  return TOPIC_COMMANDS.find(([, topicCommands]) => topicCommands.some((commandName) => commandNames.has(commandName)))?.[0] ?? 'election';
+  return (
+    TOPIC_COMMANDS.find(([, topicCommands]) =>
+      topicCommands.some((commandName) => commandNames.has(commandName)),
+    )?.[0] ?? 'election'
+  );
 }
 
 /** Commands that only clear a fault or set up a situation. They do not add to the difficulty. */
@@ -65,7 +69,9 @@ const BASIC_COMMANDS: ReadonlySet<Command['do']> = new Set([
  */
 export function getScenarioDifficulty(scenario: Scenario): DifficultyLevel {
   const { params, workload, network, clocks, initial, commands = [] } = scenario;
-  const commandNames = new Set(commands.map((command) => command.do).filter((commandName) => !BASIC_COMMANDS.has(commandName)));
+  const commandNames = new Set(
+    commands.map((command) => command.do).filter((commandName) => !BASIC_COMMANDS.has(commandName)),
+  );
   const options = Object.entries({ ...params, ...workload }).filter(
     ([name, value]) =>
       typeof value !== 'number' && !Array.isArray(value) && name !== 'variant' && name !== 'kind',

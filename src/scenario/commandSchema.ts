@@ -30,7 +30,13 @@ import {
   integerSchema,
   enumSchema,
 } from './valueSchemas';
-import { anyJsonSchema, createLinkRuleFields, looseObjectSchema, optionalKey, messageNameSchema } from './sharedSchemas';
+import {
+  anyJsonSchema,
+  createLinkRuleFields,
+  looseObjectSchema,
+  optionalKey,
+  messageNameSchema,
+} from './sharedSchemas';
 import { formatDidYouMeanHint } from './fuzzyMatch';
 import { formatAlternatives, quoteValue } from './validationProblems';
 
@@ -85,7 +91,9 @@ function requireAnyKey(
  * Schemas of commands that inject or clear node and network faults: crashes, pauses, link cuts and
  * message blocks.
  */
-function createFaultSchemas(object: ObjectSchemaFactory): { readonly [word: string]: FieldSchema<Command> } {
+function createFaultSchemas(object: ObjectSchemaFactory): {
+  readonly [word: string]: FieldSchema<Command>;
+} {
   const common = createCommonFields();
   const ends = { from: targetsSchema, to: targetsSchema, oneWay: optionalKey(booleanSchema) };
   const types = {
@@ -145,7 +153,9 @@ function createFaultSchemas(object: ObjectSchemaFactory): { readonly [word: stri
  * Schemas of commands that act on a single message or timer, send a request to a node, or change
  * settings.
  */
-function createRequestSchemas(object: ObjectSchemaFactory): { readonly [word: string]: FieldSchema<Command> } {
+function createRequestSchemas(object: ObjectSchemaFactory): {
+  readonly [word: string]: FieldSchema<Command>;
+} {
   const common = createCommonFields();
   const one = { message: messageNameSchema, type: optionalKey(label) };
   const put = object({ put: pairSchema(label, 'strings (a key and a value)') });
@@ -159,7 +169,12 @@ function createRequestSchemas(object: ObjectSchemaFactory): { readonly [word: st
   return {
     drop: object({ ...common, do: z.literal('drop'), ...one }),
     duplicate: object({ ...common, do: z.literal('duplicate'), ...one }),
-    delay: object({ ...common, do: z.literal('delay'), ...one, byMs: numberSchema(POSITIVE_TIME_BOUNDS) }),
+    delay: object({
+      ...common,
+      do: z.literal('delay'),
+      ...one,
+      byMs: numberSchema(POSITIVE_TIME_BOUNDS),
+    }),
     deliver: object({ ...common, do: z.literal('deliver'), ...one }),
     timeout: object({
       ...common,
@@ -201,10 +216,14 @@ function createSetSchema(object: ObjectSchemaFactory): FieldSchema<Command> {
       link: object({ ...common, link: some(object({ ...ends, ...rules }), names) }),
       disk: object({
         ...common,
-        disk: some(object({ node: targetsSchema, writeMs: optionalKey(rangeSchema(TIME_BOUNDS)), stuck: optionalKey(booleanSchema) }), [
-          'writeMs',
-          'stuck',
-        ]),
+        disk: some(
+          object({
+            node: targetsSchema,
+            writeMs: optionalKey(rangeSchema(TIME_BOUNDS)),
+            stuck: optionalKey(booleanSchema),
+          }),
+          ['writeMs', 'stuck'],
+        ),
       }),
       params: object({ ...common, params: some(recordSchema(label, anyJsonSchema), null) }),
     },
@@ -214,14 +233,18 @@ function createSetSchema(object: ObjectSchemaFactory): FieldSchema<Command> {
 }
 
 /** Schemas of the manual scheduling commands: `hold`, `choose` and `unhold`. */
-function createHoldSchemas(object: ObjectSchemaFactory): { readonly [word: string]: FieldSchema<Command> } {
+function createHoldSchemas(object: ObjectSchemaFactory): {
+  readonly [word: string]: FieldSchema<Command>;
+} {
   const common = createCommonFields();
   const choose = { ...common, do: z.literal('choose') };
   return {
     hold: object({
       ...common,
       do: z.literal('hold'),
-      kinds: optionalKey(listSchema(enumSchema(HOLDABLE_EVENT_KINDS), 1, HOLDABLE_EVENT_KINDS.length, 'kinds')),
+      kinds: optionalKey(
+        listSchema(enumSchema(HOLDABLE_EVENT_KINDS), 1, HOLDABLE_EVENT_KINDS.length, 'kinds'),
+      ),
       nodes: optionalKey(targetsSchema),
     }),
     choose: exactlyOneOf(
@@ -237,12 +260,20 @@ function createHoldSchemas(object: ObjectSchemaFactory): { readonly [word: strin
   };
 }
 
-function createCommandSchemas(object: ObjectSchemaFactory): { readonly [word: string]: FieldSchema<Command> } {
-  return { ...createFaultSchemas(object), ...createRequestSchemas(object), ...createHoldSchemas(object) };
+function createCommandSchemas(object: ObjectSchemaFactory): {
+  readonly [word: string]: FieldSchema<Command>;
+} {
+  return {
+    ...createFaultSchemas(object),
+    ...createRequestSchemas(object),
+    ...createHoldSchemas(object),
+  };
 }
 
 /** All valid values of a command's `do` key, in documentation order. */
-export const COMMAND_NAMES: readonly string[] = Object.keys(createCommandSchemas(looseObjectSchema));
+export const COMMAND_NAMES: readonly string[] = Object.keys(
+  createCommandSchemas(looseObjectSchema),
+);
 
 export function createCommandListSchema(object: ObjectSchemaFactory): FieldSchema<Command[]> {
   const schemasByName = new Map(Object.entries(createCommandSchemas(object)));

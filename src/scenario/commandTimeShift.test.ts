@@ -34,8 +34,8 @@ function getCommandAndEndTimes(scenario: Scenario): readonly number[] {
   return [...new Kernel(spec).commandTimes(), spec.untilUs ?? -1];
 }
 
-describe("shiftMs", () => {
-  it("delays all commands and the end by the same offset, which varies by seed", () => {
+describe('shiftMs', () => {
+  it('delays all commands and the end by the same offset, which varies by seed', () => {
     const drawn = seeds.map((seed) => {
       const shift = getScenarioShiftUs({ ...CRASH, seed, shiftMs: [100, 400] });
       const moved = getCommandAndEndTimes({ ...CRASH, seed, shiftMs: [100, 400] });
@@ -48,26 +48,27 @@ describe("shiftMs", () => {
     expect(Math.max(...drawn) - Math.min(...drawn)).toBeGreaterThan(250_000);
   });
 
-  it("gives every cluster the same offset for the same seed", () => {
+  it('gives every cluster the same offset for the same seed', () => {
     const shift = { seed: '7', shiftMs: [0, 1000] } as const;
     expect(getScenarioShiftUs({ ...CRASH, ...shift })).toBe(
       getScenarioShiftUs({ v: 2, algorithm: 'bully', nodes: 9, ...shift }),
     );
   });
 
-  it("does not change the run before the first command", () => {
+  it('does not change the run before the first command', () => {
     const hashAt = (scenario: Scenario): string => {
       const session = createSession(scenario, raft, undefined, () => []);
       session.seekUs(699_000);
       return session.hashAt();
     };
     expect(hashAt({ ...CRASH, shiftMs: [10, 500] })).toBe(hashAt(CRASH));
-    const getFinalHash = (scenario: Scenario) => buildRunSummary(runToEnd(scenario, raft, () => [])).traceHash;
+    const getFinalHash = (scenario: Scenario) =>
+      buildRunSummary(runToEnd(scenario, raft, () => [])).traceHash;
     expect(getFinalHash({ ...CRASH, shiftMs: 0 })).toBe(getFinalHash(CRASH));
     expect(getFinalHash({ ...CRASH, shiftMs: 20 })).not.toBe(getFinalHash(CRASH));
   });
 
-  it("does not shift user commands, so a saved run replays identically", () => {
+  it('does not shift user commands, so a saved run replays identically', () => {
     const session = createSession({ ...CRASH, shiftMs: [10, 500] }, raft, undefined, () => []);
     session.seekUs(300_000);
     session.act({ do: 'crash', node: 'n1' });

@@ -51,7 +51,12 @@ const INITIAL: readonly Case[] = [
 
 const COMMANDS: readonly Case[] = [
   ['commands in an object', { ...SMALL, commands: {} }, 'commands', /Expected a list of commands/],
-  ['10,001 commands', { ...SMALL, commands: createHealCommands(10_001) }, 'commands', /more than 10000 items/],
+  [
+    '10,001 commands',
+    { ...SMALL, commands: createHealCommands(10_001) },
+    'commands',
+    /more than 10000 items/,
+  ],
   [
     'a command in words',
     { ...SMALL, commands: ['crash'] },
@@ -401,7 +406,7 @@ function createHealCommands(count: number): object[] {
   return Array.from({ length: count }, () => ({ atMs: 1, do: 'heal' }));
 }
 
-describe("validation errors", () => {
+describe('validation errors', () => {
   describe.each([
     ['initial', INITIAL],
     ['commands', COMMANDS],

@@ -2,7 +2,14 @@
 import type { EventCondition, EventConditionName } from './types';
 import { dispatchSchema } from './schemaCombinators';
 import type { FieldSchema } from './schemaCombinators';
-import { TIME_BOUNDS, nodeIdSchema, numberSchema, singleLineTextSchema, integerSchema, enumSchema } from './valueSchemas';
+import {
+  TIME_BOUNDS,
+  nodeIdSchema,
+  numberSchema,
+  singleLineTextSchema,
+  integerSchema,
+  enumSchema,
+} from './valueSchemas';
 import { MAX_NODES, MAX_DOCUMENT_INTEGER, MAX_SENTENCE_CODE_POINTS } from './limits';
 import { listSchema } from './schemaCombinators';
 import { optionalKey } from './sharedSchemas';
@@ -12,7 +19,9 @@ import { quoteValue } from './validationProblems';
  * The extra keys of each event condition: true means required, false optional, and absent not
  * allowed.
  */
-const CONDITION_KEYS: Readonly<Record<EventConditionName, { readonly type?: boolean; readonly rule?: true }>> = {
+const CONDITION_KEYS: Readonly<
+  Record<EventConditionName, { readonly type?: boolean; readonly rule?: true }>
+> = {
   grants: {},
   stands: {},
   seated: {},
@@ -30,13 +39,18 @@ const CONDITION_KEYS: Readonly<Record<EventConditionName, { readonly type?: bool
 export const EVENT_CONDITION_NAMES = Object.keys(CONDITION_KEYS) as readonly EventConditionName[];
 
 /** Returns whether a condition accepts a message `type`, and whether it requires a `rule`. */
-export function getSupportedConditionKeys(when: EventConditionName): { readonly type: boolean; readonly rule: boolean } {
+export function getSupportedConditionKeys(when: EventConditionName): {
+  readonly type: boolean;
+  readonly rule: boolean;
+} {
   const { type, rule } = CONDITION_KEYS[when];
   return { type: type !== undefined, rule: rule === true };
 }
 
 export const nodeOrNodeListSchema = dispatchSchema<NonNullable<EventCondition['node']>>((value) =>
-  Array.isArray(value) ? listSchema(nodeIdSchema, 1, MAX_NODES, 'nodes') : (nodeIdSchema as FieldSchema<string>),
+  Array.isArray(value)
+    ? listSchema(nodeIdSchema, 1, MAX_NODES, 'nodes')
+    : (nodeIdSchema as FieldSchema<string>),
 );
 
 export const conditionFields = {
@@ -48,7 +62,10 @@ export const conditionFields = {
   afterMs: optionalKey(numberSchema(TIME_BOUNDS)),
 };
 
-export const highlightFields = { ...conditionFields, say: optionalKey(singleLineTextSchema(MAX_SENTENCE_CODE_POINTS)) };
+export const highlightFields = {
+  ...conditionFields,
+  say: optionalKey(singleLineTextSchema(MAX_SENTENCE_CODE_POINTS)),
+};
 
 /** A `type` or `rule` key that a condition requires but lacks, or has but does not accept. */
 export interface ConditionKeyProblem {

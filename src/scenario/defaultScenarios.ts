@@ -1,4 +1,4 @@
-/** The library scenarios of an algorithm that has no `scenarios.ts`. */
+/** The library scenarios of an algorithm that has no `arbitraryScenarios.ts`. */
 import type { Algorithm, Json, Preset } from '../engine/protocol';
 
 export function createDefaultScenarios({

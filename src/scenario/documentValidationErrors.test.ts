@@ -164,7 +164,7 @@ function createNodeList(count: number): object[] {
   return Array.from({ length: count }, (_, index) => ({ id: `a${index}` }));
 }
 
-describe("validation errors", () => {
+describe('validation errors', () => {
   describe.each([
     ['whole', DOCUMENT],
     ['nodes', NODES],

@@ -38,7 +38,7 @@ it('the table of keys has a row for every key of a scenario', () => {
   expect(rows.sort(compareText)).toEqual(Object.keys(shape).sort(compareText));
 });
 
-it("the highlight table lists every event condition", () => {
+it('the highlight table lists every event condition', () => {
   const part = PAGE.slice(PAGE.indexOf('## Highlight'), PAGE.indexOf('## Commands'));
   const rows = [...part.matchAll(/^\| (`.+?`) \|/gm)].flatMap(([, names = '']) =>
     [...names.matchAll(/`(\w+)`/g)].map(([, name = '']) => name),
@@ -48,9 +48,11 @@ it("the highlight table lists every event condition", () => {
   );
 });
 
-it("every membership change example takes effect when all are combined in one run", () => {
+it('every membership change example takes effect when all are combined in one run', () => {
   const part = PAGE.slice(PAGE.indexOf('### Membership changes'));
-  const examples = [...part.matchAll(/^\| `(\{.*?\})` \| /gm)].map(([, json = '']) => parseCommand(json));
+  const examples = [...part.matchAll(/^\| `(\{.*?\})` \| /gm)].map(([, json = '']) =>
+    parseCommand(json),
+  );
   expect(examples.length).toBeGreaterThan(5);
   const document = { ...BASE_SCENARIO, params: { members: 3 }, commands: examples, untilMs: 2000 };
   const checked = validateScenario(document, raft, 'file');
@@ -66,7 +68,7 @@ it("every membership change example takes effect when all are combined in one ru
 });
 
 describe('the table of commands', () => {
-  it("has a row for every command, with an example of that command", () => {
+  it('has a row for every command, with an example of that command', () => {
     expect([...new Set(EXAMPLES.map(({ word }) => word))].sort(compareText)).toEqual(
       [...COMMAND_NAMES].sort(compareText),
     );
@@ -76,14 +78,18 @@ describe('the table of commands', () => {
   it.each(EXAMPLES)('$word: $json is valid', ({ word, json }) => {
     // Validate `act` against the toy algorithm, which defines the example's action.
     const [scenario, algorithm] =
-      word === 'act' ? [{ v: 2, algorithm: 'toy', nodes: 5 }, fullStubAlgorithm] : [BASE_SCENARIO, raft];
+      word === 'act'
+        ? [{ v: 2, algorithm: 'toy', nodes: 5 }, fullStubAlgorithm]
+        : [BASE_SCENARIO, raft];
     const document = { ...scenario, commands: [parseCommand(json)] };
     const result = validateScenario(document, algorithm, 'link');
     expect(result).toMatchObject({ ok: true, value: { commands: [parseCommand(json)] } });
   });
 
-  it("combines into one run in which no command is skipped", () => {
-    const commands = EXAMPLES.filter(({ word }) => word !== 'act').map(({ json }) => parseCommand(json));
+  it('combines into one run in which no command is skipped', () => {
+    const commands = EXAMPLES.filter(({ word }) => word !== 'act').map(({ json }) =>
+      parseCommand(json),
+    );
     const spec = buildRunSpec({ ...BASE_SCENARIO, commands, untilMs: 6000 }, raft);
     const kernel = new Kernel(spec);
     const facts: Fact[] = [];

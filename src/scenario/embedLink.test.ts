@@ -11,8 +11,8 @@ function getProblemText(fragment: string): string {
   return read.ok ? '' : read.problems.map(({ problem, hint }) => `${problem} ${hint}`).join(' ');
 }
 
-describe("an embed URL", () => {
-  it("omits default options and round-trips", () => {
+describe('an embed URL', () => {
+  it('omits default options and round-trips', () => {
     expect(formatEmbedLink(LINK, DEFAULT_EMBED_OPTIONS)).toBe(LINK);
     const look = {
       controls: false,
@@ -26,7 +26,7 @@ describe("an embed URL", () => {
     expect(parseEmbedLink(written)).toEqual({ ok: true, value: { link: LINK, look } });
   });
 
-  it("tolerates escaped separators and unknown parameters", () => {
+  it('tolerates escaped separators and unknown parameters', () => {
     const look = { ...DEFAULT_EMBED_OPTIONS, fromMs: 5, loop: true };
     const expected = { ok: true, value: { link: LINK, look } };
     for (const text of [
@@ -38,15 +38,17 @@ describe("an embed URL", () => {
     }
   });
 
-  it("also opens as a regular share link", () => {
+  it('also opens as a regular share link', () => {
     const made = { engine: 1, algorithm: 1 };
     const link = encodeLink({ scenario: { v: 2, algorithm: 'raft', nodes: 5, seed: '7' }, made });
     if (!link.ok) throw new Error('no link');
     const framed = formatEmbedLink(link.value, { ...DEFAULT_EMBED_OPTIONS, toMs: 900 });
-    expect(findFirstPastedLink(`https://example.org/#${framed.slice(1)}`)?.fragment).toBe(link.value);
+    expect(findFirstPastedLink(`https://example.org/#${framed.slice(1)}`)?.fragment).toBe(
+      link.value,
+    );
   });
 
-  it("reports invalid options with a hint", () => {
+  it('reports invalid options with a hint', () => {
     expect(getProblemText('')).toContain('select Share');
     expect(getProblemText(`${LINK}&theme=pink`)).toBe(
       '"pink" is not a valid value for "theme". Use theme=light, theme=dark or theme=auto.',

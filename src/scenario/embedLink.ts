@@ -76,12 +76,21 @@ export function parseEmbedLink(fragment: string): Result<ParsedEmbedLink> {
   }
   const given = new Map(rest.map((part) => [part.split('=')[0], part.replace(/^[^=]*=?/, '')]));
   const problems: Problem[] = [];
-  const read = <T>(name: string, defaultValue: T, parse: (text: string) => T | undefined, allowedValues: string) => {
+  const read = <T>(
+    name: string,
+    defaultValue: T,
+    parse: (text: string) => T | undefined,
+    allowedValues: string,
+  ) => {
     const text = given.get(name);
     const value = text === undefined ? defaultValue : parse(text);
     if (value !== undefined) return value;
     problems.push(
-      createProblem(name, `${quoteValue(text)} is not a valid value for "${name}".`, `Use ${allowedValues}.`),
+      createProblem(
+        name,
+        `${quoteValue(text)} is not a valid value for "${name}".`,
+        `Use ${allowedValues}.`,
+      ),
     );
     return defaultValue;
   };
@@ -107,5 +116,7 @@ export function parseEmbedLink(fragment: string): Result<ParsedEmbedLink> {
     const hint = 'Set "to" to a later time, or omit it.';
     problems.push(createProblem('to', 'The end time must be later than the start time.', hint));
   }
-  return problems.length > 0 ? failWithProblems(problems) : { ok: true, value: { link, look: options } };
+  return problems.length > 0
+    ? failWithProblems(problems)
+    : { ok: true, value: { link, look: options } };
 }

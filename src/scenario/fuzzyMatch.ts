@@ -57,7 +57,11 @@ export function findClosestWord(word: string, known: readonly string[]): string 
 }
 
 /** Returns `fallbackHint`, preceded by "Did you mean ...?" if a known word is close to `word`. */
-export function formatDidYouMeanHint(word: unknown, known: readonly string[], fallbackHint: string): string {
+export function formatDidYouMeanHint(
+  word: unknown,
+  known: readonly string[],
+  fallbackHint: string,
+): string {
   const near = typeof word === 'string' ? findClosestWord(word, known) : null;
   return near === null ? fallbackHint : `Did you mean ${quoteValue(near)}? ${fallbackHint}`.trim();
 }

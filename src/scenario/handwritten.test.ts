@@ -24,11 +24,11 @@ describe('a scenario', () => {
     ['a block of Markdown', `\`\`\`json\n${RAFT}\n\`\`\`\n`],
     ['a block in a letter', `Try this:\n\n~~~\n// so\n${RAFT}\n~~~\n\nWhat do you see?`],
     ['what npm prints', `\n> conclave@0.1.0 sim\n> node scripts/sim.mjs open x\n\n${RAFT}\n`],
-  ])("loads with %s", async (_, text) => {
+  ])('loads with %s', async (_, text) => {
     expect(await loadSummary(text)).toEqual({ scenario, notes: undefined });
   });
 
-  it("is extracted from a run report", async () => {
+  it('is extracted from a run report', async () => {
     const report = JSON.stringify({ scenario, algorithm: 'raft', seed: '1', events: 3 });
     expect(await loadSummary(report)).toEqual({
       scenario,
@@ -36,13 +36,13 @@ describe('a scenario', () => {
     });
   });
 
-  it("is rejected if the report contains several scenarios", async () => {
+  it('is rejected if the report contains several scenarios', async () => {
     expect(await loadSummary(JSON.stringify({ over: 'nodes', points: [{ scenario }] }))).toEqual([
       'This report contains several scenarios. Copy one of the scenarios into a separate file.',
     ]);
   });
 
-  it("keeps comment markers and commas inside strings", () => {
+  it('keeps comment markers and commas inside strings', () => {
     const text = '{"name": "a // b, ] /* c */", "list": [1, 2]}';
     expect(parseJsonFile(text)).toEqual({ ok: true, value: JSON.parse(text) as unknown });
   });
@@ -72,13 +72,13 @@ it.each([
   ['{"v": 2 /* so }', 'column 9: Unterminated comment.'],
   ['/* so', 'column 1: Unterminated comment.'],
   ['{"v": 2,,}', 'column 9: Expected a key in double quotes.'],
-])("explains the cause of a syntax error: %s", (text, expected) => {
+])('explains the cause of a syntax error: %s', (text, expected) => {
   const read = parseJsonFile(text);
   const { problem = '', hint = '' } = (read.ok ? undefined : read.problems[0]) ?? {};
   expect(`${problem} ${hint}`).toContain(expected);
 });
 
-it("reports error positions relative to the pasted text", () => {
+it('reports error positions relative to the pasted text', () => {
   const read = parseJsonFile('Look:\n```json\n{\n  "v": 2;\n}\n```\n');
   expect(read).toMatchObject({
     problems: [{ problem: 'Invalid JSON at line 4, column 9: Expected a comma or }.' }],

@@ -6,7 +6,12 @@ import { createScanner, visit } from 'jsonc-parser';
 import type { Json } from '../engine/protocol';
 import { describeSyntaxError, LEADING_ZERO } from './jsonSyntaxErrors';
 import type { ExpectedToken, JsonSyntaxError } from './jsonSyntaxErrors';
-import { MAX_JSON_DEPTH, PROTOTYPE_POLLUTION_KEYS, MAX_LIST_ITEMS, MAX_OBJECT_KEYS } from './limits';
+import {
+  MAX_JSON_DEPTH,
+  PROTOTYPE_POLLUTION_KEYS,
+  MAX_LIST_ITEMS,
+  MAX_OBJECT_KEYS,
+} from './limits';
 import { formatJsonPath, createProblem, quoteValue, failWithProblems } from './validationProblems';
 import type { PathSegment } from './validationProblems';
 import type { Problem, Result } from './types';
@@ -55,7 +60,12 @@ function buildValue(text: string, isLenient: boolean): Json {
     failSyntax(describeSyntaxError(text, offset, { expected, container, isLenient }));
   }
 
-  function reject(offset: number, path: readonly PathSegment[], message: string, hint: string): never {
+  function reject(
+    offset: number,
+    path: readonly PathSegment[],
+    message: string,
+    hint: string,
+  ): never {
     const position = formatPosition(text, offset);
     throw new ParseFailure(createProblem(formatJsonPath(path), `${message} (${position})`, hint));
   }

@@ -54,7 +54,11 @@ export const MIN_PLAYBACK_SPEED = 0.001;
 export const MAX_PLAYBACK_SPEED = 1_000_000;
 
 /** Keys that are always rejected because they could reach an object's prototype. */
-export const PROTOTYPE_POLLUTION_KEYS: readonly string[] = ['__proto__', 'constructor', 'prototype'];
+export const PROTOTYPE_POLLUTION_KEYS: readonly string[] = [
+  '__proto__',
+  'constructor',
+  'prototype',
+];
 
 /** Maximum number of validation problems reported at once. */
 export const MAX_REPORTED_PROBLEMS = 20;

@@ -9,7 +9,13 @@ import { algorithmRegistry } from '../algorithms/registry';
 import { buildRunSpec } from './buildRunSpec';
 import { loadScenarioLibrary } from './scenarioLibrary';
 import { encodeLink } from './shareLink';
-import { loadScenarioDocument, loadScenarioFile, loadScenarioLink, loadScenarioText, looksLikeScenarioLink } from './loadScenario';
+import {
+  loadScenarioDocument,
+  loadScenarioFile,
+  loadScenarioLink,
+  loadScenarioText,
+  looksLikeScenarioLink,
+} from './loadScenario';
 import { SCHEMA_VERSION } from './migrations';
 import { hasDifferentVersions, getCurrentVersions } from './versions';
 
@@ -34,7 +40,7 @@ describe('golden links', () => {
     expect(() => buildRunSpec(scenario, algorithm)).not.toThrow();
   });
 
-  it("still encodes current-format content to the same links", () => {
+  it('still encodes current-format content to the same links', () => {
     const currentFormat = GOLDEN_LINKS.filter(({ v }) => v === SCHEMA_VERSION);
     expect(currentFormat).not.toHaveLength(0);
     for (const { link, content } of currentFormat) {
@@ -43,7 +49,7 @@ describe('golden links', () => {
   });
 });
 
-describe("comparison links", () => {
+describe('comparison links', () => {
   const made = { engine: 1, algorithm: 1 };
   const crash: Command = { atMs: 1000, do: 'crash', node: 'leader' };
   const scenario = (algorithm: string): Scenario => ({
@@ -66,7 +72,7 @@ describe("comparison links", () => {
     return link.value;
   };
 
-  it("load every run with its algorithm", async () => {
+  it('load every run with its algorithm', async () => {
     const given = content(scenario('bully'), scenario('zookeeper'));
     const loaded = await loadScenarioLink(encodeOrThrow(given));
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
@@ -80,19 +86,21 @@ describe("comparison links", () => {
     expect(runs).toEqual([{ scenario: given.scenario, at, made }, ...(given.beside ?? [])]);
   });
 
-  it("identify the run that has a problem", async () => {
+  it('identify the run that has a problem', async () => {
     const incompatible = { ...scenario('bully'), params: { heartbeatMs: 50 } };
     expect(await loadScenarioLink(encodeOrThrow(content(incompatible)))).toMatchObject({
       ok: false,
       problems: [{ path: 'beside[0].params.heartbeatMs' }],
     });
-    expect(await loadScenarioLink(encodeOrThrow(content(scenario('bully'), scenario('raaft'))))).toMatchObject({
+    expect(
+      await loadScenarioLink(encodeOrThrow(content(scenario('bully'), scenario('raaft')))),
+    ).toMatchObject({
       ok: false,
       problems: [{ path: 'beside[1].algorithm' }],
     });
   });
 
-  it("reject too many clusters", () => {
+  it('reject too many clusters', () => {
     const others = ['bully', 'ring', 'paxos'].map(scenario);
     expect(encodeLink(content(...others))).toMatchObject({
       ok: false,
@@ -104,7 +112,7 @@ describe("comparison links", () => {
 describe('files and documents', () => {
   const text = '{"v": 2, "algorithm": "raft", "nodes": 5, "colour": "red"}';
 
-  it("loads a file with its algorithm and notes the dropped keys", async () => {
+  it('loads a file with its algorithm and notes the dropped keys', async () => {
     const loaded = await loadScenarioFile(text);
     expect(loaded).toMatchObject({
       ok: true,
@@ -113,19 +121,24 @@ describe('files and documents', () => {
     });
   });
 
-  it("rejects unknown keys in link mode", async () => {
+  it('rejects unknown keys in link mode', async () => {
     const loaded = await loadScenarioDocument(JSON.parse(text), 'link');
     expect(loaded).toMatchObject({ ok: false, problems: [{ path: 'colour' }] });
   });
 
-  it("reports the problems of each loading stage", async () => {
+  it('reports the problems of each loading stage', async () => {
     expect(await loadScenarioFile('{')).toMatchObject({ ok: false, problems: [{ path: '' }] });
     expect(await loadScenarioFile('{"v": 2}')).toMatchObject({ problems: [{ path: 'algorithm' }] });
-    expect(await loadScenarioFile(text.replace('5', '0'))).toMatchObject({ problems: [{ path: 'nodes' }] });
-    expect(await loadScenarioLink('#s=')).toMatchObject({ ok: false, problems: [{ path: 'link' }] });
+    expect(await loadScenarioFile(text.replace('5', '0'))).toMatchObject({
+      problems: [{ path: 'nodes' }],
+    });
+    expect(await loadScenarioLink('#s=')).toMatchObject({
+      ok: false,
+      problems: [{ path: 'link' }],
+    });
   });
 
-  it("distinguishes links from file names", () => {
+  it('distinguishes links from file names', () => {
     for (const link of ['#s=abc', ' #s=abc', 'http://127.0.0.1:4173/#s=abc', 'https://a.b/c#s=d']) {
       expect(looksLikeScenarioLink(link), link).toBe(true);
     }
@@ -136,8 +149,9 @@ describe('files and documents', () => {
 });
 
 describe('versions', () => {
-  it("detects whether a link was created with the current versions", async () => {
-    const { algorithm } = await (algorithmRegistry[0]?.load() ?? Promise.reject(new Error('empty')));
+  it('detects whether a link was created with the current versions', async () => {
+    const { algorithm } = await (algorithmRegistry[0]?.load() ??
+      Promise.reject(new Error('empty')));
     const now = getCurrentVersions(algorithm);
     expect(hasDifferentVersions(now, algorithm)).toBe(false);
     expect(hasDifferentVersions({ ...now, engine: now.engine + 1 }, algorithm)).toBe(true);
@@ -146,7 +160,7 @@ describe('versions', () => {
 });
 
 describe('the library', () => {
-  it("has at least eight scenarios, each with an ID, a title and a description", async () => {
+  it('has at least eight scenarios, each with an ID, a title and a description', async () => {
     const entries = await loadScenarioLibrary();
     expect(entries.length).toBeGreaterThanOrEqual(8);
     expect(new Set(entries.map((entry) => entry.id)).size).toBe(entries.length);
@@ -164,7 +178,7 @@ describe('the library', () => {
   });
 });
 
-describe("file or clipboard text", () => {
+describe('file or clipboard text', () => {
   const [{ link } = { link: '' }] = GOLDEN_LINKS;
   const scenario = { v: 2, algorithm: 'raft', nodes: 3 };
   const opened = async (text: string): Promise<unknown> => {
@@ -173,12 +187,12 @@ describe("file or clipboard text", () => {
     return loaded.value.scenario;
   };
 
-  it("is loaded as a document if it starts like one, even if it contains links", async () => {
+  it('is loaded as a document if it starts like one, even if it contains links', async () => {
     const document = { ...scenario, notes: `Compare with https://example.org/${link}` };
     expect(await opened(`\n${JSON.stringify(document)}`)).toEqual(document);
   });
 
-  it("is otherwise loaded from its first link, with a note if there are others", async () => {
+  it('is otherwise loaded from its first link, with a note if there are others', async () => {
     const linked = await opened(link);
     expect(await opened(`Hello Ada,\n> see <https://example.org/${link}>.\n`)).toEqual(linked);
     expect(await opened(JSON.stringify({ link }))).toEqual(linked);
@@ -194,8 +208,10 @@ describe("file or clipboard text", () => {
     expect(await loadScenarioText(`${link} ${link}`)).not.toHaveProperty('notes');
   });
 
-  it("reports the line of a corrupted link", async () => {
-    const damaged = await loadScenarioText(`Hello,\nhere it is: https://example.org/${link.slice(0, 90)}.`);
+  it('reports the line of a corrupted link', async () => {
+    const damaged = await loadScenarioText(
+      `Hello,\nhere it is: https://example.org/${link.slice(0, 90)}.`,
+    );
     expect(damaged).toMatchObject({
       ok: false,
       problems: [{ path: 'line 2, link', problem: 'The link is corrupted or truncated.' }],

@@ -13,7 +13,14 @@ import { parseJsonFile, parseJson, stripTextAroundJson } from './parseJsonText';
 import { findFirstToken } from './jsonParser';
 import { MAX_FILE_BYTES, MAX_REPORTED_PROBLEMS } from './limits';
 import type { DecodedLink } from './shareLink';
-import { LOCAL_RUN_LINK_PREFIX, SHARE_LINK_PREFIX, combineRunResults, decodeLinkContent, decodeLink, validateDecodedLink } from './shareLink';
+import {
+  LOCAL_RUN_LINK_PREFIX,
+  SHARE_LINK_PREFIX,
+  combineRunResults,
+  decodeLinkContent,
+  decodeLink,
+  validateDecodedLink,
+} from './shareLink';
 import { migrateAlgorithm, migrateSchema } from './migrations';
 import { findFirstPastedLink, findPastedLinks } from './pastedLinks';
 import type { PastedLink } from './pastedLinks';
@@ -59,7 +66,10 @@ async function loadDocumentAlgorithm(id: string, document: unknown): Promise<Res
  * Validates a document against the algorithm it names, and reads the versions recorded under
  * `made`.
  */
-export async function loadScenarioDocument(document: unknown, mode: ValidationMode): Promise<Result<LoadedScenario>> {
+export async function loadScenarioDocument(
+  document: unknown,
+  mode: ValidationMode,
+): Promise<Result<LoadedScenario>> {
   const plain = copyAsPlainJson(document);
   if (!plain.ok || !isJsonObject(plain.value)) return loadAsWritten(document, mode, null);
   const { made: recorded, ...scenario } = plain.value;
@@ -80,7 +90,10 @@ export async function loadScenarioDocument(document: unknown, mode: ValidationMo
  * Loads a file after correcting case and whitespace in its keys and names. Corrected keys are
  * listed in the notes.
  */
-async function loadWithCorrections(document: JsonObject, made: Versions | null): Promise<Result<LoadedScenario>> {
+async function loadWithCorrections(
+  document: JsonObject,
+  made: Versions | null,
+): Promise<Result<LoadedScenario>> {
   const { document: corrected, notes } = normalizeScenarioSpelling(document);
   const known = [...notes];
   const read = await loadAsWritten(corrected, 'file', made, (whole) => {
@@ -90,7 +103,8 @@ async function loadWithCorrections(document: JsonObject, made: Versions | null):
   });
   if (known.length === 0) return read;
   // List dropped keys before corrected ones, because they matter more.
-  if (read.ok) return { ...read, notes: [...(read.notes ?? []), ...known].slice(0, MAX_REPORTED_PROBLEMS) };
+  if (read.ok)
+    return { ...read, notes: [...(read.notes ?? []), ...known].slice(0, MAX_REPORTED_PROBLEMS) };
   // A corrected key may hold a value that is invalid for it. Retry without corrections, which drops
   // that key as unknown.
   const uncorrected = await loadAsWritten(document, 'file', made);
@@ -153,7 +167,10 @@ async function openDecoded(decoded: Result<DecodedLink>): Promise<Result<LoadedS
   const runs = combineRunResults(await Promise.all([first, ...beside].map(loadRun)));
   if (!runs.ok) return runs;
   const [run, ...others] = runs.value;
-  return { ok: true, value: { ...(run as LoadedScenario), ...(others.length > 0 && { beside: others }) } };
+  return {
+    ok: true,
+    value: { ...(run as LoadedScenario), ...(others.length > 0 && { beside: others }) },
+  };
 }
 
 async function loadRun(decoded: Omit<DecodedLink, 'beside'>): Promise<Result<LoadedScenario>> {
@@ -174,7 +191,11 @@ async function loadRun(decoded: Omit<DecodedLink, 'beside'>): Promise<Result<Loa
 }
 
 /** Prefixes a link's problems with its line number, unless the link is on the first line. */
-function failWithLineNumber(problems: readonly Problem[], text: string, link: PastedLink): Result<never> {
+function failWithLineNumber(
+  problems: readonly Problem[],
+  text: string,
+  link: PastedLink,
+): Result<never> {
   const line = text.slice(0, link.from).split('\n').length;
   if (line === 1) return { ok: false, problems };
   const where = `line ${line}`;
@@ -209,7 +230,8 @@ export function failWithMissingLocalRun(): Result<never> {
 /** Loads a scenario from a URL fragment, a full URL, or any text that contains a link. */
 export async function loadScenarioLink(text: string): Promise<Result<LoadedScenario>> {
   const link = findFirstPastedLink(text);
-  if (link === null) return text.includes(LOCAL_RUN_LINK_PREFIX) ? failWithMissingLocalRun() : openFragment(text);
+  if (link === null)
+    return text.includes(LOCAL_RUN_LINK_PREFIX) ? failWithMissingLocalRun() : openFragment(text);
   const opened = await openFragment(link.fragment);
   if (!opened.ok) return failWithLineNumber(opened.problems, text, link);
   const notes = warnAboutOtherLinks(text, link);
@@ -233,7 +255,10 @@ export async function loadScenarioFile(text: string): Promise<Result<LoadedScena
     );
   }
   if (version !== undefined || !isJsonObject(within)) return loadScenarioDocument(value, 'file');
-  const read = await loadScenarioDocument({ ...within, ...(made !== undefined && { made }) }, 'file');
+  const read = await loadScenarioDocument(
+    { ...within, ...(made !== undefined && { made }) },
+    'file',
+  );
   if (!read.ok) return read;
   const problem = 'This file is a report. Opened the scenario that it contains.';
   const note = createProblem('scenario', problem, 'The results in the report are ignored.');
@@ -250,12 +275,17 @@ function isDocument(text: string): boolean {
  * Loads file or clipboard contents, which may be a scenario document or text that contains a link.
  */
 export async function loadScenarioText(text: string): Promise<Result<LoadedScenario>> {
-  const isLink = text.length <= MAX_FILE_BYTES && !isDocument(text) && findFirstPastedLink(text) !== null;
+  const isLink =
+    text.length <= MAX_FILE_BYTES && !isDocument(text) && findFirstPastedLink(text) !== null;
   return isLink ? loadScenarioLink(text) : loadScenarioFile(text);
 }
 
 /** True if `text` is meant as a link rather than a file name. */
 export function looksLikeScenarioLink(text: string): boolean {
   const isUrl = /[a-z]+:\/\/[^\s]*(?:#|%23)(?:s|kept=)/i.test(text);
-  return text.trimStart().startsWith(SHARE_LINK_PREFIX) || isUrl || findFirstPastedLink(text)?.whole === true;
+  return (
+    text.trimStart().startsWith(SHARE_LINK_PREFIX) ||
+    isUrl ||
+    findFirstPastedLink(text)?.whole === true
+  );
 }

@@ -32,7 +32,10 @@ export function parseWorkloadKind(document: unknown): Result<string | undefined>
  * Loads an algorithm by ID and attaches the workload `kind`, if given. Returns null for an unknown
  * algorithm.
  */
-export async function loadAlgorithmWithWorkload(id: string, kind?: string): Promise<Algorithm | null> {
+export async function loadAlgorithmWithWorkload(
+  id: string,
+  kind?: string,
+): Promise<Algorithm | null> {
   const algorithm = await loadAlgorithm(id);
   if (algorithm === null || kind === undefined) return algorithm;
   const [{ withWorkload }, workload] = await Promise.all([

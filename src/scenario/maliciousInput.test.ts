@@ -36,7 +36,10 @@ function openInput({ as, text }: MaliciousInput): Result<Scenario> {
 
 function checkResult(result: Result<Scenario>): void {
   if (result.ok) {
-    expect(validateScenario(result.value, fullStubAlgorithm, 'link')).toStrictEqual({ ok: true, value: result.value });
+    expect(validateScenario(result.value, fullStubAlgorithm, 'link')).toStrictEqual({
+      ok: true,
+      value: result.value,
+    });
     expect(() => buildRunSpec(result.value, fullStubAlgorithm)).not.toThrow();
     return;
   }
@@ -56,44 +59,60 @@ afterEach(() => {
   expect(Reflect.ownKeys(Array.prototype)).toEqual(arrayKeys);
 });
 
-describe(`malicious input, ${PER_CLASS} per class`, { timeout: getPropertyTestTimeoutMs(PER_CLASS) }, () => {
-  it.each(MALICIOUS_INPUT_CLASSES.map((one, index) => ({ ...one, index })))('$name', (one) => {
-    fc.assert(
-      fc.property(one.inputs, (input) => {
-        const result = openInput(input);
-        if (one.refused) expect(result.ok).toBe(false);
-        checkResult(result);
-      }),
-      { seed: 100 + one.index, numRuns: PER_CLASS, markInterruptAsFailure: true },
-    );
-  });
+describe(
+  `malicious input, ${PER_CLASS} per class`,
+  { timeout: getPropertyTestTimeoutMs(PER_CLASS) },
+  () => {
+    it.each(MALICIOUS_INPUT_CLASSES.map((one, index) => ({ ...one, index })))('$name', (one) => {
+      fc.assert(
+        fc.property(one.inputs, (input) => {
+          const result = openInput(input);
+          if (one.refused) expect(result.ok).toBe(false);
+          checkResult(result);
+        }),
+        { seed: 100 + one.index, numRuns: PER_CLASS, markInterruptAsFailure: true },
+      );
+    });
 
-  it("the mixed classes generate both valid and invalid inputs", () => {
-    for (const name of ['wrong types', 'odd numbers', 'odd texts', 'text cut and pasted wrongly']) {
-      const inputs = MALICIOUS_INPUT_CLASSES.find((one) => one.name === name)?.inputs;
-      if (inputs === undefined) throw new Error(`No class ${name}`);
-      const results = fc.sample(inputs, { seed: 1, numRuns: 60 }).map((input) => openInput(input).ok);
-      expect(new Set(results).size, name).toBe(2);
-    }
-  });
-});
+    it('the mixed classes generate both valid and invalid inputs', () => {
+      for (const name of [
+        'wrong types',
+        'odd numbers',
+        'odd texts',
+        'text cut and pasted wrongly',
+      ]) {
+        const inputs = MALICIOUS_INPUT_CLASSES.find((one) => one.name === name)?.inputs;
+        if (inputs === undefined) throw new Error(`No class ${name}`);
+        const results = fc
+          .sample(inputs, { seed: 1, numRuns: 60 })
+          .map((input) => openInput(input).ok);
+        expect(new Set(results).size, name).toBe(2);
+      }
+    });
+  },
+);
 
-describe("inflateWithLimit", { timeout: getPropertyTestTimeoutMs(0) }, () => {
-  it.each([1, 64, 256])("stops a %i MiB decompression bomb shortly after the limit", (mebibytes) => {
-    const result = inflateWithLimit(createDeflateBomb(mebibytes), MAX_INFLATED_BYTES);
-    expect(result).toMatchObject({ ok: false, why: 'tooLarge' });
-    // One 64-byte chunk can exceed the limit by at most 66 KB.
-    expect(result.ok ? 0 : result.bytesSeen).toBeLessThan(MAX_INFLATED_BYTES + 68_000);
-  });
+describe('inflateWithLimit', { timeout: getPropertyTestTimeoutMs(0) }, () => {
+  it.each([1, 64, 256])(
+    'stops a %i MiB decompression bomb shortly after the limit',
+    (mebibytes) => {
+      const result = inflateWithLimit(createDeflateBomb(mebibytes), MAX_INFLATED_BYTES);
+      expect(result).toMatchObject({ ok: false, why: 'tooLarge' });
+      // One 64-byte chunk can exceed the limit by at most 66 KB.
+      expect(result.ok ? 0 : result.bytesSeen).toBeLessThan(MAX_INFLATED_BYTES + 68_000);
+    },
+  );
 
-  it("accepts output of exactly the limit and rejects one byte more", () => {
+  it('accepts output of exactly the limit and rejects one byte more', () => {
     const packed = createDeflateBomb(1);
     expect(inflateWithLimit(packed, 1 << 20)).toMatchObject({ ok: true });
     expect(inflateWithLimit(packed, (1 << 20) - 1)).toMatchObject({ ok: false, why: 'tooLarge' });
   });
 
-  it("reports empty or truncated input as broken", () => {
+  it('reports empty or truncated input as broken', () => {
     expect(inflateWithLimit(new Uint8Array(0), 100)).toMatchObject({ ok: false, why: 'broken' });
-    expect(inflateWithLimit(createDeflateBomb(1).slice(0, 500), 1 << 20)).toMatchObject({ why: 'broken' });
+    expect(inflateWithLimit(createDeflateBomb(1).slice(0, 500), 1 << 20)).toMatchObject({
+      why: 'broken',
+    });
   });
 });

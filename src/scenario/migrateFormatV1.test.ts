@@ -10,7 +10,7 @@ async function getMigratedParams(document: object): Promise<unknown> {
 }
 
 describe('etcd', () => {
-  it("defaults to PreVote off and careful clients, and keeps explicit values", async () => {
+  it('defaults to PreVote off and careful clients, and keeps explicit values', async () => {
     expect(await getMigratedParams({ algorithm: 'etcd' })).toEqual({
       preVote: false,
       careful: true,
@@ -22,9 +22,10 @@ describe('etcd', () => {
 });
 
 describe('consul', () => {
-  const migrateConsul = (params: object): Promise<unknown> => getMigratedParams({ algorithm: 'consul', params });
+  const migrateConsul = (params: object): Promise<unknown> =>
+    getMigratedParams({ algorithm: 'consul', params });
 
-  it("defaults to PreVote off, the old Raft timeouts, and leaders that stop after their TTL", async () => {
+  it('defaults to PreVote off, the old Raft timeouts, and leaders that stop after their TTL', async () => {
     expect(await getMigratedParams({ algorithm: 'consul' })).toMatchObject({
       preVote: false,
       electionTimeoutMs: [1000, 2000],
@@ -34,25 +35,27 @@ describe('consul', () => {
     });
   });
 
-  it("keeps explicit values", async () => {
+  it('keeps explicit values', async () => {
     const explicit = { preVote: true, electionTimeoutMs: [150, 300], heartbeatMs: 30 };
     expect(await migrateConsul(explicit)).toMatchObject(explicit);
   });
 
-  it("retries after a third of the lock-delay", async () => {
-    expect(await migrateConsul({ lockDelayMs: 1000, ttlMs: 1000 })).toMatchObject({ retryMs: 333.333 });
+  it('retries after a third of the lock-delay', async () => {
+    expect(await migrateConsul({ lockDelayMs: 1000, ttlMs: 1000 })).toMatchObject({
+      retryMs: 333.333,
+    });
     expect(await migrateConsul({ lockDelayMs: 0, ttlMs: 600 })).toMatchObject({ retryMs: 20 });
     expect(await migrateConsul({ lockDelayMs: 0, ttlMs: 1 })).toMatchObject({ retryMs: 1 });
   });
 
-  it("caps the lock-delay at one minute but keeps the original retry interval", async () => {
+  it('caps the lock-delay at one minute but keeps the original retry interval', async () => {
     const longer = { lockDelayMs: 60_000, retryMs: 60_000 };
     expect(await migrateConsul({ lockDelayMs: 180_000 })).toMatchObject(longer);
   });
 });
 
 describe('zookeeper', () => {
-  it("stops a disconnected leader unless obeyDisconnected was false", () => {
+  it('stops a disconnected leader unless obeyDisconnected was false', () => {
     const params = (given: object) =>
       migrateFormatV1ToV2({ algorithm: 'zookeeper', params: { ...given } });
     expect(migrateFormatV1ToV2({ algorithm: 'zookeeper' })['params']).toEqual({ careful: true });
@@ -61,7 +64,7 @@ describe('zookeeper', () => {
   });
 });
 
-it("leaves other algorithms and malformed documents unchanged", () => {
+it('leaves other algorithms and malformed documents unchanged', () => {
   for (const document of [
     { v: 1, algorithm: 'raft', params: { preVote: true } },
     { v: 1, algorithm: 'consul', params: 'none' },

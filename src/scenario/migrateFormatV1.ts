@@ -26,7 +26,6 @@ function migrateCommand(old: Json): Json {
   return old;
 }
 
-
 /** The longest lock-delay that Consul honors. */
 const MAX_LOCK_DELAY_MS = 60_000;
 

@@ -30,7 +30,7 @@ function migrateOrThrow(document: JsonObject): JsonObject {
 }
 
 describe('schema migrations', () => {
-  it("apply every step up to the current version", () => {
+  it('apply every step up to the current version', () => {
     expect(migrateOrThrow(deepFreeze({ v: 1, title: 'a', nodes: 5 }))).toEqual({
       v: 3,
       name: 'a',
@@ -43,12 +43,12 @@ describe('schema migrations', () => {
     });
   });
 
-  it("leave a current document unchanged", () => {
+  it('leave a current document unchanged', () => {
     const once = migrateOrThrow(deepFreeze({ v: 1, title: 'a', nodes: 5 }));
     expect(migrateOrThrow(deepFreeze(once))).toBe(once);
   });
 
-  it("reject a newer version with a hint, and reject invalid versions", () => {
+  it('reject a newer version with a hint, and reject invalid versions', () => {
     expect(migrateSchema({ v: 4 }, CHAIN, 3)).toMatchObject({
       ok: false,
       problems: [{ path: 'v', hint: expect.stringContaining('Reload the page') as string }],
@@ -59,7 +59,7 @@ describe('schema migrations', () => {
     expect(migrateSchema({}, CHAIN, 3)).toMatchObject({ problems: [{ hint: 'Add "v": 3.' }] });
   });
 
-  it("fail if a migration step is missing", () => {
+  it('fail if a migration step is missing', () => {
     expect(migrateSchema({ v: 1 }, CHAIN.slice(1), 3)).toMatchObject({
       problems: [{ problem: 'Format version 1 is not supported.' }],
     });
@@ -92,17 +92,17 @@ describe('algorithm migrations', () => {
     expect(migrateAlgorithm(document, 2, 3, steps)['notes']).toBe('2');
   });
 
-  it("keep explicit values", () => {
+  it('keep explicit values', () => {
     const document = deepFreeze({ v: 1, algorithm: 'toy', params: { tries: 1, winner: 'min' } });
     expect(migrateAlgorithm(document, 1, 3, table)).toEqual(document);
   });
 
-  it("are idempotent", () => {
+  it('are idempotent', () => {
     const once = migrateAlgorithm(deepFreeze({ v: 1, algorithm: 'toy' }), 1, 3, table);
     expect(migrateAlgorithm(deepFreeze(once), 1, 3, table)).toEqual(once);
   });
 
-  it("leave a document from a newer version unchanged", () => {
+  it('leave a document from a newer version unchanged', () => {
     const document = deepFreeze({ v: 1, algorithm: 'toy' });
     expect(migrateAlgorithm(document, 9, 3, table)).toBe(document);
   });

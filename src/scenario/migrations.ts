@@ -53,7 +53,11 @@ export function migrateSchema(
   for (let from = version; from < current; from++) {
     const step = migrations.find((migration) => migration.from === from);
     if (step === undefined)
-      return failWithProblem('v', `Format version ${from} is not supported.`, 'Recreate the scenario.');
+      return failWithProblem(
+        'v',
+        `Format version ${from} is not supported.`,
+        'Recreate the scenario.',
+      );
     migrated = { ...step.change(migrated), v: from + 1 };
   }
   return { ok: true, value: migrated };

@@ -25,7 +25,7 @@ async function read(document: object): Promise<LoadOutcome> {
 const command = (fields: object) => ({ ...RAFT, commands: [{ atMs: 5, ...fields }] });
 
 describe('keys', () => {
-  it("in the wrong case are corrected with a note", async () => {
+  it('in the wrong case are corrected with a note', async () => {
     const { scenario, said } = await read({
       ...RAFT,
       params: { heartbeatMS: 10 },
@@ -53,7 +53,7 @@ describe('keys', () => {
     ]);
   });
 
-  it("with a typo are dropped, and the closest key is suggested", async () => {
+  it('with a typo are dropped, and the closest key is suggested', async () => {
     const { scenario, said } = await read({ ...RAFT, network: { delaysMs: [50, 60] }, tint: 1 });
     expect(scenario).toEqual({ ...RAFT, network: {} });
     expect(said).toEqual([
@@ -62,7 +62,7 @@ describe('keys', () => {
     ]);
   });
 
-  it("that are missing are reported together with the likely typo", async () => {
+  it('that are missing are reported together with the likely typo', async () => {
     const { said } = await read({ ...RAFT, commands: [{ attMs: 5, do: 'heal' }] });
     expect(said).toEqual([
       'commands[0].atMs: A required key is missing. Add this key. A file saved by Conclave shows the expected format.',
@@ -70,7 +70,7 @@ describe('keys', () => {
     ]);
   });
 
-  it("are dropped if the correct key is also present or the value is invalid for it", async () => {
+  it('are dropped if the correct key is also present or the value is invalid for it', async () => {
     expect((await read({ ...RAFT, Seed: '8', seed: '7' })).scenario?.seed).toBe('7');
     const { scenario, said } = await read({ ...RAFT, Notes: { by: 'Ada' } });
     expect(scenario).toEqual(RAFT);
@@ -79,7 +79,7 @@ describe('keys', () => {
 });
 
 describe('names', () => {
-  it("of commands, roles and nodes ignore case and surrounding whitespace", async () => {
+  it('of commands, roles and nodes ignore case and surrounding whitespace', async () => {
     const nodes = [{ id: ' gamma ' }, { id: 'Beta' }, { id: 'beta' }];
     const { scenario, said } = await read({
       v: 2,
@@ -108,13 +108,13 @@ describe('names', () => {
     });
   });
 
-  it("are corrected in old documents before migration", async () => {
+  it('are corrected in old documents before migration', async () => {
     const old = { v: 1, algorithm: 'raft', nodes: 3 };
     const { scenario } = await read({ ...old, Commands: [{ atMs: 5, do: 'Crash', node: 'N1' }] });
     expect(scenario?.commands).toEqual([{ atMs: 5, do: 'crash', node: 'n1', how: 'power' }]);
   });
 
-  it("that are unknown are rejected, and the closest name is suggested", async () => {
+  it('that are unknown are rejected, and the closest name is suggested', async () => {
     const nodes = [{ id: 'alpha' }, { id: 'gamma' }];
     const { said } = await read({ ...command({ do: 'crash', node: 'gama' }), nodes });
     expect(said).toEqual([
@@ -126,12 +126,15 @@ describe('names', () => {
   });
 });
 
-it("matches a word only if the match is unambiguous and close enough", () => {
+it('matches a word only if the match is unambiguous and close enough', () => {
   expect(matchIgnoringCase(' LEADER', ['leader', 'rest'])).toBe('leader');
-  expect([matchIgnoringCase('BETA', ['Beta', 'beta']), matchIgnoringCase('beta', ['Beta', 'beta'])]).toEqual([
-    null,
-    'beta',
-  ]);
+  expect([
+    matchIgnoringCase('BETA', ['Beta', 'beta']),
+    matchIgnoringCase('beta', ['Beta', 'beta']),
+  ]).toEqual([null, 'beta']);
   expect(findClosestWord('oneWya', ['to', 'oneWay', 'from'])).toBe('oneWay');
-  expect([findClosestWord('n9', ['n1']), findClosestWord('x'.repeat(99), ['x'])]).toEqual([null, null]);
+  expect([findClosestWord('n9', ['n1']), findClosestWord('x'.repeat(99), ['x'])]).toEqual([
+    null,
+    null,
+  ]);
 });

@@ -96,7 +96,9 @@ class SpellingNormalizer {
     if (typeof value === 'string') return holdsNodeNames ? this.name(value) : value;
     if (isJsonObject(value)) return this.object(value, path);
     if (!Array.isArray(value)) return value;
-    return (value as readonly Json[]).map((one, at) => this.any(one, [...path, at], holdsNodeNames));
+    return (value as readonly Json[]).map((one, at) =>
+      this.any(one, [...path, at], holdsNodeNames),
+    );
   }
 
   private byNode(object: JsonObject, path: readonly PathSegment[]): JsonObject {
@@ -148,15 +150,23 @@ export function normalizeDocumentKeys(
       if (!notes.has(typed)) notes.set(typed, createCorrectionNote(path, typed, key));
     });
     return Object.fromEntries(
-      entries.map(([key, one]) => [key, skippedKeys.includes(key) ? one : any(one, [...path, key])]),
+      entries.map(([key, one]) => [
+        key,
+        skippedKeys.includes(key) ? one : any(one, [...path, key]),
+      ]),
     );
   };
-  return { document: object(document, []), notes: [...notes.values()].slice(0, MAX_REPORTED_PROBLEMS) };
+  return {
+    document: object(document, []),
+    notes: [...notes.values()].slice(0, MAX_REPORTED_PROBLEMS),
+  };
 }
 
 /** Reads the node IDs from an unvalidated document, where `nodes` is a count or a list. */
 function getRawNodeIds(document: JsonObject): readonly string[] {
-  const nodes = Object.entries(document).find(([key]) => matchIgnoringCase(key, ['nodes']) !== null)?.[1];
+  const nodes = Object.entries(document).find(
+    ([key]) => matchIgnoringCase(key, ['nodes']) !== null,
+  )?.[1];
   if (typeof nodes === 'number') {
     const count = Math.max(0, Math.min(nodes, MAX_NODES));
     return Array.from({ length: count }, (_, at) => `n${at + 1}`);
@@ -177,16 +187,26 @@ export function normalizeScenarioSpelling(document: JsonObject): NormalizedDocum
 /**
  * Corrects the spelling of parameter names, using those defined by the algorithm and its workload.
  */
-export function normalizeParamNames(document: JsonObject, baseAlgorithm: Algorithm): NormalizedDocument {
+export function normalizeParamNames(
+  document: JsonObject,
+  baseAlgorithm: Algorithm,
+): NormalizedDocument {
   const notes: Problem[] = [];
-  const normalizeNames = (given: Json, known: readonly string[], path: readonly PathSegment[]): Json => {
+  const normalizeNames = (
+    given: Json,
+    known: readonly string[],
+    path: readonly PathSegment[],
+  ): Json => {
     if (!isJsonObject(given)) return given;
-    const entries = normalizeKeys(given, known, (typed, key) => notes.push(createCorrectionNote(path, typed, key)));
+    const entries = normalizeKeys(given, known, (typed, key) =>
+      notes.push(createCorrectionNote(path, typed, key)),
+    );
     return Object.fromEntries(entries);
   };
   const { params = {}, workload, commands } = document;
   const { variant } = isJsonObject(params) ? params : {};
-  const variantParam = variant === undefined ? {} : { variant: normalizeWord(variant, baseAlgorithm.variantNames) };
+  const variantParam =
+    variant === undefined ? {} : { variant: normalizeWord(variant, baseAlgorithm.variantNames) };
   const names = selectVariant(baseAlgorithm, variantParam).params.map(({ name }) => name);
   const workloadKeys = ['kind', ...(baseAlgorithm.workload?.params ?? []).map(({ name }) => name)];
   const command = (one: Json, at: number): Json =>
@@ -199,7 +219,9 @@ export function normalizeParamNames(document: JsonObject, baseAlgorithm: Algorit
       document['params'] !== undefined && {
         params: { ...(normalizeNames(params, names, ['params']) as JsonObject), ...variantParam },
       }),
-    ...(workload !== undefined && { workload: normalizeNames(workload, workloadKeys, ['workload']) }),
+    ...(workload !== undefined && {
+      workload: normalizeNames(workload, workloadKeys, ['workload']),
+    }),
     ...(Array.isArray(commands) && { commands: (commands as readonly Json[]).map(command) }),
   };
   return { document: corrected, notes: notes.slice(0, MAX_REPORTED_PROBLEMS) };

@@ -8,8 +8,8 @@ function validateParam(proposeAtMs: unknown) {
   return validateScenario({ v: 2, algorithm: 'paxos', nodes: 3, params }, algorithm, 'link');
 }
 
-describe("a number list parameter", () => {
-  it("accepts a valid list unchanged", () => {
+describe('a number list parameter', () => {
+  it('accepts a valid list unchanged', () => {
     const result = validateParam([0, 12.5]);
     expect(result.ok && result.value.params?.['proposeAtMs']).toEqual([0, 12.5]);
   });
@@ -19,7 +19,7 @@ describe("a number list parameter", () => {
     [[], 'params.proposeAtMs'],
     [[0, 'soon'], 'params.proposeAtMs[1]'],
     [[-1], 'params.proposeAtMs[0]'],
-  ])("rejects %j and reports the path of the problem", (value, path) => {
+  ])('rejects %j and reports the path of the problem', (value, path) => {
     const result = validateParam(value);
     expect(result.ok).toBe(false);
     if (!result.ok) expect(result.problems[0]?.path).toEqual(path);

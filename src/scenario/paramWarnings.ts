@@ -10,6 +10,9 @@ import { getParamsWithDefaults } from './buildRunSpec';
 /** Returns one sentence per warning. The scenario must be valid for the algorithm. */
 export function getParamWarnings(scenario: Scenario, baseAlgorithm: Algorithm): readonly string[] {
   const algorithm = selectVariant(baseAlgorithm, scenario.params);
-  const keys = algorithm.getParamWarnings?.(algorithm.resolveParams(getParamsWithDefaults(scenario, algorithm))) ?? [];
+  const keys =
+    algorithm.getParamWarnings?.(
+      algorithm.resolveParams(getParamsWithDefaults(scenario, algorithm)),
+    ) ?? [];
   return keys.map((key) => algorithm.presentation.texts.en[key] ?? key);
 }

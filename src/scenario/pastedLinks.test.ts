@@ -31,7 +31,8 @@ function wrapLines(text: string, every: number, between: string): string {
 }
 
 /** Escapes `=` and wraps long lines, as quoted-printable email does. */
-const quotedPrintable = (text: string): string => wrapLines(text.replaceAll('=', '=3D'), 75, '=\r\n');
+const quotedPrintable = (text: string): string =>
+  wrapLines(text.replaceAll('=', '=3D'), 75, '=\r\n');
 
 const PASTE_FORMATS: readonly (readonly [name: string, text: string])[] = [
   ['a fragment', LINK],
@@ -72,11 +73,11 @@ const PASTE_FORMATS: readonly (readonly [name: string, text: string])[] = [
   ['JSON', JSON.stringify({ link: LINK })],
 ];
 
-it.each(PASTE_FORMATS)("finds a link in %s", (_name, text) => {
+it.each(PASTE_FORMATS)('finds a link in %s', (_name, text) => {
   expect(findFirstPastedLink(text)).toMatchObject({ fragment: LINK, whole: true });
 });
 
-it("finds a line-wrapped link that another program compressed", () => {
+it('finds a line-wrapped link that another program compressed', () => {
   const opened = unpackScenarioFragment(LINK);
   const packed = deflateRawSync(opened.ok ? opened.value : '', { level: 1 }).toString('base64url');
   expect(LINK).not.toContain(packed);
@@ -84,7 +85,7 @@ it("finds a line-wrapped link that another program compressed", () => {
   expect(findFirstPastedLink(text)).toMatchObject({ fragment: `#s=${packed}`, whole: true });
 });
 
-it("recovers the exact link for any line wrapping and trailing text", () => {
+it('recovers the exact link for any line wrapping and trailing text', () => {
   const between = fc.constantFrom('\n', '\r\n> ', ' ', '=\r\n', '\u00ad');
   const after = fc.constantFrom('', '-', '__', '\nYours', ' and more', '.', '-- Ada');
   const property = fc.property(
@@ -102,10 +103,10 @@ it("recovers the exact link for any line wrapping and trailing text", () => {
   fc.assert(property, { seed: 5, numRuns: 40 });
 });
 
-describe("multiple links", () => {
+describe('multiple links', () => {
   const other = createLink('8');
 
-  it("are found in order, each with the text that precedes it", () => {
+  it('are found in order, each with the text that precedes it', () => {
     const text = [
       `Ada Lovelace: ${FULL_URL}`,
       `> - Bob <bob@example.org> — ${wrapLines(HOST + other, 72, '\n> ')}`,
@@ -131,14 +132,17 @@ describe("multiple links", () => {
     for (const { from, to } of found) expect(text.slice(from, to)).toMatch(/^(http|#s=).*[\w-]$/s);
   });
 
-  it("are found correctly when two texts are scanned concurrently", () => {
-    const [one, two] = [findPastedLinks(`${LINK} ${other}`), findPastedLinks(`....... ${other} ${LINK}`)];
+  it('are found correctly when two texts are scanned concurrently', () => {
+    const [one, two] = [
+      findPastedLinks(`${LINK} ${other}`),
+      findPastedLinks(`....... ${other} ${LINK}`),
+    ];
     const take = (links: typeof one): string => (links.next().value ?? { fragment: '' }).fragment;
     expect([take(one), take(two), take(one), take(two)]).toEqual([LINK, other, other, LINK]);
   });
 });
 
-describe("text without an intact link", () => {
+describe('text without an intact link', () => {
   const getProblem = (text: string): string | undefined => {
     const found = findFirstPastedLink(text);
     expect(found?.whole).toBe(false);
@@ -146,13 +150,13 @@ describe("text without an intact link", () => {
     return decoded.ok ? undefined : decoded.problems[0]?.problem;
   };
 
-  it("returns null if there is no link", () => {
+  it('returns null if there is no link', () => {
     for (const text of ['', 'Hello', HOST, 'n1>n2#14', 'colour #sea=1', '{"v": 2}']) {
       expect(findFirstPastedLink(text)).toBeNull();
     }
   });
 
-  it("reports the corruption rather than the trailing punctuation", () => {
+  it('reports the corruption rather than the trailing punctuation', () => {
     expect(getProblem(`See (${FULL_URL.slice(0, -20)}).`)).toMatch(/corrupted or truncated/);
     expect(getProblem(`${FULL_URL.slice(0, 60)}*${FULL_URL.slice(61)}`)).toMatch(
       /^The link has an invalid character at position 39/,
@@ -162,7 +166,7 @@ describe("text without an intact link", () => {
   });
 });
 
-it("scans a text full of corrupted links quickly", () => {
+it('scans a text full of corrupted links quickly', () => {
   const damaged = wrapLines(`${LINK.slice(0, 200)}${'x'.repeat(9000)}`, 76, '\n');
   const text = `${damaged}\n`.repeat(100);
   expect([...findPastedLinks(text)]).toHaveLength(100);

@@ -68,7 +68,10 @@ function joinPayload(text: string, start: number): JoinedPayload {
   let letters = '';
   const runs = [];
   for (let at = start; letters.length < MAX_ACCEPTED_FRAGMENT_LENGTH;) {
-    const run = matchAt(BASE64URL_RUN, text, at).slice(0, MAX_ACCEPTED_FRAGMENT_LENGTH - letters.length);
+    const run = matchAt(BASE64URL_RUN, text, at).slice(
+      0,
+      MAX_ACCEPTED_FRAGMENT_LENGTH - letters.length,
+    );
     if (run === '') break;
     runs.push({ from: at, length: run.length });
     letters += run;
@@ -177,7 +180,9 @@ export function* findPastedLinks(text: string): Generator<PastedLink, void> {
     const start = found.index + found[0].length;
     const isQuotedPrintable = text.startsWith(QUOTED_PRINTABLE_EQUALS, start);
     const intact =
-      (isQuotedPrintable ? matchIntactPayload(text, start + QUOTED_PRINTABLE_EQUALS.length) : null) ?? matchIntactPayload(text, start);
+      (isQuotedPrintable
+        ? matchIntactPayload(text, start + QUOTED_PRINTABLE_EQUALS.length)
+        : null) ?? matchIntactPayload(text, start);
     // A prefix that contains whitespace counts as a link only if an intact payload follows.
     if (intact === null && /\s/.test(found[0])) continue;
     const { letters, to } = intact ?? matchCorruptedPayload(text, start);

@@ -6,7 +6,13 @@
 import type { Json } from '../engine/protocol';
 import type { Problem, Result } from './types';
 import type { PathSegment } from './validationProblems';
-import { MAX_JSON_DEPTH, PROTOTYPE_POLLUTION_KEYS, MAX_LIST_ITEMS, MAX_OBJECT_KEYS, MAX_REPORTED_PROBLEMS } from './limits';
+import {
+  MAX_JSON_DEPTH,
+  PROTOTYPE_POLLUTION_KEYS,
+  MAX_LIST_ITEMS,
+  MAX_OBJECT_KEYS,
+  MAX_REPORTED_PROBLEMS,
+} from './limits';
 import { createProblem, quoteValue, failWithProblems } from './validationProblems';
 
 const LONE_SURROGATE = /\p{Cs}/u;

@@ -21,7 +21,10 @@ export function getPresetHighlights(owner: string): PresetHighlights {
  * Returns `{ point }` for spreading into a preset's scenario, or an empty object if the preset has
  * no highlight.
  */
-export function getPresetHighlightField(owner: string, presetId: string): { readonly point?: ScenarioHighlight } {
+export function getPresetHighlightField(
+  owner: string,
+  presetId: string,
+): { readonly point?: ScenarioHighlight } {
   const point = getPresetHighlights(owner)[presetId];
   return point === undefined ? {} : { point };
 }

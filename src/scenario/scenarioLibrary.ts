@@ -62,7 +62,9 @@ function createEntry(owner: string, preset: Preset, algorithm: Algorithm): Libra
 
 /** Returns an algorithm's built-in scenarios in declaration order. */
 export function getAlgorithmLibraryEntries(algorithm: Algorithm): readonly LibraryEntry[] {
-  return getAlgorithmPresets(algorithm).map((preset) => createEntry(algorithm.id, preset, algorithm));
+  return getAlgorithmPresets(algorithm).map((preset) =>
+    createEntry(algorithm.id, preset, algorithm),
+  );
 }
 
 /**

@@ -24,7 +24,13 @@ import {
   MAX_WATCH_ENTRIES,
 } from './limits';
 import { createCommandListSchema } from './commandSchema';
-import { recordSchema, dispatchSchema, customSchema, listSchema, pairSchema } from './schemaCombinators';
+import {
+  recordSchema,
+  dispatchSchema,
+  customSchema,
+  listSchema,
+  pairSchema,
+} from './schemaCombinators';
 import {
   TIME_BOUNDS,
   POSITIVE_TIME_BOUNDS,
@@ -36,7 +42,16 @@ import {
   integerSchema,
   enumSchema,
 } from './valueSchemas';
-import { anyJsonSchema, networkLinkNameSchema, createLinkRuleFields, looseObjectSchema, optionalKey, createKeyCollectingFactory, ratioSchema, strictObjectSchema } from './sharedSchemas';
+import {
+  anyJsonSchema,
+  networkLinkNameSchema,
+  createLinkRuleFields,
+  looseObjectSchema,
+  optionalKey,
+  createKeyCollectingFactory,
+  ratioSchema,
+  strictObjectSchema,
+} from './sharedSchemas';
 import { quoteValue } from './validationProblems';
 
 function createNodesSchema(object: ObjectSchemaFactory): FieldSchema<Scenario['nodes']> {
@@ -47,7 +62,10 @@ function createNodesSchema(object: ObjectSchemaFactory): FieldSchema<Scenario['n
 }
 
 /** Workload parameters are validated by the compatibility check, once the workload is loaded. */
-const workloadSchema = recordSchema(singleLineTextSchema(), anyJsonSchema) as unknown as FieldSchema<WorkloadConfig>;
+const workloadSchema = recordSchema(
+  singleLineTextSchema(),
+  anyJsonSchema,
+) as unknown as FieldSchema<WorkloadConfig>;
 
 function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario> {
   const rules = createLinkRuleFields(object);
@@ -55,11 +73,21 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
     ppm: optionalKey(integerSchema(-MAX_CLOCK_DRIFT_PPM, MAX_CLOCK_DRIFT_PPM)),
     offsetMs: optionalKey(numberSchema({ min: -MAX_TIME_MS, max: MAX_TIME_MS, ms: true })),
   });
-  const log = listSchema(integerSchema(1, MAX_DOCUMENT_INTEGER), 0, MAX_INITIAL_LOG_ENTRIES, 'terms');
-  const pace = dispatchSchema<'auto' | number>((value) =>
-    typeof value === 'number' ? numberSchema({ min: MIN_PLAYBACK_SPEED, max: MAX_PLAYBACK_SPEED }) : enumSchema(['auto']),
+  const log = listSchema(
+    integerSchema(1, MAX_DOCUMENT_INTEGER),
+    0,
+    MAX_INITIAL_LOG_ENTRIES,
+    'terms',
   );
-  const watchEntry = object({ beat: integerSchema(0, MAX_EVENTS_PER_RUN), say: singleLineTextSchema(MAX_SENTENCE_CODE_POINTS) });
+  const pace = dispatchSchema<'auto' | number>((value) =>
+    typeof value === 'number'
+      ? numberSchema({ min: MIN_PLAYBACK_SPEED, max: MAX_PLAYBACK_SPEED })
+      : enumSchema(['auto']),
+  );
+  const watchEntry = object({
+    beat: integerSchema(0, MAX_EVENTS_PER_RUN),
+    say: singleLineTextSchema(MAX_SENTENCE_CODE_POINTS),
+  });
   return object({
     v: z.literal(2),
     name: optionalKey(singleLineTextSchema()),
@@ -77,7 +105,10 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
       }),
     ),
     disk: optionalKey(
-      object({ writeMs: optionalKey(rangeSchema(TIME_BOUNDS)), nodes: optionalKey(recordSchema(nodeIdSchema, rangeSchema(TIME_BOUNDS))) }),
+      object({
+        writeMs: optionalKey(rangeSchema(TIME_BOUNDS)),
+        nodes: optionalKey(recordSchema(nodeIdSchema, rangeSchema(TIME_BOUNDS))),
+      }),
     ),
     clocks: optionalKey(recordSchema(nodeIdSchema, clock)),
     initial: optionalKey(
@@ -100,7 +131,9 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
         messages: optionalKey(enumSchema(['focus', 'all'])),
         select: optionalKey(nodeIdSchema),
         windowMs: optionalKey(pairSchema(numberSchema(TIME_BOUNDS), 'times in ms')),
-        seats: optionalKey(recordSchema(nodeIdSchema, pairSchema(ratioSchema, 'numbers from 0 to 1'))),
+        seats: optionalKey(
+          recordSchema(nodeIdSchema, pairSchema(ratioSchema, 'numbers from 0 to 1')),
+        ),
       }),
     ),
   });
@@ -109,7 +142,9 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
 const keys = new Set<string>();
 
 /** Rejects unknown keys. */
-export const strictScenarioSchema: FieldSchema<Scenario> = createScenarioSchema(createKeyCollectingFactory(keys));
+export const strictScenarioSchema: FieldSchema<Scenario> = createScenarioSchema(
+  createKeyCollectingFactory(keys),
+);
 /** All keys that can appear anywhere in a scenario, excluding node IDs and parameter names. */
 export const SCENARIO_KEYS: readonly string[] = [...keys];
 /** Drops unknown keys. */
@@ -141,9 +176,25 @@ const linkRunFields = {
 
 /** Strict schema for the contents of a share link. The scenarios in it are validated separately. */
 export const linkEnvelopeSchema: FieldSchema<
-  UnvalidatedLinkRun & { readonly answer?: AnswerMetadata; readonly beside?: readonly UnvalidatedLinkRun[] }
+  UnvalidatedLinkRun & {
+    readonly answer?: AnswerMetadata;
+    readonly beside?: readonly UnvalidatedLinkRun[];
+  }
 > = strictObjectSchema({
   ...linkRunFields,
-  answer: optionalKey(strictObjectSchema({ task: singleLineTextSchema(), lesson: singleLineTextSchema(), by: optionalKey(singleLineTextSchema()) })),
-  beside: optionalKey(listSchema(strictObjectSchema(linkRunFields), 1, MAX_COMPARED_CLUSTERS - 1, 'additional clusters')),
+  answer: optionalKey(
+    strictObjectSchema({
+      task: singleLineTextSchema(),
+      lesson: singleLineTextSchema(),
+      by: optionalKey(singleLineTextSchema()),
+    }),
+  ),
+  beside: optionalKey(
+    listSchema(
+      strictObjectSchema(linkRunFields),
+      1,
+      MAX_COMPARED_CLUSTERS - 1,
+      'additional clusters',
+    ),
+  ),
 });

@@ -11,7 +11,11 @@ import { quoteValue } from './validationProblems';
  * Reports a problem with the current value, or with the part of it at `path`. Returns undefined so
  * that a parser can `return report(...)`.
  */
-export type ProblemReporter = (problem: string, hint: string, path?: readonly PathSegment[]) => undefined;
+export type ProblemReporter = (
+  problem: string,
+  hint: string,
+  path?: readonly PathSegment[],
+) => undefined;
 
 /** A schema whose output type is `T`. */
 export type FieldSchema<T> = z.ZodMiniType<T>;
@@ -45,7 +49,9 @@ function parseNested<T>(
  * Creates a schema from a function that returns the parsed value, or calls `report` and returns
  * undefined.
  */
-function createSchema<T>(read: (value: unknown, report: ProblemReporter, issues: Issues) => T | undefined): FieldSchema<T> {
+function createSchema<T>(
+  read: (value: unknown, report: ProblemReporter, issues: Issues) => T | undefined,
+): FieldSchema<T> {
   return z.pipe(
     z.unknown(),
     z.transform((value: unknown, { issues }) => {
@@ -64,7 +70,9 @@ function createSchema<T>(read: (value: unknown, report: ProblemReporter, issues:
 }
 
 /** Creates a schema from a function that parses the value directly. */
-export function customSchema<T>(read: (value: unknown, report: ProblemReporter) => T | undefined): FieldSchema<T> {
+export function customSchema<T>(
+  read: (value: unknown, report: ProblemReporter) => T | undefined,
+): FieldSchema<T> {
   return createSchema<T>(read);
 }
 
@@ -72,7 +80,9 @@ export function customSchema<T>(read: (value: unknown, report: ProblemReporter) 
  * Creates a schema that delegates to the schema `pick` selects for the value. If none applies,
  * `pick` calls `report` and returns undefined.
  */
-export function dispatchSchema<T>(pick: (value: unknown, report: ProblemReporter) => FieldSchema<T> | undefined): FieldSchema<T> {
+export function dispatchSchema<T>(
+  pick: (value: unknown, report: ProblemReporter) => FieldSchema<T> | undefined,
+): FieldSchema<T> {
   return createSchema<T>((value, report, issues) => {
     const chosen = pick(value, report);
     return chosen === undefined ? undefined : parseNested(chosen, value, issues, []);
@@ -83,7 +93,12 @@ export function dispatchSchema<T>(pick: (value: unknown, report: ProblemReporter
  * Schema for a list of `min` to `max` items. `what` is the plural noun used in error messages.
  * Parsing stops at the problem limit, so a long invalid list costs no more than a short one.
  */
-export function listSchema<T>(item: FieldSchema<T>, min: number, max: number, what: string): FieldSchema<T[]> {
+export function listSchema<T>(
+  item: FieldSchema<T>,
+  min: number,
+  max: number,
+  what: string,
+): FieldSchema<T[]> {
   return createSchema<T[]>((value, report, issues) => {
     if (!Array.isArray(value)) {
       return report(
@@ -116,10 +131,16 @@ export function pairSchema<T>(item: FieldSchema<T>, what: string): FieldSchema<[
 }
 
 /** Schema for an object whose keys all match `key` and whose values all match `value`. */
-export function recordSchema<T>(key: FieldSchema<string>, value: FieldSchema<T>): FieldSchema<{ [key: string]: T }> {
+export function recordSchema<T>(
+  key: FieldSchema<string>,
+  value: FieldSchema<T>,
+): FieldSchema<{ [key: string]: T }> {
   return createSchema<{ [key: string]: T }>((given, report, issues) => {
     if (typeof given !== 'object' || given === null || Array.isArray(given)) {
-      return report(`Expected an object, but found ${quoteValue(given)}.`, 'Use the form {"key": value}.');
+      return report(
+        `Expected an object, but found ${quoteValue(given)}.`,
+        'Use the form {"key": value}.',
+      );
     }
     const result: { [key: string]: T } = {};
     for (const [name, item] of Object.entries(given)) {

@@ -26,7 +26,10 @@ const TYPE_LABELS: { readonly [type: string]: string } = {
 /** Hint for an unknown key that resembles no valid key. */
 const UNKNOWN_KEY_HINT = 'Check the spelling, or remove the key.';
 
-function describeIssue(issue: z.core.$ZodIssue): { readonly problem: string; readonly hint: string } {
+function describeIssue(issue: z.core.$ZodIssue): {
+  readonly problem: string;
+  readonly hint: string;
+} {
   if (issue.code === 'custom') {
     const hint: unknown = issue.params?.['hint'];
     return { problem: issue.message, hint: typeof hint === 'string' ? hint : '' };

@@ -19,7 +19,8 @@ export class ProblemCollector {
   readonly problems: Problem[] = [];
 
   add(path: readonly PathSegment[], problem: string, hint: string): void {
-    if (this.problems.length < MAX_REPORTED_PROBLEMS) this.problems.push(createProblem(path, problem, hint));
+    if (this.problems.length < MAX_REPORTED_PROBLEMS)
+      this.problems.push(createProblem(path, problem, hint));
   }
 }
 
@@ -242,7 +243,10 @@ class ScenarioChecker {
     this.delayDistribution(command.link, [...path, 'link']);
   }
 
-  private endpoints({ from, to }: { from: CommandTargets; to: CommandTargets }, path: readonly PathSegment[]): void {
+  private endpoints(
+    { from, to }: { from: CommandTargets; to: CommandTargets },
+    path: readonly PathSegment[],
+  ): void {
     this.targets(from, [...path, 'from']);
     this.targets(to, [...path, 'to']);
     if (typeof from === 'string' && from === to && this.known.has(from)) {

@@ -7,7 +7,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LinkContent, Result, Scenario } from './types';
 import { SHARE_LINK_PREFIX, decodeLink, encodeLink, validateDecodedLink } from './shareLink';
-import { arbitraryLinkContent, getPropertyTestRuns, getPropertyTestTimeoutMs } from './testing/arbitraryScenarios';
+import {
+  arbitraryLinkContent,
+  getPropertyTestRuns,
+  getPropertyTestTimeoutMs,
+} from './testing/arbitraryScenarios';
 import { fullStubAlgorithm } from './testing/stubAlgorithms';
 
 const KNOWN = ['toy', 'bare'];
@@ -43,7 +47,7 @@ const VERSIONS = { engine: 1, algorithm: 3 };
 const CONTENT = { scenario: SMALL, made: VERSIONS };
 
 describe('round trip', { timeout: getPropertyTestTimeoutMs(RUNS.numRuns) }, () => {
-  it("restores the content exactly and re-encodes it to the same link", () => {
+  it('restores the content exactly and re-encodes it to the same link', () => {
     fc.assert(
       fc.property(arbitraryLinkContent, (content) => {
         const link = encodeLink(content);
@@ -81,8 +85,11 @@ describe('round trip', { timeout: getPropertyTestTimeoutMs(RUNS.numRuns) }, () =
     );
   });
 
-  it("produces standard raw deflate of JSON", () => {
-    const link = encodeOrThrow({ ...CONTENT, at: { event: 812, hash: '0123456789abcdef'.repeat(2) } });
+  it('produces standard raw deflate of JSON', () => {
+    const link = encodeOrThrow({
+      ...CONTENT,
+      at: { event: 812, hash: '0123456789abcdef'.repeat(2) },
+    });
     const packed = Buffer.from(link.slice(SHARE_LINK_PREFIX.length), 'base64url');
     expect(JSON.parse(inflateRawSync(packed).toString('utf8'))).toEqual({
       ...CONTENT,
@@ -90,7 +97,7 @@ describe('round trip', { timeout: getPropertyTestTimeoutMs(RUNS.numRuns) }, () =
     });
   });
 
-  it("opens a full URL surrounded by whitespace", () => {
+  it('opens a full URL surrounded by whitespace', () => {
     const link = encodeOrThrow(CONTENT);
     expect(open(`  https://example.org/some/folder/?x=1${link}\n`)).toEqual({
       ok: true,
@@ -107,24 +114,27 @@ describe('length', () => {
       node: `n${(index % 3) + 1}`,
     }));
 
-  it("fits ten nodes and twenty faults in under 1,000 characters", () => {
-    const link = encodeOrThrow({ scenario: { ...SMALL, nodes: 10, commands: commands(20) }, made: VERSIONS });
+  it('fits ten nodes and twenty faults in under 1,000 characters', () => {
+    const link = encodeOrThrow({
+      scenario: { ...SMALL, nodes: 10, commands: commands(20) },
+      made: VERSIONS,
+    });
     expect(link.length).toBeLessThan(1000);
   });
 
-  it("recommends a file above 2,000 characters", () => {
+  it('recommends a file above 2,000 characters', () => {
     const link = encodeLink({ scenario: { ...SMALL, commands: commands(350) }, made: VERSIONS });
     expect(link.ok && link.value.length).toBeGreaterThan(2000);
     expect(link.ok && link.notes?.[0]?.hint).toBe('Sharing a file is more reliable.');
     expect(encodeLink(CONTENT)).not.toHaveProperty('notes');
   });
 
-  it("rejects links longer than 8,000 characters", () => {
+  it('rejects links longer than 8,000 characters', () => {
     const link = encodeLink({ scenario: { ...SMALL, commands: commands(2000) }, made: VERSIONS });
     expect(link).toMatchObject({ ok: false, problems: [{ hint: 'Save a file instead.' }] });
   });
 
-  it("does not encode invalid content", () => {
+  it('does not encode invalid content', () => {
     const scenario = { ...SMALL, nodes: 0 };
     expect(encodeLink({ scenario, made: VERSIONS })).toMatchObject({
       ok: false,
@@ -134,39 +144,39 @@ describe('length', () => {
   });
 });
 
-describe("an invalid link", () => {
+describe('an invalid link', () => {
   const link = encodeOrThrow(CONTENT);
 
-  it("is rejected when truncated at any length", () => {
+  it('is rejected when truncated at any length', () => {
     for (let end = 0; end < link.length; end++) {
       expect(open(link.slice(0, end)).ok, `cut to ${end}`).toBe(false);
     }
   });
 
-  it("reports a URL without a scenario", () => {
+  it('reports a URL without a scenario', () => {
     for (const url of ['', '#', '#s=', '#x=abc', 'https://example.org/', 's=abc']) {
       expect(getProblemText(url)).toMatch(/^link: This URL does not contain a scenario\./);
     }
   });
 
-  it("reports the position of an invalid character", () => {
+  it('reports the position of an invalid character', () => {
     expect(getProblemText(`${link.slice(0, 10)}!${link.slice(11)}`)).toMatch(
       /^link: The link has an invalid character at position 11\. Copy the entire link again/,
     );
   });
 
-  it("reports a fragment that exceeds the length limit", () => {
+  it('reports a fragment that exceeds the length limit', () => {
     expect(getProblemText(SHARE_LINK_PREFIX + 'A'.repeat(32_768))).toMatch(
       /32771 characters long, but the limit is 32768/,
     );
   });
 
-  it("reports corrupted data", () => {
+  it('reports corrupted data', () => {
     expect(getProblemText(`${SHARE_LINK_PREFIX}AAAA`)).toMatch(/^link: The link is corrupted/);
     expect(getProblemText(`${SHARE_LINK_PREFIX}____`)).toMatch(/^link: The link is corrupted/);
   });
 
-  it("stops a decompression bomb", () => {
+  it('stops a decompression bomb', () => {
     for (const size of [300_000, 1 << 20, 20 << 20]) {
       const bomb = createRawLink(Buffer.alloc(size, 0x20));
       expect(bomb.length).toBeLessThan(32_768);
@@ -176,28 +186,36 @@ describe("an invalid link", () => {
     }
   });
 
-  it("reports invalid UTF-8", () => {
+  it('reports invalid UTF-8', () => {
     expect(getProblemText(createRawLink(Uint8Array.from([0x22, 0xff, 0x22])))).toMatch(
       /^link: The data in the link is not valid UTF-8 \(byte 2\)\./,
     );
   });
 
-  it("reports invalid JSON", () => {
-    expect(getProblemText(createRawLink('{"scenario":'))).toMatch(/^link: Invalid JSON at line 1, column 13/);
+  it('reports invalid JSON', () => {
+    expect(getProblemText(createRawLink('{"scenario":'))).toMatch(
+      /^link: Invalid JSON at line 1, column 13/,
+    );
     expect(getProblemText(createRawLink('['.repeat(100_000)))).toMatch(
       /The data is nested more than 16 levels deep/,
     );
     expect(getProblemText(createRawLink('{"made":1,"made":2}'))).toMatch(/^made: Duplicate key/);
-    expect(getProblemText(createRawLink('{"__proto__":{"a":1}}'))).toMatch(/"__proto__" is not allowed/);
+    expect(getProblemText(createRawLink('{"__proto__":{"a":1}}'))).toMatch(
+      /"__proto__" is not allowed/,
+    );
   });
 
-  it("reports missing, unknown and invalid keys", () => {
+  it('reports missing, unknown and invalid keys', () => {
     const link = (value: unknown) => createRawLink(JSON.stringify(value));
     expect(getProblemText(link(7))).toMatch(/^: Expected an object/);
     expect(getProblemText(link({ scenario: SMALL }))).toMatch(/^made: /);
-    expect(getProblemText(link({ ...CONTENT, at: { event: -1, hash: 'x' } }))).toMatch(/^at\.event: /);
+    expect(getProblemText(link({ ...CONTENT, at: { event: -1, hash: 'x' } }))).toMatch(
+      /^at\.event: /,
+    );
     expect(getProblemText(link({ ...CONTENT, more: 1 }))).toMatch(/^more: Unknown key "more"/);
-    expect(getProblemText(link({ made: VERSIONS }))).toMatch(/^scenario: A required key is missing/);
+    expect(getProblemText(link({ made: VERSIONS }))).toMatch(
+      /^scenario: A required key is missing/,
+    );
     expect(getProblemText(link({ made: VERSIONS, scenario: {} }))).toMatch(
       /^algorithm: The scenario does not specify/,
     );
@@ -206,13 +224,19 @@ describe("an invalid link", () => {
       /^algorithm: Unknown algorithm "paxos2"\. Use toy or bare\./,
     );
     const newer = { ...SMALL, v: 3 };
-    expect(getProblemText(link({ made: VERSIONS, scenario: newer }))).toMatch(/^v: .*newer.*Reload/);
+    expect(getProblemText(link({ made: VERSIONS, scenario: newer }))).toMatch(
+      /^v: .*newer.*Reload/,
+    );
     const odd = { ...SMALL, colour: 'red' };
-    expect(getProblemText(link({ made: VERSIONS, scenario: odd }))).toMatch(/^colour: Unknown key "colour"/);
+    expect(getProblemText(link({ made: VERSIONS, scenario: odd }))).toMatch(
+      /^colour: Unknown key "colour"/,
+    );
   });
 
-  it("reports a number that overflows to infinity", () => {
+  it('reports a number that overflows to infinity', () => {
     const text = JSON.stringify(CONTENT).replace('"nodes":3', '"nodes":1e999');
-    expect(getProblemText(createRawLink(text))).toMatch(/^scenario\.nodes: Infinity is not a finite number/);
+    expect(getProblemText(createRawLink(text))).toMatch(
+      /^scenario\.nodes: Infinity is not a finite number/,
+    );
   });
 });

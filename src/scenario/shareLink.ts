@@ -7,7 +7,12 @@ import type { Algorithm, Json } from '../engine/protocol';
 import type { AnswerMetadata, LinkContent, Versions, Problem, Result } from './types';
 import type { JsonObject } from './plainJson';
 import type { LinkKind } from './urlFragment';
-import { decodeJsonFragment, packFragment, encodeJsonFragment, unpackFragment } from './urlFragment';
+import {
+  decodeJsonFragment,
+  packFragment,
+  encodeJsonFragment,
+  unpackFragment,
+} from './urlFragment';
 import { convertZodIssues } from './schemaErrors';
 import { migrateAlgorithm, migrateSchema } from './migrations';
 import { createProblem, failWithProblems } from './validationProblems';
@@ -48,7 +53,8 @@ export function encodeLink(content: LinkContent): Result<string> {
 export const packScenarioFragment = (text: string): string => packFragment(SCENARIO_LINK, text);
 
 /** Decompresses a `#s=` fragment to text, without parsing it as JSON. */
-export const unpackScenarioFragment = (fragment: string): Result<string> => unpackFragment(SCENARIO_LINK, fragment);
+export const unpackScenarioFragment = (fragment: string): Result<string> =>
+  unpackFragment(SCENARIO_LINK, fragment);
 
 function validateRun(run: UnvalidatedLinkRun): Result<UnvalidatedLinkRun> {
   const scenario = validateScenario(run.scenario, null, 'link');
@@ -62,7 +68,10 @@ function validateRun(run: UnvalidatedLinkRun): Result<UnvalidatedLinkRun> {
 export function combineRunResults<T>(results: readonly Result<T>[]): Result<readonly T[]> {
   const values: T[] = [];
   for (const [index, result] of results.entries()) {
-    if (!result.ok) return index === 0 ? result : failWithProblems(result.problems.map(prefixComparisonPath(index - 1)));
+    if (!result.ok)
+      return index === 0
+        ? result
+        : failWithProblems(result.problems.map(prefixComparisonPath(index - 1)));
     values.push(result.value);
   }
   return { ok: true, value: values };

@@ -8,7 +8,14 @@ import type { NetworkDelay, LinkRules } from './types';
 import type { FieldSchema } from './schemaCombinators';
 import { MAX_MESSAGE_NUMBER } from './limits';
 import { dispatchSchema, customSchema } from './schemaCombinators';
-import { POSITIVE_TIME_BOUNDS, booleanSchema, numberSchema, rangeSchema, parseNodeId, enumSchema } from './valueSchemas';
+import {
+  POSITIVE_TIME_BOUNDS,
+  booleanSchema,
+  numberSchema,
+  rangeSchema,
+  parseNodeId,
+  enumSchema,
+} from './valueSchemas';
 import { quoteValue } from './validationProblems';
 
 /** Creates an object schema that either rejects or drops unknown keys. */
@@ -50,7 +57,8 @@ export const anyJsonSchema = z.unknown() as unknown as FieldSchema<Json>;
 export function parseLinkEndpoints(name: string): readonly [from: string, to: string] | null {
   const [from = '', to = '', more] = name.split('>');
   const ignoreProblem = () => undefined;
-  if (more !== undefined || !parseNodeId(from, ignoreProblem) || !parseNodeId(to, ignoreProblem)) return null;
+  if (more !== undefined || !parseNodeId(from, ignoreProblem) || !parseNodeId(to, ignoreProblem))
+    return null;
   return [from, to];
 }
 
@@ -72,7 +80,11 @@ const MESSAGE_NUMBER = /^([1-9][0-9]{0,8}|0)b?$/;
  */
 export function parseMessageEndpoints(name: string): readonly [from: string, to: string] | null {
   const [link = '', number = '', more] = name.split('#');
-  if (more !== undefined || !MESSAGE_NUMBER.test(number) || parseInt(number, 10) > MAX_MESSAGE_NUMBER)
+  if (
+    more !== undefined ||
+    !MESSAGE_NUMBER.test(number) ||
+    parseInt(number, 10) > MAX_MESSAGE_NUMBER
+  )
     return null;
   return parseLinkEndpoints(link);
 }

@@ -36,7 +36,10 @@ const NODE_KEYS = [
   'message',
 ];
 
-export function swapNodesInCommands(commands: readonly Command[], swap: NodeSwap): readonly Command[] {
+export function swapNodesInCommands(
+  commands: readonly Command[],
+  swap: NodeSwap,
+): readonly Command[] {
   return commands.map((command) => {
     const named = Object.entries(command).filter(([key]) => NODE_KEYS.includes(key));
     return { ...command, ...(swapInValues(Object.fromEntries(named), swap) as object) };

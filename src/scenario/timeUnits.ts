@@ -9,5 +9,7 @@ export function msToUs(ms: number): Micros {
 
 /** Converts a range to [lo, hi] in microseconds. A single number becomes both ends. */
 export function rangeMsToUs(range: NumberOrRange): readonly [Micros, Micros] {
-  return typeof range === 'number' ? [msToUs(range), msToUs(range)] : [msToUs(range[0]), msToUs(range[1])];
+  return typeof range === 'number'
+    ? [msToUs(range), msToUs(range)]
+    : [msToUs(range[0]), msToUs(range[1])];
 }

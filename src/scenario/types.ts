@@ -44,7 +44,14 @@ export interface NetworkConfig extends LinkRules {
 }
 
 /** A node ID, or a role that is resolved when the command fires. */
-export type CommandTarget = NodeId | 'leader' | 'store-leader' | 'follower' | 'any' | 'crashed' | 'rest';
+export type CommandTarget =
+  | NodeId
+  | 'leader'
+  | 'store-leader'
+  | 'follower'
+  | 'any'
+  | 'crashed'
+  | 'rest';
 
 /**
  * Fields common to all commands. `after` is the number of events at `atMs` that are handled before
@@ -87,8 +94,18 @@ export type CommandAction =
   | { readonly do: 'resume'; readonly node: CommandTargets }
   | { readonly do: 'partition'; readonly groups: readonly (readonly CommandTarget[])[] }
   | { readonly do: 'heal' }
-  | { readonly do: 'cut'; readonly from: CommandTargets; readonly to: CommandTargets; readonly oneWay?: boolean }
-  | { readonly do: 'join'; readonly from: CommandTargets; readonly to: CommandTargets; readonly oneWay?: boolean }
+  | {
+      readonly do: 'cut';
+      readonly from: CommandTargets;
+      readonly to: CommandTargets;
+      readonly oneWay?: boolean;
+    }
+  | {
+      readonly do: 'join';
+      readonly from: CommandTargets;
+      readonly to: CommandTargets;
+      readonly oneWay?: boolean;
+    }
   | {
       readonly do: 'block';
       readonly types: readonly string[];
@@ -127,7 +144,12 @@ export type CommandAction =
   | ({ readonly do: 'drop' | 'duplicate' | 'deliver' } & MessageSelector)
   | ({ readonly do: 'delay'; readonly byMs: number } & MessageSelector)
   /** Invokes an algorithm-specific action on a node, such as transfer, resign or release. */
-  | { readonly do: 'act'; readonly node: CommandTargets; readonly action: string; readonly args?: Json }
+  | {
+      readonly do: 'act';
+      readonly node: CommandTargets;
+      readonly action: string;
+      readonly args?: Json;
+    }
   /**
    * Changes the settings of all links, selected links or disks, or the parameters marked `live`.
    */
@@ -139,7 +161,11 @@ export type CommandAction =
    * Holds due events until a `choose` or `unhold` command releases them. Defaults to all event
    * kinds on all nodes.
    */
-  | { readonly do: 'hold'; readonly kinds?: readonly HeldEventKind[]; readonly nodes?: CommandTargets }
+  | {
+      readonly do: 'hold';
+      readonly kinds?: readonly HeldEventKind[];
+      readonly nodes?: CommandTargets;
+    }
   /** Releases one held event, immediately or as soon as it is due. */
   | ({ readonly do: 'choose' } & ChosenEvent)
   | { readonly do: 'unhold' };

@@ -75,7 +75,9 @@ export function markUnsupportedTargets(
   nodes: readonly NodeId[],
 ): { readonly scenario: Scenario; readonly notes: readonly Problem[] } {
   const written = document['commands'] as readonly Json[];
-  const names = new Set([...nodes, ...TARGET_ROLES, STORE_LEADER_ROLE].map((name) => name.toLowerCase()));
+  const names = new Set(
+    [...nodes, ...TARGET_ROLES, STORE_LEADER_ROLE].map((name) => name.toLowerCase()),
+  );
   const notes: Problem[] = [];
   for (const [setting, fix] of SETTING_FIXES) {
     const [key] = findDroppedTarget(document[setting], parsed[setting] ?? {}, names) ?? [];

@@ -72,10 +72,15 @@ export function unpackFragment(
   const { prefix } = kind;
   const base64 = fragment.slice(prefix.length);
   const packed = fromBase64url(base64);
-  if (!packed.ok && /^[\w-]*$/.test(base64)) return failWithProblem(LINK_PATH, CORRUPTED_MESSAGE, formatCopyAgainHint(kind));
+  if (!packed.ok && /^[\w-]*$/.test(base64))
+    return failWithProblem(LINK_PATH, CORRUPTED_MESSAGE, formatCopyAgainHint(kind));
   if (!packed.ok) {
     const position = packed.at + prefix.length + 1;
-    return failWithProblem(LINK_PATH, `The link has an invalid character at position ${position}.`, formatCopyAgainHint(kind));
+    return failWithProblem(
+      LINK_PATH,
+      `The link has an invalid character at position ${position}.`,
+      formatCopyAgainHint(kind),
+    );
   }
   const inflated = inflateWithLimit(packed.bytes, bytesMax);
   if (!inflated.ok) {
@@ -107,7 +112,9 @@ function extractFragment(url: string): string {
  */
 function failWithLinkProblems(kind: LinkKind, problems: readonly Problem[]): Result<never> {
   return failWithProblems(
-    problems.map(({ path, problem }) => createProblem(path === '' ? LINK_PATH : path, problem, formatCopyAgainHint(kind))),
+    problems.map(({ path, problem }) =>
+      createProblem(path === '' ? LINK_PATH : path, problem, formatCopyAgainHint(kind)),
+    ),
   );
 }
 

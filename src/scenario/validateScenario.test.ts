@@ -9,7 +9,11 @@ import type { Problem, Scenario } from './types';
 import { loadAlgorithm } from '../algorithms/registry';
 import { loadAlgorithmWithWorkload } from './loadWorkload';
 import { parseAlgorithmId, validateScenario } from './validateScenario';
-import { arbitraryLinkContent, getPropertyTestRuns, getPropertyTestTimeoutMs } from './testing/arbitraryScenarios';
+import {
+  arbitraryLinkContent,
+  getPropertyTestRuns,
+  getPropertyTestTimeoutMs,
+} from './testing/arbitraryScenarios';
 import { minimalStubAlgorithm, fullStubAlgorithm } from './testing/stubAlgorithms';
 
 const SMALL = { v: 2, algorithm: 'toy', nodes: 3 };
@@ -35,15 +39,18 @@ const params = (fields: object) => ({ ...SMALL, params: fields });
 /** Number of random scenarios: a small sample by default, 100,000 in the deep tests. */
 const RUNS = getPropertyTestRuns(150);
 
-describe("valid scenarios", { timeout: getPropertyTestTimeoutMs(RUNS) }, () => {
-  it("accepts a minimal scenario", () => {
+describe('valid scenarios', { timeout: getPropertyTestTimeoutMs(RUNS) }, () => {
+  it('accepts a minimal scenario', () => {
     expect(validateOrThrow(SMALL)).toStrictEqual(SMALL);
   });
 
-  it("returns every valid scenario unchanged", () => {
+  it('returns every valid scenario unchanged', () => {
     fc.assert(
       fc.property(arbitraryLinkContent, ({ scenario }) => {
-        expect(validateScenario(scenario, fullStubAlgorithm, 'link')).toStrictEqual({ ok: true, value: scenario });
+        expect(validateScenario(scenario, fullStubAlgorithm, 'link')).toStrictEqual({
+          ok: true,
+          value: scenario,
+        });
       }),
       { seed: 5, numRuns: RUNS, markInterruptAsFailure: true },
     );
@@ -61,10 +68,12 @@ describe("valid scenarios", { timeout: getPropertyTestTimeoutMs(RUNS) }, () => {
     expect(withoutIt.ok ? [] : withoutIt.problems.map(({ path }) => path)).toEqual([
       'workload.kind',
     ]);
-    expect(validateScenario(document, await loadAlgorithmWithWorkload('raft', 'payments'), 'link').ok).toBe(true);
+    expect(
+      validateScenario(document, await loadAlgorithmWithWorkload('raft', 'payments'), 'link').ok,
+    ).toBe(true);
   });
 
-  it("accepts valid but unwise values", () => {
+  it('accepts valid but unwise values', () => {
     const unwise = {
       ...network({ delayMs: 0.001, loss: 1, duplicate: 1 }),
       nodes: 1,
@@ -75,7 +84,7 @@ describe("valid scenarios", { timeout: getPropertyTestTimeoutMs(RUNS) }, () => {
     expect(getProblems(unwise)).toEqual([]);
   });
 
-  it("rounds times to microseconds and normalizes negative zero", () => {
+  it('rounds times to microseconds and normalizes negative zero', () => {
     const scenario = validateOrThrow({
       ...network({ delayMs: [0.1 + 0.2, 15.00049], loss: -0 }),
       commands: [{ atMs: -0, do: 'heal' }],
@@ -86,7 +95,7 @@ describe("valid scenarios", { timeout: getPropertyTestTimeoutMs(RUNS) }, () => {
     expect(trusted).toStrictEqual({ ok: true, value: { ...SMALL, params: { any: [0] } } });
   });
 
-  it("allows randomly drawn roles in several partition groups", () => {
+  it('allows randomly drawn roles in several partition groups', () => {
     const groups = [
       ['follower', 'any', 'leader'],
       ['follower', 'any', 'crashed'],
@@ -94,7 +103,7 @@ describe("valid scenarios", { timeout: getPropertyTestTimeoutMs(RUNS) }, () => {
     expect(getProblems({ ...SMALL, commands: [{ atMs: 1, do: 'partition', groups }] })).toEqual([]);
   });
 
-  it("is idempotent and does not mutate its input", () => {
+  it('is idempotent and does not mutate its input', () => {
     const document = { ...network({ delayMs: 1.23456 }), params: { tries: 2, everyMs: 1 } };
     const before = structuredClone(document);
     const once = validateOrThrow(document);
@@ -114,7 +123,7 @@ describe('unknown keys', () => {
   };
   const unknownKeyPaths = ['commands[0].now', 'network.lag', 'colour', 'params.speed'];
 
-  it("are rejected in links", () => {
+  it('are rejected in links', () => {
     const paths = getProblems(document).map((problem) => problem.path);
     expect(paths.sort(compareText)).toEqual(unknownKeyPaths.slice(0, 3).sort(compareText));
     expect(getProblems(params({ speed: 3 }))).toMatchObject([
@@ -122,11 +131,13 @@ describe('unknown keys', () => {
     ]);
   });
 
-  it("are dropped from files and listed as notes", () => {
+  it('are dropped from files and listed as notes', () => {
     const result = validateScenario(document, fullStubAlgorithm, 'file');
     expect(result).toMatchObject({ ok: true });
     if (!result.ok) return;
-    expect(result.notes?.map((note) => note.path).sort(compareText)).toEqual(unknownKeyPaths.sort(compareText));
+    expect(result.notes?.map((note) => note.path).sort(compareText)).toEqual(
+      unknownKeyPaths.sort(compareText),
+    );
     expect(result.value).toStrictEqual({
       ...SMALL,
       network: { loss: 0 },
@@ -141,7 +152,7 @@ function compareText(a: string, b: string): number {
 }
 
 describe('prototypes', () => {
-  it("rejects prototype pollution keys at any depth", () => {
+  it('rejects prototype pollution keys at any depth', () => {
     for (const key of ['__proto__', 'constructor', 'prototype']) {
       const hostile = (value: unknown) =>
         JSON.parse(`{"${key}": ${JSON.stringify(value)}}`) as object;
@@ -162,7 +173,7 @@ describe('prototypes', () => {
     expect(Reflect.ownKeys(Object.prototype)).not.toContain('polluted');
   });
 
-  it("does not copy prototypes, inherited properties or functions", () => {
+  it('does not copy prototypes, inherited properties or functions', () => {
     class Odd {
       readonly v = 1;
       readonly algorithm = 'toy';
@@ -176,13 +187,13 @@ describe('prototypes', () => {
   });
 });
 
-describe("invalid scenarios", () => {
-  it("reports at most 20 problems", () => {
+describe('invalid scenarios', () => {
+  it('reports at most 20 problems', () => {
     const commands = Array.from({ length: 100 }, () => ({ atMs: -1, do: 'crash', node: 'n9' }));
     expect(getProblems({ ...SMALL, commands })).toHaveLength(20);
   });
 
-  it("finds an error after many unknown keys, and lists at most 20 unknown keys", () => {
+  it('finds an error after many unknown keys, and lists at most 20 unknown keys', () => {
     const commands = Array.from({ length: 500 }, (_, index) => ({
       atMs: index === 400 ? -1 : 1,
       do: 'heal',
@@ -197,24 +208,26 @@ describe("invalid scenarios", () => {
     expect(result.ok && result.notes).toHaveLength(20);
   });
 
-  it("rejects features that the algorithm does not support", () => {
+  it('rejects features that the algorithm does not support', () => {
     const plain = { ...SMALL, algorithm: 'bare' };
     const withInitialLeader = { ...plain, initial: { leader: 'n1' } };
     expect(getProblems(withInitialLeader, minimalStubAlgorithm)).toMatchObject([
       { path: 'initial', problem: 'bare does not support an initial leader or initial logs.' },
     ]);
-    expect(getProblems({ ...plain, initial: { timers: 'random' } }, minimalStubAlgorithm)).toEqual([]);
+    expect(getProblems({ ...plain, initial: { timers: 'random' } }, minimalStubAlgorithm)).toEqual(
+      [],
+    );
     const request = { atMs: 1, do: 'request', node: 'n1', op: { get: 'x' } };
     expect(getProblems({ ...plain, commands: [request] }, minimalStubAlgorithm)).toMatchObject([
       { path: 'commands[0]', problem: 'bare does not handle client requests.' },
     ]);
-    expect(getProblems({ ...plain, params: { variant: 'x' } }, minimalStubAlgorithm)).toMatchObject([
-      { path: 'params.variant', hint: 'Remove this parameter.' },
-    ]);
+    expect(getProblems({ ...plain, params: { variant: 'x' } }, minimalStubAlgorithm)).toMatchObject(
+      [{ path: 'params.variant', hint: 'Remove this parameter.' }],
+    );
   });
 });
 
-describe("parseAlgorithmId", () => {
+describe('parseAlgorithmId', () => {
   const known = ['toy', 'bare'];
   it("returns the document's algorithm ID", () => {
     expect(parseAlgorithmId(SMALL, known)).toEqual({ ok: true, value: 'toy' });
@@ -231,7 +244,7 @@ describe("parseAlgorithmId", () => {
       'algorithm',
       /does not specify an algorithm/,
     ],
-  ])("rejects %s", (_, document: unknown, path, message) => {
+  ])('rejects %s', (_, document: unknown, path, message) => {
     const result = parseAlgorithmId(document, known);
     expect(result.ok ? [] : result.problems).toMatchObject([{ path }]);
     expect(result.ok ? '' : result.problems[0]?.problem).toMatch(message);

@@ -17,7 +17,13 @@ import { migrateSchema } from './migrations';
 import { formatDidYouMeanHint } from './fuzzyMatch';
 import { isJsonObject, copyAsPlainJson } from './plainJson';
 import { getCandidateIds } from './nodeList';
-import { formatAlternatives, createProblem, quoteValue, failWithProblems, failWithProblem } from './validationProblems';
+import {
+  formatAlternatives,
+  createProblem,
+  quoteValue,
+  failWithProblems,
+  failWithProblem,
+} from './validationProblems';
 import { looseScenarioSchema, strictScenarioSchema } from './scenarioSchema';
 import { markUnsupportedTargets } from './unsupportedTargets';
 
@@ -34,7 +40,11 @@ export function parseAlgorithmId(
 ): Result<string> {
   if (typeof document !== 'object' || document === null || Array.isArray(document)) {
     const hint = 'Open a file saved by Conclave, or use one as a template.';
-    return failWithProblem('', `A scenario must be a JSON object, not ${quoteValue(document)}.`, hint);
+    return failWithProblem(
+      '',
+      `A scenario must be a JSON object, not ${quoteValue(document)}.`,
+      hint,
+    );
   }
   const id: unknown = Object.hasOwn(document, 'algorithm')
     ? Reflect.get(document, 'algorithm')
@@ -48,7 +58,11 @@ export function parseAlgorithmId(
     return failWithProblem('algorithm', 'The scenario does not specify an algorithm.', hint);
   const found = known.find((one) => one === id);
   if (found !== undefined) return { ok: true, value: found };
-  return failWithProblem('algorithm', `Unknown algorithm ${quoteValue(id)}.`, formatDidYouMeanHint(id, known, hint));
+  return failWithProblem(
+    'algorithm',
+    `Unknown algorithm ${quoteValue(id)}.`,
+    formatDidYouMeanHint(id, known, hint),
+  );
 }
 
 /**
@@ -64,7 +78,11 @@ export function validateScenario(
   if (!plain.ok) return plain;
   if (!isJsonObject(plain.value)) {
     const hint = 'Open a file saved by Conclave, or use one as a template.';
-    return failWithProblem('', `A scenario must be a JSON object, not ${quoteValue(plain.value)}.`, hint);
+    return failWithProblem(
+      '',
+      `A scenario must be a JSON object, not ${quoteValue(plain.value)}.`,
+      hint,
+    );
   }
   const current = migrateSchema(plain.value);
   if (!current.ok) return current;
@@ -89,8 +107,10 @@ export function validateScenario(
     else found.problems.push(...compatibility.unknownKeys);
     // Object spread preserves the position of existing keys.
     if (scenario.params !== undefined) scenario = { ...scenario, params: compatibility.params };
-    if (scenario.commands !== undefined) scenario = { ...scenario, commands: compatibility.commands };
-    if (compatibility.workload !== undefined) scenario = { ...scenario, workload: compatibility.workload };
+    if (scenario.commands !== undefined)
+      scenario = { ...scenario, commands: compatibility.commands };
+    if (compatibility.workload !== undefined)
+      scenario = { ...scenario, workload: compatibility.workload };
   }
   if (found.problems.length > 0) return failWithProblems(found.problems);
   for (const warning of algorithm === null ? [] : getParamWarnings(scenario, algorithm)) {

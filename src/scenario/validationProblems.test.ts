@@ -1,9 +1,17 @@
 /** Tests that validation messages are short and escape invisible characters. */
 import { describe, expect, it } from 'vitest';
-import { truncateWithEllipsis, formatAlternatives, formatJsonPath, createProblem, quoteValue, failWithProblems, sanitizeForMessage } from './validationProblems';
+import {
+  truncateWithEllipsis,
+  formatAlternatives,
+  formatJsonPath,
+  createProblem,
+  quoteValue,
+  failWithProblems,
+  sanitizeForMessage,
+} from './validationProblems';
 
-describe("createProblem", () => {
-  it("limits the path, problem and hint to 300 characters in total", () => {
+describe('createProblem', () => {
+  it('limits the path, problem and hint to 300 characters in total', () => {
     const long = 'x'.repeat(1000);
     const { path, problem, hint } = createProblem([long, 3, long], long, long);
     expect(path.length + problem.length + hint.length).toBe(300);
@@ -15,7 +23,7 @@ describe("createProblem", () => {
     });
   });
 
-  it("reports at most 20 problems", () => {
+  it('reports at most 20 problems', () => {
     const one = createProblem('', 'Wrong.', 'Mend it.');
     const failure = failWithProblems(Array.from({ length: 30 }, () => one));
     expect(failure.ok ? [] : failure.problems).toHaveLength(20);
@@ -23,19 +31,19 @@ describe("createProblem", () => {
 });
 
 describe('quoting', () => {
-  it("escapes invisible and text direction characters", () => {
+  it('escapes invisible and text direction characters', () => {
     expect(sanitizeForMessage('a\u202eb\u200bc\u0000')).toBe('a\\u{202e}b\\u{200b}c\\u{0}');
     expect(sanitizeForMessage('\ud800')).toBe('\\u{d800}');
     expect(sanitizeForMessage('käse 🗳')).toBe('käse 🗳');
   });
 
-  it("truncates long text without splitting a surrogate pair", () => {
+  it('truncates long text without splitting a surrogate pair', () => {
     expect(quoteValue('x'.repeat(100)).length).toBeLessThanOrEqual(50);
     expect(truncateWithEllipsis('🗳🗳🗳', 4)).toBe('🗳…');
     expect(truncateWithEllipsis('abc', 3)).toBe('abc');
   });
 
-  it("formats non-string values as a literal or by type", () => {
+  it('formats non-string values as a literal or by type', () => {
     expect([1, true, null, undefined, [], {}, -0].map(quoteValue)).toEqual([
       '1',
       'true',
@@ -49,14 +57,16 @@ describe('quoting', () => {
 });
 
 describe('paths and lists', () => {
-  it("formats a path in JavaScript notation", () => {
+  it('formats a path in JavaScript notation', () => {
     expect(formatJsonPath([])).toBe('');
     expect(formatJsonPath(['commands', 2, 'node'])).toBe('commands[2].node');
-    expect(formatJsonPath(['network', 'links', 'n1>n2', 'loss'])).toBe('network.links["n1>n2"].loss');
+    expect(formatJsonPath(['network', 'links', 'n1>n2', 'loss'])).toBe(
+      'network.links["n1>n2"].loss',
+    );
     expect(formatJsonPath([0, 'a'])).toBe('[0].a');
   });
 
-  it("lists up to eight alternatives and indicates that there are more", () => {
+  it('lists up to eight alternatives and indicates that there are more', () => {
     expect(formatAlternatives(['a'])).toBe('a');
     expect(formatAlternatives(['a', 'b', 'c'])).toBe('a, b or c');
     expect(formatAlternatives([...'abcdefghij'])).toBe('a, b, c, d, e, f, g, h, among others');

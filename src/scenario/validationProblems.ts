@@ -71,7 +71,10 @@ export function createProblem(
   problem: string,
   hint: string,
 ): Problem {
-  const where = truncateWithEllipsis(typeof path === 'string' ? path : formatJsonPath(path), MAX_PATH_LENGTH);
+  const where = truncateWithEllipsis(
+    typeof path === 'string' ? path : formatJsonPath(path),
+    MAX_PATH_LENGTH,
+  );
   const advice = truncateWithEllipsis(hint, MAX_HINT_LENGTH);
   const remainingLength = MAX_PROBLEM_LENGTH - where.length - advice.length;
   return { path: where, problem: truncateWithEllipsis(problem, remainingLength), hint: advice };

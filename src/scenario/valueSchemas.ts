@@ -42,7 +42,8 @@ export function parseBoundedNumber(
   const hint = `Use ${kind} from ${min} to ${max}.`;
   if (typeof value !== 'number')
     return report(`Expected ${kind}, but found ${quoteValue(value)}.`, hint, path);
-  if (whole && !Number.isInteger(value)) return report(`${value} is not a whole number.`, hint, path);
+  if (whole && !Number.isInteger(value))
+    return report(`${value} is not a whole number.`, hint, path);
   const exact = ms ? roundToMicrosecond(value) : value;
   if (exact < min) return report(`${value} is too small.`, hint, path);
   if (exact > max) return report(`${value} is too large.`, hint, path);
@@ -52,7 +53,11 @@ export function parseBoundedNumber(
 /**
  * Accepts a number or [lo, hi] with lo <= hi. Otherwise reports a problem and returns undefined.
  */
-export function parseBoundedRange(value: unknown, bounds: NumberBounds, report: ProblemReporter): NumberOrRange | undefined {
+export function parseBoundedRange(
+  value: unknown,
+  bounds: NumberBounds,
+  report: ProblemReporter,
+): NumberOrRange | undefined {
   if (!Array.isArray(value)) {
     if (typeof value === 'number') return parseBoundedNumber(value, bounds, report);
     const what = `Expected a number or a range [low, high], but found ${quoteValue(value)}.`;
@@ -122,7 +127,10 @@ export function parseBoundedText(
   report: ProblemReporter,
 ): string | undefined {
   if (typeof value !== 'string') {
-    return report(`Expected a string, but found ${quoteValue(value)}.`, 'Put the value in double quotes.');
+    return report(
+      `Expected a string, but found ${quoteValue(value)}.`,
+      'Put the value in double quotes.',
+    );
   }
   // A code point takes at least one code unit, so short strings need no counting.
   const codePoints = value.length <= max ? value.length : countCodePoints(value, max);
@@ -130,7 +138,10 @@ export function parseBoundedText(
     return report(`This text is longer than ${max} characters.`, `Use at most ${max} characters.`);
   }
   if ((isMultiline ? NON_WHITESPACE_CONTROL_CHARACTER : CONTROL_CHARACTER).test(value)) {
-    return report(`${quoteValue(value)} contains a control character.`, 'Remove the invisible character.');
+    return report(
+      `${quoteValue(value)} contains a control character.`,
+      'Remove the invisible character.',
+    );
   }
   return value;
 }
@@ -159,7 +170,11 @@ export const TARGET_ROLES = ['leader', 'follower', 'any', 'crashed', 'rest'] as 
  */
 export const STORE_LEADER_ROLE = 'store-leader';
 /** Role names and prototype keys cannot be used as node IDs. */
-const RESERVED_NODE_IDS: readonly string[] = [...TARGET_ROLES, STORE_LEADER_ROLE, ...PROTOTYPE_POLLUTION_KEYS];
+const RESERVED_NODE_IDS: readonly string[] = [
+  ...TARGET_ROLES,
+  STORE_LEADER_ROLE,
+  ...PROTOTYPE_POLLUTION_KEYS,
+];
 const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
 
 /** Accepts a short identifier that is not a reserved word. */
@@ -196,7 +211,11 @@ export const commandIdSchema: FieldSchema<string> = customSchema((value, report)
 });
 
 /** Checks only the syntax of a node ID or role. The semantic checks verify that the node exists. */
-function parseTarget(value: unknown, report: ProblemReporter, path: readonly PathSegment[]): string | undefined {
+function parseTarget(
+  value: unknown,
+  report: ProblemReporter,
+  path: readonly PathSegment[],
+): string | undefined {
   if (typeof value === 'string' && NAME.test(value) && value.length <= MAX_NODE_ID_LENGTH) {
     return value;
   }
@@ -211,7 +230,10 @@ function parseTarget(value: unknown, report: ProblemReporter, path: readonly Pat
 function parseTargetList(value: readonly unknown[], report: ProblemReporter): string[] | undefined {
   if (value.length === 0) return report('The list is empty.', 'Add at least one node or role.');
   if (value.length > MAX_COMMAND_TARGETS) {
-    return report(`The list has more than ${MAX_COMMAND_TARGETS} entries.`, 'List each node only once.');
+    return report(
+      `The list has more than ${MAX_COMMAND_TARGETS} entries.`,
+      'List each node only once.',
+    );
   }
   const targetsSchema: string[] = [];
   for (const [index, item] of value.entries()) {
@@ -230,5 +252,8 @@ export const targetsSchema: FieldSchema<CommandTargets> = customSchema((value, r
 export const partitionGroupSchema: FieldSchema<string[]> = customSchema((value, report) =>
   Array.isArray(value)
     ? parseTargetList(value, report)
-    : report(`Each group must be a list, not ${quoteValue(value)}.`, 'Use a list such as ["n1", "n2"].'),
+    : report(
+        `Each group must be a list, not ${quoteValue(value)}.`,
+        'Use a list such as ["n1", "n2"].',
+      ),
 );

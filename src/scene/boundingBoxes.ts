@@ -75,7 +75,12 @@ function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly L
   const flag =
     label.flag === null
       ? []
-      : createTextItem('flag', formatLeaderFlag(label.flag.leader), BADGE_FONT_PX, LEADER_FLAG_PADDING);
+      : createTextItem(
+          'flag',
+          formatLeaderFlag(label.flag.leader),
+          BADGE_FONT_PX,
+          LEADER_FLAG_PADDING,
+        );
   const cells: readonly LabelItem[] =
     label.cells === null
       ? []
@@ -83,7 +88,9 @@ function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly L
   const isRows = label.form === 'rows';
   const first = isRows ? [...name, ...cells] : [...name, ...tally, ...flag];
   const second = isRows ? [...badge, ...tally, ...flag] : [...badge];
-  const chips = label.chips.flatMap(({ text }) => createTextItem('chip', text, BADGE_FONT_PX, CHIP_PADDING));
+  const chips = label.chips.flatMap(({ text }) =>
+    createTextItem('chip', text, BADGE_FONT_PX, CHIP_PADDING),
+  );
   const fitsOnLine = (line: readonly LabelItem[], more: readonly LabelItem[]): boolean =>
     getLineWidth([...line, ...more]) <= label.box.w;
   // If the chips do not all fit on the second line, the first chip moves up beside the name.
@@ -96,7 +103,12 @@ function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly L
   const isAlarm = label.chips[label.chips.length - chips.length]?.alarm === true;
   // A chip alone on its line may overflow slightly. An alarm chip takes priority over the term
   // badge.
-  if (nextChip !== undefined && (isAlarm || second.length === 0) && !isRows && !fitsOnLine(second, [nextChip])) {
+  if (
+    nextChip !== undefined &&
+    (isAlarm || second.length === 0) &&
+    !isRows &&
+    !fitsOnLine(second, [nextChip])
+  ) {
     return [first, nextChip.w <= label.box.w * LONE_CHIP_OVERFLOW_FACTOR ? [nextChip] : second];
   }
   for (const chip of chips) {

@@ -6,7 +6,11 @@ import { describe, expect, it } from 'vitest';
 import { buildLegend } from './legend';
 import type { Session } from '../session/types';
 import { buildScene, createSceneCache } from './buildScene';
-import { CRASH_AND_PARTITION_SCENARIO, createTestSession, createTestViewOptions } from './testing/fixtures';
+import {
+  CRASH_AND_PARTITION_SCENARIO,
+  createTestSession,
+  createTestViewOptions,
+} from './testing/fixtures';
 
 /** All tests share one cache, as the scenes of a real stage do. */
 const cache = createSceneCache();
@@ -23,7 +27,7 @@ function sampleTimes(session: Session, untilUs: number, count: number): readonly
 }
 
 describe('buildScene', () => {
-  it("returns the same scene when playing forward, backward or seeking", async () => {
+  it('returns the same scene when playing forward, backward or seeking', async () => {
     const walked = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     const jumped = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     const view = createTestViewOptions();
@@ -40,12 +44,14 @@ describe('buildScene', () => {
     }
     for (const us of times.filter((_, index) => index % 7 === 3)) {
       jumped.seekUs(us);
-      expect(JSON.stringify(buildScene(jumped, createTestViewOptions(), cache))).toBe(snapshots.get(us));
+      expect(JSON.stringify(buildScene(jumped, createTestViewOptions(), cache))).toBe(
+        snapshots.get(us),
+      );
     }
     expect(new Set(snapshots.values()).size).toBe(times.length);
   });
 
-  it("does not modify the run", async () => {
+  it('does not modify the run', async () => {
     const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     session.seekUs(2_100_000);
     const hash = session.hashAt();
@@ -54,7 +60,7 @@ describe('buildScene', () => {
     expect(session.hashAt()).toBe(hash);
   });
 
-  it("draws a message normally until the moment it is lost", async () => {
+  it('draws a message normally until the moment it is lost', async () => {
     const session = await createTestSession({ network: { loss: 0.3 } });
     session.seekUs(2_000_000);
     const lost = Array.from({ length: session.trace.sends }, (_, i) =>
@@ -81,7 +87,7 @@ describe('buildScene', () => {
     }
   });
 
-  it("stops messages at a partition and drops them there when they are due", async () => {
+  it('stops messages at a partition and drops them there when they are due', async () => {
     const session = await createTestSession({
       commands: [{ atMs: 600, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
     });
@@ -104,7 +110,9 @@ describe('buildScene', () => {
   });
 
   it("drops a message to a crashed node at the node's rim", async () => {
-    const session = await createTestSession({ commands: [{ atMs: 700, do: 'crash', node: 'leader' }] });
+    const session = await createTestSession({
+      commands: [{ atMs: 700, do: 'crash', node: 'leader' }],
+    });
     session.seekUs(1_200_000);
     const ended = Array.from({ length: session.trace.sends }, (_, i) => session.trace.sent(i)).find(
       (sent) => sent.fate === 'crashed',
@@ -124,14 +132,14 @@ describe('buildScene', () => {
     });
   });
 
-  it("draws steady-state heartbeats as ticks and counts them", async () => {
+  it('draws steady-state heartbeats as ticks and counts them', async () => {
     const session = await createTestSession();
     session.seekUs(1_000_000);
     const leader = session.world.leaderships[0]!;
     expect(leader).toBeDefined();
-    const heartbeat = Array.from({ length: session.trace.sends }, (_, i) => session.trace.sent(i)).find(
-      (sent) => sent.from === leader.node && sent.sentUs > leader.sinceUs + 60_000,
-    )!;
+    const heartbeat = Array.from({ length: session.trace.sends }, (_, i) =>
+      session.trace.sent(i),
+    ).find((sent) => sent.from === leader.node && sent.sentUs > leader.sinceUs + 60_000)!;
     session.seekUs(heartbeat.sentUs + 1000);
     const focus = buildScene(session, createTestViewOptions(), cache);
     expect(focus.counts).toEqual({ shown: 0, quiet: 4, ticks: 4 });
@@ -142,7 +150,7 @@ describe('buildScene', () => {
     expect(all.messages.every((mark) => mark.form === 'pill')).toBe(true);
   });
 
-  it("fills the vote ring and replaces it with the crown on election", async () => {
+  it('fills the vote ring and replaces it with the crown on election', async () => {
     const session = await createTestSession();
     const voteCounts: number[] = [];
     while (session.world.leaderships.length === 0) {
@@ -157,12 +165,14 @@ describe('buildScene', () => {
     }
     expect(voteCounts[0]).toBe(1);
     expect(Math.max(...voteCounts)).toBe(2);
-    const seated = buildScene(session, createTestViewOptions(), cache).nodes.filter((node) => node.seated);
+    const seated = buildScene(session, createTestViewOptions(), cache).nodes.filter(
+      (node) => node.seated,
+    );
     expect(seated).toHaveLength(1);
     expect(seated[0]).toMatchObject({ glyph: 'crown', ring: null });
   });
 
-  it("marks the next countdown to expire while there is no leader", async () => {
+  it('marks the next countdown to expire while there is no leader', async () => {
     const session = await createTestSession();
     session.seekUs(50_000);
     const scene = buildScene(session, createTestViewOptions(), cache);
@@ -182,7 +192,7 @@ describe('buildScene', () => {
     [15, 'initials', false],
     [16, 'dots', false],
     [25, 'dots', false],
-  ] as const)("uses the expected detail level for %i nodes", async (nodes, detail, idle) => {
+  ] as const)('uses the expected detail level for %i nodes', async (nodes, detail, idle) => {
     const session = await createTestSession({ nodes });
     session.seekUs(1_000_000);
     const scene = buildScene(session, createTestViewOptions({ selected: 'n2' }), cache);

@@ -34,7 +34,12 @@ import type {
   ConnectionMark,
   StageZoom,
 } from './types';
-import { getLabelLayoutForZoomStep, getLabelAreaForZoomStep, getZoomStep, applyZoomToLayout } from './stageZoom';
+import {
+  getLabelLayoutForZoomStep,
+  getLabelAreaForZoomStep,
+  getZoomStep,
+  applyZoomToLayout,
+} from './stageZoom';
 
 /** A node layout, with the inputs that it was computed from. */
 interface CachedLayout {
@@ -95,7 +100,11 @@ function getCachedLayout(run: RunView, view: SceneViewOptions, cache: SceneCache
  * Returns the node layout at the playhead without animation. A layout transition moves the nodes
  * toward these positions.
  */
-export function getTargetNodeLayout(run: RunView, view: SceneViewOptions, cache: SceneCache): NodeLayout {
+export function getTargetNodeLayout(
+  run: RunView,
+  view: SceneViewOptions,
+  cache: SceneCache,
+): NodeLayout {
   return applyZoom(getCachedLayout(run, view, cache), view, cache);
 }
 
@@ -132,7 +141,11 @@ function getLabelPlacements(
  * Returns a predicate for the node pairs that normally communicate. Only their links are drawn
  * while idle.
  */
-function createIdleLinkFilter({ layout, main, places }: ClusterTopology): (a: NodeId, b: NodeId) => boolean {
+function createIdleLinkFilter({
+  layout,
+  main,
+  places,
+}: ClusterTopology): (a: NodeId, b: NodeId) => boolean {
   if (layout === 'tiers') {
     return (a, b) => places.get(a) === 'service' && places.get(b) === 'service';
   }
@@ -240,7 +253,10 @@ const TINT_MARGIN_PX = 6;
  * Returns the partition group that holds a majority of the service's nodes, or null if there is no
  * service or no such group.
  */
-function findServiceMajorityGroup({ places }: ClusterTopology, { groupOf }: NodeLayout): number | null {
+function findServiceMajorityGroup(
+  { places }: ClusterTopology,
+  { groupOf }: NodeLayout,
+): number | null {
   const service = [...places].flatMap(([id, place]) => (place === 'service' ? [id] : []));
   const groups = service.map((id) => groupOf.get(id));
   const most = groups.find((one) => 2 * groups.filter((g) => g === one).length > service.length);
@@ -285,13 +301,21 @@ export function buildScene(
   const places = getLabelPlacements(layout, large, small, view);
   const paths = getMessagePaths(plan, positions, cache);
   const messageDetail = plan.crowded && view.present !== true ? 'initials' : plan.detail;
-  const { marks, counts } = buildMessageMarks(run, view, messageDetail, paths, places, cache.messages);
+  const { marks, counts } = buildMessageMarks(
+    run,
+    view,
+    messageDetail,
+    paths,
+    places,
+    cache.messages,
+  );
   const ties: ConnectionMark[] = [];
   const nodeMarks: NodeMark[] = [];
   for (const node of nodes) {
     const decorations: readonly Decoration[] = getNodeDecorations(at, node);
-    const point = positions.get(node.id) ?? plan.centre;
-    if (decorations.length > 0) addConnectionMarks(ties, run.world, node.id, decorations, positions, plan);
+    const point = positions.get(node.id) ?? plan.center;
+    if (decorations.length > 0)
+      addConnectionMarks(ties, run.world, node.id, decorations, positions, plan);
     nodeMarks.push(buildNodeMark(at, node, decorations, point, plan, places.get(node.id), view));
   }
   return {
@@ -303,7 +327,10 @@ export function buildScene(
     tear: plan.tear,
     grounds: buildGroupTints(topology, plan, positions),
     links: getLinkMarks(run, topology, plan, positions, view.pickedLink, cache),
-    ring: topology.layout === 'ring' ? buildRingEdges(at.face, run.world, topology, positions, plan) : NO_RING_EDGES,
+    ring:
+      topology.layout === 'ring'
+        ? buildRingEdges(at.face, run.world, topology, positions, plan)
+        : NO_RING_EDGES,
     ties,
     nodes: nodeMarks,
     messages: marks,

@@ -49,7 +49,11 @@ export function getClusterTopology(run: RunView): ClusterTopology {
 }
 
 /** Returns the layouts to try, best first: labels beside the circle, or above and below it. */
-function getCandidateLayouts(topology: ClusterTopology, stage: StageLayoutOptions, label: NodeLabelSize): readonly NodeLayout[] {
+function getCandidateLayouts(
+  topology: ClusterTopology,
+  stage: StageLayoutOptions,
+  label: NodeLabelSize,
+): readonly NodeLayout[] {
   const width = stage.width - stage.reserveRight;
   const hasFullLabels = getDetailLevel(topology.ids.length) === 'words';
   const plan = (beside: boolean): NodeLayout => computeNodeLayout(topology, stage, label, beside);
@@ -70,7 +74,10 @@ export function chooseNodeLayout(topology: ClusterTopology, stage: StageLayoutOp
   const width = Math.max(1, stage.width - stage.reserveRight);
   const minRadius = MIN_CIRCLE_RADIUS_RATIO * Math.min(width, stage.height);
   // In a large cluster only a few nodes get a full label at a time, so testing a sample is enough.
-  const sampledIds = detail === 'dots' ? topology.ids.filter((_, at) => at % LABEL_SAMPLE_INTERVAL === 0) : topology.ids;
+  const sampledIds =
+    detail === 'dots'
+      ? topology.ids.filter((_, at) => at % LABEL_SAMPLE_INTERVAL === 0)
+      : topology.ids;
   let best: NodeLayout | null = null;
   let bestPenalty = Infinity;
   for (const label of getCandidateLabelSizes(detail, width, topology.ids.length)) {
@@ -78,7 +85,10 @@ export function chooseNodeLayout(topology: ClusterTopology, stage: StageLayoutOp
       const places = placeNodeLabels(plan, sampledIds, width, stage.height);
       const conflicts = countLabelConflicts(plan, places, sampledIds, width, stage.height);
       const tight = plan.table.radius > 0 && plan.table.radius < minRadius;
-      const cramped = tight || (sampledIds === topology.ids && plan.nodeRadius < MIN_COMFORTABLE_NODE_RADIUS) ? 0.5 : 0;
+      const cramped =
+        tight || (sampledIds === topology.ids && plan.nodeRadius < MIN_COMFORTABLE_NODE_RADIUS)
+          ? 0.5
+          : 0;
       if (conflicts + cramped < bestPenalty) {
         best = plan;
         bestPenalty = conflicts + cramped;

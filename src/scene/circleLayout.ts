@@ -31,7 +31,11 @@ export function getNodeClearance(nodeRadius: number): number {
   return nodeRadius + Math.max(4, nodeRadius * 0.36);
 }
 
-export function getNodeRadiusForSpacing(spacing: number, detail: DetailLevel, limit = NODE_RADIUS_LARGE): number {
+export function getNodeRadiusForSpacing(
+  spacing: number,
+  detail: DetailLevel,
+  limit = NODE_RADIUS_LARGE,
+): number {
   const wanted = spacing * NODE_RADIUS_RATIO;
   if (detail === 'dots') return Math.max(NODE_RADIUS_MIN, Math.min(wanted * 1.1, DOT_RADIUS_MAX));
   return Math.max(NODE_RADIUS_MIN, Math.min(wanted, limit, NODE_RADIUS_LARGE));
@@ -72,7 +76,10 @@ function sortAlongCircle(members: readonly number[], count: number): readonly nu
 }
 
 /** True if each group occupies one unbroken arc of a ring of `count` nodes. */
-export function areGroupsContiguous(groups: readonly (readonly number[])[], count: number): boolean {
+export function areGroupsContiguous(
+  groups: readonly (readonly number[])[],
+  count: number,
+): boolean {
   return groups.every((members) => {
     const ends = members.filter((index) => !members.includes((index + 1) % count));
     return ends.length === 1;
@@ -91,10 +98,15 @@ export function computePartitionedAngles(
     .map((members) => sortAlongCircle(members, count))
     .map((members) => ({
       members,
-      middle: normalizeAngle(getMeanAngle(members.map((index) => getDefaultNodeAngle(index, count))) + 0.25 * TAU),
+      middle: normalizeAngle(
+        getMeanAngle(members.map((index) => getDefaultNodeAngle(index, count))) + 0.25 * TAU,
+      ),
     }))
     .sort((a, b) => a.middle - b.middle || (a.members[0] ?? 0) - (b.members[0] ?? 0));
-  const share = count >= MIN_NODES_FOR_COMPACT_LAYOUT && count <= MAX_NODES_FOR_FULL_LABELS ? COMPACT_GAP_TURN_FRACTION : GAP_TURN_FRACTION;
+  const share =
+    count >= MIN_NODES_FOR_COMPACT_LAYOUT && count <= MAX_NODES_FOR_FULL_LABELS
+      ? COMPACT_GAP_TURN_FRACTION
+      : GAP_TURN_FRACTION;
   const extra = Math.min(MAX_GAP_ANGLE, (share * TAU) / groups.length);
   const step = (TAU - groups.length * extra) / count;
   const angles = new Array<number>(count).fill(0);
@@ -108,7 +120,9 @@ export function computePartitionedAngles(
     gaps.push(at - step + (step + extra) / 2);
     at += extra;
   }
-  const shift = getMeanAngle(angles.map((angle, index) => getDefaultNodeAngle(index, count) - angle));
+  const shift = getMeanAngle(
+    angles.map((angle, index) => getDefaultNodeAngle(index, count) - angle),
+  );
   return { angles: angles.map((angle) => angle + shift), gaps: gaps.map((gap) => gap + shift) };
 }
 
@@ -187,18 +201,18 @@ export function getCircleNodeSpacing(circle: CircleLayout, count: number): numbe
  * center for more.
  */
 export function buildPartitionGapMark(
-  centre: Point,
+  center: Point,
   radius: number,
   gaps: readonly number[],
   nodeRadius: number,
   aspectRatio = 1,
 ): PartitionGapMark {
   const rim = radius + nodeRadius * 0.9;
-  const ends = gaps.map((gap) => getPointOnEllipse(centre, rim, gap, aspectRatio));
+  const ends = gaps.map((gap) => getPointOnEllipse(center, rim, gap, aspectRatio));
   const width = Math.max(16, Math.min(MAX_PARTITION_GAP_WIDTH, radius * 0.15));
   const [a, b] = ends;
   if (ends.length === 2 && a !== undefined && b !== undefined) {
-    return { lines: [[a, b]], centre: null, width };
+    return { lines: [[a, b]], center: null, width };
   }
-  return { lines: ends.map((end) => [centre, end] as const), centre, width };
+  return { lines: ends.map((end) => [center, end] as const), center, width };
 }

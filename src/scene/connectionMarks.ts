@@ -38,7 +38,15 @@ export function addConnectionMarks(
     const aside = decoration.kind === 'tie' ? 0 : Math.min(MAX_BEND, length * BEND_RATIO) / length;
     const bend = { x: (start.x + end.x) / 2 - dy * aside, y: (start.y + end.y) / 2 + dx * aside };
     const word = decoration.label ?? '';
-    connections.push({ kind: decoration.kind, from: node, to: decoration.to, start, bend, end, word });
+    connections.push({
+      kind: decoration.kind,
+      from: node,
+      to: decoration.to,
+      start,
+      bend,
+      end,
+      word,
+    });
   }
 }
 

@@ -38,7 +38,7 @@ const CONFLICTING_LEADER_CASES = [
   ['consul', 'drift', 4300],
 ] as const;
 
-describe("two nodes that believe they lead", () => {
+describe('two nodes that believe they lead', () => {
   it.each(CONFLICTING_LEADER_CASES)(
     "%s, %s: fills the real leader's crown and strikes through the stale leader's token",
     async (...at) => {
@@ -58,7 +58,7 @@ describe("two nodes that believe they lead", () => {
     },
   );
 
-  it("chubby: shows the lock holder without a crown, and its token as revoked once the lock moves", async () => {
+  it('chubby: shows the lock holder without a crown, and its token as revoked once the lock moves', async () => {
     const session = await loadPresetSession('chubby', 'cut-off');
     const before = buildSceneAt(session, 1900).nodes.find(({ id }) => id === 'c1');
     expect([before?.glyph, before?.plate?.spent]).toEqual(['keeps', false]);
@@ -72,8 +72,8 @@ describe("two nodes that believe they lead", () => {
   });
 });
 
-describe("node labels", () => {
-  it.each(algorithmRegistry)("fit the badge and flag for $id", async ({ id }) => {
+describe('node labels', () => {
+  it.each(algorithmRegistry)('fit the badge and flag for $id', async ({ id }) => {
     const session = await loadPresetSession(id);
     for (const ms of [500, 1500, 3000]) {
       for (const node of buildSceneAt(session, ms).nodes) {

@@ -38,7 +38,8 @@ function measureInFontUnits(text: string, bold: boolean): number {
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);
     // The font's tabular digits all have the same width.
-    width += code >= 48 && code <= 57 ? DIGIT_WIDTH : (table[code - FIRST_CHAR_CODE] ?? FALLBACK_WIDTH);
+    width +=
+      code >= 48 && code <= 57 ? DIGIT_WIDTH : (table[code - FIRST_CHAR_CODE] ?? FALLBACK_WIDTH);
   }
   if (widthCache.size > 2000) widthCache.clear();
   widthCache.set(key, width);

@@ -22,8 +22,16 @@ export function trimSegment(a: Point, b: Point, trim: number): readonly [Point, 
 }
 
 /** Returns a point on a circle that is stretched horizontally by `aspectRatio`. */
-export function getPointOnEllipse(center: Point, radius: number, angle: number, aspectRatio = 1): Point {
-  return { x: center.x + radius * aspectRatio * Math.cos(angle), y: center.y + radius * Math.sin(angle) };
+export function getPointOnEllipse(
+  center: Point,
+  radius: number,
+  angle: number,
+  aspectRatio = 1,
+): Point {
+  return {
+    x: center.x + radius * aspectRatio * Math.cos(angle),
+    y: center.y + radius * Math.sin(angle),
+  };
 }
 
 /** Normalizes an angle to [0, 2 pi). */

@@ -1,7 +1,13 @@
 /** Tests hit testing of nodes and messages, and the clamping of dragged nodes. */
 import { describe, expect, it } from 'vitest';
 import { buildScene } from './buildScene';
-import { NODE_HIT_RADIUS, getExclusiveHitRadius, findMessageAtPoint, findNodeAtPoint, isPointOnNode } from './hitTest';
+import {
+  NODE_HIT_RADIUS,
+  getExclusiveHitRadius,
+  findMessageAtPoint,
+  findNodeAtPoint,
+  isPointOnNode,
+} from './hitTest';
 import { toRelativeStagePosition } from './nodeLayout';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
@@ -11,8 +17,8 @@ async function buildTestScene(nodes = 5, us = 1_010_000) {
   return buildScene(session, createTestViewOptions({ messages: 'all' }));
 }
 
-describe("findNodeAtPoint", () => {
-  it("finds the nearest node within 44 px", async () => {
+describe('findNodeAtPoint', () => {
+  it('finds the nearest node within 44 px', async () => {
     const picture = await buildTestScene();
     const [a] = picture.nodes;
     expect(findNodeAtPoint(picture, { x: a!.x + 40, y: a!.y })).toBe('n1');
@@ -20,7 +26,7 @@ describe("findNodeAtPoint", () => {
     expect(isPointOnNode(picture, { x: a!.x, y: a!.y + a!.radius })).toBe(true);
   });
 
-  it("hits anywhere on a disc that is larger than the hit radius", async () => {
+  it('hits anywhere on a disc that is larger than the hit radius', async () => {
     const picture = await buildTestScene();
     const [a, ...rest] = picture.nodes;
     const large = { ...picture, nodes: [{ ...a!, radius: 60 }, ...rest] };
@@ -28,7 +34,7 @@ describe("findNodeAtPoint", () => {
     expect(findNodeAtPoint(large, { x: a!.x + 65, y: a!.y })).toBeNull();
   });
 
-  it("gives every node its own hit area in a dense cluster", async () => {
+  it('gives every node its own hit area in a dense cluster', async () => {
     const picture = await buildTestScene(25);
     for (const node of picture.nodes) {
       expect(findNodeAtPoint(picture, node)).toBe(node.id);
@@ -43,9 +49,11 @@ describe("findNodeAtPoint", () => {
   });
 });
 
-describe("findMessageAtPoint", () => {
-  it("finds a pill at its center", async () => {
-    const session = await createTestSession({ commands: [{ atMs: 1000, do: 'crash', node: 'leader' }] });
+describe('findMessageAtPoint', () => {
+  it('finds a pill at its center', async () => {
+    const session = await createTestSession({
+      commands: [{ atMs: 1000, do: 'crash', node: 'leader' }],
+    });
     session.seekUs(1_000_000);
     while (session.flights().filter((one) => one.message.type === 'RequestVote').length < 3) {
       session.stepForward();
@@ -59,7 +67,7 @@ describe("findMessageAtPoint", () => {
   });
 });
 
-describe("toRelativeStagePosition", () => {
+describe('toRelativeStagePosition', () => {
   it('keeps a dragged node on the stage', () => {
     const stage = { width: 1280, height: 500, reserveRight: 360 };
     expect(toRelativeStagePosition({ x: 460, y: 250 }, stage, 48)).toEqual([0.5, 0.5]);

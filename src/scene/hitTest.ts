@@ -24,7 +24,10 @@ export function findNodeAtPoint(scene: Scene, point: Point): NodeId | null {
   let minDistance = Infinity;
   for (const node of scene.nodes) {
     const pointerDistance = distance(node, point);
-    if (pointerDistance < minDistance && pointerDistance <= Math.max(NODE_HIT_RADIUS, node.radius + 4)) {
+    if (
+      pointerDistance < minDistance &&
+      pointerDistance <= Math.max(NODE_HIT_RADIUS, node.radius + 4)
+    ) {
       minDistance = pointerDistance;
       best = node.id;
     }

@@ -17,10 +17,19 @@ function createTopology(count: number, layout: ClusterTopology['layout']): Clust
 }
 
 /** Returns the nodes whose label is closer to another node than to themselves. */
-function findMisplacedLabels(topology: ClusterTopology, named: readonly NodeId[]): readonly NodeId[] {
+function findMisplacedLabels(
+  topology: ClusterTopology,
+  named: readonly NodeId[],
+): readonly NodeId[] {
   const plan = chooseNodeLayout(topology, STAGE);
   const small = topology.ids.filter((id) => !named.includes(id));
-  const places = placeNodeLabels(plan, named, STAGE.width - STAGE.reserveRight, STAGE.height, small);
+  const places = placeNodeLabels(
+    plan,
+    named,
+    STAGE.width - STAGE.reserveRight,
+    STAGE.height,
+    small,
+  );
   return [...places].flatMap(([id, { dx, dy, w, h }]) => {
     const own = plan.positions.get(id)!;
     const box = { x: own.x + dx, y: own.y + dy, w, h };
@@ -37,13 +46,19 @@ describe.each([
   [25, 'circle'],
   [16, 'tiers'],
   [25, 'tiers'],
-] as const)("%i nodes in the %s layout", (count, layout) => {
+] as const)('%i nodes in the %s layout', (count, layout) => {
   const topology = createTopology(count, layout);
 
-  it.each([1, 2, 3, 5])("keeps every label closest to its own node when %i neighbors have full labels", (labelCount) => {
-    for (let from = 0; from < count; from += 1) {
-      const named = Array.from({ length: labelCount }, (_, at) => `n${((from + at) % count) + 1}`);
-      expect(findMisplacedLabels(topology, named), named.join(' ')).toEqual([]);
-    }
-  });
+  it.each([1, 2, 3, 5])(
+    'keeps every label closest to its own node when %i neighbors have full labels',
+    (labelCount) => {
+      for (let from = 0; from < count; from += 1) {
+        const named = Array.from(
+          { length: labelCount },
+          (_, at) => `n${((from + at) % count) + 1}`,
+        );
+        expect(findMisplacedLabels(topology, named), named.join(' ')).toEqual([]);
+      }
+    },
+  );
 });

@@ -7,7 +7,14 @@ import type { NodeId } from '../engine/protocol';
 import type { NodeLabelFormat, NodeLabelSize } from './labelSizes';
 import { SMALL_LABEL_SIZE } from './labelSizes';
 import { SMALL_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
-import { TAU, distanceToBox, isBoxWithinBounds, getPointOnEllipse, getOverlapArea, doesSegmentIntersectBox } from './geometry';
+import {
+  TAU,
+  distanceToBox,
+  isBoxWithinBounds,
+  getPointOnEllipse,
+  getOverlapArea,
+  doesSegmentIntersectBox,
+} from './geometry';
 import type { NodeLayout } from './nodeLayout';
 import type { Box, NodeLabelMark, Point } from './types';
 
@@ -47,7 +54,12 @@ const WRONG_NODE_COST = 500;
 const RING_RADIUS_FACTOR = 1.25;
 
 /** Lists possible label positions around a node, `gap` px from its center. */
-function getCandidatePlacements(form: NodeLabelFormat, w: number, h: number, gap: number): readonly Candidate[] {
+function getCandidatePlacements(
+  form: NodeLabelFormat,
+  w: number,
+  h: number,
+  gap: number,
+): readonly Candidate[] {
   const nearX = gap * 0.86;
   const nearY = gap * 0.52;
   const right = { align: 'start', dx: gap } as const;
@@ -126,7 +138,10 @@ const MESSAGE_AREA_RATIO = 0.8;
 /** True if a box's center lies in the inner area where messages travel. */
 function isInMessageArea({ table, positions }: NodeLayout, { x, y, w, h }: Box): boolean {
   if (positions.size < 3) return false;
-  return Math.hypot((x + w / 2 - table.x) / table.wide, y + h / 2 - table.y) < table.radius * MESSAGE_AREA_RATIO;
+  return (
+    Math.hypot((x + w / 2 - table.x) / table.wide, y + h / 2 - table.y) <
+    table.radius * MESSAGE_AREA_RATIO
+  );
 }
 
 /**
@@ -164,7 +179,8 @@ function computePlacementCost(
     w: box.w + 2 * PARTITION_MARGIN,
     h: box.h + 2 * PARTITION_MARGIN,
   };
-  for (const [a, b] of context.plan.tear?.lines ?? []) if (doesSegmentIntersectBox(a, b, wide)) sum += 1500;
+  for (const [a, b] of context.plan.tear?.lines ?? [])
+    if (doesSegmentIntersectBox(a, b, wide)) sum += 1500;
   for (const point of context.rim) if (containsPoint(box, point)) sum += RIM_COST;
   if (context.plan.detail === 'dots' && isInMessageArea(context.plan, box)) sum += 400;
   const out = context.plan.outward.get(id) ?? { x: 0, y: 1 };
@@ -273,7 +289,8 @@ export function placeNodeLabels(
   }
   const near = getCandidatePlacements(form, w, h, plan.clearance + LABEL_GAP);
   const beyond = plan.clearance + LABEL_GAP + SMALL_LABEL_SIZE.h;
-  const choices = plan.detail === 'dots' ? [...near, ...getCandidatePlacements(form, w, h, beyond)] : near;
+  const choices =
+    plan.detail === 'dots' ? [...near, ...getCandidatePlacements(form, w, h, beyond)] : near;
   for (let round = 0; round < 2; round++) {
     for (const id of named) {
       const node = plan.positions.get(id);

@@ -48,17 +48,32 @@ export function getDetailLevel(count: number): DetailLevel {
 }
 
 /** Returns the label sizes to try, largest first. */
-export function getCandidateLabelSizes(detail: DetailLevel, width: number, count: number): readonly NodeLabelSize[] {
+export function getCandidateLabelSizes(
+  detail: DetailLevel,
+  width: number,
+  count: number,
+): readonly NodeLabelSize[] {
   const narrow = width < NARROW_STAGE_WIDTH_PX;
   switch (detail) {
     case 'words':
-      if (!narrow) return [LABEL_SIZE_BY_DETAIL.words, NARROW_LABEL_SIZE, COMPACT_LABEL_SIZE, NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE];
+      if (!narrow)
+        return [
+          LABEL_SIZE_BY_DETAIL.words,
+          NARROW_LABEL_SIZE,
+          COMPACT_LABEL_SIZE,
+          NAME_ONLY_LABEL_SIZE,
+          SMALL_LABEL_SIZE,
+        ];
       return count >= MIN_NODES_FOR_COMPACT_LAYOUT
         ? [COMPACT_LABEL_SIZE, NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE]
         : [NARROW_LABEL_SIZE, COMPACT_LABEL_SIZE, NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE];
     case 'initials':
-      return narrow ? [NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE] : [LABEL_SIZE_BY_DETAIL.initials, NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE];
+      return narrow
+        ? [NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE]
+        : [LABEL_SIZE_BY_DETAIL.initials, NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE];
     case 'dots':
-      return narrow ? [NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE] : [LABEL_SIZE_BY_DETAIL.dots, NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE];
+      return narrow
+        ? [NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE]
+        : [LABEL_SIZE_BY_DETAIL.dots, NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE];
   }
 }

@@ -19,8 +19,8 @@ const STAGES = [
 ] as const;
 const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 15, 16, 25];
 
-describe.each(STAGES)("$name stage", ({ name: _name, ...stage }) => {
-  it.each(COUNTS)("lays out %i nodes without layout problems", async (nodes) => {
+describe.each(STAGES)('$name stage', ({ name: _name, ...stage }) => {
+  it.each(COUNTS)('lays out %i nodes without layout problems', async (nodes) => {
     const session = await createTestSession({ nodes });
     session.seekUs(900_000);
     const scene = buildScene(session, createTestViewOptions({ ...stage, selected: 'n1' }));
@@ -35,8 +35,11 @@ describe.each(STAGES)("$name stage", ({ name: _name, ...stage }) => {
     [9, [['n4', 'n5', 'n6', 'n7'], ['rest']]],
     [12, [['n1', 'n2', 'n3', 'n4', 'n5'], ['rest']]],
     [25, [['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8'], ['rest']]],
-  ] as const)("lays out %i partitioned nodes without layout problems", async (nodes, groups) => {
-    const session = await createTestSession({ nodes, commands: [{ atMs: 500, do: 'partition', groups }] });
+  ] as const)('lays out %i partitioned nodes without layout problems', async (nodes, groups) => {
+    const session = await createTestSession({
+      nodes,
+      commands: [{ atMs: 500, do: 'partition', groups }],
+    });
     session.seekUs(900_000);
     const scene = buildScene(session, createTestViewOptions(stage));
     expect(scene.tear).not.toBeNull();
@@ -44,12 +47,12 @@ describe.each(STAGES)("$name stage", ({ name: _name, ...stage }) => {
   });
 });
 
-describe("message pills", () => {
+describe('message pills', () => {
   it.each([
     ['raft', 5],
     ['raft', 9],
     ['bully', 5],
-  ] as const)("cover no node name in a %s election with %i nodes", async (algorithm, nodes) => {
+  ] as const)('cover no node name in a %s election with %i nodes', async (algorithm, nodes) => {
     const session = await createTestSession({
       algorithm,
       nodes,
@@ -71,8 +74,8 @@ describe("message pills", () => {
   });
 });
 
-describe("partitioned network", () => {
-  it("has a gap between two nodes exactly when they are in different groups", async () => {
+describe('partitioned network', () => {
+  it('has a gap between two nodes exactly when they are in different groups', async () => {
     const session = await createTestSession({
       nodes: 9,
       commands: [
@@ -87,13 +90,15 @@ describe("partitioned network", () => {
     for (const a of scene.nodes) {
       for (const b of scene.nodes) {
         if (a.id >= b.id) continue;
-        const crosses = scene.tear!.lines.some(([p, q]) => findSegmentIntersection(a, b, p, q) !== null);
+        const crosses = scene.tear!.lines.some(
+          ([p, q]) => findSegmentIntersection(a, b, p, q) !== null,
+        );
         expect(crosses).toBe(groupOf.get(a.id) !== groupOf.get(b.id));
       }
     }
   });
 
-  it("keeps manual positions and tints the groups instead", async () => {
+  it('keeps manual positions and tints the groups instead', async () => {
     const session = await createTestSession({
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
     });
@@ -106,7 +111,7 @@ describe("partitioned network", () => {
     expect([n3.x, n3.y]).toEqual([0.3 * 920, 0.6 * 530]);
   });
 
-  it("interpolates node positions during a layout transition", async () => {
+  it('interpolates node positions during a layout transition', async () => {
     const session = await createTestSession({
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n3'], ['rest']] }],
     });
@@ -128,13 +133,13 @@ describe("partitioned network", () => {
     expect(end.nodes).toEqual(there.nodes);
   });
 
-  it("breaks a link at its midpoint if no partition gap crosses it", () => {
+  it('breaks a link at its midpoint if no partition gap crosses it', () => {
     expect(findFirstGapCrossing(null, { x: 0, y: 0 }, { x: 9, y: 9 })).toBe(0.5);
   });
 });
 
-describe("single cut link", () => {
-  it("shows which direction still works", async () => {
+describe('single cut link', () => {
+  it('shows which direction still works', async () => {
     const session = await createTestSession({
       commands: [{ atMs: 10, do: 'cut', from: 'n1', to: 'n3', oneWay: true }],
     });

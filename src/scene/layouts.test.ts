@@ -39,14 +39,20 @@ function withLayout(run: RunView, layout: Presentation['layout']): RunView {
       overrideProperties(world, {
         node: () => (id) => {
           const node = world.node(id);
-          return overrideProperties(node, { kind: () => (node.index < replicas ? 'store' : 'client') });
+          return overrideProperties(node, {
+            kind: () => (node.index < replicas ? 'store' : 'client'),
+          });
         },
       }),
   });
 }
 
 /** Ignores small hit areas when the stage is too cramped for any layout to avoid them. */
-function ignoreUnavoidable(scene: Scene, found: readonly string[], isCramped: boolean): readonly string[] {
+function ignoreUnavoidable(
+  scene: Scene,
+  found: readonly string[],
+  isCramped: boolean,
+): readonly string[] {
   return isCramped ? found.filter((fault) => !fault.endsWith('is hard to hit')) : found;
 }
 
@@ -61,16 +67,24 @@ function findTouchingNodes(scene: Scene): readonly string[] {
   return found;
 }
 
-describe.each(STAGES)("%s stage", (_, width, height, reserveRight) => {
-  describe.each(LAYOUTS)("%s layout", (layout) => {
-    it.each(COUNTS)("lays out %i nodes without layout problems", async (nodes) => {
+describe.each(STAGES)('%s stage', (_, width, height, reserveRight) => {
+  describe.each(LAYOUTS)('%s layout', (layout) => {
+    it.each(COUNTS)('lays out %i nodes without layout problems', async (nodes) => {
       const session = await createTestSession({ nodes });
       session.seekUs(nodes > 25 ? 20_000 : 420_000);
       const run = withLayout(session, layout);
-      const view = createTestViewOptions({ width, height, reserveRight, selected: 'n1', named: [`n${nodes}`] });
+      const view = createTestViewOptions({
+        width,
+        height,
+        reserveRight,
+        selected: 'n1',
+        named: [`n${nodes}`],
+      });
       const scene = buildScene(run, view);
       const isCramped = nodes > 15 && (width < 600 || height < 300);
-      expect(ignoreUnavoidable(scene, findLayoutProblems(scene, width - reserveRight), isCramped)).toEqual([]);
+      expect(
+        ignoreUnavoidable(scene, findLayoutProblems(scene, width - reserveRight), isCramped),
+      ).toEqual([]);
       expect(findTouchingNodes(scene)).toEqual([]);
       const named = scene.nodes.filter((node) => node.label !== null);
       if (nodes <= 15) expect(named).toHaveLength(nodes);
@@ -85,7 +99,7 @@ describe.each(STAGES)("%s stage", (_, width, height, reserveRight) => {
     });
   });
 
-  it("labels as many of 25 nodes as the stage allows", async () => {
+  it('labels as many of 25 nodes as the stage allows', async () => {
     const session = await createTestSession({ nodes: 25 });
     session.seekUs(0);
     const scene = buildScene(session, createTestViewOptions({ width, height, reserveRight }));
@@ -94,31 +108,37 @@ describe.each(STAGES)("%s stage", (_, width, height, reserveRight) => {
   });
 });
 
-describe("grid layout", () => {
-  it("replaces the circle when the nodes do not fit on it", async () => {
+describe('grid layout', () => {
+  it('replaces the circle when the nodes do not fit on it', async () => {
     const session = await createTestSession({ nodes: 50 });
     session.seekUs(0);
-    const phone = buildScene(session, createTestViewOptions({ width: 390, height: 390, reserveRight: 0 }));
+    const phone = buildScene(
+      session,
+      createTestViewOptions({ width: 390, height: 390, reserveRight: 0 }),
+    );
     expect(phone.table.radius).toBe(0);
     expect(new Set(phone.nodes.map((node) => Math.round(node.y))).size).toBeLessThan(10);
     const desktop = buildScene(session, createTestViewOptions());
     expect(desktop.table.radius).toBeGreaterThan(150);
   });
 
-  it("tints partition groups instead of moving nodes", async () => {
+  it('tints partition groups instead of moving nodes', async () => {
     const session = await createTestSession({
       nodes: 50,
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n2', 'n3'], ['rest']] }],
     });
     session.seekUs(20_000);
-    const scene = buildScene(session, createTestViewOptions({ width: 390, height: 390, reserveRight: 0 }));
+    const scene = buildScene(
+      session,
+      createTestViewOptions({ width: 390, height: 390, reserveRight: 0 }),
+    );
     expect(scene.tear).toBeNull();
     expect(new Set(scene.grounds.map((ground) => ground.group)).size).toBe(2);
   });
 });
 
-describe("labels in a large cluster", () => {
-  it("are full-size for nodes in the caption and small for the others", async () => {
+describe('labels in a large cluster', () => {
+  it('are full-size for nodes in the caption and small for the others', async () => {
     const session = await createTestSession({ nodes: 25 });
     session.seekUs(0);
     const scene = buildScene(session, createTestViewOptions({ named: ['n21'] }));

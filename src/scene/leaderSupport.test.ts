@@ -20,7 +20,9 @@ function getCrownedNodes(scene: Scene): readonly NodeMark[] {
 }
 
 const describeLeaders = (scene: Scene): readonly string[] =>
-  getCrownedNodes(scene).map(({ seated, label }) => `${seated ? 'leads' : 'claims'} ${label?.tally}`);
+  getCrownedNodes(scene).map(
+    ({ seated, label }) => `${seated ? 'leads' : 'claims'} ${label?.tally}`,
+  );
 
 /** Yields the scene after each event in a time range. */
 function* scenesBetween(session: Session, fromUs: number, toUs: number): Generator<Scene> {
@@ -33,48 +35,58 @@ function* scenesBetween(session: Session, fromUs: number, toUs: number): Generat
   }
 }
 
-describe("leader crown", () => {
-  it("shows no tally while all nodes are reachable and agree", async () => {
+describe('leader crown', () => {
+  it('shows no tally while all nodes are reachable and agree', async () => {
     const session = await createTestSession(PARTITIONED);
     session.seekUs(1_199_000);
     expect(describeLeaders(buildScene(session, createTestViewOptions()))).toEqual(['leads ']);
   });
 
-  it("marks a paused leader as superseded once a majority follows another", async () => {
-    const session = await createTestSession({ commands: [{ atMs: 1200, do: 'pause', node: 'leader' }] });
+  it('marks a paused leader as superseded once a majority follows another', async () => {
+    const session = await createTestSession({
+      commands: [{ atMs: 1200, do: 'pause', node: 'leader' }],
+    });
     const supersededAt = (us: number) => {
       session.seekUs(us);
-      return getCrownedNodes(buildScene(session, createTestViewOptions())).filter(({ superseded }) => superseded);
+      return getCrownedNodes(buildScene(session, createTestViewOptions())).filter(
+        ({ superseded }) => superseded,
+      );
     };
     expect(supersededAt(1_250_000)).toEqual([]);
     expect(supersededAt(3_000_000)).toMatchObject([{ paused: true }]);
   });
 
-  it("shows reachable supporters out of the majority needed, except for a newly elected leader", async () => {
+  it('shows reachable supporters out of the majority needed, except for a newly elected leader', async () => {
     const session = await createTestSession(PARTITIONED);
     session.seekUs(1_200_000);
     const partitioned = buildScene(session, createTestViewOptions());
     expect(describeLeaders(partitioned)).toEqual(['claims 2/3']);
     expect(buildLegend(partitioned).legend).toContain('agreed');
-    const seen = new Set([...scenesBetween(session, 1_200_000, 1_600_000)].flatMap(describeLeaders));
+    const seen = new Set(
+      [...scenesBetween(session, 1_200_000, 1_600_000)].flatMap(describeLeaders),
+    );
     expect([...seen].sort((a, b) => (a < b ? -1 : 1))).toEqual(['claims ', 'claims 2/3', 'leads ']);
   });
 
-  it("shows the low support of a leader that was paused during a new election", async () => {
+  it('shows the low support of a leader that was paused during a new election', async () => {
     const pause = { atMs: 1200, do: 'pause', node: 'leader' } as const;
     const session = await createTestSession({ ...PARTITIONED, commands: [pause] });
     const seen = new Set(
-      [...scenesBetween(session, 1_200_000, 2_000_000)].map((scene) => describeLeaders(scene).join(', ')),
+      [...scenesBetween(session, 1_200_000, 2_000_000)].map((scene) =>
+        describeLeaders(scene).join(', '),
+      ),
     );
     expect([...seen].some((line) => /leads 1\/\d/.test(line) && /leads (,|$)/.test(line))).toBe(
       true,
     );
   });
 
-  it("requires all reachable nodes to agree in Bully, and shows split brain", async () => {
+  it('requires all reachable nodes to agree in Bully, and shows split brain', async () => {
     const session = await createTestSession({ ...PARTITIONED, algorithm: 'bully' });
     const seen = new Set(
-      [...scenesBetween(session, 1_200_000, 2_400_000)].map((scene) => describeLeaders(scene).join(', ')),
+      [...scenesBetween(session, 1_200_000, 2_400_000)].map((scene) =>
+        describeLeaders(scene).join(', '),
+      ),
     );
     expect(seen).toContain('claims , leads 2/2');
     expect(seen).toContain('leads 3/3, leads 2/2');
@@ -110,7 +122,7 @@ it("shows a leaderless voter's candidate instead of the unknown-leader flag", as
   expect(voterCount).toBeGreaterThan(3);
 });
 
-it("routes messages around unrelated nodes in a 25-node cluster", async () => {
+it('routes messages around unrelated nodes in a 25-node cluster', async () => {
   const session = await createTestSession({
     nodes: 25,
     seed: '3',

@@ -117,7 +117,8 @@ function collectNode(collector: LegendCollector, node: NodeMark): void {
   else if (node.glyph === 'electing') collector.add('electing', node.roleDoes);
   else if (node.glyph === 'waiting') collector.add('waiting', node.roleDoes);
   else if (node.glyph === 'keeps') collector.add('keeps', node.roleDoes);
-  if (node.kindWord !== '' && node.glyph === 'plain') collector.add(`kind.${node.kind}`, node.kindWord);
+  if (node.kindWord !== '' && node.glyph === 'plain')
+    collector.add(`kind.${node.kind}`, node.kindWord);
   if (node.ring !== null) collectRing(collector, node.ring);
   if (node.plate !== null && isNumberPlateVisible(node, node.radius)) {
     collector.add(node.plate.what, node.plate.word);
@@ -133,7 +134,8 @@ function collectNode(collector: LegendCollector, node: NodeMark): void {
     collector.initials[key] ??= node.label.tally;
   }
   if (node.label.cells !== null) collector.add('cells');
-  for (const chip of node.label.chips) if (chip.what !== 'count') collector.add(chip.what, chip.word);
+  for (const chip of node.label.chips)
+    if (chip.what !== 'count') collector.add(chip.what, chip.word);
   const { flag } = node.label;
   if (flag?.leader === null) collector.add('unknown');
   else if (flag !== null) collector.add(flag.differs ? 'flag' : 'belief');
@@ -161,7 +163,11 @@ export function buildLegend(scene: Scene): LegendContent {
     for (const key of collector.written) if (!collector.bare.has(key)) collector.keys.delete(key);
   }
   // Entries that explain initials come early, because an initial cannot be guessed.
-  const order = new Set([...PRIORITY_LEGEND_KEYS, ...LEGEND_ORDER.filter((key) => collector.letters.has(key)), ...LEGEND_ORDER]);
+  const order = new Set([
+    ...PRIORITY_LEGEND_KEYS,
+    ...LEGEND_ORDER.filter((key) => collector.letters.has(key)),
+    ...LEGEND_ORDER,
+  ]);
   const mixed = [...collector.letters].filter(([key]) => collector.words[key] === '');
   return {
     legend: [...order].filter((key) => collector.keys.has(key)),

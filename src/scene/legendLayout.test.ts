@@ -8,20 +8,20 @@ const formatLayout = (widths: readonly number[]): string =>
     .map(({ index, line }) => `${index}:${line}`)
     .join(' ');
 
-describe("layoutLegendEntries", () => {
-  it("uses the full width of each line when all entries fit", () => {
+describe('layoutLegendEntries', () => {
+  it('uses the full width of each line when all entries fit', () => {
     expect(formatLayout([40, 50, 100])).toBe('0:0 1:0 2:1');
   });
 
-  it("skips an entry that is too wide instead of leaving a line empty", () => {
+  it('skips an entry that is too wide instead of leaving a line empty', () => {
     expect(formatLayout([40, 90, 30, 60, 20])).toBe('0:0 2:0 3:1');
   });
 
-  it("fills the first line with later entries when some are omitted", () => {
+  it('fills the first line with later entries when some are omitted', () => {
     expect(formatLayout([40, 60, 90, 20])).toBe('0:0 1:1 3:0');
   });
 
-  it("always includes the first entry", () => {
+  it('always includes the first entry', () => {
     expect(formatLayout([150, 20])).toBe('0:0 1:1');
   });
 });

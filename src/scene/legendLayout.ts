@@ -22,7 +22,10 @@ export interface LegendEntryPosition {
  * Lays out entries of the given widths in order. If they do not all fit, each takes the first line
  * with enough space, and one that is too wide is skipped in favor of later ones.
  */
-export function layoutLegendEntries(widths: readonly number[], space: LegendSpace): readonly LegendEntryPosition[] {
+export function layoutLegendEntries(
+  widths: readonly number[],
+  space: LegendSpace,
+): readonly LegendEntryPosition[] {
   const all = flowEntries(widths, space, false);
   return all.length === widths.length ? all : flowEntries(widths, space, true);
 }
@@ -37,7 +40,8 @@ function flowEntries(
   for (const [index, entryWidth] of widths.entries()) {
     const first = isOverflowing ? 0 : (positions.at(-1)?.line ?? 0);
     const hasRoom = (x: number, line: number): boolean =>
-      line >= first && x + entryWidth <= (isOverflowing && line === lines - 1 ? width - morePx : width);
+      line >= first &&
+      x + entryWidth <= (isOverflowing && line === lines - 1 ? width - morePx : width);
     const line = index === 0 ? 0 : usedWidths.findIndex(hasRoom);
     const x = usedWidths[line];
     if (x === undefined) continue;

@@ -24,7 +24,8 @@ export function formatLegendEntry(
   translateUi: SceneViewOptions['words'],
   translateAlgorithm: SceneViewOptions['words'],
 ): string {
-  const label = (id: string): string => (Object.hasOwn(presentation.messages, id) ? id : translateAlgorithm(id));
+  const label = (id: string): string =>
+    Object.hasOwn(presentation.messages, id) ? id : translateAlgorithm(id);
   const letters = [...(legendLetters[key] ?? [])].slice(0, MAX_INITIALS_PER_ENTRY);
   if (letters.length > 0) {
     return letters

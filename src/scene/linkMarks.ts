@@ -53,8 +53,8 @@ export function buildLinkMarks(
       // A one-way link starts at the node that can still send.
       const [first, second] = state === 'oneWay' && isBackwardUp ? [b, a] : [a, b];
       const [from, to] = trimSegment(
-        positions.get(first) ?? plan.centre,
-        positions.get(second) ?? plan.centre,
+        positions.get(first) ?? plan.center,
+        positions.get(second) ?? plan.center,
         plan.clearance,
       );
       marks.push({
@@ -63,7 +63,7 @@ export function buildLinkMarks(
         from,
         to,
         state,
-        tearAt: isUp ? 0.5 : findFirstGapCrossing(plan.tear, from, to),
+        partitionLineAt: isUp ? 0.5 : findFirstGapCrossing(plan.tear, from, to),
         tearEnd: isUp ? 0.5 : findLastGapCrossing(plan.tear, from, to),
         torn: apart && plan.tear !== null,
         altered: hasModifiedLinkRules(networkRules, a, b),

@@ -7,7 +7,12 @@
 import type { Micros } from '../engine/protocol';
 import { wasNotableWhenSent } from '../narration/notableEvents';
 import type { InFlightMessage, RunView } from '../session/types';
-import type { RoutedMessage, BurstMessage, RouteAssignment, PillDetailLevel } from './messageCollisions';
+import type {
+  RoutedMessage,
+  BurstMessage,
+  RouteAssignment,
+  PillDetailLevel,
+} from './messageCollisions';
 import { NEVER_DUE_US, doMessagesCollide } from './messageCollisions';
 import { getSentMessageAppearance } from './messageAppearance';
 import type { MessageAppearance } from './messageAppearance';
@@ -42,12 +47,23 @@ const PLACEHOLDER_APPEARANCE: MessageAppearance = {
   routine: false,
 };
 /** Converts held messages into stationary obstacles that other messages must avoid. */
-function heldObstacles({ places }: MessageQueueLayout, flights: readonly InFlightMessage[]): readonly RoutedMessage[] {
+function heldObstacles(
+  { places }: MessageQueueLayout,
+  flights: readonly InFlightMessage[],
+): readonly RoutedMessage[] {
   return flights.flatMap(({ sent, from, to }): readonly RoutedMessage[] => {
     const place = places.get(sent);
     if (place === undefined) return [];
     const route = { ...place.route, first: place.along, last: place.along };
-    const member = { sent, from, to, sentUs: 0, dueUs: NEVER_DUE_US, sentBy: 0, look: PLACEHOLDER_APPEARANCE };
+    const member = {
+      sent,
+      from,
+      to,
+      sentUs: 0,
+      dueUs: NEVER_DUE_US,
+      sentBy: 0,
+      look: PLACEHOLDER_APPEARANCE,
+    };
     return [{ member, detail: 'initials', route, before: route, sinceUs: 0, overUs: 1 }];
   });
 }
@@ -284,7 +300,8 @@ export function layoutMessageBurst(
   let plan = same ? last?.plan : undefined;
   // The cached layout is reusable only if it is a prefix of the current burst.
   if (!plan?.sends.every((sent, index) => members[index]?.sent === sent)) {
-    const layout = (detail: PillDetailLevel): RouteSolver => new RouteSolver(detail, routes, view, waiting);
+    const layout = (detail: PillDetailLevel): RouteSolver =>
+      new RouteSolver(detail, routes, view, waiting);
     plan = new BurstPlanner(maxDetail, layout('words'), layout('initials'));
     cache.burst = { key, routes, run, plan };
   }
@@ -307,6 +324,7 @@ export function interpolateRoute(run: RouteAssignment, us: Micros): MessageRoute
     first: ease(run.before.first, run.route.first),
     last: ease(run.before.last, run.route.last),
     ahead:
-      getDistanceToLeadingEdge(path, w, h, shift) + (run.route.ahead - getDistanceToLeadingEdge(path, w, h, run.route.shift)),
+      getDistanceToLeadingEdge(path, w, h, shift) +
+      (run.route.ahead - getDistanceToLeadingEdge(path, w, h, run.route.shift)),
   };
 }

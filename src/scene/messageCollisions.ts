@@ -55,7 +55,11 @@ function getCenterAt({ member, route }: RoutedMessage, us: Micros): Point {
  * Returns the interval of s in [0, 1] where |from + (to - from) s| < limit, or null if there is
  * none.
  */
-function findOverlapInterval(from: number, to: number, limit: number): readonly [number, number] | null {
+function findOverlapInterval(
+  from: number,
+  to: number,
+  limit: number,
+): readonly [number, number] | null {
   const delta = to - from;
   if (Math.abs(delta) < 1e-9) return Math.abs(from) < limit ? [0, 1] : null;
   const one = (-limit - from) / delta;
@@ -73,7 +77,12 @@ export function doMessagesCollide(a: RoutedMessage, b: RoutedMessage): boolean {
   const from = Math.max(a.member.sentUs, b.member.sentUs);
   const to = Math.min(a.member.dueUs, b.member.dueUs);
   if (from > to) return false;
-  const [a0, a1, b0, b1] = [getCenterAt(a, from), getCenterAt(a, to), getCenterAt(b, from), getCenterAt(b, to)];
+  const [a0, a1, b0, b1] = [
+    getCenterAt(a, from),
+    getCenterAt(a, to),
+    getCenterAt(b, from),
+    getCenterAt(b, to),
+  ];
   const w = (a.route.w + b.route.w) / 2 - ALLOWED_OVERLAP_X;
   const h = (a.route.h + b.route.h) / 2 - ALLOWED_OVERLAP_Y;
   const x = findOverlapInterval(a0.x - b0.x, a1.x - b1.x, w);

@@ -58,7 +58,7 @@ const SLOW: Partial<Scenario> = {
 };
 const CUT = { atMs: 600, do: 'partition', groups: [['n1', 'n2'], ['rest']] } as const;
 
-describe("message on a cut link", () => {
+describe('message on a cut link', () => {
   let session: Session;
   let cut: readonly SendRecord[];
   beforeAll(async () => {
@@ -67,7 +67,7 @@ describe("message on a cut link", () => {
     expect(cut.length).toBeGreaterThan(10);
   });
 
-  it("is dropped at the partition when due, or at the receiver if it had already passed", () => {
+  it('is dropped at the partition when due, or at the receiver if it had already passed', () => {
     let atPartition = 0;
     let atRim = 0;
     for (const sent of cut) {
@@ -95,7 +95,7 @@ describe("message on a cut link", () => {
     expect(atRim).toBeGreaterThan(0);
   });
 
-  it("never appears beyond the partition that blocks it", () => {
+  it('never appears beyond the partition that blocks it', () => {
     for (const sent of cut.filter(({ sentUs }) => sentUs > 600_000)) {
       for (let us = sent.sentUs; us < sent.endedUs; us += 9000) {
         const scene = buildSceneAt(session, us);
@@ -109,7 +109,7 @@ describe("message on a cut link", () => {
     }
   });
 
-  it("is drawn identically when playing forward and backward", () => {
+  it('is drawn identically when playing forward and backward', () => {
     const times = cut.flatMap(({ sentUs, endedUs }) => [
       sentUs + 1,
       endedUs - 1,
@@ -121,8 +121,11 @@ describe("message on a cut link", () => {
     expect(backward.reverse()).toEqual(forward);
   });
 
-  it("continues and is delivered if the link heals in time", async () => {
-    const healed = await runUntil({ ...SLOW, commands: [CUT, { atMs: 670, do: 'heal' }] }, 1_000_000);
+  it('continues and is delivered if the link heals in time', async () => {
+    const healed = await runUntil(
+      { ...SLOW, commands: [CUT, { atMs: 670, do: 'heal' }] },
+      1_000_000,
+    );
     const saved = getSentMessages(healed).filter(
       ({ from, to, sentUs, dueUs, fate }) =>
         fate === 'delivered' &&
@@ -142,14 +145,16 @@ describe("message on a cut link", () => {
         last = traveled;
       }
       const end = buildSceneAt(healed, sent.endedUs - 1);
-      expect(distanceBetween(findMessageMark(end, sent)!.meets, findMessageMark(end, sent)!)).toBeLessThan(80);
+      expect(
+        distanceBetween(findMessageMark(end, sent)!.meets, findMessageMark(end, sent)!),
+      ).toBeLessThan(80);
       expect(findDropMark(buildSceneAt(healed, sent.endedUs), sent)).toBeUndefined();
     }
   });
 });
 
-describe("other message drops", () => {
-  it("marks a random loss mid-link for a limited time", async () => {
+describe('other message drops', () => {
+  it('marks a random loss mid-link for a limited time', async () => {
     const session = await runUntil({ network: { loss: 0.3 } }, 1_500_000);
     const lost = getSentMessages(session).filter((sent) => sent.fate === 'lost');
     expect(lost.length).toBeGreaterThan(15);
@@ -164,7 +169,9 @@ describe("other message drops", () => {
         const node = getNode(scene, end);
         expect(distanceBetween(drop, node)).toBeGreaterThan(node.radius * 1.2);
       }
-      expect(findDropMark(buildSceneAt(session, sent.endedUs + durationUs - 1), sent)?.age).toBeCloseTo(1, 2);
+      expect(
+        findDropMark(buildSceneAt(session, sent.endedUs + durationUs - 1), sent)?.age,
+      ).toBeCloseTo(1, 2);
       expect(findDropMark(buildSceneAt(session, sent.endedUs + durationUs), sent)).toBeUndefined();
     }
   });
@@ -188,7 +195,7 @@ describe("other message drops", () => {
     }
   });
 
-  it("marks a manually dropped message at its last position", async () => {
+  it('marks a manually dropped message at its last position', async () => {
     const session = await runUntil({ ...SLOW }, 400_000);
     const sent = getSentMessages(session).find(({ sentUs }) => sentUs > 200_000)!;
     const us = sent.sentUs + 20_000;
@@ -201,8 +208,8 @@ describe("other message drops", () => {
   });
 });
 
-describe("partition gap", () => {
-  it.each([4, 5, 7, 9, 12])("covers no label with %i nodes", async (nodes) => {
+describe('partition gap', () => {
+  it.each([4, 5, 7, 9, 12])('covers no label with %i nodes', async (nodes) => {
     const session = await runUntil({ nodes, commands: [{ ...CUT, atMs: 300 }] }, 400_000);
     for (const size of [{}, { width: 390, height: 390, reserveRight: 0 }]) {
       const scene = buildScene(session, createTestViewOptions(size), cache);
@@ -217,7 +224,7 @@ describe("partition gap", () => {
     }
   });
 
-  it("shows the working direction of a one-way cut", async () => {
+  it('shows the working direction of a one-way cut', async () => {
     const session = await runUntil(
       { commands: [{ atMs: 300, do: 'cut', from: 'n2', to: 'n4', oneWay: true }] },
       400_000,

@@ -43,13 +43,17 @@ interface DroppedMessage {
 }
 
 /** Returns how far a message had traveled when it was dropped, as a fraction of its path. */
-function getProgressAtDrop(end: DroppedMessage, tearAt: number, changes: readonly CutLinksChange[]): number {
+function getProgressAtDrop(
+  end: DroppedMessage,
+  partitionLineAt: number,
+  changes: readonly CutLinksChange[],
+): number {
   switch (end.fate) {
     case 'lost':
     case 'byHand':
       return Math.min(1, (end.endedUs - end.sentUs) / Math.max(1, end.dueUs - end.sentUs));
     case 'cut': {
-      const transit = { ...end, arrivesUs: Math.max(end.dueUs, end.endedUs), tearAt };
+      const transit = { ...end, arrivesUs: Math.max(end.dueUs, end.endedUs), partitionLineAt };
       return computeMessageProgress(transit, end.endedUs, changes).share;
     }
     default:
@@ -63,7 +67,10 @@ export function getDropMarkDurationUs(run: RunView): Micros {
 }
 
 /** Returns the drop marks that are still visible at the playhead. */
-export function buildMessageDropMarks(run: RunView, paths: MessagePathCache): readonly MessageDropMark[] {
+export function buildMessageDropMarks(
+  run: RunView,
+  paths: MessagePathCache,
+): readonly MessageDropMark[] {
   const { us, event } = run.playhead;
   const durationUs = getDropMarkDurationUs(run);
   const changes = getCutLinksChanges(run, event);
@@ -76,7 +83,7 @@ export function buildMessageDropMarks(run: RunView, paths: MessagePathCache): re
     if (index < 0) continue;
     const end = run.trace.sent(index);
     const path = paths.get(end.from, end.to);
-    const share = getProgressAtDrop(end, path.tearAt, changes);
+    const share = getProgressAtDrop(end, path.partitionLineAt, changes);
     const kind = getDropKind(end.fate, share < 1);
     if (kind === null) continue;
     marks.push({

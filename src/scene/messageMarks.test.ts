@@ -19,7 +19,10 @@ const DESKTOP = { width: 1280, height: 530, reserveRight: 360 } as const;
 const PHONE = { width: 390, height: 390, reserveRight: 0 } as const;
 
 /** Creates view options with the real English texts, so that pills have realistic widths. */
-function createTranslatedView(session: Session, more: Partial<SceneViewOptions> = {}): SceneViewOptions {
+function createTranslatedView(
+  session: Session,
+  more: Partial<SceneViewOptions> = {},
+): SceneViewOptions {
   const texts = session.algorithm.presentation.texts.en;
   return createTestViewOptions({ words: (key) => texts[key] ?? key, ...more });
 }
@@ -60,7 +63,7 @@ function sample<T>(list: readonly T[], count: number): readonly T[] {
   return list.filter((_, index) => index % step === 0);
 }
 
-describe("message direction", () => {
+describe('message direction', () => {
   it.each([
     ['around the circle', {}],
     ['after dragging', { n1: [0.3, 0.7], n3: [0.62, 0.18], n4: [0.15, 0.5] }],
@@ -68,14 +71,18 @@ describe("message direction", () => {
       'in a row',
       { n1: [0.2, 0.3], n2: [0.5, 0.3], n3: [0.8, 0.3], n4: [0.2, 0.8], n5: [0.8, 0.8] },
     ],
-  ] as const)("points from sender to receiver with nodes %s", async (_, positions) => {
+  ] as const)('points from sender to receiver with nodes %s', async (_, positions) => {
     const pairs = new Set<string>();
     for (const seed of ['1', '2', '3', '4']) {
       const session = await createTestSession({ seed, params: { electionTimeoutMs: [150, 160] } });
       session.seekUs(400_000);
       for (let us = 140_000; us < 400_000; us += 3000) {
         session.seekUs(us);
-        const scene = buildScene(session, createTranslatedView(session, { positions, messages: 'all' }), cache);
+        const scene = buildScene(
+          session,
+          createTranslatedView(session, { positions, messages: 'all' }),
+          cache,
+        );
         for (const mark of scene.messages) {
           const from = getNode(scene, mark.from);
           const to = getNode(scene, mark.to);
@@ -99,13 +106,15 @@ describe("message direction", () => {
     expect(pairs.size).toBeGreaterThan(12);
   });
 
-  it("keeps pills in opposite directions on a link from overlapping", async () => {
+  it('keeps pills in opposite directions on a link from overlapping', async () => {
     let oncomingPairs = 0;
     for (const seed of ['1', '2', '3', '5', '8']) {
       const session = await createTestSession({ seed, params: { electionTimeoutMs: [150, 152] } });
       for (let us = 150_000; us < 175_000; us += 400) {
         session.seekUs(us);
-        const pills = buildScene(session, createTranslatedView(session), cache).messages.filter(isPill);
+        const pills = buildScene(session, createTranslatedView(session), cache).messages.filter(
+          isPill,
+        );
         for (const one of pills) {
           for (const other of pills) {
             if (one.from !== other.to || one.to !== other.from) continue;
@@ -161,9 +170,9 @@ function findOverlaps(scene: Scene): readonly string[] {
   return faults;
 }
 
-describe("message overlaps", () => {
+describe('message overlaps', () => {
   it.each(sampleTestCases([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]))(
-    "covers no node, label or other message with %i nodes",
+    'covers no node, label or other message with %i nodes',
     async (nodes) => {
       let pills = 0;
       for (const algorithm of ['raft', 'bully']) {
@@ -174,11 +183,16 @@ describe("message overlaps", () => {
           for (const messages of ['focus', 'all'] as const) {
             for (const us of sample(instants, 24)) {
               session.seekUs(us);
-              const scene = buildScene(session, createTranslatedView(session, { ...size, messages }), cache);
-              pills += scene.messages.filter(isPill).length;
-              expect(findOverlaps(scene), `${algorithm} at ${us}, ${size.width}, ${messages}`).toEqual(
-                [],
+              const scene = buildScene(
+                session,
+                createTranslatedView(session, { ...size, messages }),
+                cache,
               );
+              pills += scene.messages.filter(isPill).length;
+              expect(
+                findOverlaps(scene),
+                `${algorithm} at ${us}, ${size.width}, ${messages}`,
+              ).toEqual([]);
             }
           }
         }
@@ -191,7 +205,7 @@ describe("message overlaps", () => {
 
 const RANK = { pill: 0, dot: 1, tick: 2 } as const;
 
-describe("message display form", () => {
+describe('message display form', () => {
   it.each(
     sampleTestCases([
       ['raft', 5],
@@ -200,7 +214,7 @@ describe("message display form", () => {
       ['raft', 12],
     ] as const),
   )(
-    "stays the same in flight unless more messages are sent: %s, %i nodes",
+    'stays the same in flight unless more messages are sent: %s, %i nodes',
     async (algorithm, nodes) => {
       const { session, instants } = await runElection(algorithm, nodes, '3');
       for (const size of [DESKTOP, PHONE]) {
@@ -211,7 +225,8 @@ describe("message display form", () => {
           const { event } = session.playhead;
           const sends =
             event < session.trace.length ? session.trace.event(event).sends[0] : Infinity;
-          for (const mark of buildScene(session, createTranslatedView(session, size), cache).messages) {
+          for (const mark of buildScene(session, createTranslatedView(session, size), cache)
+            .messages) {
             const rank = RANK[mark.form];
             const before = last.get(mark.sent);
             if (before !== undefined && rank < 2 && before.rank < 2) {
@@ -230,7 +245,7 @@ describe("message display form", () => {
     20_000,
   );
 
-  it("is a full label in a five-node election and a dot in a message storm", async () => {
+  it('is a full label in a five-node election and a dot in a message storm', async () => {
     const { session, instants } = await runElection('raft', 5, '3');
     let words = 0;
     let all = 0;
@@ -257,7 +272,7 @@ describe("message display form", () => {
     expect(dots).toBeGreaterThan(3);
   });
 
-  it("uses the same detail level for all pills in a scene", async () => {
+  it('uses the same detail level for all pills in a scene', async () => {
     let mixed = 0;
     for (const [algorithm, nodes] of [
       ['raft', 9],
@@ -275,7 +290,7 @@ describe("message display form", () => {
     expect(mixed).toBe(0);
   });
 
-  it("moves smoothly, without jumps between frames", async () => {
+  it('moves smoothly, without jumps between frames', async () => {
     const { session, instants } = await runElection('bully', 5, '3');
     const from = instants[Math.floor(instants.length / 2)] as number;
     const last = new Map<number, MessageMark>();
@@ -293,8 +308,8 @@ describe("message display form", () => {
   });
 });
 
-describe("message counts", () => {
-  it("agree with narration on which messages are significant", async () => {
+describe('message counts', () => {
+  it('agree with narration on which messages are significant', async () => {
     const { session, instants } = await runElection('bully', 5, '1');
     let shown = 0;
     let quiet = 0;
@@ -304,7 +319,11 @@ describe("message counts", () => {
       const significantCount = flights.filter((flight) => isNotableMessage(session, flight)).length;
       const scene = buildScene(session, createTranslatedView(session), cache);
       const ticks = scene.messages.filter((mark) => mark.form === 'tick').length;
-      expect(scene.counts).toEqual({ shown: significantCount, quiet: flights.length - significantCount, ticks });
+      expect(scene.counts).toEqual({
+        shown: significantCount,
+        quiet: flights.length - significantCount,
+        ticks,
+      });
       expect(scene.messages.filter((mark) => mark.form !== 'tick')).toHaveLength(significantCount);
       const all = buildScene(session, createTranslatedView(session, { messages: 'all' }), cache);
       expect(all.counts).toEqual({ shown: flights.length, quiet: 0, ticks: 0 });
@@ -315,14 +334,17 @@ describe("message counts", () => {
   });
 });
 
-describe("duplicated message", () => {
-  it("is marked as a copy", async () => {
+describe('duplicated message', () => {
+  it('is marked as a copy', async () => {
     const session = await createTestSession({ network: { duplicate: 0.5 } });
     let copies = 0;
     for (let us = 100_000; us < 300_000; us += 5000) {
       session.seekUs(us);
-      for (const mark of buildScene(session, createTranslatedView(session, { messages: 'all' }), cache)
-        .messages) {
+      for (const mark of buildScene(
+        session,
+        createTranslatedView(session, { messages: 'all' }),
+        cache,
+      ).messages) {
         expect(mark.copy).toBe(/#\d+b$/.test(mark.name));
         if (mark.copy) copies++;
       }

@@ -12,15 +12,34 @@ import type { MessagePath } from './messagePaths';
 import { MessagePathCache, getPointOnPath } from './messagePaths';
 import { getInFlightAppearance, isDrawnAsTick } from './messageAppearance';
 import type { MessageAppearance } from './messageAppearance';
-import { MESSAGE_TICK_SIZE, getMessageDotSize, measurePill, formatPillText } from './messagePillSizes';
+import {
+  MESSAGE_TICK_SIZE,
+  getMessageDotSize,
+  measurePill,
+  formatPillText,
+} from './messagePillSizes';
 import { getStopBehindQueue, layoutMessageQueues } from './messageQueueLayout';
 import type { MessageQueueLayout, WaitingMessage } from './messageQueueLayout';
 import type { MessageRoute } from './messageRoutes';
-import { MessageRouteFinder, getDistanceAlongRoute, createDotRoute, getDistanceToLeadingEdge, getMessageCenter, moveRouteToPath } from './messageRoutes';
+import {
+  MessageRouteFinder,
+  getDistanceAlongRoute,
+  createDotRoute,
+  getDistanceToLeadingEdge,
+  getMessageCenter,
+  moveRouteToPath,
+} from './messageRoutes';
 import type { NodeLayout } from './nodeLayout';
 import { getCutLinksChanges, computeMessageProgress } from './messageProgress';
 import type { CutLinksChange } from './messageProgress';
-import type { Box, DetailLevel, MessageCounts, MessageDisplayForm, MessageMark, SceneViewOptions } from './types';
+import type {
+  Box,
+  DetailLevel,
+  MessageCounts,
+  MessageDisplayForm,
+  MessageMark,
+  SceneViewOptions,
+} from './types';
 
 /** Limit on the marks drawn during a message storm. All messages are still counted. */
 export const MAX_MESSAGE_MARKS = 1500;
@@ -85,7 +104,11 @@ function getVisibleMessages(
   return choice;
 }
 
-function selectVisibleMessages(run: RunView, pickedMessage: number | null, all: boolean): VisibleMessages {
+function selectVisibleMessages(
+  run: RunView,
+  pickedMessage: number | null,
+  all: boolean,
+): VisibleMessages {
   const chosen: VisibleMessage[] = [];
   let shown = 0;
   let quiet = 0;
@@ -146,7 +169,10 @@ class MessageMarkBuilder {
   }
 
   /** Places a selected routine message, which is not part of any burst. */
-  private placeStandalonePill({ flight, look }: VisibleMessage, detail: Exclude<DetailLevel, 'dots'>): MessagePlacement | null {
+  private placeStandalonePill(
+    { flight, look }: VisibleMessage,
+    detail: Exclude<DetailLevel, 'dots'>,
+  ): MessagePlacement | null {
     const text = formatPillText(look, detail, this.view);
     const { w, h } = measurePill(look.face.shape, text, detail);
     const [route] = this.routes.getRoutes(this.paths.get(flight.from, flight.to), w, h);
@@ -160,14 +186,16 @@ class MessageMarkBuilder {
       const form = this.queues.detail === 'dots' ? 'dot' : 'pill';
       return { form, route: place.route, text: place.text, along: place.along };
     }
-    if (!visible.story) return { form: 'tick', route: this.getDotRoute(visible), text: '', along: null };
+    if (!visible.story)
+      return { form: 'tick', route: this.getDotRoute(visible), text: '', along: null };
     const { detail, runs } = this.burst;
     const planned = runs.get(flight.sent);
     if (detail !== 'dots' && planned !== undefined) {
       const text = formatPillText(look, planned.detail, this.view);
       return { form: 'pill', route: interpolateRoute(planned, this.us), text, along: null };
     }
-    const lone = visible.picked && detail !== 'dots' ? this.placeStandalonePill(visible, detail) : null;
+    const lone =
+      visible.picked && detail !== 'dots' ? this.placeStandalonePill(visible, detail) : null;
     if (lone !== null) return lone;
     return { form: 'dot', route: this.getDotRoute(visible), text: '', along: null };
   }
@@ -197,7 +225,7 @@ class MessageMarkBuilder {
       to: flight.to,
       form: visible.story ? 'dot' : 'tick',
       shape: look.face.shape,
-      colour: look.face.color,
+      color: look.face.color,
       text: '',
       x,
       y,
@@ -238,10 +266,16 @@ class MessageMarkBuilder {
     const queued = joins ? this.queued.get(`${flight.from}>${flight.to}`) : undefined;
     const fullRoute = moveRouteToPath(planned.route, path);
     const route =
-      queued === undefined ? fullRoute : { ...fullRoute, last: getStopBehindQueue(this.queues, queued, fullRoute) };
+      queued === undefined
+        ? fullRoute
+        : { ...fullRoute, last: getStopBehindQueue(this.queues, queued, fullRoute) };
     const progress =
       along === null
-        ? computeMessageProgress({ ...flight, tearAt: path.tearAt }, this.us, this.changes)
+        ? computeMessageProgress(
+            { ...flight, partitionLineAt: path.partitionLineAt },
+            this.us,
+            this.changes,
+          )
         : { share: 1, held: true };
     const isCut = along === null && !this.run.world.linked(flight.from, flight.to);
     const offset =
@@ -258,7 +292,7 @@ class MessageMarkBuilder {
       to: flight.to,
       form,
       shape: look.face.shape,
-      colour: look.face.color,
+      color: look.face.color,
       text,
       x,
       y,
@@ -269,7 +303,10 @@ class MessageMarkBuilder {
       lineY: y - path.outY * route.shift + path.uy * edge,
       leaves: path.start,
       meets: path.end,
-      aim: isCut && progress.share <= path.tearAt ? getPointOnPath(path, path.tearAt) : path.end,
+      aim:
+        isCut && progress.share <= path.partitionLineAt
+          ? getPointOnPath(path, path.partitionLineAt)
+          : path.end,
       copy: flight.name.endsWith('b'),
       word: this.hasFullLabel(visible, form) ? '' : this.getLegendWord(look),
       held: progress.held,
@@ -291,7 +328,7 @@ function getRouteFinder(
   const last = cache.settled;
   if (last?.plan === plan && last.places === places) return last.routes;
   const labels = [...places].map(([id, { dx, dy, w, h }]): Box => {
-    const { x, y } = plan.positions.get(id) ?? plan.centre;
+    const { x, y } = plan.positions.get(id) ?? plan.center;
     return { x: x + dx, y: y + dy, w, h };
   });
   const routes = new MessageRouteFinder(new MessagePathCache(plan, plan.positions), labels);
@@ -314,12 +351,22 @@ export function buildMessageMarks(
   const { chosen, counts, all } = getVisibleMessages(run, view, paths, cache);
   const { us } = run.playhead;
   const routes = getRouteFinder(paths.plan, places, cache);
-  const waiting: WaitingMessage[] = chosen.filter((visible) => visible.story && isWaiting(visible.flight, us));
+  const waiting: WaitingMessage[] = chosen.filter(
+    (visible) => visible.story && isWaiting(visible.flight, us),
+  );
   const queues = layoutMessageQueues(waiting, maxDetail, routes, view);
   const flying = counts.shown > waiting.length;
   // Moving messages get no more detail than the queued ones that they will join, which keeps the
   // scene consistent.
-  const burst = layoutMessageBurst(run, view, flying ? queues.detail : 'dots', all, routes, queues, cache);
+  const burst = layoutMessageBurst(
+    run,
+    view,
+    flying ? queues.detail : 'dots',
+    all,
+    routes,
+    queues,
+    cache,
+  );
   const builder = new MessageMarkBuilder(run, view, paths, routes, burst, queues);
   return { marks: chosen.map((visible) => builder.buildMark(visible)), counts };
 }

@@ -55,7 +55,7 @@ export interface MessagePath {
    */
   readonly bow: number;
   /** Fraction of the path at which a cut stops a message, just before the gap. */
-  readonly tearAt: number;
+  readonly partitionLineAt: number;
 }
 
 /**
@@ -74,7 +74,8 @@ export function getLaneNormal(ux: number, uy: number): Point {
 
 /** Returns the distance of a lane from the link's center line in this layout, in px. */
 export function getLaneOffset(plan: NodeLayout): number {
-  const preferred = plan.detail === 'dots' ? LANE_OFFSET_DOTS : plan.crowded ? LANE_OFFSET_COMPACT : LANE_OFFSET;
+  const preferred =
+    plan.detail === 'dots' ? LANE_OFFSET_DOTS : plan.crowded ? LANE_OFFSET_COMPACT : LANE_OFFSET;
   return Math.min(preferred, plan.clearance * MAX_LANE_OFFSET_RATIO);
 }
 
@@ -113,8 +114,8 @@ export class MessagePathCache {
 
   private createPath(from: NodeId, to: NodeId): MessagePath {
     const { plan } = this;
-    const a = this.positions.get(from) ?? plan.centre;
-    const b = this.positions.get(to) ?? plan.centre;
+    const a = this.positions.get(from) ?? plan.center;
+    const b = this.positions.get(to) ?? plan.center;
     const dx = b.x - a.x;
     const dy = b.y - a.y;
     const whole = Math.hypot(dx, dy) || 1;
@@ -143,7 +144,7 @@ export class MessagePathCache {
       side,
       length: Math.max(1, whole - 2 * leave),
       bow: plan.detail === 'dots' ? this.computeBend(from, to, { ux, uy, whole }, out, offset) : 0,
-      tearAt: getStopBeforeGap(plan.tear, start, end),
+      partitionLineAt: getStopBeforeGap(plan.tear, start, end),
     };
   }
 
@@ -151,8 +152,14 @@ export class MessagePathCache {
    * Returns the bend that lets dots pass nodes near the line, or 0 if there are nodes on both
    * sides.
    */
-  private computeBend(from: NodeId, to: NodeId, link: LinkVector, out: Point, offset: number): number {
-    const a = this.positions.get(from) ?? this.plan.centre;
+  private computeBend(
+    from: NodeId,
+    to: NodeId,
+    link: LinkVector,
+    out: Point,
+    offset: number,
+  ): number {
+    const a = this.positions.get(from) ?? this.plan.center;
     const need = this.plan.clearance + DOT_NODE_CLEARANCE;
     let bow = 0;
     for (const [id, node] of this.positions) {
@@ -172,10 +179,16 @@ export class MessagePathCache {
    * Returns the smallest outward shift of both lanes that lets messages clear other nodes, or 0 if
    * no shift is needed or none works.
    */
-  private computeDetour(from: NodeId, to: NodeId, link: LinkVector, out: Point, side: number): number {
+  private computeDetour(
+    from: NodeId,
+    to: NodeId,
+    link: LinkVector,
+    out: Point,
+    side: number,
+  ): number {
     const { plan } = this;
     if (plan.detail === 'dots') return 0;
-    const a = this.positions.get(from) ?? plan.centre;
+    const a = this.positions.get(from) ?? plan.center;
     const need = getNodeKeepOutRadius(plan) + PILL_NODE_CLEARANCE;
     const near: number[] = [];
     for (const [id, node] of this.positions) {

@@ -16,7 +16,9 @@ const PILL_HEIGHT: { readonly [D in PillDetailLevel]: number } = { words: 24, in
 /**
  * Total horizontal padding for each pill shape, which covers rounded ends, notches and the icon.
  */
-const HORIZONTAL_PADDING: { readonly [D in PillDetailLevel]: { readonly [S in MessageShape]: number } } = {
+const HORIZONTAL_PADDING: {
+  readonly [D in PillDetailLevel]: { readonly [S in MessageShape]: number };
+} = {
   words: { request: 18, grant: 34, refusal: 38, answer: 18, announce: 28, routine: 16 },
   initials: { request: 11, grant: 24, refusal: 28, answer: 12, announce: 18, routine: 10 },
 };
@@ -40,14 +42,26 @@ export interface Size {
 /** The view settings that determine how messages are labeled. */
 export type MessageLabelOptions = Pick<SceneViewOptions, 'words' | 'plainLabels'>;
 
-export function formatPillText({ face, type }: MessageAppearance, detail: PillDetailLevel, labelOptions: MessageLabelOptions): string {
-  const payload = face.carries === undefined ? '' : String(face.carries).slice(0, MAX_PAYLOAD_CHARS);
+export function formatPillText(
+  { face, type }: MessageAppearance,
+  detail: PillDetailLevel,
+  labelOptions: MessageLabelOptions,
+): string {
+  const payload =
+    face.carries === undefined ? '' : String(face.carries).slice(0, MAX_PAYLOAD_CHARS);
   if (detail === 'initials') return payload === '' ? face.initial : payload;
-  if (labelOptions.plainLabels !== true || face.word === '') return formatMessageName({ type, face });
+  if (labelOptions.plainLabels !== true || face.word === '')
+    return formatMessageName({ type, face });
   return `${labelOptions.words(face.word)} ${payload}`.trimEnd();
 }
 
 export function measurePill(shape: MessageShape, text: string, detail: PillDetailLevel): Size {
   const h = PILL_HEIGHT[detail];
-  return { w: Math.max(h, Math.ceil(estimateTextWidth(text, PILL_FONT_PX)) + HORIZONTAL_PADDING[detail][shape]), h };
+  return {
+    w: Math.max(
+      h,
+      Math.ceil(estimateTextWidth(text, PILL_FONT_PX)) + HORIZONTAL_PADDING[detail][shape],
+    ),
+    h,
+  };
 }

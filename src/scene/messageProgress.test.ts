@@ -13,39 +13,45 @@ import { createTestSession, createTestViewOptions } from './testing/fixtures';
 /** All tests share one cache, as the scenes of a real stage do. */
 const cache = createSceneCache();
 
-const transit = { from: 'n1', to: 'n2', sentUs: 1000, arrivesUs: 2000, tearAt: 0.5 };
+const transit = { from: 'n1', to: 'n2', sentUs: 1000, arrivesUs: 2000, partitionLineAt: 0.5 };
 const cutAt = (us: number): CutLinksChange => ({ us, value: new Set(['n1>n2']) });
 const healAt = (us: number): CutLinksChange => ({ us, value: new Set() });
 
-describe("computeMessageProgress", () => {
-  it("moves at constant speed on a working link", () => {
+describe('computeMessageProgress', () => {
+  it('moves at constant speed on a working link', () => {
     expect(computeMessageProgress(transit, 1000, [])).toEqual({ share: 0, held: false });
     expect(computeMessageProgress(transit, 1250, [])).toEqual({ share: 0.25, held: false });
     expect(computeMessageProgress(transit, 2000, []).share).toBe(1);
   });
 
-  it("stops at the gap of a link that is cut before or during the flight", () => {
+  it('stops at the gap of a link that is cut before or during the flight', () => {
     for (const us of [500, 1200]) {
       expect(computeMessageProgress(transit, 1400, [cutAt(us)]).share).toBeCloseTo(0.4);
-      expect(computeMessageProgress(transit, 1500, [cutAt(us)])).toEqual({ share: 0.5, held: true });
-      expect(computeMessageProgress(transit, 1999, [cutAt(us)])).toEqual({ share: 0.5, held: true });
+      expect(computeMessageProgress(transit, 1500, [cutAt(us)])).toEqual({
+        share: 0.5,
+        held: true,
+      });
+      expect(computeMessageProgress(transit, 1999, [cutAt(us)])).toEqual({
+        share: 0.5,
+        held: true,
+      });
     }
   });
 
-  it("continues to the receiver if it had already passed the gap", () => {
+  it('continues to the receiver if it had already passed the gap', () => {
     const past = computeMessageProgress(transit, 1900, [cutAt(1700)]);
     expect(past.share).toBeCloseTo(0.9);
     expect(past.held).toBe(false);
   });
 
-  it("continues after a heal and arrives on time", () => {
+  it('continues after a heal and arrives on time', () => {
     const changes = [cutAt(1100), healAt(1800)];
     expect(computeMessageProgress(transit, 1800, changes).share).toBe(0.5);
     expect(computeMessageProgress(transit, 1900, changes).share).toBeCloseTo(0.75);
     expect(computeMessageProgress(transit, 2000, changes).share).toBeCloseTo(1);
   });
 
-  it("never moves backward through repeated cuts and heals", () => {
+  it('never moves backward through repeated cuts and heals', () => {
     const changes = [cutAt(1050), healAt(1300), cutAt(1350), healAt(1700), cutAt(1950)];
     let last = 0;
     for (let us = 1000; us <= 2000; us += 10) {
@@ -56,8 +62,8 @@ describe("computeMessageProgress", () => {
   });
 });
 
-describe("getCutLinksChanges", () => {
-  it("matches the links that are cut at the playhead", async () => {
+describe('getCutLinksChanges', () => {
+  it('matches the links that are cut at the playhead', async () => {
     const session = await createTestSession({
       commands: [
         { atMs: 100, do: 'partition', groups: [['n1', 'leader'], ['rest']] },
@@ -79,8 +85,8 @@ describe("getCutLinksChanges", () => {
   });
 });
 
-describe("cut that selects nodes by role", () => {
-  it("does not stop messages between nodes that are still connected", async () => {
+describe('cut that selects nodes by role', () => {
+  it('does not stop messages between nodes that are still connected', async () => {
     const etcd = await loadAlgorithmWithWorkload('etcd', undefined);
     const loaded = getAlgorithmLibraryEntries(etcd!)
       .find(({ id }) => id === 'etcd/stale-store')

@@ -23,7 +23,7 @@ export interface MessageTransit {
   readonly sentUs: Micros;
   readonly arrivesUs: Micros;
   /** Fraction of the path at which a cut stops the message. */
-  readonly tearAt: number;
+  readonly partitionLineAt: number;
 }
 
 /**
@@ -35,7 +35,11 @@ export interface MessageProgress {
 }
 
 /** Returns a message's progress at time `us`. `changes` must be in chronological order. */
-export function computeMessageProgress(transit: MessageTransit, us: Micros, changes: readonly CutLinksChange[]): MessageProgress {
+export function computeMessageProgress(
+  transit: MessageTransit,
+  us: Micros,
+  changes: readonly CutLinksChange[],
+): MessageProgress {
   const durationUs = transit.arrivesUs - transit.sentUs;
   if (durationUs <= 0) return { share: 1, held: false };
   const link = `${transit.from}>${transit.to}`;
@@ -45,8 +49,8 @@ export function computeMessageProgress(transit: MessageTransit, us: Micros, chan
   const move = (until: Micros): void => {
     const span = until - time;
     if (span <= 0) return;
-    if (cut && share <= transit.tearAt) {
-      share = Math.min(transit.tearAt, share + span / durationUs);
+    if (cut && share <= transit.partitionLineAt) {
+      share = Math.min(transit.partitionLineAt, share + span / durationUs);
     } else {
       const remainingUs = transit.arrivesUs - time;
       share = remainingUs <= 0 ? 1 : share + ((1 - share) * span) / remainingUs;
@@ -59,5 +63,5 @@ export function computeMessageProgress(transit: MessageTransit, us: Micros, chan
     cut = change.value.has(link);
   }
   move(us);
-  return { share: Math.max(0, Math.min(1, share)), held: cut && share === transit.tearAt };
+  return { share: Math.max(0, Math.min(1, share)), held: cut && share === transit.partitionLineAt };
 }

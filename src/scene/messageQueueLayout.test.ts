@@ -32,12 +32,12 @@ const PAUSED: Partial<Scenario> = {
   commands: [{ atMs: 300, do: 'pause', node: 'n2' }],
 };
 
-describe("waiting messages", () => {
+describe('waiting messages', () => {
   it.each([
     ['held back', { ...HELD, algorithm: 'raft' }, 330_000],
     ['held back in an election of all', { ...HELD, algorithm: 'bully', nodes: 6 }, 900_000],
     ['at a node that is paused', { ...PAUSED, algorithm: 'raft' }, 440_000],
-  ] as const)("do not overlap anything when %s", async (_, scenario, us) => {
+  ] as const)('do not overlap anything when %s', async (_, scenario, us) => {
     for (const size of [{}, { width: 390, height: 390, reserveRight: 0 }]) {
       const scene = await buildSceneAt(scenario, us, size);
       const marks = scene.messages.filter((mark) => mark.held);
@@ -66,7 +66,7 @@ describe("waiting messages", () => {
     }
   });
 
-  it("leave space between queued pills for the arrow tip", async () => {
+  it('leave space between queued pills for the arrow tip', async () => {
     let pairs = 0;
     for (const [scenario, us] of [
       [PAUSED, 440_000],
@@ -93,7 +93,7 @@ describe("waiting messages", () => {
     expect(pairs).toBeGreaterThan(0);
   });
 
-  it("queue in send order, with the first closest to the receiver", async () => {
+  it('queue in send order, with the first closest to the receiver', async () => {
     const scene = await buildSceneAt(PAUSED, 470_000, {});
     const queue = scene.messages.filter((mark) => mark.held && mark.to === 'n2');
     expect(queue.length).toBeGreaterThan(1);

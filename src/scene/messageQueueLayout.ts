@@ -79,7 +79,8 @@ function layoutQueue(
     const { w, h } = measurePill(look.face.shape, text, detail);
     const route = routes.getRoutes(path, w, h)[choice];
     if (route === undefined) return null;
-    const along: number = last === null ? route.last : last.along - getPillSpacing(route, last.route);
+    const along: number =
+      last === null ? route.last : last.along - getPillSpacing(route, last.route);
     if (along < route.first) return null;
     last = { route, along, text };
     places.set(flight.sent, last);
@@ -143,7 +144,10 @@ function layoutAsPills(
  * Lays out every queue as dots. A queue moves back from the rim if other dots are there, and is
  * packed tighter on a short path.
  */
-function layoutAsDots(lines: ReadonlyMap<MessagePath, readonly WaitingMessage[]>, size: number): OccupiedSpace {
+function layoutAsDots(
+  lines: ReadonlyMap<MessagePath, readonly WaitingMessage[]>,
+  size: number,
+): OccupiedSpace {
   const occupied = new OccupiedSpace(DOT_BOX_RATIO);
   for (const [path, queue] of lines) {
     const route = createDotRoute(path, size);
@@ -169,7 +173,11 @@ function layoutAsDots(lines: ReadonlyMap<MessagePath, readonly WaitingMessage[]>
  * Returns how far along its path a moving message can go before it reaches the end of the queue, in
  * px.
  */
-export function getStopBehindQueue({ places }: MessageQueueLayout, sent: ReadonlySet<number>, route: MessageRoute): number {
+export function getStopBehindQueue(
+  { places }: MessageQueueLayout,
+  sent: ReadonlySet<number>,
+  route: MessageRoute,
+): number {
   let last = route.last;
   for (const [one, place] of places) {
     if (sent.has(one)) last = Math.min(last, place.along - getPillSpacing(route, place.route));
@@ -192,5 +200,8 @@ export function layoutMessageQueues(
       if (places !== null) return { detail, places };
     }
   }
-  return { detail: 'dots', places: layoutAsDots(lines, getMessageDotSize(routes.paths.plan.detail)).places };
+  return {
+    detail: 'dots',
+    places: layoutAsDots(lines, getMessageDotSize(routes.paths.plan.detail)).places,
+  };
 }

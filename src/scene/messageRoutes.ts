@@ -54,7 +54,12 @@ export function getHalfExtentAcrossPath(path: MessagePath, w: number, h: number)
  * Returns the distance along the path from a box's center to where the path exits the box, in px.
  * The result can be negative if the box is shifted off the path.
  */
-export function getDistanceToLeadingEdge(path: MessagePath, w: number, h: number, shift: number): number {
+export function getDistanceToLeadingEdge(
+  path: MessagePath,
+  w: number,
+  h: number,
+  shift: number,
+): number {
   const { ux, uy } = path;
   const x = -path.outX * shift;
   const y = -path.outY * shift;
@@ -64,7 +69,10 @@ export function getDistanceToLeadingEdge(path: MessagePath, w: number, h: number
 }
 
 /** Returns the center of a mark that is `along` px along its path. */
-export function getMessageCenter({ path, shift }: Pick<MessageRoute, 'path' | 'shift'>, along: number): Point {
+export function getMessageCenter(
+  { path, shift }: Pick<MessageRoute, 'path' | 'shift'>,
+  along: number,
+): Point {
   const aside = shift + getPathBendAt(path, along);
   return {
     x: path.start.x + path.ux * along + path.outX * aside,
@@ -79,9 +87,11 @@ export function getMessageCenter({ path, shift }: Pick<MessageRoute, 'path' | 's
 export function getDistanceAlongRoute(route: MessageRoute, share: number, isCut: boolean): number {
   const { path, first, last, ahead } = route;
   if (!isCut) return first + share * (last - first);
-  const stop = Math.max(first, path.tearAt * path.length - ahead);
-  if (share <= path.tearAt) return first + (share / path.tearAt) * (stop - first);
-  return stop + ((share - path.tearAt) / (1 - path.tearAt)) * Math.max(0, last - stop);
+  const stop = Math.max(first, path.partitionLineAt * path.length - ahead);
+  if (share <= path.partitionLineAt) return first + (share / path.partitionLineAt) * (stop - first);
+  return (
+    stop + ((share - path.partitionLineAt) / (1 - path.partitionLineAt)) * Math.max(0, last - stop)
+  );
 }
 
 /** Creates the route for a dot or tick, which runs from rim to rim with no sideways shift. */
@@ -106,7 +116,10 @@ export function moveRouteToPath(route: MessageRoute, path: MessagePath): Message
 }
 
 /** Returns a function that shortens a route at both ends, or discards it if too little remains. */
-function createRouteTrimmer(startTrim: number, endTrim: number): (route: MessageRoute) => readonly MessageRoute[] {
+function createRouteTrimmer(
+  startTrim: number,
+  endTrim: number,
+): (route: MessageRoute) => readonly MessageRoute[] {
   return (route) => {
     const first = route.first + startTrim;
     const last = route.last - endTrim;
@@ -155,11 +168,17 @@ export class MessageRouteFinder {
     const fullRoutes = shifts
       .map((shift) => this.fit(path, w, h, shift))
       .filter((route) => route !== null);
-    const candidates = [...fullRoutes, ...ROUTE_TRIMS.flatMap(([startTrim, endTrim]) => fullRoutes.flatMap(createRouteTrimmer(startTrim, endTrim)))];
+    const candidates = [
+      ...fullRoutes,
+      ...ROUTE_TRIMS.flatMap(([startTrim, endTrim]) =>
+        fullRoutes.flatMap(createRouteTrimmer(startTrim, endTrim)),
+      ),
+    ];
     const { plan } = this.paths;
-    if (plan.tear === null || !areInDifferentPartitions(plan, path.from, path.to)) return candidates;
+    if (plan.tear === null || !areInDifferentPartitions(plan, path.from, path.to))
+      return candidates;
     // The pill must be able to stop on the sender's side of the partition.
-    const stop = path.tearAt * path.length;
+    const stop = path.partitionLineAt * path.length;
     return candidates.filter(({ first, ahead }) => first + ahead - PILL_ARROW_TIP_LENGTH <= stop);
   }
 
@@ -172,14 +191,23 @@ export class MessageRouteFinder {
     const first = this.findStartOffset(path, w, h, shift, a);
     // The arrow tip may overlap the receiver's ring, but never its disc.
     const slack = (getNodeKeepOutRadius(plan) - plan.nodeRadius) * 0.6;
-    const last = Math.min(this.findEndOffset(path, w, h, shift, b), path.length + slack - edge - PILL_ARROW_TIP_LENGTH);
+    const last = Math.min(
+      this.findEndOffset(path, w, h, shift, b),
+      path.length + slack - edge - PILL_ARROW_TIP_LENGTH,
+    );
     if (last - first < MIN_TRAVEL_DISTANCE) return null;
     const route = { path, w, h, shift, first, last, ahead: edge + PILL_ARROW_TIP_LENGTH };
     return this.isClear(route) ? route : null;
   }
 
   /** Finds the first position along the path at which the box is clear of the sender's ring. */
-  private findStartOffset(path: MessagePath, w: number, h: number, shift: number, a: Point): number {
+  private findStartOffset(
+    path: MessagePath,
+    w: number,
+    h: number,
+    shift: number,
+    a: Point,
+  ): number {
     let low = -this.rim;
     let high = path.length;
     for (let round = 0; round < BISECTION_STEPS; round++) {
@@ -217,7 +245,10 @@ export class MessageRouteFinder {
     const { clearance } = this.paths.plan;
     const steps = Math.max(1, Math.ceil((last - first) / SAMPLE_STEP));
     for (let step = 0; step <= steps; step++) {
-      const at = getMessageCenter({ path, shift: route.shift }, first + ((last - first) * step) / steps);
+      const at = getMessageCenter(
+        { path, shift: route.shift },
+        first + ((last - first) * step) / steps,
+      );
       if (this.nodes.some((node) => this.touches(at, w, h, node, clearance))) return false;
       const box = { x: at.x - w / 2, y: at.y - h / 2, w, h };
       if (this.labels.some((label) => doBoxesOverlap(label, box))) return false;

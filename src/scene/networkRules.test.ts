@@ -7,7 +7,12 @@ import { buildLegend } from './legend';
 import type { CommandAction } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildScene } from './buildScene';
-import { getBlockedMessageTypes, getEffectiveLinkRules, getCurrentNetworkRules, hasModifiedLinkRules } from './networkRules';
+import {
+  getBlockedMessageTypes,
+  getEffectiveLinkRules,
+  getCurrentNetworkRules,
+  hasModifiedLinkRules,
+} from './networkRules';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
 async function runCommands(...commands: readonly CommandAction[]): Promise<Session> {
@@ -17,8 +22,8 @@ async function runCommands(...commands: readonly CommandAction[]): Promise<Sessi
   return session;
 }
 
-describe("link settings", () => {
-  it("override network-wide settings until the same setting is changed network-wide", async () => {
+describe('link settings', () => {
+  it('override network-wide settings until the same setting is changed network-wide', async () => {
     const session = await runCommands(
       { do: 'set', link: { from: 'n1', to: 'n2', oneWay: true, loss: 0.5 } },
       { do: 'set', network: { delayMs: 7 } },
@@ -29,7 +34,7 @@ describe("link settings", () => {
     expect(getEffectiveLinkRules(session, 'n1', 'n2')).toMatchObject({ loss: 0 });
   });
 
-  it("mark the link as modified only after the command", async () => {
+  it('mark the link as modified only after the command', async () => {
     const session = await runCommands({ do: 'set', link: { from: 'n1', to: 'n2', loss: 0.5 } });
     const altered = (): readonly string[] =>
       buildScene(session, createTestViewOptions())
@@ -43,8 +48,8 @@ describe("link settings", () => {
   });
 });
 
-describe("message blocks", () => {
-  it("apply only to the given links, and unblocking a type lifts all its blocks", async () => {
+describe('message blocks', () => {
+  it('apply only to the given links, and unblocking a type lifts all its blocks', async () => {
     const session = await runCommands(
       { do: 'block', types: ['RequestVote'] },
       { do: 'block', types: ['AppendEntries', 'RequestVote'], from: 'n1', to: 'n2' },
@@ -54,15 +59,17 @@ describe("message blocks", () => {
     expect(getBlockedMessageTypes(now, 'n1', 'n2')).toEqual(['RequestVote', 'AppendEntries']);
     session.act({ do: 'unblock', types: ['RequestVote'] });
     expect(getBlockedMessageTypes(getCurrentNetworkRules(session), 'n3', 'n4')).toEqual([]);
-    expect(getBlockedMessageTypes(getCurrentNetworkRules(session), 'n1', 'n2')).toEqual(['AppendEntries']);
+    expect(getBlockedMessageTypes(getCurrentNetworkRules(session), 'n1', 'n2')).toEqual([
+      'AppendEntries',
+    ]);
   });
 });
 
-describe("fault marks in the scene", () => {
+describe('fault marks in the scene', () => {
   const getNodeMark = (session: Session, id: string) =>
     buildScene(session, createTestViewOptions()).nodes.find((node) => node.id === id);
 
-  it("marks drifting clocks, and a wiped disk until its node restarts", async () => {
+  it('marks drifting clocks, and a wiped disk until its node restarts', async () => {
     const session = await runCommands(
       { do: 'clock', node: 'n1', ppm: 100 },
       { do: 'clock', node: 'n2', ppm: -100 },
@@ -78,7 +85,7 @@ describe("fault marks in the scene", () => {
     expect(getNodeMark(session, 'n3')?.wiped).toBe(false);
   });
 
-  it("shows all messages during a hold, and marks overdue messages and timers as held", async () => {
+  it('shows all messages during a hold, and marks overdue messages and timers as held', async () => {
     const session = await runCommands();
     while (session.flights().length === 0) session.stepForward();
     session.act({ do: 'hold' });

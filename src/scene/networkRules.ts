@@ -14,7 +14,11 @@ export function getCurrentNetworkRules(run: RunView): NetworkRules {
 }
 
 /** True if a command has changed the link's settings in either direction since the run began. */
-export function hasModifiedLinkRules({ everywhere, links }: NetworkRules, a: NodeId, b: NodeId): boolean {
+export function hasModifiedLinkRules(
+  { everywhere, links }: NetworkRules,
+  a: NodeId,
+  b: NodeId,
+): boolean {
   return Object.keys(everywhere).length > 0 || links.has(`${a}>${b}`) || links.has(`${b}>${a}`);
 }
 

@@ -19,7 +19,9 @@ export function truncatePlateText(value: number | string): string {
  * Returns the number shown in a node's disc: a resource's fencing number, else the node's token,
  * else its sequence number in a queue.
  */
-export function buildNodeNumberPlate(decorations: readonly Decoration[]): NodeNumberPlateMark | null {
+export function buildNodeNumberPlate(
+  decorations: readonly Decoration[],
+): NodeNumberPlateMark | null {
   if (decorations.length === 0) return null;
   const door = findDecoration(decorations, 'door');
   if (door !== undefined && door.number !== null) {

@@ -20,10 +20,22 @@ import {
   getCircleAspectRatio,
 } from './circleLayout';
 import type { CircleLayout } from './circleLayout';
-import { layoutNodeGrid, layoutCompactNodeRow, layoutNodeColumn, layoutNodeTier } from './rowLayout';
+import {
+  layoutNodeGrid,
+  layoutCompactNodeRow,
+  layoutNodeColumn,
+  layoutNodeTier,
+} from './rowLayout';
 import type { RowLayout } from './rowLayout';
 import { distributePointsOnEllipse } from './connectionMarks';
-import type { Box, DetailLevel, Point, SceneViewOptions, ClusterCircleMark, PartitionGapMark } from './types';
+import type {
+  Box,
+  DetailLevel,
+  Point,
+  SceneViewOptions,
+  ClusterCircleMark,
+  PartitionGapMark,
+} from './types';
 
 /**
  * A circle with a smaller radius has no space for full message labels, however wide the stage is.
@@ -79,7 +91,7 @@ export interface ClusterTopology {
 /** The final node positions and sizes of a layout, without any transition applied. */
 export interface NodeLayout {
   readonly detail: DetailLevel;
-  readonly centre: Point;
+  readonly center: Point;
   /** Radius of the cluster circle. For tiers and grids, half of the stage's shorter side. */
   readonly radius: number;
   readonly nodeRadius: number;
@@ -106,7 +118,10 @@ export interface NodeLayout {
   readonly tinted: boolean;
 }
 
-export type StageLayoutOptions = Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight' | 'positions' | 'present'>;
+export type StageLayoutOptions = Pick<
+  SceneViewOptions,
+  'width' | 'height' | 'reserveRight' | 'positions' | 'present'
+>;
 
 interface Regions {
   readonly main: Box;
@@ -127,7 +142,12 @@ function getNodesInRegion(topology: ClusterTopology, place: NodeKindPlacement): 
  * Divides the stage into side regions for callers and resources, and tiers for a service and its
  * clients.
  */
-function computeRegions(topology: ClusterTopology, width: number, height: number, tabs: number): Regions {
+function computeRegions(
+  topology: ClusterTopology,
+  width: number,
+  height: number,
+  tabs: number,
+): Regions {
   let main: Box = { x: 0, y: 0, w: width, h: height };
   let callers: Box | null = null;
   let resource: Box | null = null;
@@ -150,7 +170,12 @@ function computeRegions(topology: ClusterTopology, width: number, height: number
   } else {
     const share = hasCallers && hasResources ? EDGE_ROW_HEIGHT_RATIO : SINGLE_EDGE_ROW_HEIGHT_RATIO;
     const getRowHeight = (place: NodeKindPlacement): number =>
-      Math.min(height * share, getNodesInRegion(topology, place).length <= MAX_NODES_IN_COMPACT_ROW ? COMPACT_ROW_HEIGHT : Infinity);
+      Math.min(
+        height * share,
+        getNodesInRegion(topology, place).length <= MAX_NODES_IN_COMPACT_ROW
+          ? COMPACT_ROW_HEIGHT
+          : Infinity,
+      );
     if (hasCallers) {
       const h = getRowHeight('callers');
       callers = { ...main, y: main.y + main.h - h, h };
@@ -162,7 +187,8 @@ function computeRegions(topology: ClusterTopology, width: number, height: number
       main = { ...main, y: main.y + h, h: main.h - h };
     }
   }
-  if (getNodesInRegion(topology, 'service').length === 0) return { main, service: null, callers, resource, aside };
+  if (getNodesInRegion(topology, 'service').length === 0)
+    return { main, service: null, callers, resource, aside };
   const tierHeight = main.h * TIER_HEIGHT_RATIO;
   const service = { ...main, h: tierHeight };
   const below = { ...main, y: main.y + main.h - tierHeight, h: tierHeight };
@@ -171,7 +197,7 @@ function computeRegions(topology: ClusterTopology, width: number, height: number
 
 interface CircularLayout {
   readonly circle: CircleLayout;
-  readonly centre: Point;
+  readonly center: Point;
   /** Width-to-height ratio of the circle. */
   readonly wide: number;
   /** Set when a large ring on a short stage is stretched into an ellipse. */
@@ -193,22 +219,26 @@ function computeCircularLayout(
   if (topology.layout === 'tiers') return null;
   const count = topology.main.length;
   const circle = fitCircle(box, count, detail, beside, label);
-  const centre = { x: box.x + box.w / 2, y: box.y + box.h / 2 };
-  const close = count >= MIN_NODES_FOR_GRID && getCircleNodeSpacing(circle, count) < MIN_CIRCLE_SPACING;
+  const center = { x: box.x + box.w / 2, y: box.y + box.h / 2 };
+  const close =
+    count >= MIN_NODES_FOR_GRID && getCircleNodeSpacing(circle, count) < MIN_CIRCLE_SPACING;
   if (!close) {
     // Stretches the circle when labels would not fit between neighbors: with seven or more nodes,
     // or on the short stage of presentation mode.
-    const canStretch = topology.layout === 'circle' && detail === 'words' && box.w >= NARROW_STAGE_WIDTH_PX;
+    const canStretch =
+      topology.layout === 'circle' && detail === 'words' && box.w >= NARROW_STAGE_WIDTH_PX;
     const wide =
-      canStretch && (present || count >= MIN_NODES_FOR_COMPACT_LAYOUT) ? getCircleAspectRatio(circle, box, beside, label) : 1;
-    return { circle, centre, wide, oval: null };
+      canStretch && (present || count >= MIN_NODES_FOR_COMPACT_LAYOUT)
+        ? getCircleAspectRatio(circle, box, beside, label)
+        : 1;
+    return { circle, center, wide, oval: null };
   }
   if (topology.layout === 'circle') return null;
   const aside = box.h / 2 - circle.radius;
   const rx = Math.max(circle.radius, box.w / 2 - aside);
-  const oval = distributePointsOnEllipse(centre, rx, circle.radius, count);
+  const oval = distributePointsOnEllipse(center, rx, circle.radius, count);
   const nodeRadius = Math.min(circle.nodeRadius, oval.pitch * ELLIPSE_NODE_RADIUS_RATIO);
-  return { circle: { radius: circle.radius, nodeRadius }, centre, wide: 1, oval };
+  return { circle: { radius: circle.radius, nodeRadius }, center, wide: 1, oval };
 }
 
 /** Lays out all nodes that are not on the circle: tiers, side regions and the grid. */
@@ -221,7 +251,8 @@ function computeRowLayouts(
 ): readonly RowLayout[] {
   const rows: RowLayout[] = [];
   const { main, service, callers, resource, aside } = regions;
-  if (service !== null) rows.push(layoutNodeTier(getNodesInRegion(topology, 'service'), service, true, detail, label));
+  if (service !== null)
+    rows.push(layoutNodeTier(getNodesInRegion(topology, 'service'), service, true, detail, label));
   for (const [place, box] of [
     ['callers', callers],
     ['resource', resource],
@@ -229,7 +260,8 @@ function computeRowLayouts(
     if (box === null) continue;
     const ids = getNodesInRegion(topology, place);
     if (aside) rows.push(layoutNodeColumn(ids, box, detail, label));
-    else if (ids.length <= MAX_NODES_IN_COMPACT_ROW) rows.push(layoutCompactNodeRow(ids, box, detail));
+    else if (ids.length <= MAX_NODES_IN_COMPACT_ROW)
+      rows.push(layoutCompactNodeRow(ids, box, detail));
     else rows.push(layoutNodeTier(ids, box, place === 'resource', detail, label));
   }
   if (round === null && topology.main.length > 0) {
@@ -251,7 +283,7 @@ interface PositionMaps {
 /** Places the main region's nodes around the circle. */
 function placeOnCircle(
   topology: ClusterTopology,
-  { circle, centre, wide, oval }: CircularLayout,
+  { circle, center, wide, oval }: CircularLayout,
   angles: readonly number[] | null,
   { positions, outward }: PositionMaps,
 ): void {
@@ -265,7 +297,7 @@ function placeOnCircle(
     }
     const angle = angles?.[index] ?? getDefaultNodeAngle(index, count);
     const alone = count === 1;
-    positions.set(id, alone ? centre : getPointOnEllipse(centre, circle.radius, angle, wide));
+    positions.set(id, alone ? center : getPointOnEllipse(center, circle.radius, angle, wide));
     outward.set(
       id,
       alone ? { x: 1, y: 0 } : { x: Math.cos(angle % TAU), y: Math.sin(angle % TAU) },
@@ -286,8 +318,20 @@ export function computeNodeLayout(
 ): NodeLayout {
   const detail = getDetailLevel(topology.ids.length);
   const width = Math.max(1, stage.width - stage.reserveRight);
-  const regions = computeRegions(topology, width, stage.height, stage.reserveRight > 0 ? 0 : PANEL_TABS_WIDTH_PX);
-  const round = computeCircularLayout(topology, regions.main, detail, label, beside, stage.present === true);
+  const regions = computeRegions(
+    topology,
+    width,
+    stage.height,
+    stage.reserveRight > 0 ? 0 : PANEL_TABS_WIDTH_PX,
+  );
+  const round = computeCircularLayout(
+    topology,
+    regions.main,
+    detail,
+    label,
+    beside,
+    stage.present === true,
+  );
   const rows = computeRowLayouts(topology, regions, round, detail, label);
   const sizes = rows.map((one) => one.nodeRadius);
   const nodeRadius = Math.min(round?.circle.nodeRadius ?? Infinity, ...sizes);
@@ -298,14 +342,17 @@ export function computeNodeLayout(
   sides.forEach((members, group) => members.forEach((id) => groupOf.set(id, group)));
   const hasManualPositions = topology.ids.some((id) => getOwn(stage.positions, id) !== undefined);
   const indexed = sides.map((members) => members.map((id) => indexOf.get(id) ?? 0));
-  const keepsOrder = topology.layout === 'ring' ? areGroupsContiguous(indexed, topology.main.length) : true;
-  const canMoveApart = topology.layout !== 'tiers' && round !== null && rows.length === 0 && !hasManualPositions;
+  const keepsOrder =
+    topology.layout === 'ring' ? areGroupsContiguous(indexed, topology.main.length) : true;
+  const canMoveApart =
+    topology.layout !== 'tiers' && round !== null && rows.length === 0 && !hasManualPositions;
   const showsGap = sides.length > 1 && between.length === 0 && canMoveApart && keepsOrder;
   const partitioned = showsGap ? computePartitionedAngles(indexed, topology.main.length) : null;
 
   const positions = new Map<NodeId, Point>(topology.ids.map((id) => [id, { x: 0, y: 0 }]));
   const outward = new Map<NodeId, Point>();
-  if (round !== null) placeOnCircle(topology, round, partitioned?.angles ?? null, { positions, outward });
+  if (round !== null)
+    placeOnCircle(topology, round, partitioned?.angles ?? null, { positions, outward });
   for (const row of rows) {
     for (const { id, x, y, out } of row.positions) {
       positions.set(id, { x, y });
@@ -319,24 +366,27 @@ export function computeNodeLayout(
     }
   }
 
-  const centre = round?.centre ?? { x: width / 2, y: stage.height / 2 };
+  const center = round?.center ?? { x: width / 2, y: stage.height / 2 };
   const wide = round?.wide ?? 1;
   const radius = round?.circle.radius ?? Math.min(width, stage.height) / 2;
   return {
     detail,
-    centre,
+    center,
     radius,
     nodeRadius,
     clearance: getNodeClearance(nodeRadius),
     narrow: !beside,
     crowded: width < NARROW_STAGE_WIDTH_PX || radius < MIN_RADIUS_FOR_MESSAGE_LABELS_PX,
     label,
-    table: { ...centre, radius: round === null || round.oval !== null ? 0 : radius, wide },
+    table: { ...center, radius: round === null || round.oval !== null ? 0 : radius, wide },
     positions,
     outward,
     groupOf,
     groups: sides.length,
-    tear: partitioned === null ? null : buildPartitionGapMark(centre, radius, partitioned.gaps, nodeRadius, wide),
+    tear:
+      partitioned === null
+        ? null
+        : buildPartitionGapMark(center, radius, partitioned.gaps, nodeRadius, wide),
     tinted: sides.length > 1 && !showsGap,
   };
 }
@@ -350,7 +400,10 @@ export function areInDifferentPartitions({ groupOf }: NodeLayout, a: NodeId, b: 
  * Returns node positions during a layout transition, interpolated linearly from where each node
  * started.
  */
-export function interpolateNodePositions(plan: NodeLayout, glide: SceneViewOptions['glide']): ReadonlyMap<NodeId, Point> {
+export function interpolateNodePositions(
+  plan: NodeLayout,
+  glide: SceneViewOptions['glide'],
+): ReadonlyMap<NodeId, Point> {
   if (glide === null || glide.progress >= 1) return plan.positions;
   const moved = new Map<NodeId, Point>();
   for (const [id, to] of plan.positions) {

@@ -153,7 +153,8 @@ export function getHeartbeatPulse(context: NodeMarkContext, node: NodeView): num
   if (!node.up || node.paused || !context.seated.has(node.id)) return 0;
   let age = Infinity;
   for (const timer of node.timers) {
-    if (context.face.waits[timer.name]?.heartbeat === true) age = Math.min(age, context.us - timer.setUs);
+    if (context.face.waits[timer.name]?.heartbeat === true)
+      age = Math.min(age, context.us - timer.setUs);
   }
   const durationUs = context.routineUs * PULSE_DURATION_RATIO;
   return durationUs > 0 && age < durationUs ? 1 - age / durationUs : 0;
@@ -167,14 +168,20 @@ export function getNodeGlyph(context: NodeMarkContext, node: NodeView): NodeGlyp
  * Returns the flag that shows which leader a node follows. A node that believes in itself has a
  * crown instead.
  */
-export function buildLeaderFlag(context: NodeMarkContext, node: NodeView): BelievedLeaderFlag | null {
+export function buildLeaderFlag(
+  context: NodeMarkContext,
+  node: NodeView,
+): BelievedLeaderFlag | null {
   if (!node.up || !node.candidate || node.belief.leader === node.id) return null;
   const leader = node.belief.leader;
   const common = context.common.get(node.id);
   return { leader, differs: common !== undefined && common !== null && leader !== common };
 }
 
-export function buildLogCells(node: NodeView, decorations: readonly Decoration[]): LogCellsMark | null {
+export function buildLogCells(
+  node: NodeView,
+  decorations: readonly Decoration[],
+): LogCellsMark | null {
   const log = findDecoration(decorations, 'log');
   if (log === undefined || log.cells.length === 0 || !node.up) return null;
   const skipped = Math.max(0, log.cells.length - MAX_LOG_CELLS);
@@ -203,7 +210,10 @@ const MIN_RADIUS_FOR_VOTER_NAMES = 25;
 const NO_DECORATIONS: readonly Decoration[] = [];
 
 /** Returns the decorations that the algorithm gives a node. A crashed node has none. */
-export function getNodeDecorations(context: NodeMarkContext, node: NodeView): readonly Decoration[] {
+export function getNodeDecorations(
+  context: NodeMarkContext,
+  node: NodeView,
+): readonly Decoration[] {
   return node.up ? context.face.decorations(node.state, context.world, node.id) : NO_DECORATIONS;
 }
 
@@ -226,7 +236,10 @@ function getQuorumProgress(supporters: readonly NodeId[], groups: VoterGroups) {
  * leadership rule requires. Shown if support is too low (a paused leader stays established while
  * the others elect a new one) or if some nodes are unreachable. Empty otherwise.
  */
-function formatSupportTally({ run, world, seated }: NodeMarkContext, { id, belief }: NodeView): string {
+function formatSupportTally(
+  { run, world, seated }: NodeMarkContext,
+  { id, belief }: NodeView,
+): string {
   const { leadershipRule } = run.algorithm;
   if (belief.leader !== id || leadershipRule === 'granted') return '';
   const up = world.candidates.map((one) => world.node(one)).filter((one) => one.up);
@@ -245,7 +258,10 @@ function formatSupportTally({ run, world, seated }: NodeMarkContext, { id, belie
  * True if the node has just won and the others have not heard yet: enough of them are reachable and
  * none knows of a newer attempt. This distinguishes it from a stale leader.
  */
-function isNewlyElected({ run, world, us, seated }: NodeMarkContext, { id, belief }: NodeView): boolean {
+function isNewlyElected(
+  { run, world, us, seated }: NodeMarkContext,
+  { id, belief }: NodeView,
+): boolean {
   const { leadershipRule } = run.algorithm;
   if (belief.leader !== id || seated.has(id) || leadershipRule === 'granted') return false;
   if (leadershipRule === 'majority' && hasBeenLeader(run, id, belief.attempt, us)) return false;
@@ -336,7 +352,11 @@ export function buildNodeMark(
   const elected = node.up && isNewlyElected(context, node);
   const omitsTally = !node.up || elected;
   const tally =
-    ring?.kind === 'voters' ? `${ring.have}/${ring.need}` : omitsTally ? '' : formatSupportTally(context, node);
+    ring?.kind === 'voters'
+      ? `${ring.have}/${ring.need}`
+      : omitsTally
+        ? ''
+        : formatSupportTally(context, node);
   const kind = context.face.kinds?.[node.kind];
   const queue = findDecoration(decorations, 'queue');
   const role = context.face.roles[node.role];

@@ -76,25 +76,37 @@ function buildVoteRing(decoration: DecorationOfKind<'voters'>, named: boolean): 
   };
 }
 
-function buildLeaseRing(lease: DecorationOfKind<'lease'>, { world, us }: NodeMarkContext): NodeRingMark | null {
+function buildLeaseRing(
+  lease: DecorationOfKind<'lease'>,
+  { world, us }: NodeMarkContext,
+): NodeRingMark | null {
   const holder = lease.holder === null ? null : getRemainingUs(world, us, lease.holder);
   const service = lease.service === null ? null : getRemainingUs(world, us, lease.service);
   const held = holder === null || holder <= 0 ? null : getRemainingFraction(holder, lease.wholeUs);
-  const waits = service === null || service <= 0 ? null : getRemainingFraction(service, lease.wholeUs);
+  const waits =
+    service === null || service <= 0 ? null : getRemainingFraction(service, lease.wholeUs);
   if (held === null && waits === null) return null;
   const from = waits ?? 0;
-  const danger = held !== null && held - from > MIN_DANGER_FRACTION ? ([from, held] as const) : null;
+  const danger =
+    held !== null && held - from > MIN_DANGER_FRACTION ? ([from, held] as const) : null;
   return { kind: 'lease', holder: held, service: waits, danger, word: lease.label };
 }
 
-function buildWindowRing(window: DecorationOfKind<'window'>, node: NodeView, us: Micros): NodeRingMark | null {
+function buildWindowRing(
+  window: DecorationOfKind<'window'>,
+  node: NodeView,
+  us: Micros,
+): NodeRingMark | null {
   const timer = findNodeTimer(node, window.timer, window.key);
   if (timer === undefined) return null;
   const share = getRemainingFraction(timer.dueUs - us, timer.dueUs - timer.setUs);
   return { kind: 'window', share, word: window.label };
 }
 
-function buildArcRing(arc: DecorationOfKind<'arc'>, { world, us }: NodeMarkContext): NodeRingMark | null {
+function buildArcRing(
+  arc: DecorationOfKind<'arc'>,
+  { world, us }: NodeMarkContext,
+): NodeRingMark | null {
   const remainingUs = getRemainingUs(world, us, arc.until);
   if (remainingUs === null || remainingUs <= 0) return null;
   const share = getRemainingFraction(remainingUs, arc.wholeUs);

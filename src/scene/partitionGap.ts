@@ -60,7 +60,12 @@ export function findLastGapCrossing(gap: PartitionGapMark | null, from: Point, t
  * Returns a zigzag line from `a` to `b` for the partition gap. The pattern is fixed, so the gap
  * does not flicker between frames.
  */
-export function buildJaggedLine(a: Point, b: Point, depth: number, stepPx: number): readonly Point[] {
+export function buildJaggedLine(
+  a: Point,
+  b: Point,
+  depth: number,
+  stepPx: number,
+): readonly Point[] {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const steps = Math.max(2, Math.round(length / stepPx));
   const nx = -(b.y - a.y) / length;

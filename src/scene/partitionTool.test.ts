@@ -3,7 +3,12 @@
  * `cut` command otherwise.
  */
 import { describe, expect, it } from 'vitest';
-import { createIsolateGroupCommand, getCommandForStroke, findConnectedGroups, previewPartitionStroke } from './partitionTool';
+import {
+  createIsolateGroupCommand,
+  getCommandForStroke,
+  findConnectedGroups,
+  previewPartitionStroke,
+} from './partitionTool';
 import type { Point } from './types';
 
 const ids = ['n1', 'n2', 'n3', 'n4'];
@@ -20,18 +25,21 @@ const verticalStroke = [
   { x: 50, y: 120 },
 ];
 
-describe("previewPartitionStroke", () => {
-  it("reports the crossed links and the resulting groups", () => {
+describe('previewPartitionStroke', () => {
+  it('reports the crossed links and the resulting groups', () => {
     const mark = previewPartitionStroke(fullyConnected, square, verticalStroke);
     expect(mark.pairs).toHaveLength(4);
     expect(mark.groups).toEqual([
       ['n1', 'n4'],
       ['n2', 'n3'],
     ]);
-    expect(getCommandForStroke(fullyConnected, mark)).toEqual({ do: 'partition', groups: mark.groups });
+    expect(getCommandForStroke(fullyConnected, mark)).toEqual({
+      do: 'partition',
+      groups: mark.groups,
+    });
   });
 
-  it("cuts exactly the previewed links if the cluster stays connected", () => {
+  it('cuts exactly the previewed links if the cluster stays connected', () => {
     const mark = previewPartitionStroke(fullyConnected, square, [
       { x: 50, y: -20 },
       { x: 50, y: 20 },
@@ -44,7 +52,7 @@ describe("previewPartitionStroke", () => {
     expect([command.from, command.to].flat().sort()).toEqual(['n1', 'n2']);
   });
 
-  it("crosses nothing when drawn outside the cluster", () => {
+  it('crosses nothing when drawn outside the cluster', () => {
     const mark = previewPartitionStroke(fullyConnected, square, [
       { x: -50, y: 0 },
       { x: -50, y: 100 },
@@ -53,7 +61,7 @@ describe("previewPartitionStroke", () => {
     expect(getCommandForStroke(fullyConnected, mark)).toBeNull();
   });
 
-  it("ignores links that are already cut", () => {
+  it('ignores links that are already cut', () => {
     const partlyCut = {
       ids,
       linked: (a: string, b: string) => !(a === 'n1' && b === 'n2') && !(a === 'n2' && b === 'n1'),
@@ -61,7 +69,7 @@ describe("previewPartitionStroke", () => {
     expect(previewPartitionStroke(partlyCut, square, verticalStroke).pairs).toHaveLength(3);
   });
 
-  it("uses a cut instead of a partition to preserve existing cuts within groups", () => {
+  it('uses a cut instead of a partition to preserve existing cuts within groups', () => {
     const partlyCut = { ids, linked: (a: string, b: string) => !(a === 'n1' && b === 'n4') };
     const mark = previewPartitionStroke(partlyCut, square, verticalStroke);
     expect(mark.groups).toBeNull();
@@ -69,13 +77,13 @@ describe("previewPartitionStroke", () => {
   });
 });
 
-describe("node groups", () => {
-  it("require links in both directions", () => {
+describe('node groups', () => {
+  it('require links in both directions', () => {
     const oneWay = { ids, linked: (a: string, _b: string) => a !== 'n1' };
     expect(findConnectedGroups(oneWay, [])).toEqual([['n1'], ['n2', 'n3', 'n4']]);
   });
 
-  it("isolates the selected nodes from all others", () => {
+  it('isolates the selected nodes from all others', () => {
     expect(createIsolateGroupCommand(fullyConnected, ['n3', 'n1'])).toEqual({
       do: 'partition',
       groups: [

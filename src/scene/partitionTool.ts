@@ -42,7 +42,8 @@ export function findConnectedGroups(
 
 function doesStrokeCross(points: readonly Point[], a: Point, b: Point): boolean {
   for (let i = 1; i < points.length; i++) {
-    if (findSegmentIntersection(points[i - 1] as Point, points[i] as Point, a, b) !== null) return true;
+    if (findSegmentIntersection(points[i - 1] as Point, points[i] as Point, a, b) !== null)
+      return true;
   }
   return false;
 }
@@ -58,7 +59,11 @@ function isLeftOfStroke(points: readonly Point[], p: Point): boolean {
  * Returns the pairs that a `cut` command with these two lists would cut, since the command affects
  * every pair between them.
  */
-function getPairsBetween(world: Connectivity, from: readonly NodeId[], to: readonly NodeId[]): readonly NodePair[] {
+function getPairsBetween(
+  world: Connectivity,
+  from: readonly NodeId[],
+  to: readonly NodeId[],
+): readonly NodePair[] {
   return from.flatMap((a) =>
     to
       .filter((b) => a !== b && (world.linked(a, b) || world.linked(b, a)))
@@ -106,7 +111,10 @@ export function previewPartitionStroke(
 /**
  * Returns the `partition` or `cut` command for a finished stroke, or null if it crossed no link.
  */
-export function getCommandForStroke(world: Connectivity, mark: PartitionStrokePreview): CommandAction | null {
+export function getCommandForStroke(
+  world: Connectivity,
+  mark: PartitionStrokePreview,
+): CommandAction | null {
   if (mark.groups !== null) return { do: 'partition', groups: mark.groups };
   if (mark.pairs.length === 0) return null;
   return {
@@ -120,7 +128,10 @@ export function getCommandForStroke(world: Connectivity, mark: PartitionStrokePr
  * Returns the command that partitions the selected nodes from the rest, or null if none or all are
  * selected.
  */
-export function createIsolateGroupCommand(world: Connectivity, selectedIds: readonly NodeId[]): CommandAction | null {
+export function createIsolateGroupCommand(
+  world: Connectivity,
+  selectedIds: readonly NodeId[],
+): CommandAction | null {
   const inside = world.ids.filter((id) => selectedIds.includes(id));
   const rest = world.ids.filter((id) => !selectedIds.includes(id));
   if (inside.length === 0 || rest.length === 0) return null;

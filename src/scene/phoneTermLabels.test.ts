@@ -8,7 +8,10 @@ import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
 it.each([3, 4, 5, 6, 7, 8, 9])("shows both leaders' terms with %i nodes", async (nodes) => {
   const groups = [['leader'], ['rest']];
-  const run = await createTestSession({ nodes, commands: [{ atMs: 1000, do: 'partition', groups }] });
+  const run = await createTestSession({
+    nodes,
+    commands: [{ atMs: 1000, do: 'partition', groups }],
+  });
   run.seekUs(2.5e6);
   const view = createTestViewOptions({ width: 390, height: 390, reserveRight: 0 });
   const { nodes: marks } = buildScene(run, view);

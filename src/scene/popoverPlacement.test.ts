@@ -6,7 +6,15 @@ import { describe, expect, it } from 'vitest';
 import { buildScene } from './buildScene';
 import { distanceToBox, doBoxesOverlap, doesSegmentIntersectBox } from './geometry';
 import { getNodeLabelBoxes } from './boundingBoxes';
-import { POPOVER_GAP_PX, isPopoverPositionValid, createLinkAnchor, createMessageAnchor, createNodeAnchor, placePopover, placeScrollablePopover } from './popoverPlacement';
+import {
+  POPOVER_GAP_PX,
+  isPopoverPositionValid,
+  createLinkAnchor,
+  createMessageAnchor,
+  createNodeAnchor,
+  placePopover,
+  placeScrollablePopover,
+} from './popoverPlacement';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { Box, NodeMark, Scene } from './types';
 
@@ -29,7 +37,8 @@ async function buildTestScene(nodes: number, stage: (typeof STAGES)[number]): Pr
 
 function covers(box: Box, node: NodeMark): boolean {
   return (
-    distanceToBox(node, box) < node.radius || getNodeLabelBoxes(node).some((label) => doBoxesOverlap(box, label))
+    distanceToBox(node, box) < node.radius ||
+    getNodeLabelBoxes(node).some((label) => doBoxesOverlap(box, label))
   );
 }
 
@@ -44,17 +53,22 @@ function getGapToNode(box: Box, node: NodeMark): number {
   return Math.min(distanceToBox(node, box) - node.radius * 1.36, ...labelDistances);
 }
 
-describe("placePopover", () => {
+describe('placePopover', () => {
   for (const stage of STAGES) {
     for (const nodes of [1, 3, 5, 9, 25]) {
       it(`places a menu next to each of ${nodes} nodes on a ${stage.width}x${stage.height} stage`, async () => {
         const picture = await buildTestScene(nodes, stage);
         const bounds = { width: stage.width - 44, height: stage.height };
         for (const node of picture.nodes) {
-          const box = { w: MENU.w, ...placeScrollablePopover(picture, createNodeAnchor(picture, node.id), MENU, bounds) };
+          const box = {
+            w: MENU.w,
+            ...placeScrollablePopover(picture, createNodeAnchor(picture, node.id), MENU, bounds),
+          };
           expect(covers(box, node), node.id).toBe(false);
           expect(getGapToNode(box, node), node.id).toBeLessThanOrEqual(POPOVER_GAP_PX + 20);
-          expect(isPopoverPositionValid(createNodeAnchor(picture, node.id), box, bounds)).toBe(true);
+          expect(isPopoverPositionValid(createNodeAnchor(picture, node.id), box, bounds)).toBe(
+            true,
+          );
         }
       });
     }
@@ -66,7 +80,10 @@ describe("placePopover", () => {
       const at = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
       const anchor = createLinkAnchor(picture, a, b, at);
       const size = { w: 200, h: 350 };
-      const box = { w: 200, ...placeScrollablePopover(picture, anchor, size, { width: 1236, height: 525 }) };
+      const box = {
+        w: 200,
+        ...placeScrollablePopover(picture, anchor, size, { width: 1236, height: 525 }),
+      };
       const ends = picture.nodes.filter(({ id }) => id === a || id === b);
       for (const end of ends) expect(covers(box, end), `${a} ${b}`).toBe(false);
       expect(distanceToBox(at, box)).toBeGreaterThan(6);
@@ -74,8 +91,10 @@ describe("placePopover", () => {
     }
   });
 
-  it("does not cover a message, its sender, its receiver or its path", async () => {
-    const session = await createTestSession({ commands: [{ atMs: 1000, do: 'crash', node: 'leader' }] });
+  it('does not cover a message, its sender, its receiver or its path', async () => {
+    const session = await createTestSession({
+      commands: [{ atMs: 1000, do: 'crash', node: 'leader' }],
+    });
     session.seekUs(1_000_000);
     while (session.flights().filter((one) => one.message.type === 'RequestVote').length < 3) {
       session.stepForward();

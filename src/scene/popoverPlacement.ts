@@ -62,11 +62,20 @@ interface Size {
   readonly h: number;
 }
 
-const getNodeDisc = ({ x, y, radius }: NodeMark): Disc => ({ x, y, r: radius * RING_RADIUS_FACTOR });
+const getNodeDisc = ({ x, y, radius }: NodeMark): Disc => ({
+  x,
+  y,
+  r: radius * RING_RADIUS_FACTOR,
+});
 
 /** Pads a text box, because glyphs extend beyond their line box. */
 function padTextBox({ x, y, w, h }: Box): Box {
-  return { x: x - TEXT_PADDING_PX, y: y - TEXT_PADDING_PX, w: w + 2 * TEXT_PADDING_PX, h: h + 2 * TEXT_PADDING_PX };
+  return {
+    x: x - TEXT_PADDING_PX,
+    y: y - TEXT_PADDING_PX,
+    w: w + 2 * TEXT_PADDING_PX,
+    h: h + 2 * TEXT_PADDING_PX,
+  };
 }
 
 /** Returns the shapes of a node, including its ring and its label. */
@@ -95,7 +104,12 @@ export function createNodeAnchor(scene: Scene, id: string): PopoverAnchor {
 }
 
 /** Anchors a popover to the given point on a link, or to the link's midpoint if `at` is null. */
-export function createLinkAnchor(scene: Scene, from: string, to: string, at: Point | null): PopoverAnchor {
+export function createLinkAnchor(
+  scene: Scene,
+  from: string,
+  to: string,
+  at: Point | null,
+): PopoverAnchor {
   const [a, b] = [from, to].map((id) => scene.nodes.find((one) => one.id === id));
   if (a === undefined || b === undefined) return createPointAnchor(at ?? scene.table);
   const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
@@ -163,7 +177,11 @@ interface PlacementContext {
  * Scores a position (lower is better). In order of priority: do not cover the anchor, stay close to
  * it, and avoid other nodes, labels and the message area.
  */
-function computeCost({ scene, belongs: anchor, names }: PlacementContext, box: Box, bestCost: number): number {
+function computeCost(
+  { scene, belongs: anchor, names }: PlacementContext,
+  box: Box,
+  bestCost: number,
+): number {
   const over = getAnchorOverlap(anchor, box);
   let sum = over > 0 ? 100_000 + over * 10 : 0;
   const gap = getAnchorDistance(anchor, box);
@@ -183,12 +201,23 @@ function computeCost({ scene, belongs: anchor, names }: PlacementContext, box: B
  * Lists coordinates to try along one axis: a regular grid, plus positions aligned with the anchor's
  * edges.
  */
-function getCandidateCoordinates(min: number, max: number, size: number, ends: readonly number[]): number[] {
+function getCandidateCoordinates(
+  min: number,
+  max: number,
+  size: number,
+  ends: readonly number[],
+): number[] {
   const all: number[] = [];
   for (let at = min; at < max; at += GRID_STEP) all.push(at);
   all.push(max);
   for (const end of ends) {
-    for (const at of [end - size - POPOVER_GAP_PX, end + POPOVER_GAP_PX, end, end - size, end - size / 2]) {
+    for (const at of [
+      end - size - POPOVER_GAP_PX,
+      end + POPOVER_GAP_PX,
+      end,
+      end - size,
+      end - size / 2,
+    ]) {
       if (at >= min && at <= max) all.push(at);
     }
   }
@@ -196,13 +225,22 @@ function getCandidateCoordinates(min: number, max: number, size: number, ends: r
 }
 
 /** True if a popover can stay where it is, within its bounds and not covering its anchor. */
-export function isPopoverPositionValid(anchor: PopoverAnchor, box: Box, { width, height }: PopoverBounds): boolean {
+export function isPopoverPositionValid(
+  anchor: PopoverAnchor,
+  box: Box,
+  { width, height }: PopoverBounds,
+): boolean {
   const inRoom = box.x + box.w <= width - MARGIN && box.y + box.h <= height - MARGIN;
   return inRoom && box.x >= 0 && box.y >= 0 && getAnchorOverlap(anchor, box) === 0;
 }
 
 /** Returns the best top-left corner for a popover of the given size. */
-export function placePopover(scene: Scene, anchor: PopoverAnchor, size: Size, room: PopoverBounds): PopoverPosition {
+export function placePopover(
+  scene: Scene,
+  anchor: PopoverAnchor,
+  size: Size,
+  room: PopoverBounds,
+): PopoverPosition {
   const context = { scene, belongs: anchor, names: scene.nodes.flatMap(getNodeLabelBoxes) };
   const right = Math.max(MARGIN, room.width - size.w - MARGIN);
   const bottom = Math.max(MARGIN, room.height - size.h - MARGIN);

@@ -91,7 +91,11 @@ export function layoutNodeTier(
 }
 
 /** Lays out a few nodes in one row, with their labels beside them facing the stage edges. */
-export function layoutCompactNodeRow(ids: readonly NodeId[], box: Box, detail: DetailLevel): RowLayout {
+export function layoutCompactNodeRow(
+  ids: readonly NodeId[],
+  box: Box,
+  detail: DetailLevel,
+): RowLayout {
   const spacing = box.w / (ids.length + 1);
   const positions = ids.map((id, index): RowNodePosition => {
     const x = box.x + spacing * (index + 1);
@@ -137,7 +141,11 @@ export function layoutNodeGrid(
   const rows = Math.ceil(ids.length / columns);
   const columnWidth = box.w / columns;
   const rowHeight = box.h / rows;
-  const nodeRadius = fitNodeRadius(rowHeight - label.h - 9, Math.min(columnWidth, rowHeight), detail);
+  const nodeRadius = fitNodeRadius(
+    rowHeight - label.h - 9,
+    Math.min(columnWidth, rowHeight),
+    detail,
+  );
   const positions = ids.map((id, index): RowNodePosition => {
     const row = Math.floor(index / columns);
     return {

@@ -11,7 +11,20 @@ import type { Point, SceneViewOptions, StageZoom } from './types';
 
 export const MAX_STAGE_ZOOM = 6;
 /** Labels are placed again only at these scales, so that they do not jump around during a zoom. */
-const ZOOM_STEPS = [1, 1.2, 1.45, 1.75, 2.1, 2.5, 3, 3.6, 4.3, 5.1, MAX_STAGE_ZOOM, MAX_STAGE_ZOOM] as const;
+const ZOOM_STEPS = [
+  1,
+  1.2,
+  1.45,
+  1.75,
+  2.1,
+  2.5,
+  3,
+  3.6,
+  4.3,
+  5.1,
+  MAX_STAGE_ZOOM,
+  MAX_STAGE_ZOOM,
+] as const;
 
 /**
  * A node needs this radius (px) for its glyph to be readable. Larger nodes grow more slowly than
@@ -44,7 +57,12 @@ function scalePoint(point: Point, scale: number): Point {
 }
 
 /** Scales a layout's positions. `nodeScale` sets a different scale for the size of the nodes. */
-function scaleLayout(plan: NodeLayout, stage: StageSize, scale: number, nodeScale = scale): NodeLayout {
+function scaleLayout(
+  plan: NodeLayout,
+  stage: StageSize,
+  scale: number,
+  nodeScale = scale,
+): NodeLayout {
   const nodeRadius = scaleNodeRadius(plan.nodeRadius, nodeScale);
   const width = Math.max(1, stage.width - stage.reserveRight);
   const count = plan.positions.size;
@@ -53,22 +71,25 @@ function scaleLayout(plan: NodeLayout, stage: StageSize, scale: number, nodeScal
   const step = ZOOM_STEPS[getZoomStep(scale)] as number;
   const zoomedDetail = getDetailLevel(Math.ceil(count / step));
   const detail = plan.detail === 'words' || zoomedDetail === 'dots' ? plan.detail : 'initials';
-  const hasSpaceForLabels = plan.detail !== detail || (detail !== 'dots' && width * step >= NARROW_STAGE_WIDTH_PX);
+  const hasSpaceForLabels =
+    plan.detail !== detail || (detail !== 'dots' && width * step >= NARROW_STAGE_WIDTH_PX);
   return {
     ...plan,
     detail,
-    centre: scalePoint(plan.centre, scale),
+    center: scalePoint(plan.center, scale),
     radius: plan.radius * scale,
     nodeRadius,
     clearance: getNodeClearance(nodeRadius),
     narrow: plan.narrow && !hasSpaceForLabels,
-    crowded: width * scale < NARROW_STAGE_WIDTH_PX || plan.radius * scale < MIN_RADIUS_FOR_MESSAGE_LABELS_PX,
+    crowded:
+      width * scale < NARROW_STAGE_WIDTH_PX ||
+      plan.radius * scale < MIN_RADIUS_FOR_MESSAGE_LABELS_PX,
     label: hasSpaceForLabels ? LABEL_SIZE_BY_DETAIL[detail] : plan.label,
     table: { ...plan.table, ...scalePoint(plan.table, scale), radius: plan.table.radius * scale },
     positions: new Map([...plan.positions].map(([id, at]) => [id, scalePoint(at, scale)])),
     tear: plan.tear && {
       lines: plan.tear.lines.map(([a, b]) => [scalePoint(a, scale), scalePoint(b, scale)] as const),
-      centre: plan.tear.centre && scalePoint(plan.tear.centre, scale),
+      center: plan.tear.center && scalePoint(plan.tear.center, scale),
       width: plan.tear.width * Math.sqrt(scale),
     },
   };
@@ -78,12 +99,19 @@ function scaleLayout(plan: NodeLayout, stage: StageSize, scale: number, nodeScal
  * Returns the layout used to place labels at a zoom step. It has the least free space of any scale
  * within the step.
  */
-export function getLabelLayoutForZoomStep(plan: NodeLayout, stage: StageSize, step: number): NodeLayout {
+export function getLabelLayoutForZoomStep(
+  plan: NodeLayout,
+  stage: StageSize,
+  step: number,
+): NodeLayout {
   return scaleLayout(plan, stage, ZOOM_STEPS[step] as number, ZOOM_STEPS[step + 1] as number);
 }
 
 /** Returns the size of the enlarged scene that is available to labels at a zoom step. */
-export function getLabelAreaForZoomStep(stage: StageSize, step: number): { readonly w: number; readonly h: number } {
+export function getLabelAreaForZoomStep(
+  stage: StageSize,
+  step: number,
+): { readonly w: number; readonly h: number } {
   const scale = ZOOM_STEPS[step] as number;
   return { w: (stage.width - stage.reserveRight) * scale, h: stage.height * scale };
 }
@@ -94,13 +122,13 @@ export function applyZoomToLayout(plan: NodeLayout, stage: StageSize, zoom: Stag
   const translate = ({ x, y }: Point): Point => ({ x: x - zoom.x, y: y - zoom.y });
   return {
     ...near,
-    centre: translate(near.centre),
+    center: translate(near.center),
     table: { ...near.table, ...translate(near.table) },
     positions: new Map([...near.positions].map(([id, at]) => [id, translate(at)])),
     tear: near.tear && {
       ...near.tear,
       lines: near.tear.lines.map(([a, b]) => [translate(a), translate(b)] as const),
-      centre: near.tear.centre && translate(near.tear.centre),
+      center: near.tear.center && translate(near.tear.center),
     },
   };
 }
@@ -133,11 +161,24 @@ export function zoomAroundPoint(
 }
 
 /** Returns the zoom at a given scale that shows `unzoomedPoint` at the stage point `at`. */
-export function createAnchoredZoom(unzoomedPoint: Point, scale: number, at: Point, stage: StageSize): StageZoom | null {
-  return clampZoom({ scale, x: unzoomedPoint.x * scale - at.x, y: unzoomedPoint.y * scale - at.y }, stage);
+export function createAnchoredZoom(
+  unzoomedPoint: Point,
+  scale: number,
+  at: Point,
+  stage: StageSize,
+): StageZoom | null {
+  return clampZoom(
+    { scale, x: unzoomedPoint.x * scale - at.x, y: unzoomedPoint.y * scale - at.y },
+    stage,
+  );
 }
 
 /** Pans the zoomed stage by a drag distance in px. */
-export function panStage(zoom: StageZoom, dx: number, dy: number, stage: StageSize): StageZoom | null {
+export function panStage(
+  zoom: StageZoom,
+  dx: number,
+  dy: number,
+  stage: StageSize,
+): StageZoom | null {
   return clampZoom({ ...zoom, x: zoom.x - dx, y: zoom.y - dy }, stage);
 }

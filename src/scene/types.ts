@@ -93,7 +93,7 @@ export interface PartitionGapMark {
   /** The gap's center lines, which run from rim to rim or from the center to the rim. */
   readonly lines: readonly (readonly [Point, Point])[];
   /** The point where the lines meet if there are three or more, otherwise null. */
-  readonly centre: Point | null;
+  readonly center: Point | null;
   /** Width of the gap, in px. */
   readonly width: number;
 }
@@ -119,7 +119,7 @@ export interface LinkMark {
   readonly to: Point;
   readonly state: 'whole' | 'cut' | 'oneWay';
   /** Start and end of the break in the link, as fractions of the distance from `from` to `to`. */
-  readonly tearAt: number;
+  readonly partitionLineAt: number;
   readonly tearEnd: number;
   /** True if the partition gap shows the break. Otherwise the link draws its own gap. */
   readonly torn: boolean;
@@ -346,7 +346,7 @@ export interface MessageMark {
   readonly to: NodeId;
   readonly form: MessageDisplayForm;
   readonly shape: MessageShape;
-  readonly colour: ColorRole;
+  readonly color: ColorRole;
   /** The pill's label or initial. Empty for dots and ticks. */
   readonly text: string;
   /** Center of the mark. */

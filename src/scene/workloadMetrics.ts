@@ -18,7 +18,10 @@ const formatPercent = (share: number): string => `${Math.floor(share * 1000) / 1
  * Returns the metrics that have a text: `<id>.figure.<name>` is always shown, and
  * `<id>.alarm.<name>` is shown once the value is nonzero.
  */
-export function getWorkloadMetricLabels(run: RunView, words: SceneViewOptions['words']): readonly WorkloadMetricLabel[] {
+export function getWorkloadMetricLabels(
+  run: RunView,
+  words: SceneViewOptions['words'],
+): readonly WorkloadMetricLabel[] {
   const { workload, presentation } = run.algorithm;
   if (workload === undefined) return [];
   const { en } = presentation.texts;
@@ -26,7 +29,8 @@ export function getWorkloadMetricLabels(run: RunView, words: SceneViewOptions['w
   return Object.entries(values).flatMap(([name, value]): readonly WorkloadMetricLabel[] => {
     const templateValues = { value, percent: formatPercent(value) };
     const alarm = `${workload.id}.alarm.${name}`;
-    if (value !== 0 && alarm in en) return [{ name, words: words(alarm, templateValues), alarm: true }];
+    if (value !== 0 && alarm in en)
+      return [{ name, words: words(alarm, templateValues), alarm: true }];
     const key = `${workload.id}.figure.${name}`;
     return key in en ? [{ name, words: words(key, templateValues), alarm: false }] : [];
   });

@@ -15,7 +15,9 @@ export function givenAll(
 /** Formats a value as in pseudocode. Null, undefined and an empty list become `none`. */
 export function formatPseudocodeValue(value: Json | undefined): string {
   if (value === null || value === undefined) return 'none';
-  return Array.isArray(value) ? value.map(formatPseudocodeValue).join(', ') || 'none' : String(value);
+  return Array.isArray(value)
+    ? value.map(formatPseudocodeValue).join(', ') || 'none'
+    : String(value);
 }
 
 /** A rule is applied exactly when the step reaches it and all its conditions hold. */

@@ -18,7 +18,10 @@ const listSteps = (session: Session): readonly Step[] =>
 
 const listCaptions = (session: Session): readonly string[] =>
   listSteps(session).map(({ event }) =>
-    formatPhrase(describeEvent(session, event.number), createTestTranslator(session.algorithm.presentation.texts.en)),
+    formatPhrase(
+      describeEvent(session, event.number),
+      createTestTranslator(session.algorithm.presentation.texts.en),
+    ),
   );
 
 function hashUnobserved(algorithm: Algorithm, { scenario }: Session): string {

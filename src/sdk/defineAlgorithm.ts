@@ -1,5 +1,11 @@
 /** Builds a complete algorithm from its handlers. See docs/adding-an-algorithm.md. */
-import type { Algorithm, ElectionChecks, ElectionMessages, Presentation, Step } from '../engine/protocol';
+import type {
+  Algorithm,
+  ElectionChecks,
+  ElectionMessages,
+  Presentation,
+  Step,
+} from '../engine/protocol';
 import { findEffectiveLeader } from './effectiveLeader';
 import { createParamResolver, createParamSpecs, inferPeriods } from './params';
 import { createPresentation } from './presentation';

@@ -17,7 +17,8 @@ export function findEffectiveLeader(
   for (const leadership of world.leaderships) {
     const count = countReachableFollowers(world, leadership.node);
     const token = world.node(leadership.node).priority;
-    if (count < maxFollowers || (best !== null && count === maxFollowers && token < best.token)) continue;
+    if (count < maxFollowers || (best !== null && count === maxFollowers && token < best.token))
+      continue;
     best = { leader: leadership.node, token };
     maxFollowers = count;
   }

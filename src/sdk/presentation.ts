@@ -74,7 +74,10 @@ function numberTexts(prefix: string, sentences: readonly string[]): Texts {
   return Object.fromEntries(sentences.map((text, index) => [`${prefix}.${index + 1}`, text]));
 }
 
-export function createPresentation(definition: AnyDefinition, periods: Presentation['periods']): Presentation {
+export function createPresentation(
+  definition: AnyDefinition,
+  periods: Presentation['periods'],
+): Presentation {
   const {
     about,
     actions = {},

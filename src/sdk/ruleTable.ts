@@ -41,7 +41,9 @@ export interface CaptionVariants {
  * The text of a condition, or a function that formats both its text and the values that the handler recorded.
  * A rule that uses a function gives its pseudocode in `lines`.
  */
-export type RuleCondition = string | ((values: ConditionValues, step: Step) => Omit<Guard, 'holds'>);
+export type RuleCondition =
+  | string
+  | ((values: ConditionValues, step: Step) => Omit<Guard, 'holds'>);
 
 /** One rule. `S` is the state of the layer that applies it, and `P` is the resolved parameters. */
 export interface Rule<S = object, P = object> {
@@ -98,7 +100,11 @@ const toArray = <T extends RuleCondition>(items: T | readonly T[] = []): readonl
 
 // Pseudocode
 
-function buildPseudocodeLines({ if: conditions, do: actions = [], lines }: Rule): readonly string[] {
+function buildPseudocodeLines({
+  if: conditions,
+  do: actions = [],
+  lines,
+}: Rule): readonly string[] {
   if (lines !== undefined) return lines;
   if (conditions === undefined) return toArray(actions);
   const head = `if ${toArray(conditions).join(' and ')}:`;
@@ -173,13 +179,20 @@ function found(text: string, values: ConditionValues, format: ValueFormatter): s
 /**
  * Builds, for each rule, a function that explains why the rule was or was not applied in a step.
  */
-export function buildGuards(table: RuleTable, format: ValueFormatter = formatPseudocodeValue): RuleConditionTable {
+export function buildGuards(
+  table: RuleTable,
+  format: ValueFormatter = formatPseudocodeValue,
+): RuleConditionTable {
   const toGuard = (condition: RuleCondition, { holds, values }: RuleDecision, step: Step): Guard =>
     typeof condition === 'string'
       ? { text: condition, value: found(condition, values, format), holds }
       : { ...condition(values, step), holds };
 
-  const toNamedGuard = (named: NonNullable<Rule['ifNamed']>, reason: RuleDecision, step: Step): Guard => {
+  const toNamedGuard = (
+    named: NonNullable<Rule['ifNamed']>,
+    reason: RuleDecision,
+    step: Step,
+  ): Guard => {
     const [name = '', value] = Object.entries(reason.values)[0] ?? [];
     const condition = named[name] ?? '';
     return typeof condition === 'string' && typeof value === 'boolean'
@@ -234,7 +247,11 @@ export function buildCaptionTexts(table: RuleTable): { readonly [key: string]: s
  * Returns the translation key of the matching caption. A variant with a count has plural forms
  * instead of a single key.
  */
-function selectCaptionKey(id: string, caption: string | CaptionVariants, values: ConditionValues): string | null {
+function selectCaptionKey(
+  id: string,
+  caption: string | CaptionVariants,
+  values: ConditionValues,
+): string | null {
   if (typeof caption === 'string') return `say.${id}`;
   const chosen = String(values[caption.by]);
   const isThere = Object.hasOwn(caption, chosen) || Object.hasOwn(caption, `${chosen}_other`);
@@ -251,16 +268,24 @@ function pickPlaceholderValues(values: ConditionValues): NonNullable<Phrase['val
 }
 
 /** Computes values that every caption of an algorithm may use, in addition to `node` and `from`. */
-export type CommonValuesGetter = { bivariant(context: RuleContext<never, never>): ConditionValues }['bivariant'];
+export type CommonValuesGetter = {
+  bivariant(context: RuleContext<never, never>): ConditionValues;
+}['bivariant'];
 
 /**
  * Builds one rule's caption for a step. Null if no variant matches or reasons were not recorded.
  */
-function buildRuleCaption(table: RuleTable, id: string, step: Step, common?: CommonValuesGetter): Phrase | null {
+function buildRuleCaption(
+  table: RuleTable,
+  id: string,
+  step: Step,
+  common?: CommonValuesGetter,
+): Phrase | null {
   const rule = table[id] as Rule | undefined;
   const { node, before, after, message, params, reasons = [] } = step;
   const last = findRuleReasons(step, id)?.at(-1);
-  if (rule?.caption === undefined || node === null || after === null || last === undefined) return null;
+  if (rule?.caption === undefined || node === null || after === null || last === undefined)
+    return null;
   const known = reasons.slice(0, reasons.indexOf(last) + 1).map(({ values }) => values);
   const recorded = Object.assign({}, ...known) as ConditionValues;
   const context = {
@@ -272,7 +297,13 @@ function buildRuleCaption(table: RuleTable, id: string, step: Step, common?: Com
     values: recorded,
   };
   const from = step.from ?? '';
-  const values = { node, from, ...common?.(context as never), ...recorded, ...rule.getValues?.(context) };
+  const values = {
+    node,
+    from,
+    ...common?.(context as never),
+    ...recorded,
+    ...rule.getValues?.(context),
+  };
   const key = selectCaptionKey(id, rule.caption, values);
   return key === null ? null : { key, values: pickPlaceholderValues(values) };
 }
@@ -294,7 +325,10 @@ function selectStepCaption(
 }
 
 /** Builds a caption function for each rule. For any step, at most one of them returns a caption. */
-export function buildCaptionFunctions(table: RuleTable, common?: CommonValuesGetter): Presentation['sentences'] {
+export function buildCaptionFunctions(
+  table: RuleTable,
+  common?: CommonValuesGetter,
+): Presentation['sentences'] {
   const caption = (id: string) => (step: Step) => {
     const context = selectStepCaption(table, step, common);
     return context?.id === id ? context.phrase : null;

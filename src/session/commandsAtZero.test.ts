@@ -6,22 +6,27 @@ import type { Summary } from './summary';
 import { loadVariants, runDocument } from './testing/runDocument';
 
 const variants = await loadVariants();
-const variantsWithInitialLeader = variants.filter(({ algorithm }) => supportsInitialState(algorithm));
+const variantsWithInitialLeader = variants.filter(({ algorithm }) =>
+  supportsInitialState(algorithm),
+);
 const RAFT = { algorithm: 'raft', nodes: 5, initial: { leader: 'n1' }, untilMs: 1000 };
 
 const listBugs = ({ properties }: Summary) => properties.filter(({ verdict }) => verdict === 'bug');
 
 describe('a command at 0 ms', () => {
-  it.each(variantsWithInitialLeader)("starts an election by crashing the initial leader: $name", async ({ base }) => {
-    for (const writeMs of [0, 2]) {
-      const commands = [{ atMs: 0, do: 'crash', node: 'leader' }];
-      const setup = { nodes: 3, initial: { leader: 'n3' }, disk: { writeMs }, untilMs: 100 };
-      const summary = buildRunSummary(await runDocument({ ...base, ...setup, commands }));
-      expect(summary.commands).toMatchObject([{ effect: 'done', target: ['n3'] }]);
-      expect(summary.elections).toMatchObject([{ startMs: 0 }]);
-      expect(listBugs(summary)).toEqual([]);
-    }
-  });
+  it.each(variantsWithInitialLeader)(
+    'starts an election by crashing the initial leader: $name',
+    async ({ base }) => {
+      for (const writeMs of [0, 2]) {
+        const commands = [{ atMs: 0, do: 'crash', node: 'leader' }];
+        const setup = { nodes: 3, initial: { leader: 'n3' }, disk: { writeMs }, untilMs: 100 };
+        const summary = buildRunSummary(await runDocument({ ...base, ...setup, commands }));
+        expect(summary.commands).toMatchObject([{ effect: 'done', target: ['n3'] }]);
+        expect(summary.elections).toMatchObject([{ startMs: 0 }]);
+        expect(listBugs(summary)).toEqual([]);
+      }
+    },
+  );
 
   it.each([
     { do: 'crash', node: 'n1' },
@@ -38,7 +43,7 @@ describe('a command at 0 ms', () => {
     expect(elections).toMatchObject([{ winner: reigns.at(-1)?.leader }]);
   });
 
-  it("starts no election by crashing a follower, and never picks the initial leader as one", async () => {
+  it('starts no election by crashing a follower, and never picks the initial leader as one', async () => {
     for (const seed of ['1', '2', '3', '4', '5', '6', '7', '8']) {
       const commands = [{ atMs: 0, do: 'crash', node: 'follower' }];
       const summary = buildRunSummary(await runDocument({ ...RAFT, nodes: 3, seed, commands }));
@@ -75,9 +80,10 @@ describe('a command at 0 ms', () => {
           const summary = buildRunSummary(
             await runDocument({ ...base, nodes: 3, initial, commands, untilMs: 1500 }),
           );
-          expect(getSummaryExitCode(summary), `${commandName} ${node} ${JSON.stringify(listBugs(summary))}`).toBe(
-            0,
-          );
+          expect(
+            getSummaryExitCode(summary),
+            `${commandName} ${node} ${JSON.stringify(listBugs(summary))}`,
+          ).toBe(0);
         }
       }
     },
@@ -108,7 +114,7 @@ describe('a command at 0 ms', () => {
   });
 });
 
-it("fires a timeout issued at the same time as a restart", async () => {
+it('fires a timeout issued at the same time as a restart', async () => {
   const commands = ['crash', 'restart', 'timeout'].map((commandName) => ({
     atMs: 90,
     do: commandName,

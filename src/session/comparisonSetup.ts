@@ -29,7 +29,11 @@ function startWithoutFaults({ scenario, algorithm }: ComparedCluster): Kernel {
 function electLeader({ scenario, algorithm }: ComparedCluster, seed: string): NodeId | undefined {
   const { network: _network, disk: _disk, clocks: _clocks, initial: _initial, ...plain } = scenario;
   const kernel = startWithoutFaults({ scenario: { ...plain, seed }, algorithm });
-  while (kernel.view.leaderships.length === 0 && kernel.events < MAX_COLD_START_EVENTS && kernel.step());
+  while (
+    kernel.view.leaderships.length === 0 &&
+    kernel.events < MAX_COLD_START_EVENTS &&
+    kernel.step()
+  );
   return kernel.view.leaderships[0]?.node;
 }
 

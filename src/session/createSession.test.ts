@@ -38,7 +38,7 @@ function computeFreshHash(session: Session, events = session.playhead.event): st
 }
 
 describe('the playhead', () => {
-  it("matches a fresh run after any seek", () => {
+  it('matches a fresh run after any seek', () => {
     const session = open();
     session.seekUs(3_000_000);
     const end = session.playhead.event;
@@ -51,7 +51,7 @@ describe('the playhead', () => {
     }
   });
 
-  it("steps back through exactly the states it stepped forward through", () => {
+  it('steps back through exactly the states it stepped forward through', () => {
     const session = open();
     const hashes: string[] = [];
     for (let i = 0; i < 320; i++) {
@@ -65,7 +65,7 @@ describe('the playhead', () => {
     expect(session.stepBack()).toBe(false);
   });
 
-  it("reaches all events at a timestamp, however many were already computed", () => {
+  it('reaches all events at a timestamp, however many were already computed', () => {
     const atStart = SCENARIO.nodes as number;
     for (const known of [0, 1, atStart]) {
       const sought = open();
@@ -79,7 +79,7 @@ describe('the playhead', () => {
     }
   });
 
-  it("advances within an event budget and reports when the budget runs out", () => {
+  it('advances within an event budget and reports when the budget runs out', () => {
     const session = open();
     expect(session.advanceTo(1_000_000, 10)).toBe(false);
     expect(session.playhead.event).toBe(10);
@@ -88,7 +88,7 @@ describe('the playhead', () => {
     expect(session.trace.timeUs(session.playhead.event - 1)).toBeLessThanOrEqual(1_000_000);
   });
 
-  it("replays the same events after rewinding", () => {
+  it('replays the same events after rewinding', () => {
     const session = open();
     session.seekUs(2_500_000);
     const hash = session.hashAt();
@@ -123,8 +123,8 @@ describe('details', () => {
   });
 });
 
-describe("user actions", () => {
-  it("applies an action immediately, and the exported scenario replays identically", () => {
+describe('user actions', () => {
+  it('applies an action immediately, and the exported scenario replays identically', () => {
     const session = open();
     session.seekUs(1_100_000);
     const { index, dropped } = session.act({ do: 'crash', node: 'n2' });
@@ -137,7 +137,7 @@ describe("user actions", () => {
     expect(copy.hashAt()).toBe(session.hashAt());
   });
 
-  it("drops later manual commands when acting in the past, keeps scripted ones, and restores them on undo", () => {
+  it('drops later manual commands when acting in the past, keeps scripted ones, and restores them on undo', () => {
     const session = open();
     session.seekUs(1_100_000);
     session.act({ do: 'crash', node: 'n2' });
@@ -166,7 +166,7 @@ describe("user actions", () => {
     expect(session.hashAt()).toBe(forked);
   });
 
-  it("undoes opening another scenario", () => {
+  it('undoes opening another scenario', () => {
     const session = open();
     session.seekUs(1_000_000);
     const hash = session.hashAt();
@@ -179,7 +179,7 @@ describe("user actions", () => {
   });
 });
 
-describe("documents with manual commands", () => {
+describe('documents with manual commands', () => {
   const withManualCommands: Scenario = {
     ...SCENARIO,
     commands: [
@@ -189,7 +189,7 @@ describe("documents with manual commands", () => {
     ],
   };
 
-  it("keep manual commands listed before scripted ones, so indices never change", () => {
+  it('keep manual commands listed before scripted ones, so indices never change', () => {
     const session = open(withManualCommands);
     session.seekUs(1_000_000);
     const past = session.hashAt();
@@ -207,7 +207,7 @@ describe("documents with manual commands", () => {
     expect(session.hashAt()).toBe(computeFreshHash(session));
   });
 
-  it("are exported unchanged except for their view settings", () => {
+  it('are exported unchanged except for their view settings', () => {
     const session = open({ ...withManualCommands, view: { at: 12, pace: 'auto' } });
     session.seekUs(2_500_000);
     expect(session.toScenario()).toEqual(withManualCommands);
@@ -218,8 +218,8 @@ describe("documents with manual commands", () => {
   });
 });
 
-describe("several actions at the same time", () => {
-  it("run in the order in which they were issued", () => {
+describe('several actions at the same time', () => {
+  it('run in the order in which they were issued', () => {
     const session = open({ ...SCENARIO, commands: [{ atMs: 800, do: 'crash', node: 'n5' }] });
     session.seekUs(700_000);
     session.advanceTo(799_999, Infinity);
@@ -241,8 +241,8 @@ describe("several actions at the same time", () => {
   });
 });
 
-describe("opening a scenario", () => {
-  it("can start at a given event and can be undone", () => {
+describe('opening a scenario', () => {
+  it('can start at a given event and can be undone', () => {
     const session = open();
     session.open({ ...SCENARIO, seed: '9' }, toyAlgorithm, 123);
     expect(session.playhead.event).toBe(123);
@@ -254,7 +254,7 @@ describe("opening a scenario", () => {
     expect(session.redo()).toBe(null);
   });
 
-  it("increments the revision on every change to the run, but not on seeks", () => {
+  it('increments the revision on every change to the run, but not on seeks', () => {
     const session = open();
     const seen = [session.revision];
     const changed = (): boolean => {

@@ -19,7 +19,13 @@ import { buildRunSpec, buildCommandSpecs } from '../scenario/buildRunSpec';
 import { getScenarioShiftUs } from '../scenario/commandTimeShift';
 import { getCurrentVersions } from '../scenario/versions';
 import type { Command, CommandAction, LinkContent, Scenario } from '../scenario/types';
-import { CommandLog, createManualCommand, findFirstChangeUs, countScriptedCommands, splitCommandsAtEvent } from './commandLog';
+import {
+  CommandLog,
+  createManualCommand,
+  findFirstChangeUs,
+  countScriptedCommands,
+  splitCommandsAtEvent,
+} from './commandLog';
 import { StepDetailsCache } from './stepDetails';
 import { RunRecorder, getRunDelayBounds } from './runRecorder';
 import { ReplayKernel } from './replay';
@@ -92,7 +98,6 @@ class SessionImpl implements Session {
     if (at !== undefined) this.seekEvent(at);
   }
 
-
   private start(scenario: Scenario, algorithm: Algorithm, commands: readonly Command[]): void {
     this.document = scenario;
     this.module = algorithm;
@@ -106,7 +111,10 @@ class SessionImpl implements Session {
     this.details = new StepDetailsCache(this.recorder);
     this.delayUs = getRunDelayBounds(this.spec);
     const candidates = this.spec.actors.filter((actor) => actor.candidate).map(({ id }) => id);
-    this.history = new LeadershipHistory(candidates, (this.spec.initial.state?.leader ?? null) !== null);
+    this.history = new LeadershipHistory(
+      candidates,
+      (this.spec.initial.state?.leader ?? null) !== null,
+    );
     this.head = { event: 0, us: 0 };
     this.dropped = [];
     this.revision++;
@@ -197,7 +205,6 @@ class SessionImpl implements Session {
     throw new Error(`Message ${sent} is not among the sends of event ${sentBy}`);
   }
 
-
   forgetFrom(position: Playhead): void {
     const { event, us } = this.head;
     this.fork(position.event, position.us, this.log.commands);
@@ -256,7 +263,6 @@ class SessionImpl implements Session {
     const targetUs = this.recorder.clamp(wanted);
     this.moveHead(this.recorder.trace.countAt(targetUs), targetUs);
   }
-
 
   act(action: CommandAction): ActionResult {
     const { event, us } = this.head;
@@ -348,7 +354,6 @@ class SessionImpl implements Session {
   private timeAt(events: number): Micros {
     return events === 0 ? 0 : this.recorder.trace.timeUs(events - 1);
   }
-
 
   hashAt(event = this.head.event): string {
     if (event === this.head.event) return this.viewer.kernel.hash();

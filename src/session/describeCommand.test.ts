@@ -117,19 +117,19 @@ const MESSAGES: readonly (readonly [TimedCommand, string])[] = [
   [{ atMs: 910, do: 'hold' }, 'messages, timers, writes put on hold on all nodes'],
 ];
 
-describe("command descriptions", () => {
+describe('command descriptions', () => {
   it.each([
     ['to nodes', NODES],
     ['to links', LINKS],
     ['to messages and what is held', MESSAGES],
-  ])("describes commands applied %s", async (_, list) => {
+  ])('describes commands applied %s', async (_, list) => {
     const commands = await summarizeCommands(list.map(([given]) => given));
     expect(commands.map(({ effect, did, why }) => [effect, did, why])).toEqual(
       list.map(([, did]) => ['done', did, '']),
     );
   });
 
-  it("are empty for skipped and pending commands", async () => {
+  it('are empty for skipped and pending commands', async () => {
     const commands = await summarizeCommands(
       [
         { atMs: 1, do: 'drop', message: 'n1>n2#9' },

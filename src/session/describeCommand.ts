@@ -62,7 +62,8 @@ function formatLinks({ from, to, oneWay }: CommandOf<'cut' | 'join'>): string {
 }
 
 function describeSet(deed: CommandOf<'set'>): string {
-  if ('network' in deed) return `settings changed on all links: ${formatLinkSettings(deed.network)}`;
+  if ('network' in deed)
+    return `settings changed on all links: ${formatLinkSettings(deed.network)}`;
   if ('link' in deed) {
     const { link } = deed;
     const direction = link.oneWay === true ? ' (one way)' : '';
@@ -102,7 +103,9 @@ function formatPartition(session: Session, event: number): string {
   );
   const { sides, between } = getPartitionSides(fact?.groups ?? []);
   const groups = sides.map(formatList).join(' | ');
-  return between.length === 0 ? groups : `${groups} (every side can still reach ${formatList(between)})`;
+  return between.length === 0
+    ? groups
+    : `${groups} (every side can still reach ${formatList(between)})`;
 }
 
 /** Formats an action's arguments if they are a string or a list of strings. */
@@ -170,7 +173,10 @@ function describeEffect(
 }
 
 /** Describes what a command did. Returns an empty string if it was skipped or has not run yet. */
-export function describeCommandOutcome(session: Session, { command, outcome }: CommandRecord): string {
+export function describeCommandOutcome(
+  session: Session,
+  { command, outcome }: CommandRecord,
+): string {
   if (outcome === null || outcome.effect === 'missed') return '';
   return describeEffect(session, command, outcome);
 }

@@ -67,13 +67,10 @@ const CASES: readonly (readonly [string, Setup, readonly Command[], readonly str
 ];
 
 describe('a deviation', () => {
-  it.each(CASES)(
-    "is reported only when its fault occurs: %s",
-    async (_, setup, commands, keys) => {
-      expect(listKeys(await play({ ...setup, commands }))).toEqual(keys);
-      expect(buildRunSummary(await play(setup))).not.toHaveProperty('deviations');
-    },
-  );
+  it.each(CASES)('is reported only when its fault occurs: %s', async (_, setup, commands, keys) => {
+    expect(listKeys(await play({ ...setup, commands }))).toEqual(keys);
+    expect(buildRunSummary(await play(setup))).not.toHaveProperty('deviations');
+  });
 
   it('is reported for disks that are slow from the start', async () => {
     expect(listKeys(await play({ ...consul, disk: { writeMs: 120 } }))).toEqual(['disk']);

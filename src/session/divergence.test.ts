@@ -57,8 +57,8 @@ function findDivergenceLinearly(a: RecordedRun, b: RecordedRun): number {
   return a.hashes.findIndex((hash, events) => hash !== b.hashes[events]) - 1;
 }
 
-describe("an engine with a corrupted random draw", () => {
-  it("is detected at the first event that the draw changes", () => {
+describe('an engine with a corrupted random draw', () => {
+  it('is detected at the first event that the draw changes', () => {
     const spec = buildRunSpec(SCENARIO, raft);
     const original = recordRun(spec);
     const found = new Set<number>();
@@ -66,8 +66,13 @@ describe("an engine with a corrupted random draw", () => {
     // lost).
     for (let wrong = 1; wrong < 400; wrong += 13) {
       const broken = withWrongDraw(wrong, () => recordRun(spec));
-      const divergence = findFirstDivergence(toComparableRecording(original), toComparableRecording(broken));
-      expect(divergence?.event ?? -2, `draw ${wrong}`).toBe(findDivergenceLinearly(original, broken));
+      const divergence = findFirstDivergence(
+        toComparableRecording(original),
+        toComparableRecording(broken),
+      );
+      expect(divergence?.event ?? -2, `draw ${wrong}`).toBe(
+        findDivergenceLinearly(original, broken),
+      );
       if (divergence === null) continue;
       expect(divergence.a).not.toBe(divergence.b);
       found.add(divergence.event);
@@ -79,7 +84,10 @@ describe("an engine with a corrupted random draw", () => {
     const spec = buildRunSpec(SCENARIO, raft);
     // The first draw sets n1's first election timeout.
     const broken = withWrongDraw(1, () => recordRun(spec));
-    const divergence = findFirstDivergence(toComparableRecording(recordRun(spec)), toComparableRecording(broken));
+    const divergence = findFirstDivergence(
+      toComparableRecording(recordRun(spec)),
+      toComparableRecording(broken),
+    );
     expect(divergence?.event).toBe(0);
     expect(divergence?.a).toMatch(/^0 ms n1 start: .*sets timer election for [\d.]+ ms/);
     expect(divergence?.b).toMatch(/^0 ms n1 start: .*sets timer election for [\d.]+ ms/);
@@ -90,7 +98,7 @@ describe("an engine with a corrupted random draw", () => {
 });
 
 describe('two runs', () => {
-  it("do not diverge if they are identical", () => {
+  it('do not diverge if they are identical', () => {
     for (const algorithm of [raft, bully]) {
       const spec = buildRunSpec({ ...SCENARIO, algorithm: algorithm.id }, algorithm);
       const [a, b] = [recordRun(spec), recordRun(spec)];
@@ -100,24 +108,29 @@ describe('two runs', () => {
     }
   });
 
-  it("diverge where the shorter one ends", () => {
+  it('diverge where the shorter one ends', () => {
     const spec = buildRunSpec(SCENARIO, raft);
     const full = recordRun(spec);
     const partial = recordRun(spec, 200);
-    expect(findFirstDivergence(toComparableRecording(full), toComparableRecording(partial))).toEqual({
+    expect(
+      findFirstDivergence(toComparableRecording(full), toComparableRecording(partial)),
+    ).toEqual({
       event: 200,
       a: full.lines[200],
       b: null,
     });
   });
 
-  it("diverge at the start if their scenarios differ", () => {
+  it('diverge at the start if their scenarios differ', () => {
     const [a, b] = [buildRunSpec(SCENARIO, raft), buildRunSpec({ ...SCENARIO, nodes: 4 }, raft)];
-    const divergence = findFirstDivergence(toComparableRecording(recordRun(a)), toComparableRecording(recordRun(b)));
+    const divergence = findFirstDivergence(
+      toComparableRecording(recordRun(a)),
+      toComparableRecording(recordRun(b)),
+    );
     expect(divergence?.event).toBeLessThanOrEqual(4);
   });
 
-  it("diverge where their manual commands differ", () => {
+  it('diverge where their manual commands differ', () => {
     const sessions = (['crash', 'pause'] as const).map((commandName) => {
       const session = createSession(SCENARIO, raft, undefined, () => []);
       session.seekUs(600_000);

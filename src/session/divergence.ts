@@ -134,7 +134,8 @@ export function findFirstDivergence(a: ComparableRun, b: ComparableRun): Diverge
     }
     event = Math.max(0, differs - 1);
   }
-  const describeEventIn = (run: ComparableRun): string | null => (event < run.events ? run.describeEvent(event) : null);
+  const describeEventIn = (run: ComparableRun): string | null =>
+    event < run.events ? run.describeEvent(event) : null;
   return { event, a: describeEventIn(a), b: describeEventIn(b) };
 }
 

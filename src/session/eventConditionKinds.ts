@@ -63,7 +63,8 @@ interface EventConditionKind {
   readonly isExpensive?: true;
 }
 
-const matchesNode = ({ nodes }: EventFilter, node: NodeId): boolean => nodes?.includes(node) ?? true;
+const matchesNode = ({ nodes }: EventFilter, node: NodeId): boolean =>
+  nodes?.includes(node) ?? true;
 
 /** Binary search for the index of the first fact at or after `event`. Facts are sorted by event. */
 function findFirstFactIndex(facts: readonly Fact[], event: number): number {
@@ -94,7 +95,9 @@ function findFactEvent(
 type NodeFact = Extract<Fact, { readonly node: NodeId }>;
 
 /** Creates a finder for facts about a single node. */
-function createNodeFactFinder(isMet: (fact: NodeFact, run: ConditionSource) => boolean): EventFinder {
+function createNodeFactFinder(
+  isMet: (fact: NodeFact, run: ConditionSource) => boolean,
+): EventFinder {
   return (run, filter, from, to) =>
     findFactEvent(
       run,
@@ -220,7 +223,8 @@ const KINDS = {
     does: 'becomes a candidate',
     find: createNodeFactFinder(
       (fact, { algorithm: { presentation } }) =>
-        fact.fact === 'role' && CANDIDATE_GLYPHS.has(presentation.roles[fact.role]?.glyph ?? 'plain'),
+        fact.fact === 'role' &&
+        CANDIDATE_GLYPHS.has(presentation.roles[fact.role]?.glyph ?? 'plain'),
     ),
   },
   seated: {
@@ -241,12 +245,18 @@ const KINDS = {
   rivals: {
     ...SPLIT_BRAIN_LABELS,
     find: createNodeFactFinder(
-      (fact, run) => fact.fact === 'belief' && fact.leader === fact.node && hasConflictingLeader(run, fact),
+      (fact, run) =>
+        fact.fact === 'belief' && fact.leader === fact.node && hasConflictingLeader(run, fact),
     ),
     isPredefined: true,
   },
   /** Includes expected violations. */
-  broken: { any: 'a property is violated', find: findViolation, isPredefined: true, isExpensive: true },
+  broken: {
+    any: 'a property is violated',
+    find: findViolation,
+    isPredefined: true,
+    isExpensive: true,
+  },
   crashes: {
     any: 'a node crashes',
     does: 'crashes',

@@ -36,7 +36,7 @@ describe('raft', () => {
   const findMatch = (one: EventCondition, from = 0): number =>
     findFirstMatch(run, [one], from, run.trace.length)?.event ?? -1;
 
-  it("matches each time a leader is established or loses leadership", () => {
+  it('matches each time a leader is established or loses leadership', () => {
     const [first, second] = run.reigns;
     expect(findMatch({ when: 'seated' })).toBe(first?.fromEvent);
     expect(findMatch({ when: 'seated' }, first!.fromEvent + 1)).toBe(second?.fromEvent);
@@ -44,14 +44,14 @@ describe('raft', () => {
     expect(findMatch({ when: 'unseated' })).toBe(first?.toEvent);
   });
 
-  it("matches the start of an election", () => {
+  it('matches the start of an election', () => {
     const { startEvent } = run.elections[1]!;
     expect(findMatch({ when: 'election' })).toBe(run.elections[0]?.startEvent);
     expect(findMatch({ when: 'election' }, run.elections[0]!.startEvent + 1)).toBe(startEvent);
     expect(findMatch({ when: 'election' }, startEvent + 1)).toBe(-1);
   });
 
-  it("matches the event in which a node first grants a vote", () => {
+  it('matches the event in which a node first grants a vote', () => {
     const byNode = new Map<string, number>();
     for (let sent = 0; sent < run.trace.sends; sent++) {
       const { from, type, sentBy } = run.trace.sent(sent);
@@ -64,7 +64,7 @@ describe('raft', () => {
     expect(findMatch({ when: 'grants' })).toBe(Math.min(...byNode.values()));
   });
 
-  it("matches a crash, a candidacy, or any event on a node", () => {
+  it('matches a crash, a candidacy, or any event on a node', () => {
     const crash = run.facts.find(({ fact }) => fact === 'crashed')!;
     const { leader } = run.reigns[0]!;
     expect(findMatch({ when: 'crashes' })).toBe(crash.event);
@@ -80,7 +80,7 @@ describe('raft', () => {
     expect(run.trace.timeUs(restart)).toBe(2_200_000);
   });
 
-  it("matches the delivery of a message type to any node or a specific node", () => {
+  it('matches the delivery of a message type to any node or a specific node', () => {
     const first = findMatch({ when: 'delivered', type: 'AppendEntries' });
     const sent = run.trace.event(first).message!;
     expect(run.trace.kind(first)).toBe('deliver');
@@ -93,7 +93,7 @@ describe('raft', () => {
     }
   });
 
-  it("matches a lost message and an applied rule", () => {
+  it('matches a lost message and an applied rule', () => {
     const { leader } = run.reigns[0]!;
     const crash = findMatch({ when: 'crashes' });
     const lost = findMatch({ when: 'lost', node: leader }, crash);
@@ -117,7 +117,7 @@ describe('raft', () => {
     );
   });
 
-  it("ignores events before afterMs and counts from that time", () => {
+  it('ignores events before afterMs and counts from that time', () => {
     const [first, second] = run.reigns;
     expect(findMatch({ when: 'seated', afterMs: 1200 })).toBe(second?.fromEvent);
     expect(findMatch({ when: 'seated', afterMs: 1200, nth: 1 })).toBe(second?.fromEvent);
@@ -126,18 +126,20 @@ describe('raft', () => {
     expect(findMatch({ when: 'seated', afterMs: firstMs + 0.001 })).toBe(second?.fromEvent);
   });
 
-  it("returns the earliest match, and the first listed condition on a tie", () => {
+  it('returns the earliest match, and the first listed condition on a tie', () => {
     const crash = findMatch({ when: 'crashes' });
     const both: readonly EventCondition[] = [{ when: 'election' }, { when: 'crashes' }];
     expect(findFirstMatch(run, both, crash, run.trace.length)).toEqual({
       condition: both[0],
       event: crash,
     });
-    expect(findFirstMatch(run, [...both].reverse(), crash, crash + 1)?.condition.when).toBe('crashes');
+    expect(findFirstMatch(run, [...both].reverse(), crash, crash + 1)?.condition.when).toBe(
+      'crashes',
+    );
     expect(findFirstMatch(run, both, crash, crash)).toBeNull();
   });
 
-  it("matches any of several nodes", () => {
+  it('matches any of several nodes', () => {
     const [first, second] = run.reigns;
     const others = run.world.ids.filter((id) => id !== first!.leader);
     expect(findMatch({ when: 'seated', node: others })).toBe(second?.fromEvent);
@@ -147,7 +149,7 @@ describe('raft', () => {
     );
   });
 
-  it("counts nth from the given event, regardless of the search range", () => {
+  it('counts nth from the given event, regardless of the search range', () => {
     const [first, second] = run.reigns;
     const { length } = run.trace;
     const twice: EventCondition = { when: 'seated', nth: 2 };
@@ -165,13 +167,15 @@ describe('raft', () => {
     expect(findMatch({ when: 'seated', nth: 1 }, after)).toBe(-1);
   });
 
-  it("checks that the run has the named nodes, message types, rules and votes", () => {
+  it('checks that the run has the named nodes, message types, rules and votes', () => {
     expect(isConditionApplicable(run, { when: 'grants' })).toBe(true);
     expect(isConditionApplicable(run, { when: 'crashes', node: 'n9' })).toBe(false);
     expect(isConditionApplicable(run, { when: 'delivered', type: 'ELECTION' })).toBe(false);
     expect(isConditionApplicable(run, { when: 'applies', rule: 'L1' })).toBe(true);
     expect(isConditionApplicable(run, { when: 'applies', rule: 'X1' })).toBe(false);
-    expect(isConditionApplicable(run, { when: 'delivered', node: 'n2', type: 'RequestVote' })).toBe(true);
+    expect(isConditionApplicable(run, { when: 'delivered', node: 'n2', type: 'RequestVote' })).toBe(
+      true,
+    );
   });
 });
 
@@ -182,13 +186,18 @@ it("does not treat a bank's reply as a vote", async () => {
   await loadProperties(algorithm.id, algorithm.workload?.id);
   const run = createSession(scenario, algorithm);
   run.seekUs(2_000_000);
-  const charged = findFirstMatch(run, [{ when: 'delivered', type: 'ChargeReply' }], 0, run.trace.length);
+  const charged = findFirstMatch(
+    run,
+    [{ when: 'delivered', type: 'ChargeReply' }],
+    0,
+    run.trace.length,
+  );
   expect(charged).not.toBeNull();
   expect(findFirstMatch(run, [{ when: 'grants' }], 0, run.trace.length)).toBeNull();
 });
 
 describe('bully', () => {
-  it("matches split brain and has no vote condition", async () => {
+  it('matches split brain and has no vote condition', async () => {
     const run = await runScenario({
       v: 2,
       algorithm: 'bully',
@@ -212,7 +221,7 @@ describe('bully', () => {
     }
   });
 
-  it("matches a property violation", async () => {
+  it('matches a property violation', async () => {
     const run = await runScenario({
       v: 2,
       algorithm: 'bully',
@@ -221,7 +230,9 @@ describe('bully', () => {
       commands: [{ atMs: 1500, do: 'partition', groups: [['n4', 'n5'], ['rest']] }],
       untilMs: 5000,
     });
-    const events = run.findings().flatMap(({ breach: violation }) => (violation === null ? [] : [violation.event]));
+    const events = run
+      .findings()
+      .flatMap(({ breach: violation }) => (violation === null ? [] : [violation.event]));
     expect(events.length).toBeGreaterThan(0);
     const first = Math.min(...events);
     expect(findFirstMatch(run, [{ when: 'broken' }], 0, run.trace.length)?.event).toBe(first);

@@ -38,7 +38,9 @@ export function findFirstMatch(
 }
 
 /** Returns the nodes that a condition names, or null if it matches any node. */
-export function getConditionNodes({ node }: Pick<EventCondition, 'node'>): readonly NodeId[] | null {
+export function getConditionNodes({
+  node,
+}: Pick<EventCondition, 'node'>): readonly NodeId[] | null {
   if (node === undefined) return null;
   return typeof node === 'string' ? [node] : node;
 }
@@ -69,9 +71,13 @@ function findMatchingEvent(
  * True if the condition can match in this run: the named nodes, message type and rule exist, and
  * the algorithm has such events.
  */
-export function isConditionApplicable(run: Pick<RunView, 'algorithm' | 'world'>, condition: EventCondition): boolean {
+export function isConditionApplicable(
+  run: Pick<RunView, 'algorithm' | 'world'>,
+  condition: EventCondition,
+): boolean {
   const { when, type, rule } = condition;
-  if (getConditionNodes(condition)?.some((id) => !run.world.ids.includes(id)) === true) return false;
+  if (getConditionNodes(condition)?.some((id) => !run.world.ids.includes(id)) === true)
+    return false;
   if (EVENT_CONDITIONS[when].happens?.(run) === false) return false;
   if (rule !== undefined && !run.algorithm.rules.some(({ id }) => id === rule)) return false;
   return type === undefined || Object.hasOwn(run.algorithm.presentation.messages, type);

@@ -157,8 +157,11 @@ function createMoveSequences(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>>
     .tuple(fc.constantFrom('move', 'remove', 'add'), fc.nat(5), fc.nat(UNTIL_MS), actionArbitrary)
     .map(([how, place, atMs, action]) => {
       const changed = (commands: readonly Command[]): readonly Command[] => {
-        const manual = commands.slice(commands.findLastIndex(({ origin }) => origin !== 'hand') + 1);
-        if (how === 'add') return sortCommandsByTime([...manual, createManualCommandAtMs(action, atMs)]);
+        const manual = commands.slice(
+          commands.findLastIndex(({ origin }) => origin !== 'hand') + 1,
+        );
+        if (how === 'add')
+          return sortCommandsByTime([...manual, createManualCommandAtMs(action, atMs)]);
         const at = place % manual.length;
         if (how === 'remove') return manual.toSpliced(at, 1);
         return sortCommandsByTime(manual.with(at, moveCommandTo(manual[at]!, atMs)));
@@ -266,7 +269,7 @@ function checkSequences(algorithm: Algorithm, numRuns: number): { made: number; 
 }
 
 describe.each([raft, bully])('$id', (algorithm) => {
-  it("forks, undoes and redoes like the list model", { timeout: 60_000 }, () => {
+  it('forks, undoes and redoes like the list model', { timeout: 60_000 }, () => {
     const { made, failed } = checkSequences(algorithm, SEQUENCES / 2);
     expect(failed).toBe('');
     // Verify that the sequences actually change the run.
@@ -274,21 +277,21 @@ describe.each([raft, bully])('$id', (algorithm) => {
   });
 });
 
-describe("the model comparison detects", () => {
+describe('the model comparison detects', () => {
   afterEach(() => vi.restoreAllMocks());
 
-  it("keyframes that are not discarded after a fork", () => {
+  it('keyframes that are not discarded after a fork', () => {
     vi.spyOn(KeyframeStore.prototype, 'truncate').mockImplementation(() => undefined);
     vi.spyOn(KeyframeStore.prototype, 'wants').mockReturnValue(true);
     expect(checkSequences(raft, 100).failed).not.toBe('');
   });
 
-  it("a trace that is not truncated after a fork", () => {
+  it('a trace that is not truncated after a fork', () => {
     vi.spyOn(Trace.prototype, 'truncate').mockImplementation(() => undefined);
     expect(checkSequences(raft, 100).failed).not.toBe('');
   });
 
-  it("a replay that keeps the old commands", () => {
+  it('a replay that keeps the old commands', () => {
     vi.spyOn(ReplayKernel.prototype, 'setCommands').mockImplementation(() => undefined);
     expect(checkSequences(raft, 100).failed).not.toBe('');
   });

@@ -48,20 +48,26 @@ beforeAll(async () => {
   bully = await runScenario(BULLY, 6000);
   payments = await runScenario('payments/twice', 6000);
 });
-const evaluateInBully = (goal: Goal, from = START) => evaluateGoal(bully, goal, from, bully.playhead);
+const evaluateInBully = (goal: Goal, from = START) =>
+  evaluateGoal(bully, goal, from, bully.playhead);
 
-describe("a lasting state", () => {
-  it("is met after its duration, counted from the start of the range", () => {
+describe('a lasting state', () => {
+  it('is met after its duration, counted from the start of the range', () => {
     const since = bully.selfBeliefs.find(({ fromUs }) => fromUs > 1_000_000)!.fromUs;
     expect(evaluateInBully({ when: 'rivals', forMs: 500 }).at?.us).toBe(since + 500_000);
-    expect(evaluateInBully({ when: 'rivals', forMs: 500, node: 'n5' }).at?.us).toBe(since + 500_000);
-    expect(evaluateInBully({ when: 'rivals', forMs: 500, node: 'n1' })).toEqual({ met: false, at: null });
+    expect(evaluateInBully({ when: 'rivals', forMs: 500, node: 'n5' }).at?.us).toBe(
+      since + 500_000,
+    );
+    expect(evaluateInBully({ when: 'rivals', forMs: 500, node: 'n1' })).toEqual({
+      met: false,
+      at: null,
+    });
     const later = { event: bully.trace.countAt(2_000_000), us: 2_000_000 };
     expect(evaluateInBully({ when: 'rivals', forMs: 500 }, later).at?.us).toBe(2_500_000);
     expect(evaluateInBully({ when: 'rivals', forMs: 60_000 }).met).toBe(false);
   });
 
-  it("detects having a leader, having no leader and losing the majority", () => {
+  it('detects having a leader, having no leader and losing the majority', () => {
     const [first] = bully.reigns;
     expect(evaluateInBully({ when: 'led', forMs: 100 }).at?.us).toBe(first!.fromUs + 100_000);
     expect(evaluateInBully({ when: 'led', node: 'n1', forMs: 1 }).met).toBe(false);
@@ -72,7 +78,7 @@ describe("a lasting state", () => {
   });
 });
 
-it("counts the majority among the replicas if the algorithm uses a store", async () => {
+it('counts the majority among the replicas if the algorithm uses a store', async () => {
   const crash = (node: readonly string[]) => ({
     v: 2,
     algorithm: 'etcd',
@@ -89,8 +95,8 @@ it("counts the majority among the replicas if the algorithm uses a store", async
   expect(evaluateGoal(candidates, lost, START, candidates.playhead).met).toBe(false);
 });
 
-describe("a metric", () => {
-  it("matches the summary over a whole run", async () => {
+describe('a metric', () => {
+  it('matches the summary over a whole run', async () => {
     const network = { duplicate: 0.3, loss: 0.1 };
     const copied = await runScenario({ v: 2, algorithm: 'raft', nodes: 5, network }, 1000);
     for (const run of [bully, payments, copied]) {
@@ -112,7 +118,7 @@ describe("a metric", () => {
     ]);
   });
 
-  it("is met at the first position where it has increased by the given amount", () => {
+  it('is met at the first position where it has increased by the given amount', () => {
     const { at } = evaluateGoal(
       payments,
       { figure: 'doubleCharges', atLeast: 1 },
@@ -124,11 +130,13 @@ describe("a metric", () => {
     expect([charged(at!.event - 1), charged(at!.event)]).toEqual([0, 1]);
     // A time metric can reach its threshold between two events.
     const since = bully.selfBeliefs.find(({ fromUs }) => fromUs > 1_000_000)!.fromUs;
-    expect(evaluateInBully({ figure: 'splitBrainMs', atLeast: 123.456 }).at?.us).toBe(since + 123_456);
+    expect(evaluateInBully({ figure: 'splitBrainMs', atLeast: 123.456 }).at?.us).toBe(
+      since + 123_456,
+    );
     expect(evaluateInBully({ figure: 'crashes', atLeast: 3 }).met).toBe(false);
   });
 
-  it("counts only within the range", () => {
+  it('counts only within the range', () => {
     const half = { event: bully.trace.countAt(2_000_000), us: 2_000_000 };
     const [expected, first, second] = [
       getMetricOverRange(bully, 'messages', START, bully.frontier)!,
@@ -140,7 +148,7 @@ describe("a metric", () => {
     expect(evaluateInBully({ figure: 'messages', atLeast: second + 1 }, half).met).toBe(false);
   });
 
-  it("is decided at the end if it has an upper bound or is a gauge", async () => {
+  it('is decided at the end if it has an upper bound or is a gauge', async () => {
     expect(evaluateInBully({ figure: 'crashes', atMost: 2 })).toEqual({ met: true, at: null });
     expect(evaluateInBully({ figure: 'crashes', atMost: 1 })).toEqual({ met: false, at: null });
     const apis = await runScenario(
@@ -160,24 +168,37 @@ describe("a metric", () => {
   });
 });
 
-describe("combined goals", () => {
+describe('combined goals', () => {
   const LEADER_ESTABLISHED = { when: 'seated' } as const;
   const NODE_CRASHED = { when: 'crashes' } as const;
 
-  it("meets all at the last goal, any at the first, and not at the end", () => {
-    const [establishedAt, crashedAt] = [evaluateInBully(LEADER_ESTABLISHED).at!, evaluateInBully(NODE_CRASHED).at!];
-    expect(evaluateInBully({ all: [NODE_CRASHED, LEADER_ESTABLISHED] })).toEqual({ met: true, at: crashedAt });
-    expect(evaluateInBully({ any: [NODE_CRASHED, LEADER_ESTABLISHED] })).toEqual({ met: true, at: establishedAt });
+  it('meets all at the last goal, any at the first, and not at the end', () => {
+    const [establishedAt, crashedAt] = [
+      evaluateInBully(LEADER_ESTABLISHED).at!,
+      evaluateInBully(NODE_CRASHED).at!,
+    ];
+    expect(evaluateInBully({ all: [NODE_CRASHED, LEADER_ESTABLISHED] })).toEqual({
+      met: true,
+      at: crashedAt,
+    });
+    expect(evaluateInBully({ any: [NODE_CRASHED, LEADER_ESTABLISHED] })).toEqual({
+      met: true,
+      at: establishedAt,
+    });
     expect(evaluateInBully({ not: NODE_CRASHED })).toEqual({ met: false, at: null });
     expect(evaluateInBully({ not: { when: 'crashes', nth: 3 } })).toEqual({ met: true, at: null });
-    expect(evaluateInBully({ all: [LEADER_ESTABLISHED, { not: { when: 'crashes', nth: 3 } }] })).toEqual({
+    expect(
+      evaluateInBully({ all: [LEADER_ESTABLISHED, { not: { when: 'crashes', nth: 3 } }] }),
+    ).toEqual({
       met: true,
       at: null,
     });
-    expect(evaluateInBully({ any: [{ when: 'crashes', nth: 3 }, { not: LEADER_ESTABLISHED }] }).met).toBe(false);
+    expect(
+      evaluateInBully({ any: [{ when: 'crashes', nth: 3 }, { not: LEADER_ESTABLISHED }] }).met,
+    ).toBe(false);
   });
 
-  it("meets the goals of then in order, evaluating the last over the remaining range", () => {
+  it('meets the goals of then in order, evaluating the last over the remaining range', () => {
     const crashedAt = evaluateInBully(NODE_CRASHED).at!;
     const again = evaluateInBully({ then: [NODE_CRASHED, NODE_CRASHED] }).at!;
     // Both nodes crash by one command.
@@ -185,12 +206,15 @@ describe("combined goals", () => {
     expect(again).toBeNull();
     expect(evaluateInBully({ then: [NODE_CRASHED, LEADER_ESTABLISHED] }).met).toBe(false);
     expect(evaluateInBully({ then: [{ when: 'rivals', forMs: 1 }, NODE_CRASHED] }).met).toBe(true);
-    expect(evaluateInBully({ then: [NODE_CRASHED, { not: { when: 'rivals' } }] })).toEqual({ met: true, at: null });
+    expect(evaluateInBully({ then: [NODE_CRASHED, { not: { when: 'rivals' } }] })).toEqual({
+      met: true,
+      at: null,
+    });
     expect(evaluateInBully({ then: [LEADER_ESTABLISHED, { not: NODE_CRASHED }] }).met).toBe(false);
   });
 });
 
-describe("a watcher queried repeatedly as the run grows", () => {
+describe('a watcher queried repeatedly as the run grows', () => {
   const GOALS: readonly Goal[] = [
     { when: 'seated', nth: 2 },
     { when: 'crashes', node: 'n2' },
@@ -203,7 +227,7 @@ describe("a watcher queried repeatedly as the run grows", () => {
     { when: 'crashes', nth: 9 },
   ];
 
-  it.each(GOALS)("%j is always met at the same position and never earlier", (goal) => {
+  it.each(GOALS)('%j is always met at the same position and never earlier', (goal) => {
     const expected = evaluateGoal(bully, goal, START, bully.playhead).at;
     const watch = watchGoal(goal, START);
     let found: Playhead | null = null;
@@ -211,7 +235,8 @@ describe("a watcher queried repeatedly as the run grows", () => {
       const to = { event, us: bully.trace.timeUs(event - 1) };
       found ??= watch.metBy(bully, to);
       const isPast =
-        expected !== null && (event > expected.event || (event === expected.event && to.us >= expected.us));
+        expected !== null &&
+        (event > expected.event || (event === expected.event && to.us >= expected.us));
       expect([event, watch.metBy(bully, to)]).toEqual([event, isPast ? expected : null]);
     }
     found ??= watch.metBy(bully, bully.playhead);

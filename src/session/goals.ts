@@ -65,7 +65,9 @@ const isBefore = (a: Playhead, b: Playhead): boolean =>
  * Creates a watcher that calls `search` as the run grows, and keeps the first position that it
  * finds.
  */
-function createLatchingWatcher(search: (run: GoalSource, to: Playhead) => Playhead | null): GoalWatcher {
+function createLatchingWatcher(
+  search: (run: GoalSource, to: Playhead) => Playhead | null,
+): GoalWatcher {
   let found: Playhead | null = null;
   const metBy: GoalWatcher['metBy'] = (run, to) => {
     found ??= search(run, to);
@@ -122,7 +124,8 @@ function findMetricThreshold(
   from: Playhead,
   to: Playhead,
 ): Playhead | null {
-  const isMet = (position: Playhead): boolean => (getMetricAt(run, metric, position) ?? -1) >= wanted;
+  const isMet = (position: Playhead): boolean =>
+    (getMetricAt(run, metric, position) ?? -1) >= wanted;
   if (!isMet(to)) return null;
   const timeOf = (event: number): Micros =>
     event <= from.event ? from.us : Math.min(run.trace.timeUs(event - 1), to.us);
@@ -233,6 +236,11 @@ export function evaluateWatcher(watch: GoalWatcher, run: GoalSource, to: Playhea
 /**
  * Evaluates a goal over the range from `from` to `to`. The run must already be computed that far.
  */
-export function evaluateGoal(run: GoalSource, goal: Goal, from: Playhead, to: Playhead): GoalResult {
+export function evaluateGoal(
+  run: GoalSource,
+  goal: Goal,
+  from: Playhead,
+  to: Playhead,
+): GoalResult {
   return evaluateWatcher(watchGoal(goal, from), run, to);
 }

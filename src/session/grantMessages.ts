@@ -25,7 +25,8 @@ function getGrantInfo(
   let types = grantInfoCache.get(presentation.messages);
   if (types === undefined) grantInfoCache.set(presentation.messages, (types = new Map()));
   let info = types.get(type);
-  if (info === undefined) types.set(type, (info = probeMessageStyle(presentation.messages[type], type)));
+  if (info === undefined)
+    types.set(type, (info = probeMessageStyle(presentation.messages[type], type)));
   return info;
 }
 
@@ -72,5 +73,7 @@ export function isGrantMessage(
 
 /** True if the algorithm has any message that can grant a vote or a promise. */
 export function hasGrantMessages(run: Pick<RunView, 'algorithm'>): boolean {
-  return Object.keys(run.algorithm.presentation.messages).some((type) => getGrantInfo(run, type).grants);
+  return Object.keys(run.algorithm.presentation.messages).some(
+    (type) => getGrantInfo(run, type).grants,
+  );
 }

@@ -33,7 +33,8 @@ export function findHighlightEvent(run: RunView): number {
   }
   if (search.isApplicable && search.event < 0 && search.seen < trace.length) {
     const afterMs = (point.afterMs ?? 0) + getScenarioShiftUs(scenario) / 1000;
-    search.event = findFirstMatch(run, [{ ...point, afterMs }], search.seen, trace.length)?.event ?? -1;
+    search.event =
+      findFirstMatch(run, [{ ...point, afterMs }], search.seen, trace.length)?.event ?? -1;
     search.seen = trace.length;
   }
   return search.event;

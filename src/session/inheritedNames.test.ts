@@ -60,19 +60,22 @@ function findInheritedReads(names: readonly string[], work: () => void): readonl
 }
 
 describe('a node name', () => {
-  it.each(variants)("may equal the name of an inherited member: $name", async ({ base, algorithm }) => {
-    const document = {
-      ...base,
-      nodes: NAMES.map((id) => ({ id })),
-      initial: supportsInitialState(algorithm) ? { leader: 'toLocaleString' } : {},
-      commands: [{ atMs: 300, do: 'crash', node: 'toLocaleString' }],
-      untilMs: 1500,
-    };
-    const session = await openDocument(document);
-    inspect(session);
-    session.seekUs(1_500_000);
-    expect(getSummaryExitCode(buildRunSummary(session))).toBe(0);
-  });
+  it.each(variants)(
+    'may equal the name of an inherited member: $name',
+    async ({ base, algorithm }) => {
+      const document = {
+        ...base,
+        nodes: NAMES.map((id) => ({ id })),
+        initial: supportsInitialState(algorithm) ? { leader: 'toLocaleString' } : {},
+        commands: [{ atMs: 300, do: 'crash', node: 'toLocaleString' }],
+        untilMs: 1500,
+      };
+      const session = await openDocument(document);
+      inspect(session);
+      session.seekUs(1_500_000);
+      expect(getSummaryExitCode(buildRunSummary(session))).toBe(0);
+    },
+  );
 
   it(
     'is never looked up among inherited members in a golden run',
@@ -123,20 +126,23 @@ describe('a key in a request', () => {
   });
 });
 
-it.each(KEYS)("rejects %s as an algorithm, variant, parameter, action or library ID", async (name) => {
-  const RAFT = { v: 2, algorithm: 'raft', nodes: 3 };
-  for (const document of [
-    { ...RAFT, algorithm: name },
-    { ...RAFT, algorithm: 'paxos', params: { variant: name } },
-    { ...RAFT, params: { [name]: 1 } },
-    { ...RAFT, workload: { kind: name } },
-    { ...RAFT, commands: [{ atMs: 1, do: name }] },
-    { ...RAFT, commands: [{ atMs: 1, do: 'act', node: 'n1', action: name }] },
-    { ...RAFT, commands: [{ atMs: 1, do: 'timeout', node: 'n1', timer: name }] },
-    { ...RAFT, commands: [{ atMs: 1, do: 'set', params: { [name]: 1 } }] },
-  ]) {
-    expect(await loadScenarioDocument(document, 'link')).toMatchObject({ ok: false });
-  }
-  expect(await findLibraryEntry(`raft/${name}`)).toBeNull();
-  expect(await findLibraryEntry(`${name}/typical`)).toBeNull();
-});
+it.each(KEYS)(
+  'rejects %s as an algorithm, variant, parameter, action or library ID',
+  async (name) => {
+    const RAFT = { v: 2, algorithm: 'raft', nodes: 3 };
+    for (const document of [
+      { ...RAFT, algorithm: name },
+      { ...RAFT, algorithm: 'paxos', params: { variant: name } },
+      { ...RAFT, params: { [name]: 1 } },
+      { ...RAFT, workload: { kind: name } },
+      { ...RAFT, commands: [{ atMs: 1, do: name }] },
+      { ...RAFT, commands: [{ atMs: 1, do: 'act', node: 'n1', action: name }] },
+      { ...RAFT, commands: [{ atMs: 1, do: 'timeout', node: 'n1', timer: name }] },
+      { ...RAFT, commands: [{ atMs: 1, do: 'set', params: { [name]: 1 } }] },
+    ]) {
+      expect(await loadScenarioDocument(document, 'link')).toMatchObject({ ok: false });
+    }
+    expect(await findLibraryEntry(`raft/${name}`)).toBeNull();
+    expect(await findLibraryEntry(`${name}/typical`)).toBeNull();
+  },
+);

@@ -10,7 +10,10 @@ import type { TimeSpan } from './leaderlessTime';
 import type { RunView } from './types';
 
 /** The run data needed to find lasting states. */
-export type LastingStateSource = Pick<RunView, 'algorithm' | 'facts' | 'reigns' | 'selfBeliefs' | 'world'>;
+export type LastingStateSource = Pick<
+  RunView,
+  'algorithm' | 'facts' | 'reigns' | 'selfBeliefs' | 'world'
+>;
 
 interface NodeTimeRange {
   readonly node: NodeId;
@@ -129,7 +132,11 @@ interface LastingState {
    * Returns the state's time ranges before `endUs`. Unless `named` is null, one of those nodes must
    * be involved.
    */
-  readonly spans: (run: LastingStateSource, named: readonly NodeId[] | null, endUs: Micros) => readonly TimeSpan[];
+  readonly spans: (
+    run: LastingStateSource,
+    named: readonly NodeId[] | null,
+    endUs: Micros,
+  ) => readonly TimeSpan[];
 }
 
 /** The lasting states that goals can use, in the order in which the UI offers them. */

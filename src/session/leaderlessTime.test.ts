@@ -17,7 +17,7 @@ import type { Summary } from './summary';
 const runAndSummarize = (scenario: Scenario, algorithm: Algorithm): Summary =>
   buildRunSummary(runToEnd(scenario, algorithm, () => []));
 
-describe("leaderless time ranges", () => {
+describe('leaderless time ranges', () => {
   const reigns = [
     { fromUs: 10, toUs: 40 },
     { fromUs: 20, toUs: 30 },
@@ -25,7 +25,7 @@ describe("leaderless time ranges", () => {
     { fromUs: 70, toUs: 80 },
   ];
 
-  it("cover all time outside leadership periods, up to the end", () => {
+  it('cover all time outside leadership periods, up to the end', () => {
     expect(findLeaderlessSpans(reigns, 100)).toEqual([
       { fromUs: 0, toUs: 10 },
       { fromUs: 50, toUs: 70 },
@@ -35,7 +35,7 @@ describe("leaderless time ranges", () => {
     expect(findLeaderlessSpans([], 100)).toEqual([{ fromUs: 0, toUs: 100 }]);
   });
 
-  it("sum to the same total as a microsecond-by-microsecond count", () => {
+  it('sum to the same total as a microsecond-by-microsecond count', () => {
     const spans = findLeaderlessSpans(reigns, 100);
     const isIn = (us: number): boolean => spans.some((one) => one.fromUs <= us && us < one.toUs);
     for (let from = 0; from <= 100; from += 5) {
@@ -47,7 +47,7 @@ describe("leaderless time ranges", () => {
   });
 });
 
-describe("a follower isolated for eight seconds", () => {
+describe('a follower isolated for eight seconds', () => {
   const createIsolationScenario = (preVote: boolean): Scenario => ({
     v: 2,
     algorithm: 'raft',
@@ -61,15 +61,21 @@ describe("a follower isolated for eight seconds", () => {
     untilMs: 10_000,
   });
 
-  it("causes a long election but no downtime with PreVote", () => {
-    const { reigns, elections, leaderlessMs } = runAndSummarize(createIsolationScenario(true), raft);
+  it('causes a long election but no downtime with PreVote', () => {
+    const { reigns, elections, leaderlessMs } = runAndSummarize(
+      createIsolationScenario(true),
+      raft,
+    );
     expect(reigns).toMatchObject([{ leader: 'n1', fromMs: 0, toMs: null }]);
     expect(elections).toMatchObject([{ downtimeMs: 0, doubtMs: 8009.195, winner: 'n1' }]);
     expect(leaderlessMs).toBe(0);
   });
 
-  it("rejoins with a higher term and deposes the leader without PreVote", () => {
-    const { reigns, elections, leaderlessMs } = runAndSummarize(createIsolationScenario(false), raft);
+  it('rejoins with a higher term and deposes the leader without PreVote', () => {
+    const { reigns, elections, leaderlessMs } = runAndSummarize(
+      createIsolationScenario(false),
+      raft,
+    );
     const [lost, next] = reigns;
     const withoutMs = (next?.fromMs ?? 0) - (lost?.toMs ?? 0);
     expect(withoutMs).toBeGreaterThan(50);
@@ -79,7 +85,7 @@ describe("a follower isolated for eight seconds", () => {
   });
 });
 
-describe("a run with an initial leader", () => {
+describe('a run with an initial leader', () => {
   /**
    * Service-based algorithms reject an initial leader, because their store determines the leader.
    */
@@ -104,7 +110,7 @@ describe("a run with an initial leader", () => {
     return opened;
   }
 
-  it("has no downtime until that leader crashes, for every algorithm", async () => {
+  it('has no downtime until that leader crashes, for every algorithm', async () => {
     const opened = await loadRunsWithInitialLeader();
     expect(new Set(opened.map(({ algorithm }) => algorithm.id)).size).toBeGreaterThan(3);
     for (const { scenario, algorithm } of opened) {

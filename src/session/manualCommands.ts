@@ -8,7 +8,9 @@ import { countScriptedCommands } from './commandLog';
 import type { CommandRecord, RunView } from './types';
 
 /** Returns the user's commands in log order. Only these can be edited. */
-export function getManualCommands({ commands }: Pick<RunView, 'commands'>): readonly CommandRecord[] {
+export function getManualCommands({
+  commands,
+}: Pick<RunView, 'commands'>): readonly CommandRecord[] {
   return commands.slice(countScriptedCommands(commands));
 }
 
@@ -16,7 +18,9 @@ const getStartUs = ({ atMs }: Command): number => msToUs(typeof atMs === 'number
 
 /** Sorts commands by time, as if the user had issued them one after another. */
 export function sortCommandsByTime(commands: readonly Command[]): readonly Command[] {
-  return commands.toSorted((a, b) => getStartUs(a) - getStartUs(b) || (a.after ?? 0) - (b.after ?? 0));
+  return commands.toSorted(
+    (a, b) => getStartUs(a) - getStartUs(b) || (a.after ?? 0) - (b.after ?? 0),
+  );
 }
 
 /** Returns the command rescheduled to `atMs`, before all other events at that time. */

@@ -32,8 +32,8 @@ function collectUndoPositions(mark: unknown): number[] {
 describe.each([
   ['raft', raft],
   ['bully', bully],
-])("five fault-free minutes of %s", (_, algorithm) => {
-  it("add no facts and few undo entries per keyframe", () => {
+])('five fault-free minutes of %s', (_, algorithm) => {
+  it('add no facts and few undo entries per keyframe', () => {
     const recorder = createRecorder(algorithm);
     recorder.reach(MINUTE_US, Infinity);
     const facts = recorder.facts.length;

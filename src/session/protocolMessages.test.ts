@@ -35,7 +35,7 @@ function createFailover(algorithm: string, detector: string, ...more: Command[])
   };
 }
 
-describe("ring algorithms", () => {
+describe('ring algorithms', () => {
   it('Chang-Roberts: 2n - 1 at best and n(n + 1)/2 at worst, plus n to announce', async () => {
     expect(await count({ algorithm: 'ring', nodes: 6 })).toEqual([{ ELECTED: 6, ELECTION: 11 }]);
     const nodes = [6, 5, 4, 3, 2, 1].map((priority) => ({ id: `p${priority}`, priority }));
@@ -87,7 +87,7 @@ it('Raft: counts the votes that are sent after the majority, and no heartbeats',
   expect(await count(setup)).toEqual([{ RequestVote: 4, RequestVoteReply: 3 }]);
 });
 
-it("Raft: attributes each TimeoutNow to the election that it starts", async () => {
+it('Raft: attributes each TimeoutNow to the election that it starts', async () => {
   const commands: Command[] = [
     { atMs: 500, do: 'act', node: 'n1', action: 'transfer', args: { to: 'n2' } },
     { atMs: 1500, do: 'act', node: 'n2', action: 'transfer', args: { to: 'n3' } },
@@ -98,7 +98,7 @@ it("Raft: attributes each TimeoutNow to the election that it starts", async () =
 });
 
 describe.each(algorithmRegistry.map(({ id }) => id))('%s', (id) => {
-  it("counts election messages, and adds none while the leader is stable", async () => {
+  it('counts election messages, and adds none while the leader is stable', async () => {
     const { variantNames } = (await loadAlgorithm(id)) as Algorithm;
     const allParams = variantNames.map((variant) => ({ variant }));
     for (const params of allParams.length > 0 ? allParams : [{}]) {

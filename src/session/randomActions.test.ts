@@ -11,7 +11,12 @@ import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import { loadProperties, getLoadedProperties } from '../properties/registry';
 import type { CommandAction, Scenario } from '../scenario/types';
 import { createSession } from './createSession';
-import { runFromStart, serializeTrace, serializeWorld, serializeKernelWorld } from './testing/freshRunOracle';
+import {
+  runFromStart,
+  serializeTrace,
+  serializeWorld,
+  serializeKernelWorld,
+} from './testing/freshRunOracle';
 import type { Session } from './types';
 
 const FAULTY_SCENARIO: Omit<Scenario, 'algorithm'> = {
@@ -123,8 +128,8 @@ const ALGORITHMS: readonly AlgorithmCase[] = [
   { id: 'bully', algorithm: bully, numRuns: 25 },
 ];
 
-describe.each(ALGORITHMS)("random user actions on $id", ({ algorithm, numRuns }) => {
-  it("leave the session identical to a fresh run", async () => {
+describe.each(ALGORITHMS)('random user actions on $id', ({ algorithm, numRuns }) => {
+  it('leave the session identical to a fresh run', async () => {
     if (algorithm !== toyAlgorithm) await loadProperties(algorithm.id);
     fc.assert(
       fc.property(fc.array(move, { minLength: 3, maxLength: 12 }), (moves) => {

@@ -30,8 +30,12 @@ afterEach(() => {
   Object.assign(RUN_LIMITS, DEFAULT_LIMITS);
 });
 
-it("uses the limits stated in the UI and CLI texts", () => {
-  expect(DEFAULT_LIMITS).toEqual({ instantEvents: 10_000, runEvents: 5_000_000, messagesInFlight: 50_000 });
+it('uses the limits stated in the UI and CLI texts', () => {
+  expect(DEFAULT_LIMITS).toEqual({
+    instantEvents: 10_000,
+    runEvents: 5_000_000,
+    messagesInFlight: 50_000,
+  });
   expect(narrationTexts.endGuardMessages).toContain(RUN_LIMIT_TEXT.guardMessages);
   expect(RUN_LIMIT_TEXT.guardMessages).toBe('50,000 messages in flight');
   expect(narrationTexts.endGuardEvents).toContain('5,000,000 events');
@@ -48,7 +52,7 @@ it.each([
     ],
   ],
 ] as const)(
-  "does not count the backlog of a %s toward the limit per timestamp",
+  'does not count the backlog of a %s toward the limit per timestamp',
   async (_, commands) => {
     await loadProperties('raft');
     // Ten seconds of heartbeats produce 200 messages.
@@ -68,8 +72,8 @@ it.each([
   },
 );
 
-describe("the event limit", () => {
-  it("ends the run right after the last allowed event and reports the reason", async () => {
+describe('the event limit', () => {
+  it('ends the run right after the last allowed event and reports the reason', async () => {
     const session = await createLimitedSession();
     session.seekUs(HOUR_US);
     const lastUs = session.trace.timeUs(4999);
@@ -82,7 +86,7 @@ describe("the event limit", () => {
     expect(getSummaryExitCode(buildRunSummary(session))).toBe(15);
   });
 
-  it("gives the same result whether the run is computed in slices or at once", async () => {
+  it('gives the same result whether the run is computed in slices or at once', async () => {
     const [unsliced, sliced] = [await createLimitedSession(), await createLimitedSession()];
     unsliced.seekUs(HOUR_US);
     let slices = 1;
@@ -94,7 +98,7 @@ describe("the event limit", () => {
     expect([sliced.playhead, sliced.hashAt()]).toEqual([unsliced.playhead, unsliced.hashAt()]);
   });
 
-  it("still allows rewinding, forking and running to the limit again", async () => {
+  it('still allows rewinding, forking and running to the limit again', async () => {
     const session = await createLimitedSession();
     session.seekUs(HOUR_US);
     session.seekEvent(2500);
@@ -108,7 +112,7 @@ describe("the event limit", () => {
   });
 });
 
-describe("the limit on messages in flight", () => {
+describe('the limit on messages in flight', () => {
   const RAFT = { algorithm: 'raft', nodes: 3, initial: { leader: 'n1' }, untilMs: 20_000 };
   const STORM = { algorithm: 'ring', nodes: 14, network: { duplicate: 1 }, untilMs: 2000 };
 

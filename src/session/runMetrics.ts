@@ -56,7 +56,8 @@ const duplicateCache = new WeakMap<TraceView, DuplicateIndex>();
 
 function countDuplicatesBefore({ trace, revision }: MetricSource, end: number): number {
   let cached = duplicateCache.get(trace);
-  if (cached?.revision !== revision) duplicateCache.set(trace, (cached = { revision, sent: [], seen: 0 }));
+  if (cached?.revision !== revision)
+    duplicateCache.set(trace, (cached = { revision, sent: [], seen: 0 }));
   for (; cached.seen < end; cached.seen++) {
     if (trace.sent(cached.seen).name.endsWith('b')) cached.sent.push(cached.seen);
   }
@@ -75,7 +76,8 @@ export const RUN_METRICS = {
   leaderlessMs: {
     words: 'time without a leader',
     amount: 'without a leader',
-    at: ({ reigns }, { us }) => sumSpansInRange(findLeaderlessSpans(clipRecordsTo(reigns, us), us), 0, us) / 1000,
+    at: ({ reigns }, { us }) =>
+      sumSpansInRange(findLeaderlessSpans(clipRecordsTo(reigns, us), us), 0, us) / 1000,
   },
   splitBrainMs: {
     words: 'time during which two or more nodes believed they were the leader',
@@ -108,7 +110,10 @@ export type RunMetricName = keyof typeof RUN_METRICS;
 const isRunMetric = (name: string): name is RunMetricName => Object.hasOwn(RUN_METRICS, name);
 
 /** Returns all workload metrics at a position, or an empty object if there is no workload. */
-function getWorkloadMetricsAt(run: MetricSource, { event, us }: Playhead): { readonly [name: string]: number } {
+function getWorkloadMetricsAt(
+  run: MetricSource,
+  { event, us }: Playhead,
+): { readonly [name: string]: number } {
   const { workload } = run.algorithm;
   if (workload === undefined) return {};
   const world = run.trace.length === 0 ? run.world : run.step(Math.max(0, event - 1)).world;
@@ -121,7 +126,10 @@ function getWorkloadMetricsAt(run: MetricSource, { event, us }: Playhead): { rea
 
 /** Returns the names of all the run's metrics, built-in metrics first. */
 export function listMetricNames(run: MetricSource): readonly string[] {
-  return [...Object.keys(RUN_METRICS), ...Object.keys(getWorkloadMetricsAt(run, { event: 0, us: 0 }))];
+  return [
+    ...Object.keys(RUN_METRICS),
+    ...Object.keys(getWorkloadMetricsAt(run, { event: 0, us: 0 })),
+  ];
 }
 
 /**

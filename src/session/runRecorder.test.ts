@@ -28,13 +28,16 @@ function createFaultyToy(limit: number): Algorithm {
       },
     },
   };
-  return { ...toyAlgorithm, kinds: { node: { parts: { toy: broken as ProtocolLayer }, order: ['toy'] } } };
+  return {
+    ...toyAlgorithm,
+    kinds: { node: { parts: { toy: broken as ProtocolLayer }, order: ['toy'] } },
+  };
 }
 
 const PLAIN: Scenario = { v: 2, algorithm: 'toy', nodes: 5, seed: '7', untilMs: 4000 };
 
-describe("an error in a handler", () => {
-  it("ends the run just before that event and is reported instead of thrown", () => {
+describe('an error in a handler', () => {
+  it('ends the run just before that event and is reported instead of thrown', () => {
     const session = createSession(PLAIN, createFaultyToy(30), undefined, () => []);
     session.seekUs(4_000_000);
     const { ended, frontier, playhead } = session;
@@ -52,7 +55,7 @@ describe("an error in a handler", () => {
     expect(session.hashAt()).toBe(runFromStart(session, frontier.event - 1).kernel.hash());
   });
 
-  it("disappears if an earlier command prevents it", () => {
+  it('disappears if an earlier command prevents it', () => {
     const session = createSession(PLAIN, createFaultyToy(30), undefined, () => []);
     session.seekUs(4_000_000);
     const failedUs = session.ended?.us ?? 0;
@@ -65,7 +68,7 @@ describe("an error in a handler", () => {
     expect(session.ended).toMatchObject({ reason: 'error', us: failedUs });
   });
 
-  it("is handled the same way when a checker throws it", () => {
+  it('is handled the same way when a checker throws it', () => {
     const property: Property = {
       id: 'X1',
       kind: 'MUST',
@@ -88,8 +91,8 @@ describe("an error in a handler", () => {
   });
 });
 
-describe("observers", () => {
-  it("do not change the hash, whether absent, a trace, a checker or a recorder (E9)", () => {
+describe('observers', () => {
+  it('do not change the hash, whether absent, a trace, a checker or a recorder (E9)', () => {
     const hashes = new Set<string>();
     const run = (kernel: Kernel): void => {
       while (kernel.step());
@@ -108,7 +111,7 @@ describe("observers", () => {
     expect([...hashes]).toHaveLength(1);
   });
 
-  it("can be attached and detached during a run", () => {
+  it('can be attached and detached during a run', () => {
     const plain = new Kernel(createFaultyToySpec());
     while (plain.step());
     const kernel = new Kernel(createFaultyToySpec());
@@ -121,7 +124,7 @@ describe("observers", () => {
 });
 
 describe('keyframes', () => {
-  it("stay within the limit by doubling the spacing, and keep the first keyframe", () => {
+  it('stay within the limit by doubling the spacing, and keep the first keyframe', () => {
     const frames = new KeyframeStore();
     const snapshot = new Kernel(createTestSpec(toyAlgorithm, { nodes: 1 })).snapshot();
     const run = buildRunFacts(createTestSpec(toyAlgorithm, { nodes: 1 }));
@@ -141,7 +144,7 @@ describe('keyframes', () => {
     expect(frames.before(999_999).events).toBeLessThanOrEqual(5000);
   });
 
-  it("still give exact seeks after the spacing doubles in a real run", () => {
+  it('still give exact seeks after the spacing doubles in a real run', () => {
     const busy = { ...PLAIN, nodes: 25, params: { beatMs: 1 }, untilMs: 6400 };
     const session = createSession(busy, toyAlgorithm, undefined, () => []);
     session.seekUs(6_400_000);

@@ -14,7 +14,11 @@ import { markElectionMessages } from './protocolMessages';
 import type { TriggeredDeviation, RunEnd } from './types';
 
 /** Returns the minimum, typical and maximum one-way delay over a run's links. */
-export function getRunDelayBounds({ link, links }: RunSpec): { min: Micros; mean: Micros; max: Micros } {
+export function getRunDelayBounds({ link, links }: RunSpec): {
+  min: Micros;
+  mean: Micros;
+  max: Micros;
+} {
   const bounds = [link, ...links.values()].map((rules) => getDelayBounds(rules.delay));
   return {
     min: Math.min(...bounds.map((bound) => bound.min)),
@@ -39,7 +43,11 @@ export function buildRunFacts(spec: RunSpec): RunInfo {
 }
 
 /** Creates the monitor that runs all checkers. `trace` must be the trace that the run writes to. */
-export function createRunMonitor(spec: RunSpec, properties: readonly Property[], trace: Trace): PropertyMonitor {
+export function createRunMonitor(
+  spec: RunSpec,
+  properties: readonly Property[],
+  trace: Trace,
+): PropertyMonitor {
   const clockPpm = [...spec.clocks.values()].map((clock) => clock.ppm);
   return new PropertyMonitor(buildRunFacts(spec), clockPpm, properties, trace);
 }

@@ -29,10 +29,14 @@ describe('a refused request or action', () => {
     ['noVotersLeft', act('n1', 'remove', ['n1', 'n2', 'n3', 'n4'])],
     ['changePending', act('n1', 'remove', 'n4'), act('n1', 'remove', 'n3')],
     ['transferPending', act('n1', 'transfer', 'n2'), { ...PUT, node: 'n1' }],
-  ])("is skipped in Raft: %s", async (why, ...commands) => {
+  ])('is skipped in Raft: %s', async (why, ...commands) => {
     const session = await runDocument({ ...RAFT, commands: at100(commands) });
     const reported = buildRunSummary(session).commands;
-    expect(reported.at(-1)).toMatchObject({ effect: 'missed', did: '', why: SKIP_REASONS[why].brief });
+    expect(reported.at(-1)).toMatchObject({
+      effect: 'missed',
+      did: '',
+      why: SKIP_REASONS[why].brief,
+    });
     expect(reported.slice(0, -1).every(({ effect }) => effect === 'done')).toBe(true);
     const keyEvent = getKeyEvents(session).all.find(({ kind }) => kind === 'missed');
     expect(keyEvent?.phrase.values).toMatchObject({ why: SKIP_REASONS[why].brief });
@@ -45,7 +49,9 @@ describe('a refused request or action', () => {
         { ...PUT, node: 'n2' },
         { ...PUT, node: ['n1', 'n2'] },
       ]);
-      expect(buildRunSummary(await runDocument({ ...RAFT, ...base, commands })).commands).toMatchObject([
+      expect(
+        buildRunSummary(await runDocument({ ...RAFT, ...base, commands })).commands,
+      ).toMatchObject([
         { effect: 'missed', why: SKIP_REASONS.notLeader.brief },
         { effect: 'done', target: ['n1'] },
       ]);
@@ -53,7 +59,7 @@ describe('a refused request or action', () => {
   );
 
   it.each(variants.filter(({ algorithm }) => getActionNames(algorithm).length > 0))(
-    "is skipped for every action right after the start: $name",
+    'is skipped for every action right after the start: $name',
     async ({ base, algorithm }) => {
       const commands = getActionNames(algorithm).map((action) => ({
         atMs: 0,
@@ -68,17 +74,20 @@ describe('a refused request or action', () => {
     },
   );
 
-  it("is skipped if the node crashes before handling it", async () => {
+  it('is skipped if the node crashes before handling it', async () => {
     const commands = [
       { atMs: 10, do: 'pause', node: 'n1' },
       { atMs: 20, ...PUT, node: 'n1' },
       { atMs: 30, do: 'crash', node: 'n1' },
     ];
     const summary = buildRunSummary(await runDocument({ ...RAFT, commands }));
-    expect(summary.commands[1]).toMatchObject({ effect: 'missed', why: SKIP_REASONS.crashedFirst.brief });
+    expect(summary.commands[1]).toMatchObject({
+      effect: 'missed',
+      why: SKIP_REASONS.crashedFirst.brief,
+    });
   });
 
-  it("is reported as skipped as soon as the user issues it", async () => {
+  it('is reported as skipped as soon as the user issues it', async () => {
     const session = await runDocument(RAFT);
     session.seekUs(100_000);
     const { index } = session.act({ do: 'request', node: 'n2', op: { get: 'color' } });
@@ -86,7 +95,7 @@ describe('a refused request or action', () => {
   });
 });
 
-describe("a command with an unsupported target key", () => {
+describe('a command with an unsupported target key', () => {
   const params = { electionTimeoutMs: [10, 12] };
 
   it.each([
@@ -100,19 +109,23 @@ describe("a command with an unsupported target key", () => {
     { do: 'hold', node: 'n3' },
     { do: 'unhold', node: 'n3' },
     { do: 'heal', from: 'n1', to: 'n2' },
-  ])("is skipped, even after saving and reloading: %j", async (command) => {
+  ])('is skipped, even after saving and reloading: %j', async (command) => {
     const document = { v: 2, ...RAFT, commands: at100([command]) };
     const { scenario, commands, traceHash } = buildRunSummary(await runDocument(document));
-    expect(commands).toMatchObject([{ effect: 'missed', why: SKIP_REASONS.unsupportedTarget.brief }]);
+    expect(commands).toMatchObject([
+      { effect: 'missed', why: SKIP_REASONS.unsupportedTarget.brief },
+    ]);
     const loaded = await loadScenarioDocument(document, 'file');
     expect(loaded.ok && loaded.notes?.[0]?.problem).toContain('so it is skipped');
     expect(await loadScenarioDocument(scenario, 'link')).toMatchObject({ ok: true });
     expect(buildRunSummary(await runDocument(scenario)).traceHash).toBe(traceHash);
   });
 
-  it("still runs if the unknown key is only a comment", async () => {
+  it('still runs if the unknown key is only a comment', async () => {
     const commands = at100([{ do: 'set', params, comment: 'n3', reason: 'faster failover' }]);
-    expect(buildRunSummary(await runDocument({ ...RAFT, commands })).commands[0]?.effect).toBe('done');
+    expect(buildRunSummary(await runDocument({ ...RAFT, commands })).commands[0]?.effect).toBe(
+      'done',
+    );
   });
 });
 

@@ -36,7 +36,7 @@ function getScatteredIndices(count: number, below: number): number[] {
 }
 
 describe('a step', () => {
-  it("is the same regardless of the order in which steps are requested", () => {
+  it('is the same regardless of the order in which steps are requested', () => {
     const session = runScenario();
     const { steps } = runFromStart(session, session.frontier.event);
     const forwards = steps.map((_, event) => event);
@@ -50,7 +50,7 @@ describe('a step', () => {
     }
   });
 
-  it("keeps its own world state while other steps are requested", () => {
+  it('keeps its own world state while other steps are requested', () => {
     const session = runScenario();
     const numbers = getScatteredIndices(12, session.frontier.event);
     const savedSteps = numbers.map((event) => session.step(event));
@@ -65,7 +65,7 @@ describe('a step', () => {
     expect(session.world.events).toBe(1);
   });
 
-  it("throws RangeError for an event outside the run", () => {
+  it('throws RangeError for an event outside the run', () => {
     const session = runScenario();
     for (const event of [-1, session.frontier.event, NaN]) {
       expect(() => session.step(event)).toThrow(RangeError);
@@ -74,7 +74,7 @@ describe('a step', () => {
     expect(session.hashAt(session.frontier.event)).toBe(session.hashAt());
   });
 
-  it("reflects the new timeline after a fork", () => {
+  it('reflects the new timeline after a fork', () => {
     const session = runScenario();
     const event = session.trace.countAt(500_000) + 20;
     const before = session.step(event);
@@ -88,7 +88,7 @@ describe('a step', () => {
 });
 
 describe('a message', () => {
-  it("has its fields even if a disk write deferred its sending", () => {
+  it('has its fields even if a disk write deferred its sending', () => {
     const session = runScenario();
     const { steps } = runFromStart(session, session.frontier.event);
     let seen = 0;

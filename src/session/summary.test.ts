@@ -10,7 +10,13 @@ import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import { loadProperties } from '../properties/registry';
 import type { Scenario } from '../scenario/types';
 import { runToEnd } from './runToEnd';
-import { getSummaryExitCode, computeOverlapUs, computeSplitAuthorityUs, computeSplitBrainUs, buildRunSummary } from './summary';
+import {
+  getSummaryExitCode,
+  computeOverlapUs,
+  computeSplitAuthorityUs,
+  computeSplitBrainUs,
+  buildRunSummary,
+} from './summary';
 import type { Summary } from './summary';
 import type { LeadershipPeriod } from './types';
 
@@ -21,14 +27,14 @@ async function runAndSummarize(scenario: Scenario, algorithm: Algorithm): Promis
   return buildRunSummary(runToEnd(scenario, algorithm));
 }
 
-describe("a leader crash in a five-node Raft cluster", () => {
+describe('a leader crash in a five-node Raft cluster', () => {
   const scenario: Scenario = {
     ...BASE,
     algorithm: 'raft',
     commands: [{ atMs: 1000, do: 'crash', node: 'leader' }],
   };
 
-  it("gives two leadership periods, no violations and a deterministic summary", async () => {
+  it('gives two leadership periods, no violations and a deterministic summary', async () => {
     const summary = await runAndSummarize(scenario, raft);
     expect(summary.reigns).toHaveLength(2);
     expect(summary.reigns[0]?.toMs).toBe(1000);
@@ -43,7 +49,7 @@ describe("a leader crash in a five-node Raft cluster", () => {
     );
   });
 
-  it("reports consistent elections that start at 0 ms and at the crash", async () => {
+  it('reports consistent elections that start at 0 ms and at the crash', async () => {
     const { elections, reigns, commands } = await runAndSummarize(scenario, raft);
     expect(elections.map(({ startMs }) => startMs)).toEqual([0, 1000]);
     for (const [i, election] of elections.entries()) {
@@ -68,8 +74,8 @@ describe("a leader crash in a five-node Raft cluster", () => {
   });
 });
 
-describe("Bully under a network partition", () => {
-  it("reports one leader per side as an expected violation, not a bug", async () => {
+describe('Bully under a network partition', () => {
+  it('reports one leader per side as an expected violation, not a bug', async () => {
     const summary = await runAndSummarize(
       {
         ...BASE,
@@ -92,7 +98,7 @@ describe("Bully under a network partition", () => {
   });
 });
 
-describe("a run that runs out of events", () => {
+describe('a run that runs out of events', () => {
   const partitioned: Scenario = {
     v: 2,
     algorithm: 'bully',
@@ -129,7 +135,7 @@ describe("a run that runs out of events", () => {
 });
 
 describe('a paused Raft leader', () => {
-  it("causes split brain, but only one leader can commit", async () => {
+  it('causes split brain, but only one leader can commit', async () => {
     const summary = await runAndSummarize(
       {
         ...BASE,
@@ -146,7 +152,7 @@ describe('a paused Raft leader', () => {
 });
 
 describe('messages', () => {
-  it("are all accounted for as delivered, dropped or in flight", () => {
+  it('are all accounted for as delivered, dropped or in flight', () => {
     const session = runToEnd(
       {
         ...BASE,
@@ -170,7 +176,7 @@ describe('messages', () => {
 });
 
 describe('commands', () => {
-  it("report why they were skipped or that the run ended first", () => {
+  it('report why they were skipped or that the run ended first', () => {
     const session = runToEnd(
       {
         ...BASE,
@@ -203,22 +209,22 @@ describe('the exit code', () => {
   const withVerdicts = (...verdicts: readonly string[]): Summary =>
     ({ ...successful, properties: verdicts.map((verdict) => ({ verdict })) }) as unknown as Summary;
 
-  it("is 0 for expected violations, 11 for bugs and 12 for stalls, with bugs taking priority", () => {
+  it('is 0 for expected violations, 11 for bugs and 12 for stalls, with bugs taking priority', () => {
     expect(getSummaryExitCode(successful)).toBe(0);
     expect(getSummaryExitCode(withVerdicts('holds', 'lesson'))).toBe(0);
     expect(getSummaryExitCode(withVerdicts('lesson', 'stalled'))).toBe(12);
     expect(getSummaryExitCode(withVerdicts('stalled', 'bug'))).toBe(11);
   });
 
-  it("is 10 for an internal error and 15 for a run limit", () => {
+  it('is 10 for an internal error and 15 for a run limit', () => {
     expect(getSummaryExitCode({ ...withVerdicts('bug'), ended: 'error' })).toBe(10);
     expect(getSummaryExitCode({ ...successful, ended: 'guardInstant' })).toBe(15);
     expect(getSummaryExitCode({ ...successful, ended: 'guardEvents' })).toBe(15);
   });
 });
 
-describe("overlap time", () => {
-  it("is the time covered by at least two spans", () => {
+describe('overlap time', () => {
+  it('is the time covered by at least two spans', () => {
     const spans = [
       { fromUs: 0, toUs: 10 },
       { fromUs: 5, toUs: 20 },
@@ -230,7 +236,7 @@ describe("overlap time", () => {
     expect(computeOverlapUs([], 40)).toBe(0);
   });
 
-  it("ignores a node overlapping itself, and counts no split authority under the majority rule", () => {
+  it('ignores a node overlapping itself, and counts no split authority under the majority rule', () => {
     const belief = (node: string, attempt: number, fromUs: number, toUs: number | null) => ({
       node,
       attempt,

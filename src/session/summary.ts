@@ -6,7 +6,14 @@ import type { LeadershipRule, NodeId, Micros } from '../engine/protocol';
 import type { Verdict } from '../properties/types';
 import type { Scenario, Versions } from '../scenario/types';
 import { getCurrentVersions } from '../scenario/versions';
-import type { CommandRecord, LeadershipPeriod, RunEnd, LeadershipClaim, Session, TraceView } from './types';
+import type {
+  CommandRecord,
+  LeadershipPeriod,
+  RunEnd,
+  LeadershipClaim,
+  Session,
+  TraceView,
+} from './types';
 import { DEFAULT_SEED } from '../scenario/defaults';
 import { isRunLimitReason } from '../engine/runLimits';
 import { SKIP_REASONS } from '../engine/skipReasons';
@@ -146,7 +153,10 @@ function hasOverlap(spans: readonly LeadershipClaim[]): boolean {
   return false;
 }
 
-export function computeSplitBrainUs(selfBeliefs: readonly LeadershipClaim[], endUs: Micros): Micros {
+export function computeSplitBrainUs(
+  selfBeliefs: readonly LeadershipClaim[],
+  endUs: Micros,
+): Micros {
   if (!hasOverlap(selfBeliefs)) return 0;
   return computeOverlapUs(mergeSpansByNode(selfBeliefs, endUs), endUs);
 }
@@ -174,7 +184,11 @@ function toCounts(counts: Iterable<readonly [string, number]>): MessageCounts {
 }
 
 /** Counts the sends by type for the events in [from, to]. If `to` is null, counts to the end. */
-export function countSendsBetween(trace: TraceView, from: number, to: number | null): MessageCounts {
+export function countSendsBetween(
+  trace: TraceView,
+  from: number,
+  to: number | null,
+): MessageCounts {
   const counts = new Map<string, number>();
   if (trace.length === 0) return {};
   const first = trace.event(Math.min(from, trace.length - 1)).sends[0];
@@ -254,14 +268,16 @@ export function buildRunSummary(session: Session): Summary {
         why: describeSkipReason(outcome),
       };
     }),
-    properties: session.findings().map(({ id, kind, verdict, assumed, breach: violation, why }) => ({
-      id,
-      kind,
-      verdict,
-      assumed,
-      ...(violation === null ? {} : { atMs: ms(violation.us) }),
-      why,
-    })),
+    properties: session
+      .findings()
+      .map(({ id, kind, verdict, assumed, breach: violation, why }) => ({
+        id,
+        kind,
+        verdict,
+        assumed,
+        ...(violation === null ? {} : { atMs: ms(violation.us) }),
+        why,
+      })),
     ...(session.deviations.length > 0 && {
       deviations: session.deviations.map(({ us, text }) => ({ atMs: ms(us), text })),
     }),

@@ -59,6 +59,10 @@ function toTraceEvent(run: RunView, event: number): TraceEvent {
 }
 
 /** Yields the events in [from, to) in order; by default, all events. */
-export function* iterateTraceEvents(run: RunView, from = 0, to = run.trace.length): Generator<TraceEvent> {
+export function* iterateTraceEvents(
+  run: RunView,
+  from = 0,
+  to = run.trace.length,
+): Generator<TraceEvent> {
   for (let event = from; event < to; event++) yield toTraceEvent(run, event);
 }

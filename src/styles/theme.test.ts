@@ -83,11 +83,11 @@ describe.each(['paper', 'night'])('the %s theme', (theme) => {
   });
 });
 
-it("keeps a 1.5:1 contrast between amber and blue in the dark theme", () => {
+it('keeps a 1.5:1 contrast between amber and blue in the dark theme', () => {
   const night = readColorTokens('night');
   expect(getContrastRatio(night.get('lead')!, night.get('blue')!)).toBeGreaterThanOrEqual(1.5);
 });
 
-it("computes a failing ratio for a color that is too pale", () => {
+it('computes a failing ratio for a color that is too pale', () => {
   expect(getContrastRatio('#c0c0c0', '#faf7f2')).toBeLessThan(3);
 });

@@ -3,7 +3,10 @@ import { algorithmRegistry } from '../algorithms/registry';
 import { COMPLETE_ALGORITHMS } from '../algorithms/testing/completeAlgorithms';
 import { workloadKinds } from '../workloads/registry';
 
-export const ALGORITHM_AND_WORKLOAD_IDS: readonly string[] = [...algorithmRegistry.map(({ id }) => id), ...workloadKinds];
+export const ALGORITHM_AND_WORKLOAD_IDS: readonly string[] = [
+  ...algorithmRegistry.map(({ id }) => id),
+  ...workloadKinds,
+];
 
 /** Those that must have golden runs. */
 export const COMPLETE_SUBJECTS: readonly string[] = [...COMPLETE_ALGORITHMS, ...workloadKinds];

@@ -73,30 +73,34 @@ const listPlaceholders = (text: string): readonly string[] =>
   [...text.matchAll(/\{\{(\w+)\}\}/g)].map(([, name]) => name ?? '');
 
 describe.each(workloadKinds)('%s', (kind) => {
-  it.each(algorithmRegistry.map(({ id }) => id))("gives the same run on %s with or without an observer", async (id) => {
-    const spec = await createRunSpec(id, kind);
-    const bare = new Kernel(spec);
-    while (bare.step());
-    const { texts, decorations } = spec.algorithm.presentation;
-    const watched = play(spec, ({ view }, phrases) => {
-      for (const { key, values = {} } of phrases) {
-        if (!key.startsWith(`${kind}.`)) continue;
-        expect(texts.en[key], key).toBeTruthy();
-        for (const name of listPlaceholders(texts.en[key] ?? '')) expect(values, key).toHaveProperty(name);
-      }
-      for (const node of view.ids.filter((one) => view.node(one).up)) {
-        for (const mark of decorations(view.node(node).state, view, node)) {
-          if ('label' in mark && mark.label?.startsWith(`${kind}.`) === true) {
-            expect(texts.en[mark.label], mark.label).toBeTruthy();
+  it.each(algorithmRegistry.map(({ id }) => id))(
+    'gives the same run on %s with or without an observer',
+    async (id) => {
+      const spec = await createRunSpec(id, kind);
+      const bare = new Kernel(spec);
+      while (bare.step());
+      const { texts, decorations } = spec.algorithm.presentation;
+      const watched = play(spec, ({ view }, phrases) => {
+        for (const { key, values = {} } of phrases) {
+          if (!key.startsWith(`${kind}.`)) continue;
+          expect(texts.en[key], key).toBeTruthy();
+          for (const name of listPlaceholders(texts.en[key] ?? ''))
+            expect(values, key).toHaveProperty(name);
+        }
+        for (const node of view.ids.filter((one) => view.node(one).up)) {
+          for (const mark of decorations(view.node(node).state, view, node)) {
+            if ('label' in mark && mark.label?.startsWith(`${kind}.`) === true) {
+              expect(texts.en[mark.label], mark.label).toBeTruthy();
+            }
           }
         }
-      }
-    });
-    expect(watched.hash()).toBe(bare.hash());
-    expect(watched.ended?.reason).toBe('until');
-  });
+      });
+      expect(watched.hash()).toBe(bare.hash());
+      expect(watched.ended?.reason).toBe('until');
+    },
+  );
 
-  it.each(algorithmRegistry.map(({ id }) => id))("has no name collisions with %s", async (id) => {
+  it.each(algorithmRegistry.map(({ id }) => id))('has no name collisions with %s', async (id) => {
     const workload = await loadWorkload(kind);
     const entry = algorithmRegistry.find((candidate) => candidate.id === id);
     const algorithm = (await entry?.load())?.algorithm as Algorithm;
@@ -123,7 +127,7 @@ describe.each(workloadKinds)('%s', (kind) => {
     expect(withWorkload(algorithm, workload)).toBe(withWorkload(algorithm, workload));
   });
 
-  it("lists all its message types for hiding from the algorithm’s checkers", async () => {
+  it('lists all its message types for hiding from the algorithm’s checkers', async () => {
     const { messages } = (await import(`./${kind}/properties/index.ts`)) as { messages: string[] };
     const { app, kinds } = await loadWorkload(kind);
     const parts = [app, ...Object.values(kinds).map((one) => one.parts['app'])];
@@ -131,13 +135,14 @@ describe.each(workloadKinds)('%s', (kind) => {
     expect([...messages].sort()).toEqual([...own].sort());
   });
 
-  it("has text for its node kinds, roles, timers and parameters", async () => {
+  it('has text for its node kinds, roles, timers and parameters', async () => {
     const { presentation, kinds, params, app } = await loadWorkload(kind);
     const { en } = presentation.texts;
     const timers = [app, ...Object.values(kinds).map(({ parts }) => parts['app'])].flatMap(
       (part) => part?.timers ?? [],
     );
-    for (const timer of timers) expect(en[presentation.waits[timer]?.word ?? ''], timer).toBeTruthy();
+    for (const timer of timers)
+      expect(en[presentation.waits[timer]?.word ?? ''], timer).toBeTruthy();
     for (const { help, name } of params) expect(en[help], name).toBeTruthy();
     for (const { word } of Object.values(presentation.roles)) expect(en[word], word).toBeTruthy();
     for (const [name, { parts }] of Object.entries(kinds)) {
@@ -148,7 +153,7 @@ describe.each(workloadKinds)('%s', (kind) => {
     expect(app.plain).toBe(true);
   });
 
-  it("rejects an unknown workload name or parameter", async () => {
+  it('rejects an unknown workload name or parameter', async () => {
     await expect(createRunSpec('raft', `${kind}s`)).rejects.toThrow('Unknown workload');
     await expect(createRunSpec('raft', kind, { workload: { kind, nothing: 1 } })).rejects.toThrow(
       'has no parameter',

@@ -21,8 +21,8 @@ function createPausedHolderScenario(seed: string): object {
   };
 }
 
-describe("an algorithm’s checkers under a workload", () => {
-  it("ignore the completion of a disk write that the workload started", async () => {
+describe('an algorithm’s checkers under a workload', () => {
+  it('ignore the completion of a disk write that the workload started', async () => {
     for (const seed of ['1', '2']) {
       const { properties } = await summarizeDocument(createPausedHolderScenario(seed));
       expect(properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);

@@ -41,7 +41,9 @@ function assertGuardsMatchStep(guards: RuleConditionTable, step: Step, held: Set
     if (doesRuleApply(found) !== applied.has(id)) {
       const { number, kind } = step.event;
       const details = JSON.stringify(found);
-      throw new Error(`${id} in ${kind} ${number} ${step.message?.type} at ${step.node}: ${details}`);
+      throw new Error(
+        `${id} in ${kind} ${number} ${step.message?.type} at ${step.node}: ${details}`,
+      );
     }
     for (const { text, value } of found ?? []) {
       expect(`${text} ${value}`).not.toMatch(/undefined|NaN|object|^ /);
@@ -50,8 +52,8 @@ function assertGuardsMatchStep(guards: RuleConditionTable, step: Step, held: Set
   }
 }
 
-describe("workload rule conditions", () => {
-  it.each(workloadKinds)("%s: hold exactly when the rule is applied", async (kind) => {
+describe('workload rule conditions', () => {
+  it.each(workloadKinds)('%s: hold exactly when the rule is applied', async (kind) => {
     const { rules } = await loadWorkload(kind);
     const held = new Set<string>();
     for (const algorithm of ['raft', 'bully']) {
@@ -77,7 +79,7 @@ describe("workload rule conditions", () => {
     expect(rules.map(({ id }) => id).filter((id) => !held.has(id))).toEqual([]);
   });
 
-  it.each(workloadKinds)("%s: exist for every rule, and every rule has a source", async (kind) => {
+  it.each(workloadKinds)('%s: exist for every rule, and every rule has a source', async (kind) => {
     const { rules, presentation } = await loadWorkload(kind);
     const guards = (await loadAlgorithmWithWorkload('kubernetes', kind))?.guards ?? {};
     for (const { id, source, lines, group } of rules) {

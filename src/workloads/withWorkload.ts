@@ -2,14 +2,24 @@
  * Combines a workload with an algorithm. The result is an ordinary algorithm whose candidates have
  * one more protocol layer, plus the workload's own nodes. The original algorithm is not modified.
  */
-import type { Algorithm, Presentation, RuleConditionTable, VariantOverrides, Json, NodeKind } from '../engine/protocol';
+import type {
+  Algorithm,
+  Presentation,
+  RuleConditionTable,
+  VariantOverrides,
+  Json,
+  NodeKind,
+} from '../engine/protocol';
 import type { ScenarioParams, Workload } from './types';
 
 /** The name of the workload's protocol layer, on candidates and on the workload's own nodes. */
 export const WORKLOAD_LAYER = 'app';
 
 /** Returns a value for every workload parameter: the scenario's value, or the default. */
-export function fillWorkloadDefaults({ params }: Workload, given: Json | undefined): ScenarioParams {
+export function fillWorkloadDefaults(
+  { params }: Workload,
+  given: Json | undefined,
+): ScenarioParams {
   const chosen = (typeof given === 'object' && given !== null ? given : {}) as ScenarioParams;
   return Object.fromEntries(
     params.map(({ name, default: defaultValue }) => [
@@ -23,7 +33,10 @@ export function fillWorkloadDefaults({ params }: Workload, given: Json | undefin
  * Uses the workload's presentation for its own nodes and messages, and the algorithm's for the
  * rest.
  */
-function mergePresentations(presentation: Presentation, { presentation: own, kinds }: Workload): Presentation {
+function mergePresentations(
+  presentation: Presentation,
+  { presentation: own, kinds }: Workload,
+): Presentation {
   const isOwnKind = (kind: string): boolean => Object.hasOwn(kinds, kind);
   return {
     ...presentation,
@@ -31,14 +44,18 @@ function mergePresentations(presentation: Presentation, { presentation: own, kin
     kinds: { ...presentation.kinds, ...own.kinds },
     messages: { ...presentation.messages, ...own.messages },
     routine: (message) =>
-      Object.hasOwn(own.messages, message.type) ? own.routine(message) : presentation.routine(message),
+      Object.hasOwn(own.messages, message.type)
+        ? own.routine(message)
+        : presentation.routine(message),
     waits: { ...presentation.waits, ...own.waits },
     sentences: { ...presentation.sentences, ...own.sentences },
     decorations: (state, world, node) => {
       const { kind, candidate } = world.node(node);
       if (isOwnKind(kind)) return own.decorations(state, world, node);
       const marks = presentation.decorations(state, world, node);
-      return candidate ? [...marks, ...own.onCandidate(world.part(node, WORKLOAD_LAYER), world, node)] : marks;
+      return candidate
+        ? [...marks, ...own.onCandidate(world.part(node, WORKLOAD_LAYER), world, node)]
+        : marks;
     },
     underLeader: (world, leader) =>
       own.underLeader?.(world.part(leader, WORKLOAD_LAYER), world, leader) ??
@@ -80,13 +97,15 @@ function buildVariantOverrides(algorithm: Algorithm, workload: Workload): Varian
 
 /** The rule conditions of both. Those of the algorithm do not apply to the workload's own nodes. */
 function mergeGuards({ guards = {} }: Algorithm, workload: Workload): RuleConditionTable {
-  const restricted = Object.entries(guards).map(([id, explain]): [string, RuleConditionTable[string]] => [
-    id,
-    (step) =>
-      step.node !== null && Object.hasOwn(workload.kinds, step.world.node(step.node).kind)
-        ? null
-        : explain(step),
-  ]);
+  const restricted = Object.entries(guards).map(
+    ([id, explain]): [string, RuleConditionTable[string]] => [
+      id,
+      (step) =>
+        step.node !== null && Object.hasOwn(workload.kinds, step.world.node(step.node).kind)
+          ? null
+          : explain(step),
+    ],
+  );
   return { ...Object.fromEntries(restricted), ...workload.guards };
 }
 
@@ -100,7 +119,8 @@ export function withWorkload(algorithm: Algorithm, workload: Workload): Algorith
   let byWorkload = cache.get(algorithm);
   if (byWorkload === undefined) cache.set(algorithm, (byWorkload = new Map()));
   let combined = byWorkload.get(workload);
-  if (combined === undefined) byWorkload.set(workload, (combined = composeAlgorithm(algorithm, workload)));
+  if (combined === undefined)
+    byWorkload.set(workload, (combined = composeAlgorithm(algorithm, workload)));
   return combined;
 }
 

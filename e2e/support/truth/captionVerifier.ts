@@ -21,7 +21,10 @@ import type { PageSnapshot } from './pageSnapshot';
 import { splitCaption } from './splitCaption';
 
 /** Loads the caption checks for an algorithm's variant, or else for the algorithm. */
-async function loadAlgorithmClaims(id: string, variantName: string): Promise<readonly CaptionClaim[]> {
+async function loadAlgorithmClaims(
+  id: string,
+  variantName: string,
+): Promise<readonly CaptionClaim[]> {
   for (const folder of [`captions/${variantName}`, 'captions']) {
     const file = `../../../src/algorithms/${id}/tests/${folder}/claims`;
     if (!existsSync(new URL(`${file}.ts`, import.meta.url))) continue;
@@ -63,7 +66,11 @@ export class CaptionVerifier {
     if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
     const variantName = selectVariant(algorithm, scenario.params);
     const variant = String(scenario.params?.['variant'] ?? algorithm.variantNames[0]);
-    return new CaptionVerifier(scenario, algorithm, await loadAlgorithmClaims(variantName.id, variant));
+    return new CaptionVerifier(
+      scenario,
+      algorithm,
+      await loadAlgorithmClaims(variantName.id, variant),
+    );
   }
 
   private begin(): [Kernel, Trace] {
@@ -171,7 +178,10 @@ export class CaptionVerifier {
 export const MAX_VERIFIED_EVENTS = 3000;
 
 /** Returns the errors in the caption and the Why panel for the current event. */
-export function findCaptionErrors({ event, caption, marks }: PageSnapshot, verifier: CaptionVerifier): readonly string[] {
+export function findCaptionErrors(
+  { event, caption, marks }: PageSnapshot,
+  verifier: CaptionVerifier,
+): readonly string[] {
   const events = Number(event.replaceAll(/\D/g, ''));
   if (events === 0 || events > MAX_VERIFIED_EVENTS) return [];
   return [

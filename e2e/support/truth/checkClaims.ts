@@ -12,7 +12,10 @@ export interface Mismatch {
   readonly said: string;
 }
 
-export function findFalseClaims(claims: readonly UiClaim[], expected: ExpectedState): readonly Mismatch[] {
+export function findFalseClaims(
+  claims: readonly UiClaim[],
+  expected: ExpectedState,
+): readonly Mismatch[] {
   return claims.flatMap((claim) => {
     const actual = checkClaim(claim, expected);
     if (actual === null) return [];
@@ -72,7 +75,10 @@ function checkClaim(claim: UiClaim, expected: ExpectedState): string | null {
     case 'count':
       return actualUnless(claim.of === expected.flights.length, expected.flights.length);
     case 'actor':
-      return actualUnless(expected.actor === null || claim.among.includes(expected.actor), expected.actor);
+      return actualUnless(
+        expected.actor === null || claim.among.includes(expected.actor),
+        expected.actor,
+      );
     case 'tries':
       return claim.are.every((one) => expected.numbers.has(one)) ? null : 'nobody has spoken of it';
     case 'live': {
@@ -86,7 +92,12 @@ function checkClaim(claim: UiClaim, expected: ExpectedState): string | null {
 
 type NodeClaim = Exclude<Extract<UiClaim, { readonly node: string }>, LeadershipClaim>;
 
-function getLeadershipContext({ standing, heard, setup, flights }: ExpectedState): LeadershipContext {
+function getLeadershipContext({
+  standing,
+  heard,
+  setup,
+  flights,
+}: ExpectedState): LeadershipContext {
   return {
     standing,
     heard,
@@ -100,7 +111,11 @@ function getLeadershipContext({ standing, heard, setup, flights }: ExpectedState
   };
 }
 
-function checkNodeClaim(claim: NodeClaim, node: ExpectedNode, { flights, us }: ExpectedState): string | null {
+function checkNodeClaim(
+  claim: NodeClaim,
+  node: ExpectedNode,
+  { flights, us }: ExpectedState,
+): string | null {
   switch (claim.on) {
     case 'up':
       return actualUnless(claim.is === node.up, node.up ? 'it is up' : 'it is down');
@@ -161,7 +176,10 @@ function actualUnless(isTrue: boolean, actual: string | number | null): string |
   return isTrue ? null : String(actual);
 }
 
-function filterNodes(expected: ExpectedState, predicate: (node: ExpectedNode, id: string) => boolean): readonly string[] {
+function filterNodes(
+  expected: ExpectedState,
+  predicate: (node: ExpectedNode, id: string) => boolean,
+): readonly string[] {
   return [...expected.nodes].flatMap(([id, node]) => (predicate(node, id) ? [id] : []));
 }
 

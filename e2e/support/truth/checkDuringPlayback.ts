@@ -27,7 +27,11 @@ export async function captureDuringPlayback(page: Page): Promise<PageSnapshot> {
 }
 
 /** Returns null if playback has already stopped. */
-export function findPlaybackMismatches(snapshot: PageSnapshot, run: ReferenceRun, verifier: CaptionVerifier): readonly string[] | null {
+export function findPlaybackMismatches(
+  snapshot: PageSnapshot,
+  run: ReferenceRun,
+  verifier: CaptionVerifier,
+): readonly string[] | null {
   if (!snapshot.playing) return null;
   const [, ms = '', count = ''] =
     /^At ([\d,.]+) ms, after event ([\d,]+)\./.exec(snapshot.twinNow) ?? [];
@@ -45,11 +49,18 @@ export function findPlaybackMismatches(snapshot: PageSnapshot, run: ReferenceRun
   const tick = findFalseClaims(words, stateAtTick);
   const captionTime = /([\d,.]+) ms/.exec(when)?.[1]?.replaceAll(',', '');
   const since = captionTime === undefined ? null : Number(captionTime);
-  const captionErrors = events > MAX_VERIFIED_EVENTS ? [] : verifier.liesInPlay(text, events, since);
-  return [...[...frame, ...tick].map((mismatch) => mismatch.said), ...captionErrors.map((mismatch) => `caption: ${mismatch}`)];
+  const captionErrors =
+    events > MAX_VERIFIED_EVENTS ? [] : verifier.liesInPlay(text, events, since);
+  return [
+    ...[...frame, ...tick].map((mismatch) => mismatch.said),
+    ...captionErrors.map((mismatch) => `caption: ${mismatch}`),
+  ];
 }
 
-function findFewestMismatches(states: readonly ExpectedState[], lies: (state: ExpectedState) => readonly Mismatch[]): readonly Mismatch[] {
+function findFewestMismatches(
+  states: readonly ExpectedState[],
+  lies: (state: ExpectedState) => readonly Mismatch[],
+): readonly Mismatch[] {
   const [best = []] = states.map((state) => lies(state)).sort((a, b) => a.length - b.length);
   return best;
 }

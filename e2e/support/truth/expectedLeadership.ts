@@ -106,7 +106,10 @@ export function computeExpectedLeadership(
     ),
     asking: world.ids
       .map((id) => world.node(id))
-      .filter(({ up, role }) => up && ['hand', 'electing'].includes(presentation.roles[role]?.glyph ?? ''))
+      .filter(
+        ({ up, role }) =>
+          up && ['hand', 'electing'].includes(presentation.roles[role]?.glyph ?? ''),
+      )
       .map(({ id }) => id),
     backers,
     ballots: getBallots(algorithm, world),
@@ -133,7 +136,9 @@ function getBallots({ presentation }: Algorithm, world: WorldView): ExpectedLead
   const ballots = new Map<NodeId, { readonly votes: readonly string[]; readonly wins: number }>();
   for (const id of world.ids) {
     const { up, state } = world.node(id);
-    const ring = up ? presentation.decorations(state, world, id).find(({ kind }) => kind === 'voters') : null;
+    const ring = up
+      ? presentation.decorations(state, world, id).find(({ kind }) => kind === 'voters')
+      : null;
     if (ring?.kind !== 'voters') continue;
     const votes = ring.voters.map(({ node, vote }) => `${node} ${vote}`);
     ballots.set(id, { votes, wins: ring.notch });
@@ -173,7 +178,8 @@ export function isRejection(message: AnyMessage): boolean {
   if ([message['granted'], message['success'], message['done']].includes(false)) return true;
   if (type === 'PrepareReply') {
     // An acceptor rejects the request while it holds a lease for another proposer.
-    const isOwn = Number(message['accepted']) % BALLOT_MODULUS === Number(message['b']) % BALLOT_MODULUS;
+    const isOwn =
+      Number(message['accepted']) % BALLOT_MODULUS === Number(message['b']) % BALLOT_MODULUS;
     return message['owner'] !== null && !isOwn;
   }
   const field = REJECTION_FIELDS[type];

@@ -2,14 +2,25 @@
 import type { UiClaim } from './uiClaims';
 import type { Mismatch } from './checkClaims';
 import { findFalseClaims } from './checkClaims';
-import { readLeadershipMarks, readLegend, readLinkDescriptions, readHeader } from './readLeadership';
+import {
+  readLeadershipMarks,
+  readLegend,
+  readLinkDescriptions,
+  readHeader,
+} from './readLeadership';
 import { readCaptionLeaders } from './readCaptionLeaders';
 import { readTimeline } from './readTimeline';
 import type { PageSnapshot } from './pageSnapshot';
 import { readCaption } from './readCaption';
 import { readNodeNames, readStage } from './readStage';
 import { readLeaderBar, readLeaderBarText } from './readLeaderBar';
-import { readClock, readMessageCounts, readNodePanel, readNodeStateList, readRunSummary } from './readTexts';
+import {
+  readClock,
+  readMessageCounts,
+  readNodePanel,
+  readNodeStateList,
+  readRunSummary,
+} from './readTexts';
 import type { ExpectedState } from './referenceRun';
 
 const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
@@ -39,7 +50,10 @@ export function readAllClaims(snapshot: PageSnapshot): readonly UiClaim[] {
  * If several events share a timestamp, the page may show the state after any of them, but all areas
  * must show the same one.
  */
-export function findMismatches(snapshot: PageSnapshot, states: readonly ExpectedState[]): readonly Mismatch[] {
+export function findMismatches(
+  snapshot: PageSnapshot,
+  states: readonly ExpectedState[],
+): readonly Mismatch[] {
   const claims = readAllClaims(snapshot);
   let fewest: readonly Mismatch[] | null = null;
   for (const state of states) {

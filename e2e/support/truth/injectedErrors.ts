@@ -24,7 +24,10 @@ export function injectGeneralErrors(painted: PageSnapshot): readonly InjectedErr
     lie,
     painted: { ...painted, ...changes },
   });
-  const node = (id: string, change: Partial<PageSnapshot['nodes'][number]>): Partial<PageSnapshot> => ({
+  const node = (
+    id: string,
+    change: Partial<PageSnapshot['nodes'][number]>,
+  ): Partial<PageSnapshot> => ({
     nodes: nodes.map((each) => (each.id === id ? { ...each, ...change } : each)),
   });
   const label = (change: Partial<PageSnapshot['labels'][number]>): Partial<PageSnapshot> => ({
@@ -52,7 +55,10 @@ export function injectGeneralErrors(painted: PageSnapshot): readonly InjectedErr
       ...node(other.id, { name: `${other.id}: leader, term 1, is the leader` }),
     }),
     inject('strip', 'who led leads still, or who leads led', {
-      strip: { ...strip, bands: strip.bands.map((each) => ({ ...each, said: flipTense(each.said) })) },
+      strip: {
+        ...strip,
+        bands: strip.bands.map((each) => ({ ...each, said: flipTense(each.said) })),
+      },
     }),
     inject('strip', 'nobody reigns', { strip: { ...strip, bands: [] } }),
     inject('strip', 'a leader that no longer reigns beside the one that does', {

@@ -60,7 +60,9 @@ const LEADERSHIP_CLAIM_TYPES: ReadonlySet<string> = new Set<LeadershipClaim['on'
   ...(['torn', 'cuts', 'step', 'asked', 'setup'] as const),
 ]);
 
-export function isLeadershipClaim<T extends { readonly on: string }>(claim: T): claim is T & LeadershipClaim {
+export function isLeadershipClaim<T extends { readonly on: string }>(
+  claim: T,
+): claim is T & LeadershipClaim {
   return LEADERSHIP_CLAIM_TYPES.has(claim.on);
 }
 
@@ -116,7 +118,10 @@ export interface LeadershipContext {
 const GAUGE_TOLERANCE = 0.008;
 
 /** Returns the actual value, or null if the claim is true. */
-export function checkLeadershipClaim(claim: LeadershipClaim, context: LeadershipContext): string | null {
+export function checkLeadershipClaim(
+  claim: LeadershipClaim,
+  context: LeadershipContext,
+): string | null {
   const { standing, flights, setup } = context;
   switch (claim.on) {
     case 'crown': {
@@ -176,7 +181,10 @@ export function checkLeadershipClaim(claim: LeadershipClaim, context: Leadership
     }
     case 'step': {
       const passed = getNodesBetween(standing.order, claim.from, claim.to);
-      return actualUnless(passed.length > 0 === claim.skips, `between them stand ${formatList(passed)}`);
+      return actualUnless(
+        passed.length > 0 === claim.skips,
+        `between them stand ${formatList(passed)}`,
+      );
     }
     case 'asked': {
       const asks = standing.asking.length > 0 || flights.some((one) => one.asks);

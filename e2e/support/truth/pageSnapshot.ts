@@ -191,7 +191,9 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
   }));
 
   const canvas = document.querySelector<HTMLCanvasElement>('#timeline canvas');
-  const { drawnOn } = window as unknown as { drawnOn?: (canvas: HTMLCanvasElement) => CanvasCall[] };
+  const { drawnOn } = window as unknown as {
+    drawnOn?: (canvas: HTMLCanvasElement) => CanvasCall[];
+  };
   const select = document.querySelector<HTMLSelectElement>('.panel__body select');
   const table = document.querySelector('.panel__body table');
   const caption = document.querySelector('[data-caption]');

@@ -30,7 +30,16 @@ export const UI_SETTLE_MS = 300;
 /** Long enough for a long run of many nodes on a busy machine. */
 const OPEN_TIMEOUT_MS = 40_000;
 /** The keys that step by event or by key event. */
-const STEP_KEYS = ['.', '.', ',', ',', 'ArrowRight', 'ArrowLeft', 'Shift+ArrowRight', 'Shift+ArrowLeft'];
+const STEP_KEYS = [
+  '.',
+  '.',
+  ',',
+  ',',
+  'ArrowRight',
+  'ArrowLeft',
+  'Shift+ArrowRight',
+  'Shift+ArrowLeft',
+];
 
 export interface RandomRun {
   readonly name: string;
@@ -78,9 +87,15 @@ async function listAlgorithmCases(): Promise<readonly AlgorithmCase[]> {
 }
 
 /** The fuzzer picks the variant at random, so retry until it picks the requested one. */
-function generateTrial({ algorithm, variant }: AlgorithmCase, number: number, nodes: number): FuzzTrial {
+function generateTrial(
+  { algorithm, variant }: AlgorithmCase,
+  number: number,
+  nodes: number,
+): FuzzTrial {
   for (let attempt = 0; ; attempt += 1) {
-    const trial = drawTrial(algorithm, attempt === 0 ? `${number}` : `${number}/${attempt}`, { nodes });
+    const trial = drawTrial(algorithm, attempt === 0 ? `${number}` : `${number}/${attempt}`, {
+      nodes,
+    });
     const drawn = trial.scenario.params?.['variant'] ?? algorithm.variantNames[0] ?? null;
     if (drawn === variant) return trial;
   }

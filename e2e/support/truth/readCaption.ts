@@ -6,7 +6,11 @@ import type { UiClaim } from './uiClaims';
 import type { PageSnapshot } from './pageSnapshot';
 import { splitCaption } from './splitCaption';
 
-type ClaimWithoutArea = UiClaim extends infer C ? (C extends UiClaim ? Omit<C, 'by'> : never) : never;
+type ClaimWithoutArea = UiClaim extends infer C
+  ? C extends UiClaim
+    ? Omit<C, 'by'>
+    : never
+  : never;
 type SentenceRule = readonly [RegExp, (match: RegExpExecArray) => readonly ClaimWithoutArea[]];
 
 const NODE = String.raw`\b([a-z]+\d+)`;
@@ -37,7 +41,9 @@ const SENTENCES: readonly SentenceRule[] = [
   createLeaderRule('NODE is elected (?:Raft )?leader for term \\d+'),
   createLeaderRule('NODE (?:is already|starts as) the (?:Raft |ensemble )?leader\\b'),
   createLeaderRule('NODE is already the coordinator'),
-  createLeaderRule('^NODE (?:receives|is forced|starts up|restarts|suspects).* declares itself coordinator'),
+  createLeaderRule(
+    '^NODE (?:receives|is forced|starts up|restarts|suspects).* declares itself coordinator',
+  ),
   createLeaderRule('^NODE receives its own ID back'),
   createLeaderRule('NODE (?:restarts and )?becomes the (?:ensemble )?leader\\b'),
   createLeaderRule('NODE acquires the (?:lease|lock) and becomes the leader'),
@@ -46,14 +52,22 @@ const SENTENCES: readonly SentenceRule[] = [
   createLeaderRule('^NODE has acquired the lock, so it is the primary'),
   createLeaderRule('^NODE becomes the master because'),
   createLeaderRule('A majority has promised ballot \\d+, so NODE is the leader'),
-  createLeaderRule('A majority has accepted NODE’s (?:proposal|extension)\\. By its own timer, it holds'),
+  createLeaderRule(
+    'A majority has accepted NODE’s (?:proposal|extension)\\. By its own timer, it holds',
+  ),
   createFollowerRule('^NODE hears from the (?:Raft )?leader, NODE'),
   createFollowerRule('^NODE recognizes NODE as the (?:Raft )?leader'),
   createFollowerRule('^NODE starts as a follower of NODE'),
-  createFollowerRule('^NODE receives a Heartbeat for ballot \\d+ and recognizes NODE as the leader'),
-  createFollowerRule('^NODE learns that NODE (?:is the coordinator|holds the lease, so it follows)\\b'),
+  createFollowerRule(
+    '^NODE receives a Heartbeat for ballot \\d+ and recognizes NODE as the leader',
+  ),
+  createFollowerRule(
+    '^NODE learns that NODE (?:is the coordinator|holds the lease, so it follows)\\b',
+  ),
   createFollowerRule('^NODE learns that NODE is the (?:Raft )?leader of term'),
-  createFollowerRule('^NODE (?:accepts|is already following) NODE (?:as coordinator|when the run starts)'),
+  createFollowerRule(
+    '^NODE (?:accepts|is already following) NODE (?:as coordinator|when the run starts)',
+  ),
   createFollowerRule('^NODE receives PONG from its coordinator, NODE'),
   createFollowerRule('^NODE has caught up with NODE and follows it'),
   createFollowerRule('^NODE follows the ensemble leader, NODE'),
@@ -93,7 +107,10 @@ export function readCaption({ caption, nodes }: PageSnapshot): readonly UiClaim[
   const named = nodes.map(({ id }) => id).filter((id) => new RegExp(`\\b${id}\\b`).test(event));
   const isStatus = STATUS_PATTERN.test(event) || TWO_LEADERS_PATTERN.test(text);
   if (named.length > 0 && !isStatus) claims.push({ by, on: 'actor', among: named });
-  for (const [, word = '', number] of [...text.matchAll(ATTEMPT_PATTERN), ...text.matchAll(MESSAGE_NUMBER_PATTERN)]) {
+  for (const [, word = '', number] of [
+    ...text.matchAll(ATTEMPT_PATTERN),
+    ...text.matchAll(MESSAGE_NUMBER_PATTERN),
+  ]) {
     claims.push({ by, on: 'tries', word: word.toLowerCase(), are: [Number(number)] });
   }
   if (when !== '' && !/[\d,.]+ ms/.test(when)) claims.push({ by, on: 'unreadable', text: when });

@@ -24,9 +24,15 @@ const RULES: readonly LeaderSentenceRule[] = [
     ...ESTABLISHED,
   ),
   createRule('NODE is the leader (?:until its lease|for at most)', ...ESTABLISHED),
-  createRule('NODE has been elected(?: for \\w+ \\d+)?(?:\\.| and is notifying| because)', 'elected'),
+  createRule(
+    'NODE has been elected(?: for \\w+ \\d+)?(?:\\.| and is notifying| because)',
+    'elected',
+  ),
   createRule('NODE is elected leader for term \\d+ with', 'elected', 'leads'),
-  createRule('NODE believes it is the leader(?: for \\w+ \\d+)?, (?:but no other|and \\d)', 'claims'),
+  createRule(
+    'NODE believes it is the leader(?: for \\w+ \\d+)?, (?:but no other|and \\d)',
+    'claims',
+  ),
   createRule(
     'NODE believes it is still the leader(?: for \\w+ \\d+)?, but it (?:can reach|has lost its maj)',
     'claims',

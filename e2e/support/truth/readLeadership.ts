@@ -115,7 +115,8 @@ function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
   // A one-way link also draws its closed direction as cut.
   const opened = claims.flatMap((one) => (one.on === 'link' && one.is === 'open' ? [one] : []));
   const kept = claims.filter(
-    (one) => one.on !== 'link' || one.is !== 'cut' || !opened.some((link) => connectsSameNodes(link, one)),
+    (one) =>
+      one.on !== 'link' || one.is !== 'cut' || !opened.some((link) => connectsSameNodes(link, one)),
   );
   for (const [d, skips] of [
     [step, false],
@@ -171,7 +172,8 @@ function findLinkEndpoints(
       const [ex, ey] = at(1 - rim);
       const off = Math.max(Math.hypot(sx - x1, sy - y1), Math.hypot(ex - x2, ey - y2));
       const fit = Math.round(distance) * 100 + off;
-      if (off <= MAX_LINK_OFFSET_PX && (best === null || fit < best.fit)) best = { fit, pair: [a.id, b.id] };
+      if (off <= MAX_LINK_OFFSET_PX && (best === null || fit < best.fit))
+        best = { fit, pair: [a.id, b.id] };
     }
   }
   return best?.pair ?? null;

@@ -5,7 +5,11 @@ type Phrases = readonly (readonly [
   RegExp,
   (id: string, match: RegExpExecArray) => readonly ClaimWithoutArea[],
 ])[];
-type ClaimWithoutArea = UiClaim extends infer C ? (C extends UiClaim ? Omit<C, 'by'> : never) : never;
+type ClaimWithoutArea = UiClaim extends infer C
+  ? C extends UiClaim
+    ? Omit<C, 'by'>
+    : never
+  : never;
 
 const BELIEFS: Phrases = [
   [
@@ -34,7 +38,11 @@ const BADGE = /^[a-z]+ \d+$/;
  * `description` excludes the node's name. A crashed node yields only that claim. Otherwise, the
  * text before the badge and the belief is the role.
  */
-export function readNodeDescription(by: UiArea, node: string, description: string): readonly UiClaim[] {
+export function readNodeDescription(
+  by: UiArea,
+  node: string,
+  description: string,
+): readonly UiClaim[] {
   const parts = description.split(', ');
   if (/^(crashed|down)$/.test(parts[0] ?? '')) return [{ by, on: 'up', node, is: false }];
   const claims: UiClaim[] = [
@@ -48,7 +56,9 @@ export function readNodeDescription(by: UiArea, node: string, description: strin
   if (believes.length === 0 && !mayFollowNobody)
     claims.push({ by, on: 'unreadable', text: `${node}: ${description}` });
   // A role can itself contain a comma.
-  const roleEnd = parts.findIndex((part) => BADGE.test(part) || readBelief(by, node, part).length > 0);
+  const roleEnd = parts.findIndex(
+    (part) => BADGE.test(part) || readBelief(by, node, part).length > 0,
+  );
   const role = parts.slice(0, Math.max(0, roleEnd)).join(', ');
   if (role === '') return [...claims, ...believes];
   const badge = parts.find((part) => BADGE.test(part));

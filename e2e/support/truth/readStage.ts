@@ -112,7 +112,10 @@ function readMessages(snapshot: PageSnapshot): readonly UiClaim[] {
 }
 
 /** Returns the directed links, such as `n1>n2`, that a pill at this point could be on. */
-export function findPossibleLinks({ x, y }: Point, nodes: readonly NodeSnapshot[]): readonly string[] {
+export function findPossibleLinks(
+  { x, y }: Point,
+  nodes: readonly NodeSnapshot[],
+): readonly string[] {
   const links: string[] = [];
   for (const from of nodes) {
     for (const to of nodes) {

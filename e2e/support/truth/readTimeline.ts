@@ -34,7 +34,8 @@ export function readTimeline({ timeline, nodes, us }: PageSnapshot): readonly Ui
   const headX = findPlayheadX(timeline.drawn);
   if (headX === null) return [{ by, on: 'unreadable', text: 'no playhead' }];
   const claims: UiClaim[] = [];
-  for (const { id, y } of rows) claims.push(...readLaneStyle(timeline.drawn, timeline.lead, id, y, headX));
+  for (const { id, y } of rows)
+    claims.push(...readLaneStyle(timeline.drawn, timeline.lead, id, y, headX));
   // If the rows are too short to all have labels, a message's sender cannot be identified.
   if (rows.length === ids.size) claims.push(...readMessagesInFlight(timeline.drawn, rows, headX));
   return claims;
@@ -123,10 +124,16 @@ function findLineSpans(drawn: readonly CanvasCall[], y: number): readonly Span[]
 }
 
 /** Counts each node's messages in flight from the lines that cross the playhead. */
-function readMessagesInFlight(drawn: readonly CanvasCall[], rows: readonly Row[], headX: number): readonly UiClaim[] {
+function readMessagesInFlight(
+  drawn: readonly CanvasCall[],
+  rows: readonly Row[],
+  headX: number,
+): readonly UiClaim[] {
   const isLine = (line: readonly number[]): boolean => {
     const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = line;
-    return y1 !== y2 && x1 !== x2 && rows.some(({ y }) => Math.abs(y - y1) < TOLERANCE_PX) && x2 >= x1;
+    return (
+      y1 !== y2 && x1 !== x2 && rows.some(({ y }) => Math.abs(y - y1) < TOLERANCE_PX) && x2 >= x1
+    );
   };
   const strokes = drawn.filter((one): one is Stroke => one.call === 'stroke');
   const lines = strokes.flatMap((one) => one.lines.filter(isLine));
@@ -144,7 +151,9 @@ function readMessagesInFlight(drawn: readonly CanvasCall[], rows: readonly Row[]
   };
   return rows.map(({ id: node, y }): UiClaim => {
     const own = lines.filter(([, y1 = 0]) => Math.abs(y1 - y) < TOLERANCE_PX);
-    const crossing = own.filter((line) => (line[0] ?? 0) <= headX + 1 && getEndX(line) >= headX - 1);
+    const crossing = own.filter(
+      (line) => (line[0] ?? 0) <= headX + 1 && getEndX(line) >= headX - 1,
+    );
     const sure = crossing.filter((line) => (line[0] ?? 0) < headX - 1 && getEndX(line) > headX + 1);
     return { by: 'timeline', on: 'sent', node, least: sure.length, most: crossing.length };
   });

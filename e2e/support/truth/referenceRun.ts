@@ -4,7 +4,14 @@
  */
 import { selectVariant } from '../../../src/engine/variants';
 import { Kernel } from '../../../src/engine/kernel';
-import type { Algorithm, InFlightMessage, Json, NodeView, Step, Micros } from '../../../src/engine/protocol';
+import type {
+  Algorithm,
+  InFlightMessage,
+  Json,
+  NodeView,
+  Step,
+  Micros,
+} from '../../../src/engine/protocol';
 import { buildRunSpec } from '../../../src/scenario/buildRunSpec';
 import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
 import type { Scenario } from '../../../src/scenario/types';
@@ -217,7 +224,9 @@ export class ReferenceRun {
     const { view } = this.kernel;
     const { presentation } = this.algorithm;
     const at = (place: string): string | undefined =>
-      view.ids.find((id) => (presentation.kinds?.[view.node(id).kind]?.place ?? 'main') === place)?.[0];
+      view.ids.find(
+        (id) => (presentation.kinds?.[view.node(id).kind]?.place ?? 'main') === place,
+      )?.[0];
     const [upper, lower] = [at('service'), at('main')];
     const isBoth = presentation.layout === 'tiers' && upper !== undefined && lower !== undefined;
     return isBoth ? `${upper} over ${lower}` : '';
@@ -264,7 +273,11 @@ export class ReferenceRun {
   }
 
   private numberOf(node: NodeView): string {
-    const decorations = this.algorithm.presentation.decorations(node.state, this.kernel.view, node.id);
+    const decorations = this.algorithm.presentation.decorations(
+      node.state,
+      this.kernel.view,
+      node.id,
+    );
     // A fence's number takes precedence over a token, and a token over a queue position.
     const door = decorations.find((one) => one.kind === 'door')?.number ?? null;
     const token = decorations.find((one) => one.kind === 'token')?.value ?? null;
@@ -273,7 +286,11 @@ export class ReferenceRun {
   }
 
   private votesOf(node: NodeView): string {
-    const decorations = this.algorithm.presentation.decorations(node.state, this.kernel.view, node.id);
+    const decorations = this.algorithm.presentation.decorations(
+      node.state,
+      this.kernel.view,
+      node.id,
+    );
     const ring = decorations.find((one) => one.kind === 'voters');
     if (ring === undefined) return '';
     return `${ring.voters.filter(({ vote }) => vote === 'yes').length} of ${ring.notch}`;
@@ -283,7 +300,8 @@ export class ReferenceRun {
     const { presentation } = this.algorithm;
     const style = presentation.messages[message.type]?.(message);
     const carries = String(style?.carries ?? '').slice(0, MAX_LABEL_CHARACTERS);
-    const written = style?.carries === undefined ? message.type : `${message.type}(${style.carries})`;
+    const written =
+      style?.carries === undefined ? message.type : `${message.type}(${style.carries})`;
     const short = carries === '' ? (style?.initial ?? '') : carries;
     const told = style?.shape === 'refusal' ? `${written} (rejected)` : written;
     const routine = presentation.routine(message);

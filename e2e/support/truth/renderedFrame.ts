@@ -34,7 +34,9 @@ function serializeFrame(): RenderedFrame {
   const stage = document.querySelector('svg[data-us]');
   const strip = document.querySelector('.strip svg');
   const canvas = document.querySelector<HTMLCanvasElement>('#timeline canvas');
-  const { drawnOn } = window as unknown as { drawnOn?: (canvas: HTMLCanvasElement) => CanvasCall[] };
+  const { drawnOn } = window as unknown as {
+    drawnOn?: (canvas: HTMLCanvasElement) => CanvasCall[];
+  };
   if (stage === null || strip === null || canvas === null) throw new Error('not all is open');
   return {
     stage: serialize(stage, 0, []),

@@ -12,7 +12,12 @@ import { garciaMolinaPresentation } from './presentation/garcia-molina/visuals';
 import { garciaMolinaLayer } from './protocol/garcia-molina/layer';
 import { garciaMolinaRules as originalTable } from './presentation/garcia-molina/rules';
 import { ELECTION_MESSAGES, GARCIA_MOLINA_ELECTION_MESSAGES } from './protocol/messages';
-import { garciaMolinaParamSpecs, paramSpecs, resolveGarciaMolinaParams, resolveParams } from './protocol/params';
+import {
+  garciaMolinaParamSpecs,
+  paramSpecs,
+  resolveGarciaMolinaParams,
+  resolveParams,
+} from './protocol/params';
 import { bullyLayer } from './protocol/layer';
 import { bullyRules } from './presentation/rules';
 

@@ -11,7 +11,13 @@ function createPreset(id: string, scenario: Preset['scenario']): Preset {
 }
 
 /** Five nodes with n5 as the initial leader. */
-const TEXTBOOK_BASE = { v: 2, algorithm: 'bully', nodes: 5, seed: '1', initial: { leader: 'n5' } } as const;
+const TEXTBOOK_BASE = {
+  v: 2,
+  algorithm: 'bully',
+  nodes: 5,
+  seed: '1',
+  initial: { leader: 'n5' },
+} as const;
 
 const GARCIA_MOLINA_BASE = { ...TEXTBOOK_BASE, params: { variant: 'garcia-molina' } } as const;
 

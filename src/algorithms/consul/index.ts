@@ -9,7 +9,12 @@ import { buildGuards } from '../../sdk/ruleTable';
 import { RAFT_EMBEDDING, findLockHolder, findRaftLeader } from './protocol/authority';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
-import { getParamWarnings, createServerNodes, consulParamSpecs, resolveParams } from './protocol/params';
+import {
+  getParamWarnings,
+  createServerNodes,
+  consulParamSpecs,
+  resolveParams,
+} from './protocol/params';
 import { consulClientLayer, consulServerLayer } from './protocol/layers';
 import { consulRules, consulRuleTable } from './presentation/rules';
 
@@ -22,7 +27,10 @@ export const algorithm: Algorithm = {
   params: consulParamSpecs,
   kinds: {
     candidate: { parts: { client: consulClientLayer }, order: ['client'] },
-    replica: { parts: { store: consulServerLayer, raft: embeddedRaftLayer }, order: ['store', 'raft'] },
+    replica: {
+      parts: { store: consulServerLayer, raft: embeddedRaftLayer },
+      order: ['store', 'raft'],
+    },
   },
   candidates: 'candidate',
   otherNodes: createServerNodes,

@@ -32,7 +32,9 @@ function definePreset(id: string, scenario: { readonly [key: string]: Json }): P
 
 export const scenarios: readonly Preset[] = [
   definePreset('typical', { commands: [{ atMs: 3000, do: 'crash', node: 'leader' }] }),
-  definePreset('best', { commands: [{ atMs: 3000, do: 'act', node: 'leader', action: 'release' }] }),
+  definePreset('best', {
+    commands: [{ atMs: 3000, do: 'act', node: 'leader', action: 'release' }],
+  }),
   definePreset('worst', {
     params: { replicas: 3 },
     commands: [

@@ -24,7 +24,10 @@ export const algorithm: Algorithm = {
   params: etcdParamSpecs,
   kinds: {
     candidate: { parts: { client: etcdClientLayer }, order: ['client'] },
-    replica: { parts: { store: etcdServerLayer, raft: embeddedRaftLayer }, order: ['store', 'raft'] },
+    replica: {
+      parts: { store: etcdServerLayer, raft: embeddedRaftLayer },
+      order: ['store', 'raft'],
+    },
   },
   candidates: 'candidate',
   otherNodes: createServerNodes,

@@ -6,4 +6,8 @@ import { singleDecreePresets } from './scenarios/single';
 
 export { scenarioTexts } from './presentation/scenarioTexts';
 
-export const scenarios: readonly Preset[] = [...singleDecreePresets, ...multiPaxosPresets, ...leasePresets];
+export const scenarios: readonly Preset[] = [
+  ...singleDecreePresets,
+  ...multiPaxosPresets,
+  ...leasePresets,
+];

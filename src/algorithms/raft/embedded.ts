@@ -87,7 +87,8 @@ function wrapTimerHandlers(timeouts: Timeouts): Timeouts {
   return Object.fromEntries(
     Object.entries(timeouts).map(([name, handle]) => [
       name,
-      (s: RaftState, ctx: RaftContext, key: string) => runWithUpcalls(s, ctx, () => handle(s, ctx, key)),
+      (s: RaftState, ctx: RaftContext, key: string) =>
+        runWithUpcalls(s, ctx, () => handle(s, ctx, key)),
     ]),
   ) as Timeouts;
 }
@@ -102,7 +103,12 @@ const messages = Object.fromEntries(
   ),
 );
 const timers = raftLayer.timers.filter((name) => name !== 'transfer' && name !== 'lease');
-const { onInitialState: _seat, onRequest: _request, actions: _actions, ...baseLayer } = raftLayer as ProtocolLayer;
+const {
+  onInitialState: _seat,
+  onRequest: _request,
+  actions: _actions,
+  ...baseLayer
+} = raftLayer as ProtocolLayer;
 
 /** Downcalls that a host makes with `ctx.down`. */
 const calls: { readonly [name: string]: Call } = {
@@ -241,9 +247,11 @@ export function createEmbeddedPresentation(embedding: LayerEmbedding) {
       presentation.routine({ ...message, type: message.type.slice('raft/'.length) }),
     variables: (state: RaftState): ReturnType<Presentation['variables']> =>
       presentation.variables(state).map((item) => ({ ...item, help: key(item.help ?? '') })),
-    ornaments: (world: WorldView, node: NodeId): readonly Decoration[] =>
+    decorations: (world: WorldView, node: NodeId): readonly Decoration[] =>
       presentation
         .decorations(world.part(node, 'raft'), getEmbeddedWorld(world, embedding), node)
-        .map((item) => ('label' in item ? { ...item, label: key(item.label) } : item)) as Decoration[],
+        .map((item) =>
+          'label' in item ? { ...item, label: key(item.label) } : item,
+        ) as Decoration[],
   };
 }

@@ -44,7 +44,12 @@ function createVariant(
   };
 }
 
-const changRoberts = createVariant(changRobertsLayer, changRobertsRules, changRobertsPresentation, 'can');
+const changRoberts = createVariant(
+  changRobertsLayer,
+  changRobertsRules,
+  changRobertsPresentation,
+  'can',
+);
 
 export const algorithm: Algorithm = {
   id: 'ring',

@@ -9,7 +9,11 @@ function createRingNodes(ids: readonly number[]): Json {
   return ids.map((priority, index) => ({ id: `n${index + 1}`, priority }));
 }
 
-function createPreset(id: string, variant: string, scenario: { readonly [key: string]: Json }): Preset {
+function createPreset(
+  id: string,
+  variant: string,
+  scenario: { readonly [key: string]: Json },
+): Preset {
   const { params, ...rest } = scenario;
   return {
     id,

@@ -36,7 +36,8 @@ export function createPingRules(onPingDue: Pick<Rule, 'lines' | 'caption'>): {
       ...DETECTOR,
       if: withLeader('i follows another node'),
       lines: ['on PING, if i follows another node: do not reply'],
-      caption: '{{node}} ignores the PING from {{from}}, because it now follows {{leader}} and is not the coordinator.',
+      caption:
+        '{{node}} ignores the PING from {{from}}, because it now follows {{leader}} and is not the coordinator.',
     },
     PO1: {
       ...DETECTOR,

@@ -3,7 +3,12 @@
  * all small clusters.
  */
 import { describe, expect, it } from 'vitest';
-import { getMajoritySize, getHighestReachedByMajority, getToleratedFailures, getVoteOutcome } from './quorum';
+import {
+  getMajoritySize,
+  getHighestReachedByMajority,
+  getToleratedFailures,
+  getVoteOutcome,
+} from './quorum';
 import type { VoteOutcome } from './quorum';
 
 describe('B6 quorum arithmetic', () => {
@@ -19,7 +24,7 @@ describe('B6 quorum arithmetic', () => {
     expect(getToleratedFailures(voters)).toBe(crashes);
   });
 
-  it("never gives both sides of a partition a majority, for 1 to 50 voters", () => {
+  it('never gives both sides of a partition a majority, for 1 to 50 voters', () => {
     for (let voters = 1; voters <= 50; voters++) {
       for (let left = 0; left <= voters; left++) {
         const both = left >= getMajoritySize(voters) && voters - left >= getMajoritySize(voters);
@@ -28,13 +33,13 @@ describe('B6 quorum arithmetic', () => {
     }
   });
 
-  it("gives neither side a majority in an even split of 2 or 4 voters", () => {
+  it('gives neither side a majority in an even split of 2 or 4 voters', () => {
     expect(1 >= getMajoritySize(2)).toBe(false);
     expect(2 >= getMajoritySize(4)).toBe(false);
   });
 });
 
-describe("C-E3 vote counting", () => {
+describe('C-E3 vote counting', () => {
   it.each<[string, number, VoteOutcome]>([
     ['y', 1, 'won'],
     ['_', 1, 'pending'],
@@ -64,7 +69,7 @@ describe("C-E3 vote counting", () => {
     expect(getVoteOutcome(count('y'), count('n'), voters)).toBe(outcome);
   });
 
-  it("matches a brute-force search over the outstanding votes", () => {
+  it('matches a brute-force search over the outstanding votes', () => {
     for (let voters = 1; voters <= 12; voters++) {
       for (let yes = 0; yes <= voters; yes++) {
         for (let no = 0; yes + no <= voters; no++) {
@@ -80,8 +85,8 @@ describe("C-E3 vote counting", () => {
   });
 });
 
-describe("getHighestReachedByMajority", () => {
-  it("matches brute-force counting for every list of up to 5 numbers from 0 to 3", () => {
+describe('getHighestReachedByMajority', () => {
+  it('matches brute-force counting for every list of up to 5 numbers from 0 to 3', () => {
     for (let size = 1; size <= 5; size++) {
       let lists = 1;
       for (let i = 0; i < size; i++) lists *= 4;
@@ -101,7 +106,7 @@ describe("getHighestReachedByMajority", () => {
     }
   });
 
-  it("returns 0 without voters and does not mutate its argument", () => {
+  it('returns 0 without voters and does not mutate its argument', () => {
     const reached = [1, 3, 2];
 
     expect(getHighestReachedByMajority([])).toBe(0);

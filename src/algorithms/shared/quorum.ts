@@ -59,7 +59,9 @@ export function createQuorumLeaderFinder({
   leads,
   agreedTo,
   voters,
-}: TermAccessors): (world: WorldView) => { readonly leader: NodeId; readonly token: number } | null {
+}: TermAccessors): (
+  world: WorldView,
+) => { readonly leader: NodeId; readonly token: number } | null {
   return (world) => {
     const { candidates } = world;
     let best: { readonly leader: NodeId; readonly token: number } | null = null;
@@ -74,7 +76,8 @@ export function createQuorumLeaderFinder({
       });
       const groups = voters?.(world, leader) ?? [candidates];
       const hasQuorum = groups.every(
-        (group) => supporters.filter((id) => group.includes(id)).length >= getMajoritySize(group.length),
+        (group) =>
+          supporters.filter((id) => group.includes(id)).length >= getMajoritySize(group.length),
       );
       if (hasQuorum) best = { leader, token };
     }

@@ -62,7 +62,8 @@ export function applyRaftRoleChange(
   ctx: AnyContext,
 ): 'won' | 'lost' | null {
   const previousRole = s.role;
-  s.role = update.role === 'leader' ? 'leader' : update.role === 'follower' ? 'follower' : 'candidate';
+  s.role =
+    update.role === 'leader' ? 'leader' : update.role === 'follower' ? 'follower' : 'candidate';
   s.leader = update.leader as NodeId | null;
   s.term = update.term as number;
   if (previousRole === s.role) return null;

@@ -7,7 +7,10 @@ import type { RuleCondition } from '../../sdk/ruleTable';
  * Creates a rule condition from a fixed text and a function that formats the values recorded for
  * it.
  */
-export function createRuleCondition(text: string, format: (values: ConditionValues) => string): RuleCondition {
+export function createRuleCondition(
+  text: string,
+  format: (values: ConditionValues) => string,
+): RuleCondition {
   return (values) => ({ text, value: format(values) });
 }
 

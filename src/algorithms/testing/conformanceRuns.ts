@@ -4,7 +4,14 @@
  */
 import { selectVariant, applyVariant } from '../../engine/variants';
 import { Kernel } from '../../engine/kernel';
-import type { Algorithm, Fact, RuleConditionTable, Json, ParamSpec, Step } from '../../engine/protocol';
+import type {
+  Algorithm,
+  Fact,
+  RuleConditionTable,
+  Json,
+  ParamSpec,
+  Step,
+} from '../../engine/protocol';
 import type { CommandSpec, RunSpec } from '../../engine/runSpec';
 import { createTestSpec } from '../../engine/testing/clusterDriver';
 import { Trace } from '../../engine/trace';
@@ -28,7 +35,10 @@ export interface VariantUnderTest {
 }
 
 /** Lists the distinct variants of an algorithm. */
-function listVariants(baseAlgorithm: Algorithm, guards: RuleConditionTable): readonly VariantUnderTest[] {
+function listVariants(
+  baseAlgorithm: Algorithm,
+  guards: RuleConditionTable,
+): readonly VariantUnderTest[] {
   const found = new Map<Algorithm, VariantUnderTest>();
   const names = baseAlgorithm.variantNames.length === 0 ? [undefined] : baseAlgorithm.variantNames;
   for (const variant of names) {
@@ -88,7 +98,12 @@ export function createFaultyRunSpec(
   more: Partial<RunSpec> = {},
 ): RunSpec {
   return {
-    ...createTestSpec(baseAlgorithm, { nodes, seed, params: { ...getTrialParams(baseAlgorithm), ...given }, timers: true }),
+    ...createTestSpec(baseAlgorithm, {
+      nodes,
+      seed,
+      params: { ...getTrialParams(baseAlgorithm), ...given },
+      timers: true,
+    }),
     link: {
       delay: { dist: 'uniform', loUs: 5000, hiUs: 15_000 },
       loss: 0.05,
@@ -101,7 +116,10 @@ export function createFaultyRunSpec(
   };
 }
 
-export function createFaultFreeRunSpec(one: Pick<VariantUnderTest, 'whole' | 'given'>, nodes: number): RunSpec {
+export function createFaultFreeRunSpec(
+  one: Pick<VariantUnderTest, 'whole' | 'given'>,
+  nodes: number,
+): RunSpec {
   const { link } = createTestSpec(one.whole, { nodes });
   return createFaultyRunSpec(one, nodes, 'calm', { link, commands: [], untilUs: 5_000_000 });
 }
@@ -193,34 +211,49 @@ export function exerciseAllRules(one: VariantUnderTest, see: (step: Step) => voi
   for (const seed of ['r1', 'r2', 'r3']) runToCompletion(createFaultyRunSpec(one, 5, seed), see);
   runToCompletion(createFaultFreeRunSpec(one, 5), see);
   runToCompletion(createFaultyRunSpec(one, 5, 'seated', { initial: N5_LEADS }), see);
-  for (const seed of ['w1', 'w2', 'w3']) runToCompletion(createFaultyRunSpec(one, 5, seed, RELIABLE_NETWORK), see);
+  for (const seed of ['w1', 'w2', 'w3'])
+    runToCompletion(createFaultyRunSpec(one, 5, seed, RELIABLE_NETWORK), see);
   runToCompletion(createFaultyRunSpec(one, 5, 'old', STALE_REQUEST), see);
   runToCompletion(createFaultyRunSpec(one, 5, 'restart', QUICK_RESTART), see);
   runToCompletion(createFaultyRunSpec(one, 5, 'twice', DUPLICATED_TRANSFERS), see);
-  for (const document of listVariantScenarios(one)) runToCompletion(createPresetRunSpec(one.whole, document), see);
+  for (const document of listVariantScenarios(one))
+    runToCompletion(createPresetRunSpec(one.whole, document), see);
   for (const more of listParamVariations(one)) {
     for (const seed of ['s1']) runToCompletion(createFaultyRunSpec(more, 5, seed), see);
     runToCompletion(createFaultyRunSpec(more, 5, 'late', SLOW_LINK), see);
     if (!one.algorithm.params.some(({ name }) => name === 'replicas')) continue;
     const given = { ...more.given, replicas: 3 };
     for (const seed of ['v1']) {
-      runToCompletion(createFaultyRunSpec({ ...more, given }, 3, seed, { commands: toCommandSpecs(SERVICE_FAULT_SCHEDULE) }), see);
+      runToCompletion(
+        createFaultyRunSpec({ ...more, given }, 3, seed, {
+          commands: toCommandSpecs(SERVICE_FAULT_SCHEDULE),
+        }),
+        see,
+      );
     }
   }
 }
 
 /** Returns the built-in scenarios that use this variant. */
-export function listVariantScenarios({ whole: baseAlgorithm, algorithm }: VariantUnderTest): readonly { readonly [key: string]: Json }[] {
+export function listVariantScenarios({
+  whole: baseAlgorithm,
+  algorithm,
+}: VariantUnderTest): readonly { readonly [key: string]: Json }[] {
   return getAlgorithmPresets(baseAlgorithm)
     .map(({ scenario }) => scenario as { readonly [key: string]: Json })
-    .filter(({ params }) => selectVariant(baseAlgorithm, params as ScenarioParams | undefined) === algorithm);
+    .filter(
+      ({ params }) =>
+        selectVariant(baseAlgorithm, params as ScenarioParams | undefined) === algorithm,
+    );
 }
 
 /**
  * Varies each flag, choice and limit from its default, one at a time. Also varies all limits
  * together, and all flags that default to on, because one can mask another.
  */
-export function listParamVariations(one: VariantUnderTest): readonly Pick<VariantUnderTest, 'whole' | 'given'>[] {
+export function listParamVariations(
+  one: VariantUnderTest,
+): readonly Pick<VariantUnderTest, 'whole' | 'given'>[] {
   const { algorithm, whole: baseAlgorithm, given } = one;
   const variations = algorithm.params.flatMap((param): ScenarioParams[] => {
     const { name, shape, default: defaultValue } = param;

@@ -84,7 +84,10 @@ type Handler<A extends readonly unknown[]> = (s: FleState, ...rest: A) => void;
  * Wraps a handler so that it notifies the layer above. `ctxIndex` is the position of the context
  * among the arguments after the state.
  */
-function wrapHandler<A extends readonly unknown[]>(handle: Handler<A>, ctxIndex: 0 | 1): Handler<A> {
+function wrapHandler<A extends readonly unknown[]>(
+  handle: Handler<A>,
+  ctxIndex: 0 | 1,
+): Handler<A> {
   return (s, ...rest) => {
     const before = { role: getFleRole(s), committed: s.committed };
     handle(s, ...rest);
@@ -98,7 +101,10 @@ function wrapHandlers<T extends object>(table: T, ctxIndex: 0 | 1): T {
   // oxlint-disable-next-line conclave/no-restricted-syntax -- see above: nothing of a run hangs on it
   const entries = Object.entries(table).map(
     ([name, handle]) =>
-      [name, wrapHandler(handle as Handler<readonly unknown[]>, ctxIndex)] as readonly [string, unknown],
+      [name, wrapHandler(handle as Handler<readonly unknown[]>, ctxIndex)] as readonly [
+        string,
+        unknown,
+      ],
   );
   return Object.fromEntries(entries) as T;
 }
@@ -191,7 +197,10 @@ export function getEmbeddedRules(excludedRules: readonly string[]): readonly Pse
  * Builds the functions that explain why each FLE rule did or did not apply in a step of the host
  * algorithm.
  */
-export function createEmbeddedRuleConditions(embedding: LayerEmbedding, excludedRules: readonly string[]): RuleConditionTable {
+export function createEmbeddedRuleConditions(
+  embedding: LayerEmbedding,
+  excludedRules: readonly string[],
+): RuleConditionTable {
   const guards = buildGuards(ruleTable, formatRuleValue);
   const found: { [rule: string]: RuleConditionTable[string] } = {};
   for (const { id } of rules) {
@@ -211,7 +220,10 @@ function nameEnsembleLeader(text: string, key: string): string {
  * Builds the FLE presentation that a host algorithm merges into its own. Text keys get the prefix
  * `fle.`.
  */
-export function createEmbeddedPresentation(embedding: LayerEmbedding, excludedRules: readonly string[]) {
+export function createEmbeddedPresentation(
+  embedding: LayerEmbedding,
+  excludedRules: readonly string[],
+) {
   const key = (text: string): string => `fle.${text}`;
   const sentences: { [rule: string]: Presentation['sentences'][string] } = {};
   for (const { id } of rules) {
@@ -243,10 +255,11 @@ export function createEmbeddedPresentation(embedding: LayerEmbedding, excludedRu
       }),
     ),
     routine: ({ type, ...message }: AnyMessage): boolean =>
-      type.startsWith(MESSAGE_PREFIX) && presentation.routine({ ...message, type: type.slice(MESSAGE_PREFIX.length) }),
+      type.startsWith(MESSAGE_PREFIX) &&
+      presentation.routine({ ...message, type: type.slice(MESSAGE_PREFIX.length) }),
     variables: (state: LayerState): ReturnType<Presentation['variables']> =>
       presentation.variables(state).map((one) => ({ ...one, help: key(one.help ?? '') })),
-    ornaments: (world: WorldView, node: NodeId): readonly Decoration[] =>
+    decorations: (world: WorldView, node: NodeId): readonly Decoration[] =>
       presentation
         .decorations(world.part(node, 'fle'), getEmbeddedWorld(world, embedding), node)
         .map((one) => ('label' in one && one.label ? { ...one, label: key(one.label) } : one)),

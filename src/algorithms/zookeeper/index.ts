@@ -24,7 +24,10 @@ export const algorithm: Algorithm = {
   kinds: {
     client: { parts: { client: clientLayer }, order: ['client'] },
     server: { parts: { zookeeper: serverLayer }, order: ['zookeeper'] },
-    replica: { parts: { zookeeper: serverLayer, fle: embeddedFleLayer }, order: ['zookeeper', 'fle'] },
+    replica: {
+      parts: { zookeeper: serverLayer, fle: embeddedFleLayer },
+      order: ['zookeeper', 'fle'],
+    },
   },
   candidates: 'client',
   otherNodes: createServerNodes,
@@ -34,5 +37,8 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules,
   presentation,
-  guards: { ...buildGuards(ruleTable), ...createEmbeddedRuleConditions(FLE_EMBEDDING, UNREACHABLE_FLE_RULES) },
+  guards: {
+    ...buildGuards(ruleTable),
+    ...createEmbeddedRuleConditions(FLE_EMBEDDING, UNREACHABLE_FLE_RULES),
+  },
 };

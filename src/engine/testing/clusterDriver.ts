@@ -7,7 +7,16 @@ import type { CommandAction } from '../../scenario/types';
 import { getNonCandidateSpecs } from '../nonCandidateNodes';
 import { selectVariant } from '../variants';
 import { Kernel } from '../kernel';
-import type { Algorithm, AnyMessage, Fact, Json, NodeId, ClientOperation, LayerState, Step } from '../protocol';
+import type {
+  Algorithm,
+  AnyMessage,
+  Fact,
+  Json,
+  NodeId,
+  ClientOperation,
+  LayerState,
+  Step,
+} from '../protocol';
 import type { CommandSpec, LinkSpec, RunSpec } from '../runSpec';
 import { Trace } from '../trace';
 import { freezeDeep } from './freezeDeep';

@@ -43,6 +43,10 @@ export const observeTwoLeaders: CoverageObserver = (_run, markReached) => {
 };
 
 /** By default, the goal must be reached at least once in the swarm. */
-export function createCoverageGoal(id: string, what: string, overrides: Partial<CoverageGoal> = {}): CoverageGoal {
+export function createCoverageGoal(
+  id: string,
+  what: string,
+  overrides: Partial<CoverageGoal> = {},
+): CoverageGoal {
   return { id, what, share: 0, where: 'swarm', ...overrides };
 }

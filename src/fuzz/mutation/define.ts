@@ -23,7 +23,8 @@ export function createMutantFactory(of: string, options: MutantOptions = {}) {
     of,
     breaks,
     noticedBy,
-    exhibit: variants === undefined ? mutateElectionLayer(change) : mutateVariants(variants, change),
+    exhibit:
+      variants === undefined ? mutateElectionLayer(change) : mutateVariants(variants, change),
   });
 }
 

@@ -2,7 +2,13 @@
  * Helpers that inject a bug into any algorithm by wrapping its handlers and contexts. The original
  * is never modified.
  */
-import type { Algorithm, Context, MessageContext, ProtocolLayer, LayerState } from '../../engine/protocol';
+import type {
+  Algorithm,
+  Context,
+  MessageContext,
+  ProtocolLayer,
+  LayerState,
+} from '../../engine/protocol';
 import type { Mutant, WorkloadMutant } from './types';
 
 export type MessageHandler = ProtocolLayer['on'][string];
@@ -39,7 +45,10 @@ export function wrapMessageHandler(
   };
 }
 
-export function wrapTimerHandler(name: string, mutate: (handle: TimerHandler) => TimerHandler): LayerMutation {
+export function wrapTimerHandler(
+  name: string,
+  mutate: (handle: TimerHandler) => TimerHandler,
+): LayerMutation {
   return (part) => {
     const handle = part.timeouts[name];
     if (handle === undefined) throw new Error(`There is no timer ${name} to mishandle`);
@@ -51,11 +60,17 @@ export function wrapTimerHandler(name: string, mutate: (handle: TimerHandler) =>
  * Wraps the context for the handlers of these message types, and for all timer, startup and request
  * handlers.
  */
-export function wrapHandlerContexts(types: readonly string[], wrapContext: (ctx: Context) => Context): LayerMutation {
+export function wrapHandlerContexts(
+  types: readonly string[],
+  wrapContext: (ctx: Context) => Context,
+): LayerMutation {
   return (part) => {
     const { onInitialState, onRequest } = part;
     const messages = types.map((type) =>
-      wrapMessageHandler(type, (handle) => (s, m, ctx) => handle(s, m, wrapContext(ctx) as MessageContext)),
+      wrapMessageHandler(
+        type,
+        (handle) => (s, m, ctx) => handle(s, m, wrapContext(ctx) as MessageContext),
+      ),
     );
     const timers = part.timers.map((name) =>
       wrapTimerHandler(name, (handle) => (s, ctx, key) => handle(s, wrapContext(ctx), key)),
@@ -65,7 +80,9 @@ export function wrapHandlerContexts(types: readonly string[], wrapContext: (ctx:
       ...wrapped,
       onStart: (s, ctx) => part.onStart(s, wrapContext(ctx)),
       onRestart: (s, ctx) => part.onRestart(s, wrapContext(ctx)),
-      ...(onInitialState && { onInitialState: (s, initialState, ctx) => onInitialState(s, initialState, wrapContext(ctx)) }),
+      ...(onInitialState && {
+        onInitialState: (s, initialState, ctx) => onInitialState(s, initialState, wrapContext(ctx)),
+      }),
       ...(onRequest && { onRequest: (s, op, ctx) => onRequest(s, op, wrapContext(ctx)) }),
     };
   };
@@ -104,7 +121,10 @@ export function mutateWorkloadServers(mutate: LayerMutation): WorkloadMutant['br
 }
 
 /** Mutates the layer of one of the workload's own node kinds. */
-export function mutateWorkloadNodeKind(name: string, mutate: LayerMutation): WorkloadMutant['broken'] {
+export function mutateWorkloadNodeKind(
+  name: string,
+  mutate: LayerMutation,
+): WorkloadMutant['broken'] {
   return (workload) => {
     const kind = workload.kinds[name];
     const part = kind?.parts['app'];

@@ -29,7 +29,9 @@ const commandLabels: Readonly<Record<CommandAction['do'], string>> = {
 };
 
 export const actionHistoryTexts: { readonly [key: string]: string } = {
-  ...Object.fromEntries(Object.entries(commandLabels).map(([command, label]) => [`did.${command}`, label])),
+  ...Object.fromEntries(
+    Object.entries(commandLabels).map(([command, label]) => [`did.${command}`, label]),
+  ),
 
   'whom.leader': 'the leader',
   'whom.store-leader': 'the service’s leader',

@@ -1,6 +1,6 @@
 /**
  * English texts for the glossary, loaded with it. Each term has a name, a short definition and an
- * optional source. `termForms` lists the phrases that link to each term.
+ * optional source. `glossaryPhrases` lists the phrases that link to each term.
  */
 export const glossaryTexts = {
   'glossary.title': 'Glossary',

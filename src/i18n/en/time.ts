@@ -9,15 +9,20 @@ import { EVENT_CONDITIONS } from '../../session/eventConditionKinds';
  * list.
  */
 const breakpointTexts = Object.fromEntries(
-  Object.entries(EVENT_CONDITIONS).flatMap(([when, { any, does = '', at = `{{node}} ${does}` }]) => [
-    [`stop.${when}`, any],
-    [`stop.${when}.at`, at],
-    [`stops.does.${when}`, does],
-  ]),
+  Object.entries(EVENT_CONDITIONS).flatMap(
+    ([when, { any, does = '', at = `{{node}} ${does}` }]) => [
+      [`stop.${when}`, any],
+      [`stop.${when}.at`, at],
+      [`stops.does.${when}`, does],
+    ],
+  ),
 );
 
 const markerDescriptions = Object.fromEntries(
-  Object.entries(EVENT_SYMBOL_LEGEND).map(([symbol, description]) => [`stripKey.${symbol}`, description]),
+  Object.entries(EVENT_SYMBOL_LEGEND).map(([symbol, description]) => [
+    `stripKey.${symbol}`,
+    description,
+  ]),
 );
 
 export const timeTexts = {

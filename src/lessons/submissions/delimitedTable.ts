@@ -46,8 +46,12 @@ function scoreRows(rows: TableRows, delimiter: string, text: string): number {
   const width = (header ?? answered[0] ?? []).length;
   const split = share((row) => row.length > 1);
   const aligned = share((row) => row.length === width);
-  const clean = share((row) => row.every((cell) => !containsShareLink(cell) || ANSWER_CELL.test(cell)));
-  const named = share((row) => row.some((cell) => hasAlphanumeric(cell) && !containsShareLink(cell)));
+  const clean = share((row) =>
+    row.every((cell) => !containsShareLink(cell) || ANSWER_CELL.test(cell)),
+  );
+  const named = share((row) =>
+    row.some((cell) => hasAlphanumeric(cell) && !containsShareLink(cell)),
+  );
   // Prose has a space after each comma, while spreadsheet exports do not.
   const isRegular =
     answered.length > 1 &&

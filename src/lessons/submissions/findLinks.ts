@@ -45,7 +45,8 @@ export function restoreRewrittenLinks(input: string): string {
 }
 
 /** A fast check that does not decompress the link. */
-export const containsShareLink = (text: string): boolean => /(?:#|%(?:25)*23|&#35;|&#x23;)s[=%&]/i.test(text);
+export const containsShareLink = (text: string): boolean =>
+  /(?:#|%(?:25)*23|&#35;|&#x23;)s[=%&]/i.test(text);
 
 export const hasAlphanumeric = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
 

@@ -62,7 +62,8 @@ function layOut(table: readonly Cell[][]): TableRows {
 function convertTable(table: readonly Cell[][]): HtmlBlock[] {
   const isOuter = table.flat().some(({ blocks }) => blocks.some(Array.isArray));
   const rows = isOuter ? [] : layOut(table);
-  if (rows.some((row) => row.some(containsShareLink) && row.filter(hasAlphanumeric).length > 1)) return [rows];
+  if (rows.some((row) => row.some(containsShareLink) && row.filter(hasAlphanumeric).length > 1))
+    return [rows];
   return table.flatMap((cells) => [...cells.flatMap(({ blocks }) => [...blocks, ' ']), '\n']);
 }
 

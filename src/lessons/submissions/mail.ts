@@ -1,9 +1,20 @@
 /** Reads emails: an mbox, .eml files one after another, or messages copied from an email client. */
 import type { PastedLink } from '../../scenario/pastedLinks';
 import { containsHtml, convertHtmlToText } from './html';
-import { collapseSpaces, findSubmittedLinks, containsShareLink, restoreRewrittenLinks } from './findLinks';
+import {
+  collapseSpaces,
+  findSubmittedLinks,
+  containsShareLink,
+  restoreRewrittenLinks,
+} from './findLinks';
 import type { MimePart } from './mime';
-import { decodeMimeBody, decodeMimeHeader, getContentTypeParameter, parseMimeHeaders, parseMimePart } from './mime';
+import {
+  decodeMimeBody,
+  decodeMimeHeader,
+  getContentTypeParameter,
+  parseMimeHeaders,
+  parseMimePart,
+} from './mime';
 import type { LinkScan, Submissions } from './types';
 
 const HEADER_LINE = /^[A-Za-z][\w-]* ?:(?!\/\/)/;
@@ -80,7 +91,11 @@ const countIntact = (links: readonly PastedLink[]): number =>
  * Finds the links in a MIME part and its subparts. Attached emails have their own sender and are
  * added to `attached` instead.
  */
-function* findPartLinks(part: MimePart, attached: MimePart[], depth: number): LinkScan<PastedLink[]> {
+function* findPartLinks(
+  part: MimePart,
+  attached: MimePart[],
+  depth: number,
+): LinkScan<PastedLink[]> {
   const type = part.headers.get('content-type')?.toLowerCase() ?? '';
   if (/^(?:image|audio|video)\//.test(type)) return [];
   if (type.startsWith('message/rfc822')) {
@@ -105,11 +120,18 @@ function* findPartLinks(part: MimePart, attached: MimePart[], depth: number): Li
   return links;
 }
 
-export function* readEmailSubmissions(mail: MimePart, found: Submissions, depth = 0): LinkScan<void> {
+export function* readEmailSubmissions(
+  mail: MimePart,
+  found: Submissions,
+  depth = 0,
+): LinkScan<void> {
   const { name, address } = parseSender(getHeader(mail.headers, FROM));
   const subject = getHeader(mail.headers, SUBJECT);
   const attached: MimePart[] = [];
-  const all = [...(yield* findPartLinks(mail, attached, 0)), ...(yield* findSubmittedLinks(subject))];
+  const all = [
+    ...(yield* findPartLinks(mail, attached, 0)),
+    ...(yield* findSubmittedLinks(subject)),
+  ];
   // A repeated link counts again only under another label, as in a list that one student sends for a group.
   const seen = new Set<string>();
   const links = all.filter(({ fragment, note }) => {
@@ -117,7 +139,10 @@ export function* readEmailSubmissions(mail: MimePart, found: Submissions, depth 
     seen.add(fragment).add(`${fragment} ${note}`);
     return !isRepeat;
   });
-  const columns = { Email: address, Subject: containsShareLink(subject) ? '' : collapseSpaces(subject) };
+  const columns = {
+    Email: address,
+    Subject: containsShareLink(subject) ? '' : collapseSpaces(subject),
+  };
   for (const { fragment, note } of links) {
     const label = links.length > 1 && note !== '' && { Label: note };
     found.submissions.push({ note: name, fragment, columns: { ...columns, ...label } });

@@ -7,7 +7,9 @@ import type { Submissions } from './types';
 
 const HOST = 'https://example.org/conclave/';
 const FRAGMENTS = [1, 2].map((seed) =>
-  packScenarioFragment(JSON.stringify({ seed, numbers: Array.from({ length: 80 }, (_, i) => (i * i * 37) % 991) })),
+  packScenarioFragment(
+    JSON.stringify({ seed, numbers: Array.from({ length: 80 }, (_, i) => (i * i * 37) % 991) }),
+  ),
 );
 const [A = '', B = ''] = FRAGMENTS.map((fragment) => HOST + fragment);
 
@@ -31,7 +33,7 @@ const wrap = (text: string, width: number, separator: string): string =>
   text.match(new RegExp(`.{1,${width}}`, 'g'))?.join(separator) ?? '';
 const base64 = (text: string): string => wrap(Buffer.from(text).toString('base64'), 76, '\n');
 
-describe("Ada and Zoë submit a link and Bob does not", () => {
+describe('Ada and Zoë submit a link and Bob does not', () => {
   const table = (d: string): string => `Name${d}Link\nAda L${d}${A}\nBob${d}\nZoë${d}${B}\n`;
   it.each([
     ['commas', table(',')],
@@ -121,12 +123,12 @@ describe('plain text', () => {
     expect(summarize(`${A}\n${A}`)).toEqual(['=A', '=A']);
   });
 
-  it("attributes several links to one name", () => {
+  it('attributes several links to one name', () => {
     expect(summarize(`Ada: ${A}, ${B}`)).toEqual(['Ada=A', 'Ada=B']);
     expect(summarize(`Ada\n${A}\n${B}`)).toEqual(['Ada=A', 'Ada=B']);
   });
 
-  it("does not mistake prose with commas for a table", () => {
+  it('does not mistake prose with commas for a table', () => {
     expect(summarize(`Lovelace, Ada: ${A}\nKahn, Bob: ${B}`)).toEqual([
       'Lovelace, Ada=A',
       'Kahn, Bob=B',
@@ -156,16 +158,16 @@ describe('tables', () => {
     expect(read(text).submissions.at(-1)?.missingIn).toBe('Task 2');
   });
 
-  it("keeps the other columns", () => {
+  it('keeps the other columns', () => {
     const [first] = read(`ID;Name;Link;ID\n007;"Lovelace; Ada";${A};x`).submissions;
     expect(first?.columns).toEqual({ ID: '007', Name: 'Lovelace; Ada', 'ID (4)': 'x' });
   });
 
-  it("does not mistake a first student without a link for the header", () => {
+  it('does not mistake a first student without a link for the header', () => {
     expect(summarize(`Bob,no answer\nAda,${A}`)).toEqual(['Bob=none', 'Ada=A']);
   });
 
-  it("does not let an unclosed quote consume the next row", () => {
+  it('does not let an unclosed quote consume the next row', () => {
     expect(summarize(`Name,Link\n"Ada,${A}\n"Bob",${B}`)).toEqual(['"Ada=A', 'Bob=B']);
   });
 
@@ -222,7 +224,7 @@ describe('encodings', () => {
     expect(decodeAnswersFile(bytes)).toMatchObject({ value: 'Zoë\nZoë' });
   });
 
-  it("advises saving a workbook as CSV", () => {
+  it('advises saving a workbook as CSV', () => {
     const workbook = Buffer.from('PK\x03\x04\x14\0\0\0', 'latin1');
     expect(JSON.stringify(decodeAnswersFile(workbook))).toContain('as CSV');
   });

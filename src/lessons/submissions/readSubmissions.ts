@@ -5,7 +5,12 @@
 import { parseDelimitedTable } from './delimitedTable';
 import { containsHtml, convertHtmlToText, parseHtml, startsWithHtml } from './html';
 import { readPlainTextSubmissions } from './plainText';
-import { collapseSpaces, findSubmittedLinks, hasAlphanumeric, restoreRewrittenLinks } from './findLinks';
+import {
+  collapseSpaces,
+  findSubmittedLinks,
+  hasAlphanumeric,
+  restoreRewrittenLinks,
+} from './findLinks';
 import { readEmailSubmissions, splitEmails } from './mail';
 import { readTableSubmissions } from './table';
 import type { LinkScan, Submissions } from './types';
@@ -45,7 +50,9 @@ export function* readSubmissions(input: string): LinkScan<Submissions> {
   const mayBeTable =
     /[,;\t]"/.test(preamble) || !mails.some(({ headers }) => headers.get('from')?.includes('@'));
   const isMailbox =
-    mails.length > 0 && !startsWithHtml(preamble) && !(mayBeTable && parseDelimitedTable(text) !== null);
+    mails.length > 0 &&
+    !startsWithHtml(preamble) &&
+    !(mayBeTable && parseDelimitedTable(text) !== null);
   yield* readDocument(isMailbox ? restoreRewrittenLinks(preamble) : text, found);
   if (isMailbox) for (const mail of mails) yield* readEmailSubmissions(mail, found);
 

@@ -1,6 +1,11 @@
 /** Reads a table with one student per row. Every student gets at least one submission. */
 import { findHeaderRow, findNameColumns } from './tableHeader';
-import { collapseSpaces, findSubmittedLinks, containsShareLink, hasAlphanumeric } from './findLinks';
+import {
+  collapseSpaces,
+  findSubmittedLinks,
+  containsShareLink,
+  hasAlphanumeric,
+} from './findLinks';
 import type { TableRows, LinkScan, Submissions } from './types';
 
 /** Returns a unique name for every column. */
@@ -19,7 +24,9 @@ export function* readTableSubmissions(rows: TableRows, found: Submissions): Link
   const header = rows[headerIndex] ?? [];
   // Without a header row, only leading lines with no delimiter are treated as titles.
   const start =
-    headerIndex < 0 ? rows.findIndex((row) => row.length > 1 || row.some(containsShareLink)) : headerIndex;
+    headerIndex < 0
+      ? rows.findIndex((row) => row.length > 1 || row.some(containsShareLink))
+      : headerIndex;
   for (const row of rows.slice(0, start)) found.skippedLines.push(row.join(' '));
   const headerText = header.join('\t');
   const students = rows

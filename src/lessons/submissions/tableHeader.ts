@@ -48,7 +48,8 @@ export function findHeaderRow(rows: TableRows): number {
   const linkColumn = first.findIndex(containsShareLink);
   let best = { index: -1, score: 1 };
   for (const [index, row] of rows.slice(0, Math.max(0, rows.indexOf(first))).entries()) {
-    if (row.filter(hasAlphanumeric).length < 2 || row.some((cell) => cell.includes('://'))) continue;
+    if (row.filter(hasAlphanumeric).length < 2 || row.some((cell) => cell.includes('://')))
+      continue;
     const labelsCodes =
       hasAlphanumeric(row[linkColumn] ?? '') &&
       isCodeColumn.includes(true) &&

@@ -22,7 +22,10 @@ const loadersById = new Map(
  * Loads the solutions for a catalog lesson ID. Returns an empty map if the lesson has no solutions
  * file.
  */
-export async function loadBuiltInSolutions(id: string, lesson: LoadedLesson): Promise<TaskSolutions> {
+export async function loadBuiltInSolutions(
+  id: string,
+  lesson: LoadedLesson,
+): Promise<TaskSolutions> {
   const load = loadersById.get(id);
   const solutions = readSolutions(load === undefined ? {} : await load(), lesson);
   if (!solutions.ok) throw new Error(`${id}: ${JSON.stringify(solutions.problems)}`);

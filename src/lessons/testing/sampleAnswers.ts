@@ -15,7 +15,8 @@ import type { Lesson } from '../types';
 /** Plays a task to the end of its scene with `commands` as user actions. */
 function playTask(scene: LoadedScene, commands: readonly Command[]): LinkContent {
   // Skip property checks: browser tests cannot load them, and no goal here needs one.
-  const createFreshSession = (): Session => createSession(scene.scenario, scene.algorithm, undefined, () => []);
+  const createFreshSession = (): Session =>
+    createSession(scene.scenario, scene.algorithm, undefined, () => []);
   const dryRun = startSceneDryRun(scene, createFreshSession());
   while (dryRun.from === null && !dryRun.advance());
   if (dryRun.from === null) throw new Error(`${scene.scene.title} never opens`);
@@ -96,7 +97,9 @@ function wrapLines(text: string, every: number, between: string): string {
  * Creates 60 submissions: correct, incorrect, over the action limit, corrupted, line-wrapped, for
  * another lesson, and without a link.
  */
-export async function createClassSubmissions(baseUrl = 'http://127.0.0.1:4400/'): Promise<ClassSubmissions> {
+export async function createClassSubmissions(
+  baseUrl = 'http://127.0.0.1:4400/',
+): Promise<ClassSubmissions> {
   const lesson = await loadLesson(GRADING_TEST_LESSON);
   const other = await loadLesson({
     ...GRADING_TEST_LESSON,
@@ -118,7 +121,11 @@ export async function createClassSubmissions(baseUrl = 'http://127.0.0.1:4400/')
       { by, task: 'Two at once', solved: false, acts: 1 },
     ],
     (by) => [
-      wrapLines(`${baseUrl}${createAnswerLink(lesson, splitBrainScene, [PAUSE, PARTITION], by)}`, 75, '=\r\n'),
+      wrapLines(
+        `${baseUrl}${createAnswerLink(lesson, splitBrainScene, [PAUSE, PARTITION], by)}`,
+        75,
+        '=\r\n',
+      ),
       { by, task: 'Two at once', solved: false, acts: 2 },
     ],
     (by) => [

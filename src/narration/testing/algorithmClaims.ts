@@ -1,5 +1,5 @@
 /**
- * Test helper that loads the checks for each algorithm's own captions: one `claims.ts` per
+ * Test helper that loads the checks for each algorithm's own captions: one `sentenceErrors.ts` per
  * algorithm, or one per variant if the variants are separate protocols.
  */
 import type { CaptionClaim } from './captionClaim';
@@ -17,7 +17,8 @@ const files = import.meta.glob<ClaimsModule>('../../algorithms/*/tests/captions/
 const getFolder = (id: string): string => `../../algorithms/${id}/tests/captions`;
 
 export function getAlgorithmClaims(id: string, variant: string): readonly CaptionClaim[] {
-  const file = files[`${getFolder(id)}/${variant}/claims.ts`] ?? files[`${getFolder(id)}/claims.ts`];
+  const file =
+    files[`${getFolder(id)}/${variant}/claims.ts`] ?? files[`${getFolder(id)}/claims.ts`];
   return file?.claims ?? [];
 }
 

@@ -72,17 +72,24 @@ function withoutEmbeddedSentences(algorithm: Algorithm): Algorithm {
 }
 
 /** Defines a caption accuracy test for each of these registry entries. */
-export async function defineCaptionAccuracyTests(entries: readonly AlgorithmEntry[]): Promise<void> {
+export async function defineCaptionAccuracyTests(
+  entries: readonly AlgorithmEntry[],
+): Promise<void> {
   for (const { id, load } of entries) {
     const { algorithm } = await load();
     if (countProtocolVariants(id) === 0 && !isCompleteAlgorithm(id)) {
       // Without claims for its own captions, only the generic ones can be verified.
-      defineCaptionAccuracyTest(id, RUNS, { ...algorithm, presentation: { ...algorithm.presentation, sentences: {} } });
+      defineCaptionAccuracyTest(id, RUNS, {
+        ...algorithm,
+        presentation: { ...algorithm.presentation, sentences: {} },
+      });
       continue;
     }
     const hasLayers = algorithm.rules.some((rule) => rule.id.includes(':'));
     const runs = hasLayers ? RUNS_WITH_LAYERS : RUNS * countProtocolVariants(id);
-    const verified = claimsCoverEmbeddedLayers(id) ? algorithm : withoutEmbeddedSentences(algorithm);
+    const verified = claimsCoverEmbeddedLayers(id)
+      ? algorithm
+      : withoutEmbeddedSentences(algorithm);
     defineCaptionAccuracyTest(id, runs, verified);
   }
 }

@@ -140,7 +140,8 @@ export function findVoterGroup(
 /** Counts the live nodes connected to `id` in both directions, including itself. */
 export function countReachableNodes({ ids, now }: ClaimContext, id: string): number {
   return ids.filter(
-    (to) => getNodeSnapshot(now, to).up && !now.cuts.has(`${id}>${to}`) && !now.cuts.has(`${to}>${id}`),
+    (to) =>
+      getNodeSnapshot(now, to).up && !now.cuts.has(`${id}>${to}`) && !now.cuts.has(`${to}>${id}`),
   ).length;
 }
 
@@ -151,7 +152,9 @@ export function getRecipients(
   matches: (message: { readonly [field: string]: unknown }) => boolean = () => true,
 ): readonly string[] {
   const sent = (step?.effects ?? []).flatMap((effect) =>
-    effect.do === 'send' && effect.message.type === type && matches(effect.message) ? [effect.to] : [],
+    effect.do === 'send' && effect.message.type === type && matches(effect.message)
+      ? [effect.to]
+      : [],
   );
   // A duplicate created by the network appears as a separate send, so remove repeats.
   return [...new Set(sent)];

@@ -27,30 +27,40 @@ const STALE = String.raw`^${N} [^.]*, but ${N} believes it is still the leader\.
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 /** Returns true if `other` has handled no message that `node` sent after claiming leadership. */
-function hasNotHeardSinceClaim({ record, events }: ClaimContext, node: string, other: string): boolean {
+function hasNotHeardSinceClaim(
+  { record, events }: ClaimContext,
+  node: string,
+  other: string,
+): boolean {
   const claimed = (record.claimedAt.get(node) ?? []).filter((event) => event < events).at(-1) ?? 0;
   return !(record.deliveries.get(`${node}>${other}`) ?? []).some(
     ({ event, sentBy }) => event < events && sentBy >= claimed,
   );
 }
 
-function hasNotSentSinceClaim({ record, events }: ClaimContext, node: string, other: string): boolean {
+function hasNotSentSinceClaim(
+  { record, events }: ClaimContext,
+  node: string,
+  other: string,
+): boolean {
   const claimed = (record.claimedAt.get(node) ?? []).filter((event) => event < events).at(-1) ?? 0;
   return !(record.sent.get(`${node}>${other}`) ?? []).some(
     (event) => event < events && event >= claimed,
   );
 }
 
-const getCutDirections = ({ now }: ClaimContext, a: string, b: string): readonly [boolean, boolean] => [
-  now.cuts.has(`${a}>${b}`),
-  now.cuts.has(`${b}>${a}`),
-];
+const getCutDirections = (
+  { now }: ClaimContext,
+  a: string,
+  b: string,
+): readonly [boolean, boolean] => [now.cuts.has(`${a}>${b}`), now.cuts.has(`${b}>${a}`)];
 
 const isCutOff = (context: ClaimContext, a: string, b: string): boolean =>
   getCutDirections(context, a, b).some((isCut) => isCut);
 
 /** Returns true for a server that knows it is not a cluster member. */
-const isOutside = ({ role, voters }: NodeSnapshot): boolean => role === 'outside' && voters !== null;
+const isOutside = ({ role, voters }: NodeSnapshot): boolean =>
+  role === 'outside' && voters !== null;
 
 /** Returns the live cluster members. Nonmembers are included only if no member is up. */
 function getLiveMembers({ ids, now }: ClaimContext): readonly string[] {
@@ -73,7 +83,8 @@ const isCampaigning = ({ now }: ClaimContext, id: string): boolean =>
     'elected',
   ].includes(getNodeSnapshot(now, id).role);
 
-const getClaimedLeaders = ({ ids, now }: ClaimContext): readonly string[] => ids.filter((id) => believesItIsLeader(now, id));
+const getClaimedLeaders = ({ ids, now }: ClaimContext): readonly string[] =>
+  ids.filter((id) => believesItIsLeader(now, id));
 
 /** Claims about leaders, conflicts between them, and why a stale leader has not stepped down. */
 const leadershipClaims: readonly CaptionClaim[] = [
@@ -104,11 +115,13 @@ const leadershipClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} has been elected${FOR} and is notifying`),
-    holds: ({ now }, node = '', term) => believesItIsLeader(now, node, term) && !isEstablishedLeader(now, node),
+    holds: ({ now }, node = '', term) =>
+      believesItIsLeader(now, node, term) && !isEstablishedLeader(now, node),
   },
   {
     words: globalRegex(`^${N} has been elected${FOR}(?: because|\\.)`),
-    holds: ({ now }, node = '', term) => believesItIsLeader(now, node, term) && !isEstablishedLeader(now, node),
+    holds: ({ now }, node = '', term) =>
+      believesItIsLeader(now, node, term) && !isEstablishedLeader(now, node),
   },
   {
     words: globalRegex(`${N} is the leader\\. Its log is missing an entry that ${N} has committed`),
@@ -117,7 +130,8 @@ const leadershipClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} believes it is still the leader${FOR}, but it has lost its majority`),
-    holds: ({ now }, node = '', term) => believesItIsLeader(now, node, term) && !isEstablishedLeader(now, node),
+    holds: ({ now }, node = '', term) =>
+      believesItIsLeader(now, node, term) && !isEstablishedLeader(now, node),
   },
   {
     words: globalRegex(`${N} is the leader\\. ${N} does not know that it is no longer a voter`),
@@ -137,21 +151,28 @@ const leadershipClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`${N} has not noticed that its lease has expired and its key is gone`),
-    holds: ({ now }, node = '') => getNodeSnapshot(now, node).up && getNodeSnapshot(now, node).role === 'waiting',
+    holds: ({ now }, node = '') =>
+      getNodeSnapshot(now, node).up && getNodeSnapshot(now, node).role === 'waiting',
   },
   {
     words: globalRegex(`${N} is the leader but no longer a voter`),
     holds: ({ now }, leader = '') =>
-      believesItIsLeader(now, leader) && getNodeSnapshot(now, leader).voters?.flat().includes(leader) === false,
+      believesItIsLeader(now, leader) &&
+      getNodeSnapshot(now, leader).voters?.flat().includes(leader) === false,
   },
   {
     words: globalRegex(`${N} is the leader\\. The membership is changing`),
     holds: ({ now }, leader = '') => getNodeSnapshot(now, leader).voters?.length === 2,
   },
   {
-    words: globalRegex(`${N} is the leader\\. ${N}'s log is (\\d+) entries behind( and needs a snap)?`),
+    words: globalRegex(
+      `${N} is the leader\\. ${N}'s log is (\\d+) entries behind( and needs a snap)?`,
+    ),
     holds: ({ now }, leader = '', node = '', count, needsSnapshot) => {
-      const [own, short] = [getNodeSnapshot(now, leader).log, getNodeSnapshot(now, node).log.length];
+      const [own, short] = [
+        getNodeSnapshot(now, leader).log,
+        getNodeSnapshot(now, node).log.length,
+      ];
       return (
         own.length - short === Number(count) && own.compacted > short === (needsSnapshot !== '')
       );
@@ -179,8 +200,7 @@ const leadershipClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`${N} has stepped down, although`),
-    holds: ({ record, events }, node = '') =>
-      (record.claimedAt.get(node)?.[0] ?? events) < events,
+    holds: ({ record, events }, node = '') => (record.claimedAt.get(node)?.[0] ?? events) < events,
   },
   { words: globalRegex('there is no valid leader'), holds: ({ now }) => now.seats.length === 0 },
   {
@@ -196,7 +216,9 @@ const leadershipClaims: readonly CaptionClaim[] = [
     holds: (context) => getClaimedLeaders(context).length === 0,
   },
   {
-    words: globalRegex(`${N} (?:restarts [^.,]*and (?:immediately )?)?becomes the leader${FOR}[.,]`),
+    words: globalRegex(
+      `${N} (?:restarts [^.,]*and (?:immediately )?)?becomes the leader${FOR}[.,]`,
+    ),
     holds: ({ now, was }, node = '', term) =>
       believesItIsLeader(now, node, term) && !believesItIsLeader(was, node, term),
   },
@@ -205,7 +227,9 @@ const leadershipClaims: readonly CaptionClaim[] = [
     holds: ({ now }, node = '', term) => isEstablishedLeader(now, node, term),
   },
   {
-    words: globalRegex(`${N} (?:now also |is paused and )?believes it is (?:still )?the leader${FOR}`),
+    words: globalRegex(
+      `${N} (?:now also |is paused and )?believes it is (?:still )?the leader${FOR}`,
+    ),
     holds: ({ now }, node = '', term) => believesItIsLeader(now, node, term),
   },
   {
@@ -227,7 +251,8 @@ const leadershipClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`${STALE}\\w+ has not seen \\w+ (\\d+)`),
     holds: (context, node = '', other = '', term) =>
-      (getNodeSnapshot(context.now, other).term ?? -1) < Number(term) && hasNotHeardSinceClaim(context, node, other),
+      (getNodeSnapshot(context.now, other).term ?? -1) < Number(term) &&
+      hasNotHeardSinceClaim(context, node, other),
   },
   {
     words: globalRegex(`${STALE}\\w+ has not learned of the change`),
@@ -258,7 +283,9 @@ const leadershipClaims: readonly CaptionClaim[] = [
 /** Claims about the state of the cluster. */
 const stateClaims: readonly CaptionClaim[] = [
   {
-    words: globalRegex(`${N} .*can reach only (\\d+) of (\\d+) nodes (?:\\(a majority is|but needs) (\\d+)`),
+    words: globalRegex(
+      `${N} .*can reach only (\\d+) of (\\d+) nodes (?:\\(a majority is|but needs) (\\d+)`,
+    ),
     holds: (context, node = '', count, total, needed) =>
       countReachableNodes(context, node) === Number(count) &&
       context.ids.length === Number(total) &&
@@ -274,7 +301,8 @@ const stateClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`${N} is the leader[^.]* now that a majority has accepted it`),
     holds: (context, node) =>
-      context.ids.filter((id) => getNodeSnapshot(context.now, id).leader === node).length >= getMajoritySize(context),
+      context.ids.filter((id) => getNodeSnapshot(context.now, id).leader === node).length >=
+      getMajoritySize(context),
   },
   {
     words: globalRegex(`${N} is the leader.*, and all( live)? nodes agree`),
@@ -295,16 +323,23 @@ const stateClaims: readonly CaptionClaim[] = [
       ),
   },
   {
-    words: globalRegex(`${N} is the leader.*, and all live nodes follow it even though some links are down`),
+    words: globalRegex(
+      `${N} is the leader.*, and all live nodes follow it even though some links are down`,
+    ),
     holds: (context, node) =>
-      context.now.cuts.size > 0 && getLiveMembers(context).every((id) => getNodeSnapshot(context.now, id).leader === node),
+      context.now.cuts.size > 0 &&
+      getLiveMembers(context).every((id) => getNodeSnapshot(context.now, id).leader === node),
   },
   {
-    words: globalRegex(`${N} is the leader(?: for \\w+ \\d+)?, but ${L} cannot communicate with it\\b`),
+    words: globalRegex(
+      `${N} is the leader(?: for \\w+ \\d+)?, but ${L} cannot communicate with it\\b`,
+    ),
     holds: (context, node = '', list = '') =>
       listMatchesNodes(
         list,
-        context.ids.filter((id) => getNodeSnapshot(context.now, id).up && isCutOff(context, node, id)),
+        context.ids.filter(
+          (id) => getNodeSnapshot(context.now, id).up && isCutOff(context, node, id),
+        ),
       ),
   },
   {
@@ -315,11 +350,14 @@ const stateClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`is the leader, but ${L} cannot communicate with ${L}\\.`),
     holds: (context, list = '', servers = '') =>
-      everyListedNode(list, (id) => everyListedNode(servers, (server) => isCutOff(context, server, id))),
+      everyListedNode(list, (id) =>
+        everyListedNode(servers, (server) => isCutOff(context, server, id)),
+      ),
   },
   {
     words: globalRegex(`${N} .*, but no other node follows it`),
-    holds: ({ ids, now }, node) => ids.filter((id) => getNodeSnapshot(now, id).leader === node).length === 1,
+    holds: ({ ids, now }, node) =>
+      ids.filter((id) => getNodeSnapshot(now, id).leader === node).length === 1,
   },
   {
     words: globalRegex(`${N} is the leader (?:until its lease expires|for at most another)`),
@@ -328,10 +366,13 @@ const stateClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`${N} is the leader because it was given that role at the start`),
     holds: ({ record, now }, node = '') =>
-      isEstablishedLeader(now, node) && record.after[(record.claimedAt.get(node)?.at(-1) ?? -2) + 1]?.us === 0,
+      isEstablishedLeader(now, node) &&
+      record.after[(record.claimedAt.get(node)?.at(-1) ?? -2) + 1]?.us === 0,
   },
   {
-    words: globalRegex(`${N} is the (?:initial )?leader[^.]*it has the (highest|lowest) ID(?! among)`),
+    words: globalRegex(
+      `${N} is the (?:initial )?leader[^.]*it has the (highest|lowest) ID(?! among)`,
+    ),
     holds: ({ ids, rank }, node = '', end) =>
       ids.every((id) => (end === 'highest' ? rank(id) <= rank(node) : rank(id) >= rank(node))),
   },
@@ -345,7 +386,8 @@ const stateClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} .*the other nodes do not know yet`),
-    holds: ({ ids, now }, node) => ids.filter((id) => getNodeSnapshot(now, id).leader === node).length === 1,
+    holds: ({ ids, now }, node) =>
+      ids.filter((id) => getNodeSnapshot(now, id).leader === node).length === 1,
   },
   { words: globalRegex('it is the only node'), holds: ({ ids }) => ids.length === 1 },
   {
@@ -362,23 +404,34 @@ const stateClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`but ${L} considers? ${N} to be the leader`),
-    holds: ({ now }, list = '', whom = '') => everyListedNode(list, (id) => getNodeSnapshot(now, id).leader === whom),
+    holds: ({ now }, list = '', whom = '') =>
+      everyListedNode(list, (id) => getNodeSnapshot(now, id).leader === whom),
   },
   {
-    words: globalRegex(`There is no leader because ${N} is down, but ${L} (?:has|have) not noticed yet`),
+    words: globalRegex(
+      `There is no leader because ${N} is down, but ${L} (?:has|have) not noticed yet`,
+    ),
     holds: ({ now }, node = '', list = '') =>
-      !getNodeSnapshot(now, node).up && everyListedNode(list, (id) => getNodeSnapshot(now, id).leader === node),
+      !getNodeSnapshot(now, node).up &&
+      everyListedNode(list, (id) => getNodeSnapshot(now, id).leader === node),
   },
   {
     words: globalRegex(`some nodes still follow ${L}`),
     holds: (context, list = '') =>
-      everyListedNode(list, (id) => getLiveMembers(context).some((one) => getNodeSnapshot(context.now, one).leader === id)),
+      everyListedNode(list, (id) =>
+        getLiveMembers(context).some((one) => getNodeSnapshot(context.now, one).leader === id),
+      ),
   },
   {
     words: globalRegex(`${N} is the leader, but it cannot reach ${L}\\.`),
     holds: (context, node = '', list = '') =>
       isEstablishedLeader(context.now, node) &&
-      everyListedNode(list, (id) => !getNodeSnapshot(context.now, id).up || getCutDirections(context, node, id).some((isCut) => isCut)),
+      everyListedNode(
+        list,
+        (id) =>
+          !getNodeSnapshot(context.now, id).up ||
+          getCutDirections(context, node, id).some((isCut) => isCut),
+      ),
   },
   {
     words: globalRegex(`${N}'s (?:old )?\\w+ blocks all`),
@@ -386,9 +439,13 @@ const stateClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`There is no leader because ${N} is down, and its \\w+ blocks all`),
-    holds: (context, node = '') => !getNodeSnapshot(context.now, node).up && getClaimedLeaders(context).length === 0,
+    holds: (context, node = '') =>
+      !getNodeSnapshot(context.now, node).up && getClaimedLeaders(context).length === 0,
   },
-  { words: globalRegex('the lock is unavailable'), holds: (context) => getClaimedLeaders(context).length === 0 },
+  {
+    words: globalRegex('the lock is unavailable'),
+    holds: (context) => getClaimedLeaders(context).length === 0,
+  },
   {
     words: globalRegex(
       `${N} has (?:only )?(\\d+)(?: of (?:the )?(\\d+))?(?: votes it needs| required votes| and|[,.])`,
@@ -414,16 +471,20 @@ const stateClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`${N} has [^.]*\\. Its requests do not reach ${L}\\.`),
-    holds: (context, node = '', list = '') => everyListedNode(list, (id) => getCutDirections(context, node, id)[0]),
+    holds: (context, node = '', list = '') =>
+      everyListedNode(list, (id) => getCutDirections(context, node, id)[0]),
   },
   {
-    words: globalRegex(`${N} has [^.]*\\. Its requests reach ${L}, but the replies cannot get back`),
+    words: globalRegex(
+      `${N} has [^.]*\\. Its requests reach ${L}, but the replies cannot get back`,
+    ),
     holds: (context, node = '', list = '') =>
       everyListedNode(list, (id) => getCutDirections(context, node, id).join() === 'false,true'),
   },
   {
     words: globalRegex(`${N} is due to start it in`),
-    holds: ({ now }, node = '') => getNodeSnapshot(now, node).up && getNodeSnapshot(now, node).leader === null,
+    holds: ({ now }, node = '') =>
+      getNodeSnapshot(now, node).up && getNodeSnapshot(now, node).leader === null,
   },
   {
     words: globalRegex(`the server, ${N}, has just started and will not be ready`),
@@ -441,7 +502,9 @@ const stateClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^There is no master\\. After a restart, ${L} cannot vote`),
     holds: (context, list = '') => {
-      const free = getLiveMembers(context).filter((id) => getNodeSnapshot(context.now, id).role !== 'waiting');
+      const free = getLiveMembers(context).filter(
+        (id) => getNodeSnapshot(context.now, id).role !== 'waiting',
+      );
       const isBarred = (id: string): boolean =>
         getNodeSnapshot(context.now, id).up && getNodeSnapshot(context.now, id).role === 'waiting';
       return everyListedNode(list, isBarred) && free.length < getMajoritySize(context);
@@ -449,7 +512,8 @@ const stateClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^There is no leader until a quorum joins ${N}, which won the vote`),
-    holds: ({ now }, node = '') => getNodeSnapshot(now, node).up && getNodeSnapshot(now, node).role === 'elected',
+    holds: ({ now }, node = '') =>
+      getNodeSnapshot(now, node).up && getNodeSnapshot(now, node).role === 'elected',
   },
   {
     words: globalRegex(
@@ -458,7 +522,9 @@ const stateClaims: readonly CaptionClaim[] = [
     holds: (context, askers = '', ballot, needed, list = '') => {
       const { ids, now } = context;
       const accepted = ids.map((id) => getNodeSnapshot(now, id).accepted ?? 0);
-      const asks = getLiveMembers(context).filter((id) => /^(preparing|accepting)$/.test(getNodeSnapshot(now, id).role));
+      const asks = getLiveMembers(context).filter((id) =>
+        /^(preparing|accepting)$/.test(getNodeSnapshot(now, id).role),
+      );
       return (
         listMatchesNodes(askers, asks) &&
         Number(needed) === getMajoritySize(context) &&
@@ -478,7 +544,9 @@ const stateClaims: readonly CaptionClaim[] = [
       Number(up) < Number(needed),
   },
   {
-    words: globalRegex(`^There is no leader yet\\. A majority has accepted ${N}, but ${N} has not learned`),
+    words: globalRegex(
+      `^There is no leader yet\\. A majority has accepted ${N}, but ${N} has not learned`,
+    ),
     holds: (context, value = '') => {
       const ballots = context.ids.map((id) => getNodeSnapshot(context.now, id).accepted ?? 0);
       const newest = ballots.filter((one) => one === Math.max(...ballots)).length;
@@ -487,29 +555,38 @@ const stateClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^There is no leader because ${N}, which is first in the queue, is paused`),
-    holds: ({ now }, node = '') => getNodeSnapshot(now, node).paused && !isEstablishedLeader(now, node),
+    holds: ({ now }, node = '') =>
+      getNodeSnapshot(now, node).paused && !isEstablishedLeader(now, node),
   },
   {
     words: globalRegex(
       `^There is no leader because ${N}’s lease lasts another .*, and the next candidate, ${N}, is paused`,
     ),
-    holds: ({ now }, of = '', next = '') => !isEstablishedLeader(now, of) && getNodeSnapshot(now, next).paused,
+    holds: ({ now }, of = '', next = '') =>
+      !isEstablishedLeader(now, of) && getNodeSnapshot(now, next).paused,
   },
-  { words: globalRegex('All nodes are down'), holds: (context) => getLiveMembers(context).length === 0 },
+  {
+    words: globalRegex('All nodes are down'),
+    holds: (context) => getLiveMembers(context).length === 0,
+  },
 ];
 
 /** Claims about dead ends. */
 const deadEndClaims: readonly CaptionClaim[] = [
   {
-    words: globalRegex(`^(?:The ring is broken at )?${N}(?:, so no election can| is down, and the other)`),
-    holds: (context, node = '') => !getNodeSnapshot(context.now, node).up && getClaimedLeaders(context).length === 0,
+    words: globalRegex(
+      `^(?:The ring is broken at )?${N}(?:, so no election can| is down, and the other)`,
+    ),
+    holds: (context, node = '') =>
+      !getNodeSnapshot(context.now, node).up && getClaimedLeaders(context).length === 0,
   },
   {
     words: globalRegex('too few voters are (up|running)'),
     holds: ({ now }, what) =>
       (now.voters ?? []).some((group) => {
         const able = group.filter(
-          (id) => getNodeSnapshot(now, id).up && (what === 'up' || !getNodeSnapshot(now, id).paused),
+          (id) =>
+            getNodeSnapshot(now, id).up && (what === 'up' || !getNodeSnapshot(now, id).paused),
         );
         return able.length * 2 <= group.length;
       }),
@@ -520,7 +597,8 @@ const deadEndClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`${N} can no longer reach a majority of the voters`),
-    holds: ({ was, now }, node = '') => isEstablishedLeader(was, node) && !isEstablishedLeader(now, node),
+    holds: ({ was, now }, node = '') =>
+      isEstablishedLeader(was, node) && !isEstablishedLeader(now, node),
   },
   {
     words: globalRegex('All (\\d+) (?:eligible nodes|servers) are down'),
@@ -532,7 +610,9 @@ const deadEndClaims: readonly CaptionClaim[] = [
       '[Oo]nly (\\d+) of (\\d+) nodes (?:is|are) (up|running)(?:, but|\\. A majority is) (\\d+)',
     ),
     holds: (context, count, total, what, needed) => {
-      const up = getLiveMembers(context).filter((id) => what === 'up' || !getNodeSnapshot(context.now, id).paused);
+      const up = getLiveMembers(context).filter(
+        (id) => what === 'up' || !getNodeSnapshot(context.now, id).paused,
+      );
       return (
         up.length === Number(count) &&
         context.ids.length === Number(total) &&
@@ -547,7 +627,10 @@ const deadEndClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`With ${L} (?:unavailable|paused),`),
     holds: ({ now }, list = '') =>
-      everyListedNode(list, (id) => !getNodeSnapshot(now, id).up || getNodeSnapshot(now, id).paused),
+      everyListedNode(
+        list,
+        (id) => !getNodeSnapshot(now, id).up || getNodeSnapshot(now, id).paused,
+      ),
   },
   {
     words: globalRegex(`^No leader can be elected while ${N} is (down|paused)`),
@@ -555,7 +638,9 @@ const deadEndClaims: readonly CaptionClaim[] = [
       what.startsWith('down') ? !getNodeSnapshot(now, node).up : getNodeSnapshot(now, node).paused,
   },
   {
-    words: globalRegex('[Oo]nly (\\d+) of (\\d+) servers (?:is|are) up(?:, but|\\. A majority is) (\\d+)'),
+    words: globalRegex(
+      '[Oo]nly (\\d+) of (\\d+) servers (?:is|are) up(?:, but|\\. A majority is) (\\d+)',
+    ),
     holds: ({ now }, count, total, needed) => {
       const servers = [...now.nodes.keys()].filter((id) => id.startsWith('s'));
       return (
@@ -577,11 +662,13 @@ const deadEndClaims: readonly CaptionClaim[] = [
   { words: globalRegex('cannot make progress'), holds: ({ now }) => now.seats.length === 0 },
   {
     words: globalRegex('[Nn]o side of the partition has a majority \\((\\d+) of'),
-    holds: (context, needed) => getLiveMembers(context).every((id) => countReachableNodes(context, id) < Number(needed)),
+    holds: (context, needed) =>
+      getLiveMembers(context).every((id) => countReachableNodes(context, id) < Number(needed)),
   },
   {
     words: globalRegex('All live nodes are paused'),
-    holds: (context) => getLiveMembers(context).every((id) => getNodeSnapshot(context.now, id).paused),
+    holds: (context) =>
+      getLiveMembers(context).every((id) => getNodeSnapshot(context.now, id).paused),
   },
   {
     words: globalRegex('No leader has been elected after (\\d+) attempts'),
@@ -596,7 +683,8 @@ const deadEndClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} is the leader, but the ring is broken at ${N}`),
-    holds: ({ now }, node = '', down = '') => !getNodeSnapshot(now, down).up && isEstablishedLeader(now, node),
+    holds: ({ now }, node = '', down = '') =>
+      !getNodeSnapshot(now, down).up && isEstablishedLeader(now, node),
   },
   {
     words: globalRegex(
@@ -612,7 +700,10 @@ const deadEndClaims: readonly CaptionClaim[] = [
     words: globalRegex(`partitioned, but ${N} remains the leader\\. Although ${L} cannot reach it`),
     holds: (context, node = '', list = '') =>
       isEstablishedLeader(context.now, node) &&
-      everyListedNode(list, (id) => isCutOff(context, node, id) && getNodeSnapshot(context.now, id).leader === node),
+      everyListedNode(
+        list,
+        (id) => isCutOff(context, node, id) && getNodeSnapshot(context.now, id).leader === node,
+      ),
   },
   {
     words: globalRegex(
@@ -642,12 +733,19 @@ const commandClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`${N} loses its majority`),
     holds: (context, node = '') =>
-      isEstablishedLeader(context.was, node) && !isEstablishedLeader(context.now, node) && countReachableNodes(context, node) < getMajoritySize(context),
+      isEstablishedLeader(context.was, node) &&
+      !isEstablishedLeader(context.now, node) &&
+      countReachableNodes(context, node) < getMajoritySize(context),
   },
   {
     words: globalRegex(`^${L} restarts?(?! and (?:immediately )?becomes)`),
     holds: ({ was, now }, list = '') =>
-      everyListedNode(list, (id) => (!getNodeSnapshot(was, id).up && getNodeSnapshot(now, id).up) || getNodeSnapshot(was, id).up),
+      everyListedNode(
+        list,
+        (id) =>
+          (!getNodeSnapshot(was, id).up && getNodeSnapshot(now, id).up) ||
+          getNodeSnapshot(was, id).up,
+      ),
   },
   {
     words: globalRegex(`^${L} (?:is|are) paused`),
@@ -656,7 +754,10 @@ const commandClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${L} resumes?\\b`),
     holds: ({ was, now }, list = '') =>
-      everyListedNode(list, (id) => getNodeSnapshot(was, id).paused && !getNodeSnapshot(now, id).paused),
+      everyListedNode(
+        list,
+        (id) => getNodeSnapshot(was, id).paused && !getNodeSnapshot(now, id).paused,
+      ),
   },
   {
     words: globalRegex(
@@ -672,7 +773,10 @@ const commandClaims: readonly CaptionClaim[] = [
           const near = [...now.nodes.keys()].filter(
             (id) => !now.cuts.has(`${first}>${id}`) && !now.cuts.has(`${id}>${first}`),
           );
-          return haveSameMembers([...group.split(', '), ...between.split(/, | and /).filter(Boolean)], near);
+          return haveSameMembers(
+            [...group.split(', '), ...between.split(/, | and /).filter(Boolean)],
+            near,
+          );
         }),
   },
   { words: globalRegex('The network heals'), holds: ({ now }) => now.cuts.size === 0 },
@@ -683,12 +787,15 @@ const commandClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`The link from ${N} to ${N} is (cut|restored)`),
-    holds: (context, a = '', b = '', what) => getCutDirections(context, a, b)[0] === (what === 'cut'),
+    holds: (context, a = '', b = '', what) =>
+      getCutDirections(context, a, b)[0] === (what === 'cut'),
   },
   {
     words: globalRegex(`^${L} can no longer communicate with ${L}`),
     holds: (context, from = '', to = '') =>
-      everyListedNode(from, (a) => everyListedNode(to, (b) => getCutDirections(context, a, b).every(Boolean))),
+      everyListedNode(from, (a) =>
+        everyListedNode(to, (b) => getCutDirections(context, a, b).every(Boolean)),
+      ),
   },
   {
     words: globalRegex(`Links between ${L} are (cut|restored)`),
@@ -697,7 +804,8 @@ const commandClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`${N} (?:is no longer|steps down as) the leader${FOR}`),
-    holds: ({ was, now }, node = '', term) => isEstablishedLeader(was, node, term) && !isEstablishedLeader(now, node, term),
+    holds: ({ was, now }, node = '', term) =>
+      isEstablishedLeader(was, node, term) && !isEstablishedLeader(now, node, term),
   },
   {
     words: globalRegex(`${N} is no longer the leader.* does not know that yet`),
@@ -706,11 +814,14 @@ const commandClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`${N} no longer believes it is the leader`),
     holds: ({ was, now }, node = '') =>
-      believesItIsLeader(was, node) && !believesItIsLeader(now, node) && getNodeSnapshot(now, node).up,
+      believesItIsLeader(was, node) &&
+      !believesItIsLeader(now, node) &&
+      getNodeSnapshot(now, node).up,
   },
   {
     words: globalRegex(`${N} has lost its leader`),
-    holds: ({ was, now }, node = '') => getNodeSnapshot(was, node).leader !== getNodeSnapshot(now, node).leader,
+    holds: ({ was, now }, node = '') =>
+      getNodeSnapshot(was, node).leader !== getNodeSnapshot(now, node).leader,
   },
   {
     words: globalRegex(`^${L} (?:is|are) forced to suspect`),
@@ -735,7 +846,8 @@ const commandClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^The request to ${L} has no effect because (it is not the leader)?`),
     holds: ({ was, now }, nodes = '', notLeader) =>
-      notLeader === '' || everyListedNode(nodes, (id) => !believesItIsLeader(was, id) || !believesItIsLeader(now, id)),
+      notLeader === '' ||
+      everyListedNode(nodes, (id) => !believesItIsLeader(was, id) || !believesItIsLeader(now, id)),
   },
   {
     words: globalRegex(
@@ -752,4 +864,9 @@ const commandClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const generalCaptionClaims: readonly CaptionClaim[] = [...leadershipClaims, ...stateClaims, ...deadEndClaims, ...commandClaims];
+export const generalCaptionClaims: readonly CaptionClaim[] = [
+  ...leadershipClaims,
+  ...stateClaims,
+  ...deadEndClaims,
+  ...commandClaims,
+];

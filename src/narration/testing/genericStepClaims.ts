@@ -24,16 +24,23 @@ const FATE_BY_WORDING: { readonly [words: string]: string } = {
 };
 
 /** `getMessageFate` returns the outcome of the step's message according to the trace. */
-export function createGenericStepClaims(getMessageFate: (context: ClaimContext) => string): readonly CaptionClaim[] {
+export function createGenericStepClaims(
+  getMessageFate: (context: ClaimContext) => string,
+): readonly CaptionClaim[] {
   return [
     {
-      words: globalRegex(`message from ${N} (?:to [ncs]\\d+ )?(${Object.keys(FATE_BY_WORDING).join('|')})`),
-      holds: (context, sender, fate = '') => isFrom(context, sender) && getMessageFate(context) === FATE_BY_WORDING[fate],
+      words: globalRegex(
+        `message from ${N} (?:to [ncs]\\d+ )?(${Object.keys(FATE_BY_WORDING).join('|')})`,
+      ),
+      holds: (context, sender, fate = '') =>
+        isFrom(context, sender) && getMessageFate(context) === FATE_BY_WORDING[fate],
     },
     {
       words: globalRegex(`^${N} is down and never handles its own`),
       holds: ({ now, step }, node = '') =>
-        step?.event.kind === 'drop' && step.event.message === null && !getNodeSnapshot(now, node).up,
+        step?.event.kind === 'drop' &&
+        step.event.message === null &&
+        !getNodeSnapshot(now, node).up,
     },
     {
       words: globalRegex(`^${N}'s ${M} message to itself is dropped`),
@@ -57,7 +64,8 @@ export function createGenericStepClaims(getMessageFate: (context: ClaimContext) 
     },
     {
       words: globalRegex(`^(?:When its .* expires, ${N}|${N}'s .* expires)`),
-      holds: (context, a = '', b = '') => isEventKind(context, 'timer') && context.step?.node === (a || b),
+      holds: (context, a = '', b = '') =>
+        isEventKind(context, 'timer') && context.step?.node === (a || b),
     },
     {
       words: globalRegex('^[ncs]\\d+ receives its own '),
@@ -100,7 +108,9 @@ export function createGenericStepClaims(getMessageFate: (context: ClaimContext) 
     },
     {
       words: globalRegex(`sends ${M} to ${N}`),
-      holds: (context, to) => getAllRecipients(context).every((one) => one === to) && getAllRecipients(context).length > 0,
+      holds: (context, to) =>
+        getAllRecipients(context).every((one) => one === to) &&
+        getAllRecipients(context).length > 0,
     },
     {
       words: globalRegex(`sends ${M} to (\\d+) nodes`),
@@ -110,7 +120,10 @@ export function createGenericStepClaims(getMessageFate: (context: ClaimContext) 
       words: globalRegex('sends (\\d+) messages'),
       holds: (context, count) => getAllRecipients(context).length === Number(count),
     },
-    { words: globalRegex('starts writing to disk'), holds: (context) => hasPendingDiskWrite(context) },
+    {
+      words: globalRegex('starts writing to disk'),
+      holds: (context) => hasPendingDiskWrite(context),
+    },
     {
       words: globalRegex('^Nothing changes'),
       holds: ({ was, now }) => was.nodes === now.nodes || was.seats.length === now.seats.length,

@@ -2,7 +2,15 @@
  * Test helper that records a run event by event from the world, node states and the trace. It uses
  * no narration code, so captions can be verified against it.
  */
-import type { Fact, NodeId, NodeView, Leadership, Step, Micros, WorldView } from '../../engine/protocol';
+import type {
+  Fact,
+  NodeId,
+  NodeView,
+  Leadership,
+  Step,
+  Micros,
+  WorldView,
+} from '../../engine/protocol';
 import type { Trace } from '../../engine/trace';
 
 /** The state of one node between two events. */
@@ -49,7 +57,13 @@ export interface DeliveryRecord {
 /** The first reply from each voter to one candidate in one term. */
 export type VoteReplies = Map<NodeId, boolean>;
 
-const EMPTY_SNAPSHOT: ClusterSnapshot = { us: 0, nodes: new Map(), seats: [], cuts: new Set(), voters: null };
+const EMPTY_SNAPSHOT: ClusterSnapshot = {
+  us: 0,
+  nodes: new Map(),
+  seats: [],
+  cuts: new Set(),
+  voters: null,
+};
 
 export class IndependentRunRecord {
   /** Cluster snapshots, indexed by the number of events processed. */
@@ -91,7 +105,8 @@ export class IndependentRunRecord {
       if (snapshot.leader === id && (was?.leader !== id || was.attempt !== snapshot.attempt)) {
         push(this.claimedAt, id, event.number);
       }
-      if (was === undefined || JSON.stringify(was) !== JSON.stringify(snapshot)) nodes.set(id, snapshot);
+      if (was === undefined || JSON.stringify(was) !== JSON.stringify(snapshot))
+        nodes.set(id, snapshot);
       this.logs(world.node(id));
     }
     const { leaderships } = world;
@@ -208,7 +223,15 @@ function push<T>(map: Map<string, T[]>, key: string, value: T): void {
   else list.push(value);
 }
 
-function captureNode({ up, paused, diskStuck, writingUntilUs, role, belief, state }: NodeView): NodeSnapshot {
+function captureNode({
+  up,
+  paused,
+  diskStuck,
+  writingUntilUs,
+  role,
+  belief,
+  state,
+}: NodeView): NodeSnapshot {
   const { currentTerm, maxVBal, log, snapshot } = state.stable as {
     currentTerm?: number;
     maxVBal?: number;

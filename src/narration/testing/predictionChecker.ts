@@ -30,7 +30,8 @@ export class PredictionChecker {
 
   /** Records the prediction in a caption shown at time `us`, if it makes one. */
   recordPrediction(text: string, us: Micros, events: number): void {
-    const [, up = '', down = '', span, unit] = BLOCKS_OTHERS_PATTERN.exec(text) ?? BLOCKS_ALL_PATTERN.exec(text) ?? [];
+    const [, up = '', down = '', span, unit] =
+      BLOCKS_OTHERS_PATTERN.exec(text) ?? BLOCKS_ALL_PATTERN.exec(text) ?? [];
     if (span === undefined) return;
     const leftUs = Number(span) * (unit === 's' ? 1_000_000 : 1000) - this.slackUs;
     this.predictions.push({ text, events, untilUs: us + leftUs, exemptNode: up || down });
@@ -40,7 +41,10 @@ export class PredictionChecker {
    * Returns an error for each prediction that turned out false. `isCommand` identifies the events
    * of commands.
    */
-  findFailures({ after }: IndependentRunRecord, isCommand: (event: number) => boolean): readonly string[] {
+  findFailures(
+    { after }: IndependentRunRecord,
+    isCommand: (event: number) => boolean,
+  ): readonly string[] {
     return this.predictions.flatMap(({ text, events, untilUs, exemptNode }) => {
       for (let at = events + 1; at < after.length; at++) {
         const snapshot = after[at];

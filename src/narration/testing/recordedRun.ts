@@ -17,7 +17,13 @@ import { Trace } from '../../engine/trace';
 import type { PropertyResult } from '../../properties/types';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import type { Scenario } from '../../scenario/types';
-import type { CommandRecord, Election, LeadershipPeriod, RunView, LeadershipClaim } from '../../session/types';
+import type {
+  CommandRecord,
+  Election,
+  LeadershipPeriod,
+  RunView,
+  LeadershipClaim,
+} from '../../session/types';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
@@ -177,6 +183,9 @@ function createElection(startEvent: number, startUs: Micros, opener: string | nu
 }
 
 /** Creates a five-node scenario for the algorithm, with defaults for everything not overridden. */
-export function createTestScenario(algorithm: Algorithm, overrides: Partial<Scenario> = {}): Scenario {
+export function createTestScenario(
+  algorithm: Algorithm,
+  overrides: Partial<Scenario> = {},
+): Scenario {
   return { v: 2, algorithm: algorithm.id, nodes: 5, seed: '1', untilMs: 5000, ...overrides };
 }

@@ -28,7 +28,9 @@ export function findSentenceErrors(sentence: Phrase, step: Step, run: RunView): 
   const { number } = step.event;
   const facts = getRunHistory(run).factsIn(number, number + 1);
   const isGeneric = sentence.key.startsWith(`${NARRATION_NAMESPACE}:`);
-  const ids = isGeneric ? getInvolvedNodes(step, run, facts) : new Set([...getInvolvedNodes(step, run, facts), ...getMentionedNodes(step)]);
+  const ids = isGeneric
+    ? getInvolvedNodes(step, run, facts)
+    : new Set([...getInvolvedNodes(step, run, facts), ...getMentionedNodes(step)]);
   for (const id of text.match(/\bn\d+\b/g) ?? []) {
     if (!ids.has(id)) errors.push(`names ${id}: ${text}`);
   }

@@ -18,11 +18,17 @@ export function fillTemplate(template: string, values: PhraseValues): string {
  * Creates a translator that looks up narration keys in the narration texts and all other keys in
  * `presentationTexts`. An unknown key is returned as is.
  */
-export function createTestTranslator(presentationTexts: { readonly [key: string]: string }): Translate {
+export function createTestTranslator(presentationTexts: {
+  readonly [key: string]: string;
+}): Translate {
   return (key, values) => {
     const prefix = `${NARRATION_NAMESPACE}:`;
     const isNarrationKey = key.startsWith(prefix);
-    const template = findPluralTemplate(isNarrationKey ? narrationTexts : presentationTexts, isNarrationKey ? key.slice(prefix.length) : key, values);
+    const template = findPluralTemplate(
+      isNarrationKey ? narrationTexts : presentationTexts,
+      isNarrationKey ? key.slice(prefix.length) : key,
+      values,
+    );
     return fillTemplate(template ?? key, values);
   };
 }

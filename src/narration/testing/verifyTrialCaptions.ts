@@ -70,7 +70,9 @@ export function verifyTrialCaptions(
   const ids = getCandidateIds(scenario.nodes);
   // Read ranks from the run, because a scenario may assign them at random.
   const rank = (id: string): number => run.kernel.view.node(id).priority;
-  const translate = createTestTranslator(selectVariant(algorithm, scenario.params).presentation.texts.en);
+  const translate = createTestTranslator(
+    selectVariant(algorithm, scenario.params).presentation.texts.en,
+  );
   const record = new IndependentRunRecord();
   const wrong: string[] = [];
   const unchecked: string[] = [];
@@ -89,8 +91,13 @@ export function verifyTrialCaptions(
     const context: ClaimContext = { record, was, now, events, step, ids, rank };
     // A presentation's sentences about the cluster state are checked with the general claims.
     const isOwn = step === null || sentence.key.startsWith('narration:');
-    const general = step === null || step.event.kind === 'command' ? generalCaptionClaims : stepChecks;
-    const { found, wrong: errors } = verifyClaims(isOwn || step === null ? general : algorithmChecks, text, context);
+    const general =
+      step === null || step.event.kind === 'command' ? generalCaptionClaims : stepChecks;
+    const { found, wrong: errors } = verifyClaims(
+      isOwn || step === null ? general : algorithmChecks,
+      text,
+      context,
+    );
     keys.add(sentence.key);
     sentences++;
     claims += found;
@@ -102,7 +109,8 @@ export function verifyTrialCaptions(
     const { number, us } = step.event;
     // Verify the state at a timestamp only once it is final, when the first event of a later
     // timestamp arrives.
-    if (us > lastUs && number > 0) verify(describeClusterState(run, lastUs), number - 1, number, null);
+    if (us > lastUs && number > 0)
+      verify(describeClusterState(run, lastUs), number - 1, number, null);
     lastUs = us;
     record.recordStep(step, run.trace, run.facts);
     verify(describeStep(step, run), number, number + 1, step);
@@ -119,7 +127,9 @@ export function verifyTrialCaptions(
     verify(blocker, number, number + 1, null);
     predictions.recordPrediction(formatPhrase(blocker, translate), us, number + 1);
   });
-  const predictions = new PredictionChecker(run.algorithm.presentation.periods(run.params).routineUs / 2 + 1000);
+  const predictions = new PredictionChecker(
+    run.algorithm.presentation.periods(run.params).routineUs / 2 + 1000,
+  );
   for (let events = 0; events < MAX_EVENTS && run.kernel.step(); events++);
   for (const keyEvent of getKeyEvents(run).all) {
     if (keyEvent.kind !== 'ended' && keyEvent.kind !== 'broken') {

@@ -43,10 +43,13 @@ const sendsTooRarely: LayerMutation = wrapTimerHandler(
 );
 
 /** A follower votes again in the same term. */
-const votesTwice: LayerMutation = wrapMessageHandler('RequestVote', (handle) => (state, message, ctx) => {
-  Object.assign(state.stable, { votedFor: null });
-  handle(state, message, ctx);
-});
+const votesTwice: LayerMutation = wrapMessageHandler(
+  'RequestVote',
+  (handle) => (state, message, ctx) => {
+    Object.assign(state.stable, { votedFor: null });
+    handle(state, message, ctx);
+  },
+);
 
 describe('the fuzzer', () => {
   it.each([heartbeat, voting])(
@@ -126,7 +129,10 @@ describe('an unmet assumption', () => {
         { atMs: 1002, do: 'timeout', node: 'n2' },
       ],
     });
-    const diskless = withMutatedLayer(voting, wrapHandlerContexts(['RequestVote', 'Heartbeat'], withoutPersistence));
+    const diskless = withMutatedLayer(
+      voting,
+      wrapHandlerContexts(['RequestVote', 'Heartbeat'], withoutPersistence),
+    );
     expect(listViolations(runScenario(voting, createScenario('crash')))).toEqual({});
     expect(listViolations(runScenario(voting, createScenario('wipe')))).toEqual({
       oneLeaderPerTerm: 'lesson',
@@ -137,7 +143,7 @@ describe('an unmet assumption', () => {
   });
 });
 
-it("discards a violation when the user changes the past", () => {
+it('discards a violation when the user changes the past', () => {
   const session = runScenario(withMutatedLayer(heartbeat, prefersLowIds));
   expect(listViolations(session)).toEqual({ highestIdWins: 'stalled' });
   session.seekUs(3_000_000);

@@ -23,7 +23,10 @@ export interface LivenessOptions extends LivenessModel, PropertyTextOverrides {
 }
 
 /** Returns a violation if the cluster's state is wrong, otherwise null. `live` is never empty. */
-export type ClusterCondition = (live: readonly NodeView[], world: WorldView) => ViolationDetails | null;
+export type ClusterCondition = (
+  live: readonly NodeView[],
+  world: WorldView,
+) => ViolationDetails | null;
 
 interface Requirement {
   /** Must be satisfied at all times after the time limit. It is evaluated whenever an event records a fact. */
@@ -40,7 +43,10 @@ function createChecker(
   const period = new QuietPeriod(run.candidates, options);
   const current = createRewindableValue<ViolationDetails | null>(null);
   /** The latest violation that an event showed, with the assumption that was unmet at the time. */
-  const recorded = createRewindableValue<{ readonly breach: Violation; readonly unmet: string } | null>(null);
+  const recorded = createRewindableValue<{
+    readonly breach: Violation;
+    readonly unmet: string;
+  } | null>(null);
   const lastEvent = createRewindableValue(-1);
 
   const toViolation = (violation: ViolationDetails, event: number, us: Micros): Violation => ({

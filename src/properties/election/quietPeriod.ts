@@ -64,7 +64,10 @@ export class QuietPeriod {
   private readonly faultUs = createRewindableValue<Micros | null>(null);
   private readonly hasHadFault = createRewindableValue(false);
   /** The last lost or slow message, or slow disk write. */
-  private readonly glitch = createRewindableValue<{ readonly us: Micros; readonly why: string } | null>(null);
+  private readonly glitch = createRewindableValue<{
+    readonly us: Micros;
+    readonly why: string;
+  } | null>(null);
   private readonly ongoingFault = createRewindableValue('');
   private readonly liveIds = createRewindableValue<readonly NodeId[]>([]);
   /** The send times of the messages in flight between live nodes, by send index. */

@@ -116,7 +116,10 @@ function expireForcedTimeouts(memory: CheckerState, step: NodeStep): void {
 }
 
 /** Returns the durable fields that a wipe should have reset. */
-function getWipedEntries(stable: object, kept: readonly string[]): readonly (readonly [string, unknown])[] {
+function getWipedEntries(
+  stable: object,
+  kept: readonly string[],
+): readonly (readonly [string, unknown])[] {
   return Object.entries(stable).filter(([name]) => !kept.includes(name));
 }
 
@@ -135,13 +138,17 @@ function checkDurableState(memory: CheckerState, step: NodeStep): Violation | nu
   const isWiped = kept !== undefined;
   if (event.kind === 'restart') {
     memory.wiped.delete(node);
-    const left = JSON.stringify(kept === undefined ? null : getWipedEntries(step.before.stable, kept));
+    const left = JSON.stringify(
+      kept === undefined ? null : getWipedEntries(step.before.stable, kept),
+    );
     // Null for a node that went down at 0 ms: its first start was never observed.
     const blank: object | null = JSON.parse(memory.blank.get(node) ?? 'null');
     if (isWiped && blank !== null && left !== JSON.stringify(getWipedEntries(blank, kept))) {
-      return createViolation(step, `${node} restarted with durable state from before its disk was wiped`, [
-        node,
-      ]);
+      return createViolation(
+        step,
+        `${node} restarted with durable state from before its disk was wiped`,
+        [node],
+      );
     }
     if (!isWiped && known !== undefined && !hasSameFields(step.before.stable, known)) {
       return createViolation(
@@ -152,7 +159,9 @@ function checkDurableState(memory: CheckerState, step: NodeStep): Violation | nu
     }
     const initial = memory.initial.get(node);
     if (initial !== undefined && serializeVolatileState(step.before) !== initial) {
-      return createViolation(step, `${node} restarted with volatile state from before its crash`, [node]);
+      return createViolation(step, `${node} restarted with volatile state from before its crash`, [
+        node,
+      ]);
     }
   }
   const now = step.world.node(node).durable;
@@ -161,9 +170,11 @@ function checkDurableState(memory: CheckerState, step: NodeStep): Violation | nu
       event.kind === 'written' ||
       step.effects.some((effect) => effect.do === 'persist' && effect.writeUs === 0);
     if (!isWrite) {
-      return createViolation(step, `the durable state of ${node} changed although no write had completed`, [
-        node,
-      ]);
+      return createViolation(
+        step,
+        `the durable state of ${node} changed although no write had completed`,
+        [node],
+      );
     }
   }
   if (known !== now) memory.durable.set(node, now);

@@ -1,6 +1,11 @@
 /** E1 and E6: events occur in time order, and FIFO links deliver messages in send order. */
 import type { Step } from '../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../rewindable';
 import type { Violation, Property } from '../types';
 import { createInboxTracker } from './sendLog';
 import { createLinkRuleTracker } from './linkRules';
@@ -33,7 +38,11 @@ export const monotonicTime: Property = {
           return createViolation(step, `time moved backward from ${beforeUs} to ${us} µs`, []);
         }
         if (number !== wanted) {
-          return createViolation(step, `event ${number} occurred when event ${wanted} was expected`, []);
+          return createViolation(
+            step,
+            `event ${number} occurred when event ${wanted} was expected`,
+            [],
+          );
         }
         if (isDirect && message >= 0 && message < earlier) {
           const why = `message ${message} was handled after message ${earlier}, which was due at the same instant but scheduled later`;

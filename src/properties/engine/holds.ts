@@ -4,7 +4,12 @@
  */
 import type { Fact, NodeId, Step, TimerView, Micros } from '../../engine/protocol';
 import type { HeldEventKind } from '../../scenario/types';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../rewindable';
 import type { RewindableValue, RewindableMap } from '../rewindable';
 import type { Violation, Property } from '../types';
 import { createInboxTracker } from './sendLog';
@@ -69,7 +74,9 @@ function checkNotEarly(memory: CheckerState, step: Step, hadArrived: boolean): V
   const chosen = memory.free.get(name);
   const mayHappen = step.byHand || chosen !== undefined || memory.older.get(name) === true;
   if (!mayHappen && isOnHold(memory, kind, node)) {
-    return createViolation(step, `${what} was processed on ${node} while ${kind} were on hold`, [node]);
+    return createViolation(step, `${what} was processed on ${node} while ${kind} were on hold`, [
+      node,
+    ]);
   }
   if (chosen === undefined || step.event.us >= chosen) return null;
   const early = (chosen - step.event.us) / 1000;
@@ -100,9 +107,11 @@ function checkNotLate({ awaited }: CheckerState, step: Step): Violation | null {
   });
   if (late === undefined) return null;
   const { node, name } = late;
-  return createViolation(step, `timer ${name} on ${node} was released but did not fire when it was due`, [
-    node,
-  ]);
+  return createViolation(
+    step,
+    `timer ${name} on ${node} was released but did not fire when it was due`,
+    [node],
+  );
 }
 
 /** Earlier releases do not apply to timers and writes that this step set, canceled or started. */
@@ -160,7 +169,11 @@ function updateDueTimes({ free, awaited }: CheckerState, step: Step, node: NodeI
   awaited.now = awaited.now.filter(isOnOtherNode(node));
 }
 
-function recordRelease(memory: CheckerState, step: Step, fact: Fact & { readonly fact: 'command' }): void {
+function recordRelease(
+  memory: CheckerState,
+  step: Step,
+  fact: Fact & { readonly fact: 'command' },
+): void {
   const { deed: action } = fact;
   if (fact.effect === 'missed') return;
   // Forcing a timer or changing a clock changes due times.

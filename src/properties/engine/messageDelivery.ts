@@ -9,11 +9,15 @@ import type { Violation, Property } from '../types';
 import { SendLog, createInboxTracker } from './sendLog';
 import { createLinkRuleTracker } from './linkRules';
 
-function isNetworkMessageEvent(step: Step): step is Step & { readonly node: NodeId; readonly from: NodeId } {
+function isNetworkMessageEvent(
+  step: Step,
+): step is Step & { readonly node: NodeId; readonly from: NodeId } {
   const { kind, message } = step.event;
   const isMessageEvent = kind === 'deliver' || kind === 'drop' || kind === 'arrive';
   // A node's message to itself is simply the next event, and is not in the send log.
-  return isMessageEvent && message !== null && message >= 0 && step.node !== null && step.from !== null;
+  return (
+    isMessageEvent && message !== null && message >= 0 && step.node !== null && step.from !== null
+  );
 }
 
 /** Explains how the step's message differs from the one that was sent; returns '' if they match. */
@@ -60,7 +64,9 @@ export const deliveryMatchesSend: Property = {
         sendLog.record(step);
         rules.see(step, facts);
         excuseManipulatedMessages(sendLog, facts);
-        return why === '' ? null : createViolation(step, why, step.node === null ? [] : [step.node]);
+        return why === ''
+          ? null
+          : createViolation(step, why, step.node === null ? [] : [step.node]);
       },
     });
   },
@@ -180,7 +186,9 @@ export const noDeliveryWhenUnreachable: Property = {
             why = `${node} handled a message while it was paused`;
         }
         waiting.note(step);
-        return why === '' ? null : createViolation(step, why, step.node === null ? [] : [step.node]);
+        return why === ''
+          ? null
+          : createViolation(step, why, step.node === null ? [] : [step.node]);
       },
     });
   },

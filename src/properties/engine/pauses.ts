@@ -24,7 +24,10 @@ export const pausedNodeIsIdle: Property = {
     const order = createResumeOrderChecker();
     /** The last observed inbox size of each paused node. */
     const inboxSizes = createRewindableMap<NodeId, number>();
-    const checkResume = (step: Step, fact: Fact & { readonly fact: 'resumed' }): Violation | null => {
+    const checkResume = (
+      step: Step,
+      fact: Fact & { readonly fact: 'resumed' },
+    ): Violation | null => {
       const { node } = fact;
       const { inbox } = step.world.node(node);
       const before = inboxSizes.get(node) ?? 0;
@@ -60,9 +63,11 @@ export const pausedNodeIsIdle: Property = {
       // A node that is paused at the time it starts still runs its start handler.
       const isStarting = step.event.kind === 'start' || step.event.kind === 'restart';
       if (step.before !== null && !isStarting) {
-        return createViolation(step, `${node} handled a ${step.event.kind} event while it was paused`, [
-          node,
-        ]);
+        return createViolation(
+          step,
+          `${node} handled a ${step.event.kind} event while it was paused`,
+          [node],
+        );
       }
       const { inbox } = step.world.node(node);
       inboxSizes.set(node, inbox);

@@ -27,7 +27,12 @@ const isSame = (a: TimerView, b: TimerView): boolean =>
 /**
  * Returns the backlog after a step of the node, or null once only timers or only messages remain.
  */
-function getRemainingBacklog(step: Step, node: NodeId, left: Backlog, leftInbox: boolean): Backlog | null {
+function getRemainingBacklog(
+  step: Step,
+  node: NodeId,
+  left: Backlog,
+  leftInbox: boolean,
+): Backlog | null {
   const armed = step.world.node(node).timers;
   const timers = left.timers.filter((due) => armed.some((timer) => isSame(timer, due)));
   const messages = left.messages - (leftInbox && left.messages > 0 ? 1 : 0);

@@ -5,7 +5,13 @@
 import type { ReactNode } from 'react';
 import type { MarkerGroupIcon } from '../../scene/leader-bar/leaderBarTypes';
 
-export function KeyEventIcon({ look, x }: { readonly look: MarkerGroupIcon['look']; readonly x: number }) {
+export function KeyEventIcon({
+  look,
+  x,
+}: {
+  readonly look: MarkerGroupIcon['look'];
+  readonly x: number;
+}) {
   const { path, paint } = look;
   const toCssColor = (name?: string): string => (name === undefined ? 'none' : `var(--${name})`);
   return (

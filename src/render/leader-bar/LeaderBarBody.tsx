@@ -25,8 +25,20 @@ export interface LeaderBarRowLayout {
   readonly height: number;
 }
 
-export const COMPACT_LEADER_BAR_ROWS: LeaderBarRowLayout = { band: 8, bandHeight: 15, marks: 30, axis: 47, height: 48 };
-export const TALL_LEADER_BAR_ROWS: LeaderBarRowLayout = { band: 9, bandHeight: 22, marks: 39, axis: 59, height: 60 };
+export const COMPACT_LEADER_BAR_ROWS: LeaderBarRowLayout = {
+  band: 8,
+  bandHeight: 15,
+  marks: 30,
+  axis: 47,
+  height: 48,
+};
+export const TALL_LEADER_BAR_ROWS: LeaderBarRowLayout = {
+  band: 9,
+  bandHeight: 22,
+  marks: 39,
+  axis: 59,
+  height: 60,
+};
 
 /** Translation and time formatting functions for the leader bar's text. */
 export interface LeaderBarFormatters {
@@ -50,25 +62,48 @@ interface LeaderBarBodyProps extends LeaderBarLayerProps {
 }
 
 /** Renders leaderless gaps, leadership periods, rapid leader changes and belief lines. */
-export function LeaderBarBody({ picture, rows, words, atUs, countedUs }: LeaderBarBodyProps): ReactNode {
+export function LeaderBarBody({
+  picture,
+  rows,
+  words,
+  atUs,
+  countedUs,
+}: LeaderBarBodyProps): ReactNode {
   const { t } = words;
-  const formatDuration = ({ fromUs, toUs }: Pick<LeaderBarLayout['gaps'][number], 'fromUs' | 'toUs'>) =>
+  const formatDuration = ({
+    fromUs,
+    toUs,
+  }: Pick<LeaderBarLayout['gaps'][number], 'fromUs' | 'toUs'>) =>
     words.instant((toUs ?? countedUs) - fromUs);
   // Picks the past-tense text key for a period that has ended. A leadership period that another one
   // overlaps is drawn in pieces, and no piece is in the past until the whole period is.
-  const getTenseSuffix = (toUs: number | null): string => (toUs !== null && toUs <= atUs ? 'Then' : '');
+  const getTenseSuffix = (toUs: number | null): string =>
+    toUs !== null && toUs <= atUs ? 'Then' : '';
   const { band, bandHeight } = rows;
-  const formatLeadershipTooltip = ({ node, fromUs, toUs }: LeaderBarLayout['bands'][number]): string => {
+  const formatLeadershipTooltip = ({
+    node,
+    fromUs,
+    toUs,
+  }: LeaderBarLayout['bands'][number]): string => {
     const from = words.instant(fromUs);
     return toUs === null
       ? t('strip.reignOn', { node, from })
       : t('strip.reign', { node, from, to: words.instant(toUs) });
   };
-  const formatOverlapLabel = ({ nodes, outdated, said, toUs }: Omit<LeaderOverlap, 'x'>): string => {
+  const formatOverlapLabel = ({
+    nodes,
+    outdated,
+    said,
+    toUs,
+  }: Omit<LeaderOverlap, 'x'>): string => {
     const [node = '', ...old] = nodes.toReversed();
     if (outdated)
-      return said ? t(`strip.leadsOver${getTenseSuffix(toUs)}`, { node, old: old.join(', ') }) : node;
-    return said ? t(`strip.lead${getTenseSuffix(toUs)}`, { nodes: nodes.join(', ') }) : nodes.join(', ');
+      return said
+        ? t(`strip.leadsOver${getTenseSuffix(toUs)}`, { node, old: old.join(', ') })
+        : node;
+    return said
+      ? t(`strip.lead${getTenseSuffix(toUs)}`, { nodes: nodes.join(', ') })
+      : nodes.join(', ');
   };
   return (
     <>
@@ -90,7 +125,18 @@ export function LeaderBarBody({ picture, rows, words, atUs, countedUs }: LeaderB
         </g>
       ))}
       {picture.bands.map((leaderBand) => {
-        const { node, attempt, x, width, row, rows: shared, tint, pattern, label, said } = leaderBand;
+        const {
+          node,
+          attempt,
+          x,
+          width,
+          row,
+          rows: shared,
+          tint,
+          pattern,
+          label,
+          said,
+        } = leaderBand;
         const height = bandHeight / shared;
         const box = { x, y: band + row * height, width, height };
         return (
@@ -197,17 +243,25 @@ interface SelfDeclaredLeaderLabelsProps extends LeaderBarLayerProps {
  * Labels nodes that believe they lead but are not the established leader. Each label goes inside
  * the actual leader's band, after its name, if it fits.
  */
-export function SelfDeclaredLeaderLabels({ picture, rows, words, knownX, headX }: SelfDeclaredLeaderLabelsProps): ReactNode {
+export function SelfDeclaredLeaderLabels({
+  picture,
+  rows,
+  words,
+  knownX,
+  headX,
+}: SelfDeclaredLeaderLabelsProps): ReactNode {
   const middle = rows.band + rows.bandHeight / 2;
-  return placeSelfDeclaredLeaderLabels(picture.lines, picture.bands, knownX).map(({ node, x, endX }) => (
-    <text
-      key={`${node} ${x}`}
-      className="strip__also"
-      x={x}
-      y={middle + 4.5}
-      opacity={x > headX ? 0.45 : 1}
-    >
-      {words.t(endX <= headX ? 'strip.believesThen' : 'strip.believes', { node })}
-    </text>
-  ));
+  return placeSelfDeclaredLeaderLabels(picture.lines, picture.bands, knownX).map(
+    ({ node, x, endX }) => (
+      <text
+        key={`${node} ${x}`}
+        className="strip__also"
+        x={x}
+        y={middle + 4.5}
+        opacity={x > headX ? 0.45 : 1}
+      >
+        {words.t(endX <= headX ? 'strip.believesThen' : 'strip.believes', { node })}
+      </text>
+    ),
+  );
 }

@@ -7,7 +7,11 @@ import type { TimelineColors } from './timelineStyles';
 type Context2D = CanvasRenderingContext2D;
 
 /** Paints the background color behind labels, so that they stay readable over histogram bars. */
-export function paintLabelBackgrounds(context: Context2D, words: readonly TimelineLabel[], colors: TimelineColors): void {
+export function paintLabelBackgrounds(
+  context: Context2D,
+  words: readonly TimelineLabel[],
+  colors: TimelineColors,
+): void {
   context.fillStyle = colors.ground;
   for (const { text, x, y } of words) {
     const width = estimateTextWidth(text, TIMELINE_FONT_PX);
@@ -16,7 +20,11 @@ export function paintLabelBackgrounds(context: Context2D, words: readonly Timeli
 }
 
 /** Paints a label in the context's current font, with a halo in the background color. */
-export function paintTimelineLabel(context: Context2D, words: TimelineLabel, colors: TimelineColors): void {
+export function paintTimelineLabel(
+  context: Context2D,
+  words: TimelineLabel,
+  colors: TimelineColors,
+): void {
   const { text, x, y, align, strong, muted } = words;
   paintCalloutLine(context, words, colors);
   context.textAlign = align;
@@ -33,7 +41,11 @@ export function paintTimelineLabel(context: Context2D, words: TimelineLabel, col
 }
 
 /** Draws a line from the nearest edge of a label to the point it describes. */
-function paintCalloutLine(context: Context2D, { text, x, y, align, tie }: TimelineLabel, colors: TimelineColors): void {
+function paintCalloutLine(
+  context: Context2D,
+  { text, x, y, align, tie }: TimelineLabel,
+  colors: TimelineColors,
+): void {
   if (tie === undefined) return;
   const half = align === 'left' ? 2 : estimateTextWidth(text, TIMELINE_FONT_PX) / 2 + 1;
   context.strokeStyle = colors.edge;
@@ -63,7 +75,12 @@ export function paintLoopMarkers(
     context.lineTo(x, plot.bottom + 2);
     context.stroke();
     context.fillStyle = colors.focus;
-    context.fillRect(inward === 1 ? x : x - LOOP_HANDLE_PX, plot.bottom - 16, LOOP_HANDLE_PX, LOOP_HANDLE_PX);
+    context.fillRect(
+      inward === 1 ? x : x - LOOP_HANDLE_PX,
+      plot.bottom - 16,
+      LOOP_HANDLE_PX,
+      LOOP_HANDLE_PX,
+    );
     context.fillStyle = colors.ground;
     context.textAlign = 'center';
     context.fillText(name, x + (inward * LOOP_HANDLE_PX) / 2, plot.bottom - 6.5);

@@ -4,11 +4,24 @@
  * beforehand.
  */
 import { TIMELINE_FONT_PX } from '../../scene/timeline/messageLabels';
-import type { TimelineEventDot, TimelineScene, TimelineMessageLine, NodeStatusSpanMark, TimelineLabel } from '../../scene/timeline/types';
+import type {
+  TimelineEventDot,
+  TimelineScene,
+  TimelineMessageLine,
+  NodeStatusSpanMark,
+  TimelineLabel,
+} from '../../scene/timeline/types';
 import { paintTrafficHistograms } from './trafficHistogram';
 import type { TimelineColors } from './timelineStyles';
 import { paintLabelBackgrounds, paintLoopMarkers, paintTimelineLabel } from './labelPainter';
-import { MESSAGE_DASH_PATTERNS, MESSAGE_END_ICON_PATHS, getKeyEventIconColors, getMessageShapePath, getSpanHalfHeight, getMessageColor } from './timelineStyles';
+import {
+  MESSAGE_DASH_PATTERNS,
+  MESSAGE_END_ICON_PATHS,
+  getKeyEventIconColors,
+  getMessageShapePath,
+  getSpanHalfHeight,
+  getMessageColor,
+} from './timelineStyles';
 
 const TAU = 2 * Math.PI;
 /** Above this many lines, arrowheads are omitted for delivered and in-flight messages. */
@@ -58,9 +71,11 @@ export class TimelinePainter {
     this.lines(scene, colors);
     this.dots(scene.dots, scene.dims, colors);
     this.marks(scene, colors);
-    const isKnown = ({ x, sinceX = x }: TimelineLabel): boolean => sinceX <= scene.playheadX + PLAYHEAD_TOLERANCE_PX;
+    const isKnown = ({ x, sinceX = x }: TimelineLabel): boolean =>
+      sinceX <= scene.playheadX + PLAYHEAD_TOLERANCE_PX;
     if (scene.bands.length > 0) paintLabelBackgrounds(context, scene.words, colors);
-    for (const label of scene.words) if (!isKnown(label)) paintTimelineLabel(context, label, colors);
+    for (const label of scene.words)
+      if (!isKnown(label)) paintTimelineLabel(context, label, colors);
     this.fadeFuture(scene, colors, top);
     for (const label of scene.words) if (isKnown(label)) paintTimelineLabel(context, label, colors);
     paintLoopMarkers(context, scene, colors);
@@ -211,12 +226,17 @@ export class TimelinePainter {
       else list.push(line);
     }
     const routineAlpha = lines.length > DENSE_LINE_COUNT ? DENSE_ROUTINE_ALPHA : ROUTINE_ALPHA;
-    const inOrder = [...linesByStyle.values()].sort((a, b) => getPaintOrder(a[0]) - getPaintOrder(b[0]));
+    const inOrder = [...linesByStyle.values()].sort(
+      (a, b) => getPaintOrder(a[0]) - getPaintOrder(b[0]),
+    );
     for (const list of inOrder) {
       const { kind, light, picked } = list[0] as TimelineMessageLine;
       const isRoutine = kind === null || kind.routine;
-      context.globalAlpha = light === 0 ? DIMMED_ALPHA : isRoutine && light === 1 && !picked ? routineAlpha : 1;
-      context.strokeStyle = picked ? colors.focus : getMessageColor(kind?.face.color ?? 'quiet', colors);
+      context.globalAlpha =
+        light === 0 ? DIMMED_ALPHA : isRoutine && light === 1 && !picked ? routineAlpha : 1;
+      context.strokeStyle = picked
+        ? colors.focus
+        : getMessageColor(kind?.face.color ?? 'quiet', colors);
       context.lineWidth = picked ? 3.5 : light === 2 ? 2 : isRoutine ? 1 : 1.6;
       if (kind?.face.shape === 'announce' && !picked) context.lineWidth += 0.8;
       context.setLineDash(isRoutine ? [] : [...MESSAGE_DASH_PATTERNS[kind.face.shape]]);
@@ -237,7 +257,9 @@ export class TimelinePainter {
 
   /** Draws the message's shape near the start of each non-routine line, to match the stage. */
   private shapes(lines: readonly TimelineMessageLine[], colors: TimelineColors): void {
-    const significant = lines.filter(({ kind, light }) => light > 0 && kind !== null && !kind.routine);
+    const significant = lines.filter(
+      ({ kind, light }) => light > 0 && kind !== null && !kind.routine,
+    );
     if (significant.length > MAX_LINES_WITH_SHAPES) return;
     for (const { kind, x1, y1, kneeX, y2 } of significant) {
       if (kind === null) continue;
@@ -281,8 +303,10 @@ export class TimelinePainter {
     if (end === 'delivered') {
       this.drawIcon(MESSAGE_END_ICON_PATHS.delivered, x2, y2, angle, { fill: color });
       if (waitsX !== x2) this.drawIcon(MESSAGE_END_ICON_PATHS.waiting, x2, y2 - 7, 0, box(colors));
-    } else if (end === 'flying') this.drawIcon(MESSAGE_END_ICON_PATHS.flying, x2, y2, angle, { stroke: color });
-    else if (end === 'waiting') this.drawIcon(MESSAGE_END_ICON_PATHS.waiting, x2, y2 - 7, 0, box(colors));
+    } else if (end === 'flying')
+      this.drawIcon(MESSAGE_END_ICON_PATHS.flying, x2, y2, angle, { stroke: color });
+    else if (end === 'waiting')
+      this.drawIcon(MESSAGE_END_ICON_PATHS.waiting, x2, y2 - 7, 0, box(colors));
     else {
       this.drawIcon(MESSAGE_END_ICON_PATHS[end], x2, y2, 0, { stroke: colors.ground, width: 4.5 });
       // A lost routine message is drawn muted instead of in the alarm color.

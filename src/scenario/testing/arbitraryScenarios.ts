@@ -210,7 +210,11 @@ function arbitraryCommand(ids: readonly string[]): fc.Arbitrary<Command> {
     after: fc.integer({ min: 0, max: 50 }),
     origin: fc.constant('hand' as const),
   });
-  const commandAction = fc.oneof(...arbitraryFaults(ids), ...arbitraryRequests(ids), ...arbitraryHolds(ids));
+  const commandAction = fc.oneof(
+    ...arbitraryFaults(ids),
+    ...arbitraryRequests(ids),
+    ...arbitraryHolds(ids),
+  );
   return fc
     .tuple(fc.record(base), more, commandAction)
     .map(([when, extra, what]) => ({ ...when, ...extra, ...what }) as Command);

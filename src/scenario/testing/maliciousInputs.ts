@@ -39,7 +39,9 @@ function asFileOrLink(text: string, link: boolean): MaliciousInput {
   return asLink(encodeUnvalidatedLink(`{"scenario":${text},"made":{"engine":1,"algorithm":3}}`));
 }
 
-const packed = arbitraryLinkContent.map((content: LinkContent) => deflateRawSync(JSON.stringify(content)));
+const packed = arbitraryLinkContent.map((content: LinkContent) =>
+  deflateRawSync(JSON.stringify(content)),
+);
 const links = packed.map((bytes) => SHARE_LINK_PREFIX + bytes.toString('base64url'));
 const texts = arbitraryScenario.map((scenario) => JSON.stringify(scenario));
 
@@ -47,7 +49,9 @@ const texts = arbitraryScenario.map((scenario) => JSON.stringify(scenario));
 function listPaths(value: unknown, path: readonly string[] = []): string[][] {
   const here = [[...path]];
   if (typeof value !== 'object' || value === null) return here;
-  return here.concat(Object.entries(value).flatMap(([key, item]) => listPaths(item, [...path, key])));
+  return here.concat(
+    Object.entries(value).flatMap(([key, item]) => listPaths(item, [...path, key])),
+  );
 }
 
 /** Returns a copy of `value` with `replacement` at `path`. */
@@ -65,12 +69,17 @@ function replaceAtPath(value: unknown, path: readonly string[], replacement: unk
  * placeholder.
  */
 function withReplacedValue(raw: fc.Arbitrary<string>): fc.Arbitrary<MaliciousInput> {
-  return fc.tuple(arbitraryScenario, fc.nat(), raw, isLinkArbitrary).map(([scenario, at, text, link]) => {
-    const all = listPaths(scenario);
-    const path = all[at % all.length] ?? [];
-    const json = JSON.stringify(replaceAtPath(scenario, path, '@MARK@')).replace('"@MARK@"', () => text);
-    return asFileOrLink(json, link);
-  });
+  return fc
+    .tuple(arbitraryScenario, fc.nat(), raw, isLinkArbitrary)
+    .map(([scenario, at, text, link]) => {
+      const all = listPaths(scenario);
+      const path = all[at % all.length] ?? [];
+      const json = JSON.stringify(replaceAtPath(scenario, path, '@MARK@')).replace(
+        '"@MARK@"',
+        () => text,
+      );
+      return asFileOrLink(json, link);
+    });
 }
 
 const wrongTypes = fc
@@ -118,10 +127,15 @@ const oddTexts = fc.oneof(
 );
 
 const forbidden = fc
-  .tuple(fc.constantFrom('__proto__', 'constructor', 'prototype', '__pro\\u0074o__'), isLinkArbitrary)
+  .tuple(
+    fc.constantFrom('__proto__', 'constructor', 'prototype', '__pro\\u0074o__'),
+    isLinkArbitrary,
+  )
   .chain(([key, link]) =>
     fc.tuple(arbitraryScenario, fc.nat()).map(([scenario, at]) => {
-      const objects = listPaths(scenario).filter((path) => !Array.isArray(getAtPath(scenario, path)));
+      const objects = listPaths(scenario).filter(
+        (path) => !Array.isArray(getAtPath(scenario, path)),
+      );
       const path = objects[at % objects.length] ?? [];
       const inside = replaceAtPath(scenario, path, '@MARK@');
       const text = JSON.stringify(inside).replace('"@MARK@"', () => `{"${key}":{"polluted":1}}`);
@@ -196,7 +210,9 @@ export function createDeflateBomb(mebibytes: number): Uint8Array {
 
 const bombs = fc
   .integer({ min: 1, max: 24 })
-  .map((mebibytes) => asLink(SHARE_LINK_PREFIX + Buffer.from(createDeflateBomb(mebibytes)).toString('base64url')));
+  .map((mebibytes) =>
+    asLink(SHARE_LINK_PREFIX + Buffer.from(createDeflateBomb(mebibytes)).toString('base64url')),
+  );
 
 export const MALICIOUS_INPUT_CLASSES: readonly MaliciousInputClass[] = [
   {
@@ -231,7 +247,8 @@ export const MALICIOUS_INPUT_CLASSES: readonly MaliciousInputClass[] = [
     inputs: fc
       .tuple(links, fc.nat(), fc.constantFrom('+', '/', '=', ' ', '%', '.', 'é', '\u0000', '"'))
       .map(([link, at, letter]) => {
-        const place = SHARE_LINK_PREFIX.length + (at % (link.length - SHARE_LINK_PREFIX.length - 1));
+        const place =
+          SHARE_LINK_PREFIX.length + (at % (link.length - SHARE_LINK_PREFIX.length - 1));
         return asLink(link.slice(0, place) + letter + link.slice(place + 1));
       }),
     refused: true,
@@ -240,7 +257,11 @@ export const MALICIOUS_INPUT_CLASSES: readonly MaliciousInputClass[] = [
   {
     name: 'deep nesting',
     inputs: fc
-      .tuple(fc.constantFrom(17, 100, 10_000, 1_000_000), fc.constantFrom('[', '{"a":'), isLinkArbitrary)
+      .tuple(
+        fc.constantFrom(17, 100, 10_000, 1_000_000),
+        fc.constantFrom('[', '{"a":'),
+        isLinkArbitrary,
+      )
       .map(([depth, open, link]) =>
         link
           ? asLink(encodeUnvalidatedLink(`{"scenario":${open.repeat(Math.min(depth, 40_000))}`))
@@ -268,7 +289,11 @@ export const MALICIOUS_INPUT_CLASSES: readonly MaliciousInputClass[] = [
   {
     name: 'unknown versions',
     inputs: fc
-      .tuple(texts, fc.constantFrom('0', '3', '999', '-1', '1.5', '"1"', 'null', '[1]'), isLinkArbitrary)
+      .tuple(
+        texts,
+        fc.constantFrom('0', '3', '999', '-1', '1.5', '"1"', 'null', '[1]'),
+        isLinkArbitrary,
+      )
       .map(([text, v, link]) => asFileOrLink(text.replace('"v":2', `"v":${v}`), link)),
     refused: true,
   },

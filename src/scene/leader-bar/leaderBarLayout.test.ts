@@ -11,11 +11,23 @@ import { runToEnd } from '../../session/runToEnd';
 import { buildRunSummary } from '../../session/summary';
 import type { LeadershipPeriod, LeadershipClaim } from '../../session/types';
 import { placeSelfDeclaredLeaderLabels } from './selfDeclaredLeaders';
-import { groupNearbyMarkers, MARKER_MERGE_DISTANCE_PX, getScrubSensitivity, MARKER_ICON_WIDTH_PX, getLeaderBarSpanUs, buildLeaderBarLayout } from './leaderBarLayout';
+import {
+  groupNearbyMarkers,
+  MARKER_MERGE_DISTANCE_PX,
+  getScrubSensitivity,
+  MARKER_ICON_WIDTH_PX,
+  getLeaderBarSpanUs,
+  buildLeaderBarLayout,
+} from './leaderBarLayout';
 import type { KeyEventMarkerGroup, KeyEventMarker, LeaderBarInput } from './leaderBarTypes';
 
 const SECOND_US = 1_000_000;
-const createPeriod = (leader: string, from: number, to: number | null, attempt = 1): LeadershipPeriod => ({
+const createPeriod = (
+  leader: string,
+  from: number,
+  to: number | null,
+  attempt = 1,
+): LeadershipPeriod => ({
   leader,
   attempt,
   fromEvent: 0,
@@ -43,8 +55,8 @@ const buildLayout = (more: Partial<LeaderBarInput>) =>
     ...more,
   });
 
-describe("time span", () => {
-  it("doubles exactly when the run reaches its end", () => {
+describe('time span', () => {
+  it('doubles exactly when the run reaches its end', () => {
     expect(getLeaderBarSpanUs(0)).toBe(2 * SECOND_US);
     expect(getLeaderBarSpanUs(2 * SECOND_US - 1)).toBe(2 * SECOND_US);
     expect(getLeaderBarSpanUs(2 * SECOND_US)).toBe(4 * SECOND_US);
@@ -52,20 +64,24 @@ describe("time span", () => {
   });
 });
 
-it("puts ticks at round times, in whole minutes for an hour-long run", () => {
+it('puts ticks at round times, in whole minutes for an hour-long run', () => {
   expect(buildLayout({}).ticks.map(({ us }) => us / SECOND_US)).toEqual([0, 1, 2, 3]);
   const spanUs = 4096 * SECOND_US;
   const { ticks } = buildLayout({ spanUs, frontierUs: spanUs, widthPx: 1200 });
-  expect(ticks.map(({ us }) => us / SECOND_US / 60)).toEqual(Array.from({ length: 14 }, (_, k) => 5 * k));
+  expect(ticks.map(({ us }) => us / SECOND_US / 60)).toEqual(
+    Array.from({ length: 14 }, (_, k) => 5 * k),
+  );
 });
 
-describe("leadership periods", () => {
-  it("shows one full-width gap before any leader is elected", () => {
+describe('leadership periods', () => {
+  it('shows one full-width gap before any leader is elected', () => {
     expect(buildLayout({}).gaps).toEqual([{ x: 0, width: 400, fromUs: 0, toUs: null, said: true }]);
   });
 
-  it("draws a period, the gap after it, and an ongoing period to the end", () => {
-    const { bands, gaps } = buildLayout({ reigns: [createPeriod('n2', 0.5, 1), createPeriod('n3', 2, null)] });
+  it('draws a period, the gap after it, and an ongoing period to the end', () => {
+    const { bands, gaps } = buildLayout({
+      reigns: [createPeriod('n2', 0.5, 1), createPeriod('n3', 2, null)],
+    });
     expect(bands.map(({ node, x, width, rows }) => [node, x, width, rows])).toEqual([
       ['n2', 50, 50, 1],
       ['n3', 200, 200, 1],
@@ -76,8 +92,10 @@ describe("leadership periods", () => {
     ]);
   });
 
-  it("splits into two rows only where two periods overlap", () => {
-    const { bands, gaps } = buildLayout({ reigns: [createPeriod('n1', 0, 3), createPeriod('n5', 1, 2)] });
+  it('splits into two rows only where two periods overlap', () => {
+    const { bands, gaps } = buildLayout({
+      reigns: [createPeriod('n1', 0, 3), createPeriod('n5', 1, 2)],
+    });
     expect(bands.map(({ node, x, width, row, rows }) => [node, x, width, row, rows])).toEqual([
       ['n1', 0, 100, 0, 1],
       ['n1', 100, 100, 0, 2],
@@ -88,7 +106,7 @@ describe("leadership periods", () => {
     expect(bands.filter(({ label }) => label === 'n1')).toHaveLength(1);
   });
 
-  it("names simultaneous leaders and adds an explanation if it fits", () => {
+  it('names simultaneous leaders and adds an explanation if it fits', () => {
     const at = (from: number) =>
       buildLayout({ reigns: [createPeriod('n1', 0, null), createPeriod('n2', from, null)] }).shared;
     expect(at(1)).toMatchObject([
@@ -112,12 +130,12 @@ describe("leadership periods", () => {
     expect(two(null, 400)).toEqual([]);
   });
 
-  it("keeps a very short period visible, without a name", () => {
+  it('keeps a very short period visible, without a name', () => {
     const { bands } = buildLayout({ reigns: [createPeriod('n4', 1, 1.001)] });
     expect(bands[0]).toMatchObject({ width: 3, label: null });
   });
 
-  it("shows a name only once it fits within the simulated time", () => {
+  it('shows a name only once it fits within the simulated time', () => {
     const reigns = [createPeriod('n4', 1, null)];
     expect(buildLayout({ reigns, frontierUs: 1.2 * SECOND_US }).bands[0]?.label).toBeNull();
     expect(buildLayout({ reigns, frontierUs: 1.3 * SECOND_US }).bands[0]).toMatchObject({
@@ -128,18 +146,22 @@ describe("leadership periods", () => {
     expect(buildLayout({ reigns, frontierUs: 2.4 * SECOND_US }).bands[0]?.said).toBe(true);
   });
 
-  it("gives each of five nodes a distinct color and pattern", () => {
+  it('gives each of five nodes a distinct color and pattern', () => {
     const { bands } = buildLayout({
-      reigns: ['n1', 'n2', 'n3', 'n4', 'n5'].map((node, k) => createPeriod(node, k * 0.5, k * 0.5 + 0.5)),
+      reigns: ['n1', 'n2', 'n3', 'n4', 'n5'].map((node, k) =>
+        createPeriod(node, k * 0.5, k * 0.5 + 0.5),
+      ),
     });
     expect(new Set(bands.map(({ tint, pattern }) => `${tint}/${pattern}`)).size).toBe(5);
   });
 });
 
-describe("leader churn regions", () => {
-  it("replace three or more periods that start within the minimum band width", () => {
+describe('leader churn regions', () => {
+  it('replace three or more periods that start within the minimum band width', () => {
     // Four periods within 10 ms, which is 1 px on this bar, between two long periods.
-    const short = [1, 1.002, 1.004, 1.006].map((from, k) => createPeriod(`n${k + 1}`, from, from + 0.001));
+    const short = [1, 1.002, 1.004, 1.006].map((from, k) =>
+      createPeriod(`n${k + 1}`, from, from + 0.001),
+    );
     const { bands, gaps, crowds } = buildLayout({
       reigns: [createPeriod('n5', 0, 0.5), ...short, createPeriod('n2', 2, null)],
     });
@@ -152,15 +174,21 @@ describe("leader churn regions", () => {
     ]);
   });
 
-  it("do not absorb two simultaneous leaders or a period that outlasts the region", () => {
-    expect(buildLayout({ reigns: [createPeriod('n1', 1, 3), createPeriod('n5', 1.001, 2)] }).crowds).toEqual([]);
+  it('do not absorb two simultaneous leaders or a period that outlasts the region', () => {
+    expect(
+      buildLayout({ reigns: [createPeriod('n1', 1, 3), createPeriod('n5', 1.001, 2)] }).crowds,
+    ).toEqual([]);
     const { bands } = buildLayout({
-      reigns: [createPeriod('n1', 1, 3), createPeriod('n2', 1.001, 1.002), createPeriod('n3', 1.003, 1.004)],
+      reigns: [
+        createPeriod('n1', 1, 3),
+        createPeriod('n2', 1.001, 1.002),
+        createPeriod('n3', 1.003, 1.004),
+      ],
     });
     expect(bands.filter(({ node }) => node === 'n1').at(-1)).toMatchObject({ label: 'n1' });
   });
 
-  it("bound the number of shapes, however many periods there are", () => {
+  it('bound the number of shapes, however many periods there are', () => {
     const reigns = Array.from({ length: 20_000 }, (_, k) =>
       createPeriod(`n${(k % 5) + 1}`, k / 5000, (k + 0.5) / 5000, k),
     );
@@ -173,12 +201,14 @@ describe("leader churn regions", () => {
     expect(bands.length + gaps.length + lines.length).toBeLessThan(20);
   });
 
-  it("hide no band outside them, compared with a naive implementation", () => {
+  it('hide no band outside them, compared with a naive implementation', () => {
     const reigns = Array.from({ length: 300 }, (_, k) => {
       const from = ((k * 7919) % 3989) / 1000;
       return createPeriod(`n${(k % 5) + 1}`, from, from + (k % 11) / 40, k);
     });
-    const naive = new Set(reigns.flatMap(({ fromUs, toUs }) => [fromUs, Math.min(4 * SECOND_US, toUs!)]));
+    const naive = new Set(
+      reigns.flatMap(({ fromUs, toUs }) => [fromUs, Math.min(4 * SECOND_US, toUs!)]),
+    );
     const cuts = [...naive].sort((a, b) => a - b);
     const { bands, crowds } = buildLayout({ reigns });
     for (const [at, us] of cuts.entries()) {
@@ -193,22 +223,26 @@ describe("leader churn regions", () => {
   });
 });
 
-describe("self-declared leaders", () => {
-  it("draws no line for an established leader", () => {
+describe('self-declared leaders', () => {
+  it('draws no line for an established leader', () => {
     expect(
-      buildLayout({ reigns: [createPeriod('n1', 1, 2)], selfBeliefs: [createBelief('n1', 1, 2)] }).lines,
+      buildLayout({ reigns: [createPeriod('n1', 1, 2)], selfBeliefs: [createBelief('n1', 1, 2)] })
+        .lines,
     ).toEqual([]);
   });
 
-  it("draws a line where the belief extends beyond the leadership period", () => {
-    const { lines } = buildLayout({ reigns: [createPeriod('n1', 1, 2)], selfBeliefs: [createBelief('n1', 0.9, 3)] });
+  it('draws a line where the belief extends beyond the leadership period', () => {
+    const { lines } = buildLayout({
+      reigns: [createPeriod('n1', 1, 2)],
+      selfBeliefs: [createBelief('n1', 0.9, 3)],
+    });
     expect(lines.map(({ x, width, down }) => [x, width, down])).toEqual([
       [90, 10, false],
       [200, 100, false],
     ]);
   });
 
-  it("hatches the line from a crash until the restart", () => {
+  it('hatches the line from a crash until the restart', () => {
     const facts: Fact[] = [
       { event: 5, us: 3 * SECOND_US, fact: 'crashed', node: 'n1' },
       { event: 9, us: 3.5 * SECOND_US, fact: 'up', node: 'n1' },
@@ -224,7 +258,7 @@ describe("self-declared leaders", () => {
     ]);
   });
 
-  it("does not hatch the line if the node restarts at the time of the crash", () => {
+  it('does not hatch the line if the node restarts at the time of the crash', () => {
     const facts: Fact[] = [
       { event: 5, us: 3 * SECOND_US, fact: 'crashed', node: 'n1' },
       { event: 6, us: 3 * SECOND_US, fact: 'up', node: 'n1' },
@@ -234,9 +268,13 @@ describe("self-declared leaders", () => {
   });
 });
 
-describe("key event markers", () => {
+describe('key event markers', () => {
   const x = (us: number): number => us;
-  const createMarker = (kind: KeyEventMarker['kind'], us: number, always = true): KeyEventMarker => ({
+  const createMarker = (
+    kind: KeyEventMarker['kind'],
+    us: number,
+    always = true,
+  ): KeyEventMarker => ({
     kind,
     us,
     event: us,
@@ -244,11 +282,15 @@ describe("key event markers", () => {
     phrase: { key: kind },
   });
 
-  const getIconCounts = (mark: KeyEventMarkerGroup | undefined): readonly (readonly [string, number])[] | undefined =>
+  const getIconCounts = (
+    mark: KeyEventMarkerGroup | undefined,
+  ): readonly (readonly [string, number])[] | undefined =>
     mark?.signs.map(({ kind, count }) => [kind, count]);
 
-  it("merge within 12 px, with a count for one kind and a generic icon for mixed kinds", () => {
-    const at = (...kinds: readonly KeyEventMarker['kind'][]): readonly (readonly [string, number])[] => {
+  it('merge within 12 px, with a count for one kind and a generic icon for mixed kinds', () => {
+    const at = (
+      ...kinds: readonly KeyEventMarker['kind'][]
+    ): readonly (readonly [string, number])[] => {
       const [mark, ...others] = groupNearbyMarkers(
         kinds.map((kind, index) => createMarker(kind, 100 + 2 * index)),
         x,
@@ -268,7 +310,12 @@ describe("key event markers", () => {
 
   it('never hide a fault, an election, a leader or a violation', () => {
     const [mark] = groupNearbyMarkers(
-      [createMarker('leader', 50), createMarker('election', 52), createMarker('fault', 53), createMarker('violation', 55)],
+      [
+        createMarker('leader', 50),
+        createMarker('election', 52),
+        createMarker('fault', 53),
+        createMarker('violation', 55),
+      ],
       x,
       400,
     );
@@ -280,7 +327,7 @@ describe("key event markers", () => {
     ]);
   });
 
-  it("do not overlap, including their icons and counts", () => {
+  it('do not overlap, including their icons and counts', () => {
     const kinds = ['crash', 'election', 'leader', 'tear', 'mend', 'violation'] as const;
     for (let step = 1; step < 40; step++) {
       const crowd = kinds.flatMap((kind, k) => [
@@ -304,20 +351,35 @@ describe("key event markers", () => {
     }
   });
 
-  it("omit the icons of election attempts next to a more important event", () => {
-    const [mark] = groupNearbyMarkers([createMarker('election', 50, false), createMarker('leader', 55)], x, 400);
+  it('omit the icons of election attempts next to a more important event', () => {
+    const [mark] = groupNearbyMarkers(
+      [createMarker('election', 50, false), createMarker('leader', 55)],
+      x,
+      400,
+    );
     expect(getIconCounts(mark)).toEqual([['leader', 1]]);
-    const [won] = groupNearbyMarkers([createMarker('fault', 48), createMarker('election', 50, false)], x, 400);
+    const [won] = groupNearbyMarkers(
+      [createMarker('fault', 48), createMarker('election', 50, false)],
+      x,
+      400,
+    );
     expect(getIconCounts(won)).toEqual([['fault', 1]]);
   });
 
-  it("are not clipped at either end of the bar", () => {
-    const marks = groupNearbyMarkers([createMarker('fault', 0), createMarker('fault', 400)], x, 400);
-    expect(marks.map((mark) => mark.x)).toEqual([MARKER_MERGE_DISTANCE_PX / 2, 400 - MARKER_MERGE_DISTANCE_PX / 2]);
+  it('are not clipped at either end of the bar', () => {
+    const marks = groupNearbyMarkers(
+      [createMarker('fault', 0), createMarker('fault', 400)],
+      x,
+      400,
+    );
+    expect(marks.map((mark) => mark.x)).toEqual([
+      MARKER_MERGE_DISTANCE_PX / 2,
+      400 - MARKER_MERGE_DISTANCE_PX / 2,
+    ]);
   });
 });
 
-it("scrubs more finely as the pointer moves above the bar", () => {
+it('scrubs more finely as the pointer moves above the bar', () => {
   expect(getScrubSensitivity(0)).toBe(1);
   expect(getScrubSensitivity(24)).toBe(1);
   expect(getScrubSensitivity(56)).toBe(0.5);
@@ -340,7 +402,11 @@ it("shows leaderless gaps that add up to the summary's leaderless time", () => {
   };
   const session = runToEnd(scenario, raft, () => []);
   const { reigns, frontier } = session;
-  const { gaps } = buildLayout({ reigns, frontierUs: frontier.us, spanUs: getLeaderBarSpanUs(frontier.us) });
+  const { gaps } = buildLayout({
+    reigns,
+    frontierUs: frontier.us,
+    spanUs: getLeaderBarSpanUs(frontier.us),
+  });
   expect(gaps.at(-1)?.toUs).toBeNull();
   const shownUs = gaps.reduce(
     (sum, { fromUs, toUs }) => sum + (toUs ?? getRunMetricsEndUs(session)) - fromUs,

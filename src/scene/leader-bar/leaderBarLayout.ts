@@ -6,9 +6,23 @@ import { ticks } from 'd3';
 import type { Micros } from '../../engine/protocol';
 import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../narration/keyEvent';
 import type { EventSymbol } from '../../narration/keyEvent';
-import { buildLeadershipBands, findLeaderChurnRegions, splitIntoLeadershipIntervals, buildLeaderlessGaps, isInsideChurnRegion, buildLeaderOverlaps } from './leadershipBands';
+import {
+  buildLeadershipBands,
+  findLeaderChurnRegions,
+  splitIntoLeadershipIntervals,
+  buildLeaderlessGaps,
+  isInsideChurnRegion,
+  buildLeaderOverlaps,
+} from './leadershipBands';
 import { buildSelfDeclaredLeaderLines } from './selfDeclaredLeaders';
-import type { KeyEventMarkerGroup, MarkerGroupIcon, KeyEventMarker, TimeToPixelScale, LeaderBarInput, LeaderBarLayout } from './leaderBarTypes';
+import type {
+  KeyEventMarkerGroup,
+  MarkerGroupIcon,
+  KeyEventMarker,
+  TimeToPixelScale,
+  LeaderBarInput,
+  LeaderBarLayout,
+} from './leaderBarTypes';
 
 /** The leader bar's initial time span, which doubles whenever the run reaches its end. */
 export const INITIAL_LEADER_BAR_SPAN_US = 2_000_000;
@@ -39,7 +53,9 @@ export function buildLeaderBarLayout(input: LeaderBarInput): LeaderBarLayout {
     shared: buildLeaderOverlaps(pieces, input, x),
     gaps: buildLeaderlessGaps(pieces, input, x),
     crowds,
-    lines: buildSelfDeclaredLeaderLines(input, x).filter((line) => !isInsideChurnRegion(crowds, line.x, line.x + line.width)),
+    lines: buildSelfDeclaredLeaderLines(input, x).filter(
+      (line) => !isInsideChurnRegion(crowds, line.x, line.x + line.width),
+    ),
     marks: groupNearbyMarkers(input.moments, x, widthPx),
     ticks: getAxisTicks(spanUs, Math.max(2, Math.floor(widthPx / 120)))
       .filter((us) => us < spanUs * 0.98)
@@ -69,7 +85,9 @@ const getProminentMarkers = (members: readonly KeyEventMarker[]): readonly KeyEv
  */
 function buildGroupIcons(members: readonly KeyEventMarker[]): readonly MarkerGroupIcon[] {
   const prominent = getProminentMarkers(members);
-  const kinds = EVENT_SYMBOLS_BY_SEVERITY.filter((kind) => prominent.some((one) => one.kind === kind));
+  const kinds = EVENT_SYMBOLS_BY_SEVERITY.filter((kind) =>
+    prominent.some((one) => one.kind === kind),
+  );
   const isSevere = (kind: EventSymbol): boolean => EVENT_SYMBOL_STYLES[kind].isCritical === true;
   const others = kinds.filter((kind) => !isSevere(kind));
   const count = (kind: EventSymbol): number => prominent.filter((one) => one.kind === kind).length;
@@ -92,14 +110,20 @@ function buildGroupIcons(members: readonly KeyEventMarker[]): readonly MarkerGro
 /** Returns the width of a group's icons and counts, in px. */
 function getGroupWidth(signs: readonly MarkerGroupIcon[]): number {
   const last = signs.at(-1);
-  return MARKER_MERGE_DISTANCE_PX + (last === undefined ? 0 : last.dx + (last.counted ? COUNT_PX : 0));
+  return (
+    MARKER_MERGE_DISTANCE_PX + (last === undefined ? 0 : last.dx + (last.counted ? COUNT_PX : 0))
+  );
 }
 
 /**
  * Merges each marker into the previous group if it falls within that group's width (at least 12
  * px). Severe kinds keep their own icon.
  */
-export function groupNearbyMarkers(moments: readonly KeyEventMarker[], x: TimeToPixelScale, widthPx: number): KeyEventMarkerGroup[] {
+export function groupNearbyMarkers(
+  moments: readonly KeyEventMarker[],
+  x: TimeToPixelScale,
+  widthPx: number,
+): KeyEventMarkerGroup[] {
   // Clamps the position so that the marker is not clipped at either end of the bar.
   const getMarkerX = ({ us }: KeyEventMarker): number =>
     Math.min(widthPx - MARKER_MERGE_DISTANCE_PX / 2, Math.max(MARKER_MERGE_DISTANCE_PX / 2, x(us)));
@@ -112,14 +136,18 @@ export function groupNearbyMarkers(moments: readonly KeyEventMarker[], x: TimeTo
   for (const marker of [...moments].sort((a, b) => a.us - b.us || a.event - b.event)) {
     const group = groups.at(-1);
     const isNear =
-      group !== undefined && getMarkerX(marker) - getGroupX(group) < getGroupWidth(buildGroupIcons(group));
+      group !== undefined &&
+      getMarkerX(marker) - getGroupX(group) < getGroupWidth(buildGroupIcons(group));
     if (isNear) group.push(marker);
     else groups.push([marker]);
   }
   return groups.map((members) => {
     const signs = buildGroupIcons(members);
     // Keeps all of the group's icons inside the right end of the bar.
-    const end = Math.max(MARKER_MERGE_DISTANCE_PX / 2, widthPx - getGroupWidth(signs) + MARKER_MERGE_DISTANCE_PX / 2);
+    const end = Math.max(
+      MARKER_MERGE_DISTANCE_PX / 2,
+      widthPx - getGroupWidth(signs) + MARKER_MERGE_DISTANCE_PX / 2,
+    );
     return { x: Math.min(getGroupX(members), end), signs, moments: members };
   });
 }

@@ -5,7 +5,14 @@
  */
 import type { Micros } from '../../engine/protocol';
 import type { LeadershipPeriod } from '../../session/types';
-import type { LeadershipBand, LeaderChurnRegion, LeaderlessGap, TimeToPixelScale, LeaderOverlap, LeaderBarInput } from './leaderBarTypes';
+import type {
+  LeadershipBand,
+  LeaderChurnRegion,
+  LeaderlessGap,
+  TimeToPixelScale,
+  LeaderOverlap,
+  LeaderBarInput,
+} from './leaderBarTypes';
 
 /**
  * Minimum width of a leadership band. A cell of this width in which three or more periods start
@@ -36,7 +43,10 @@ export interface LeadershipInterval {
 }
 
 /** Splits the run at every start and end of a leadership period, in a single sweep. */
-export function splitIntoLeadershipIntervals(reigns: readonly LeadershipPeriod[], spanUs: Micros): LeadershipInterval[] {
+export function splitIntoLeadershipIntervals(
+  reigns: readonly LeadershipPeriod[],
+  spanUs: Micros,
+): LeadershipInterval[] {
   const ends = reigns.flatMap(({ fromUs, toUs }) => [fromUs, toUs ?? spanUs]);
   const cuts = [...new Set([0, ...ends, spanUs])]
     .filter((us) => us <= spanUs)
@@ -58,7 +68,10 @@ export function splitIntoLeadershipIntervals(reigns: readonly LeadershipPeriod[]
 /**
  * Finds the regions where at least three leadership periods start within the minimum band width.
  */
-export function findLeaderChurnRegions(reigns: readonly LeadershipPeriod[], { spanUs, widthPx }: LeaderBarInput): LeaderChurnRegion[] {
+export function findLeaderChurnRegions(
+  reigns: readonly LeadershipPeriod[],
+  { spanUs, widthPx }: LeaderBarInput,
+): LeaderChurnRegion[] {
   const counts = new Map<number, number>();
   for (const { fromUs } of reigns) {
     if (fromUs > spanUs) continue;
@@ -66,7 +79,9 @@ export function findLeaderChurnRegions(reigns: readonly LeadershipPeriod[], { sp
     counts.set(cell, (counts.get(cell) ?? 0) + 1);
   }
   const regions: { x: number; width: number; count: number }[] = [];
-  const crowded = [...counts].filter(([, count]) => count >= MIN_PERIODS_FOR_CHURN).sort(([a], [b]) => a - b);
+  const crowded = [...counts]
+    .filter(([, count]) => count >= MIN_PERIODS_FOR_CHURN)
+    .sort(([a], [b]) => a - b);
   for (const [cell, count] of crowded) {
     const x = cell * MIN_LEADERSHIP_BAND_PX;
     const last = regions[regions.length - 1];
@@ -81,7 +96,11 @@ export function findLeaderChurnRegions(reigns: readonly LeadershipPeriod[], { sp
 /**
  * True if the range lies entirely within a churn region. The regions must be sorted and disjoint.
  */
-export function isInsideChurnRegion(regions: readonly LeaderChurnRegion[], x: number, endX: number): boolean {
+export function isInsideChurnRegion(
+  regions: readonly LeaderChurnRegion[],
+  x: number,
+  endX: number,
+): boolean {
   let low = 0;
   let high = regions.length;
   while (low < high) {
@@ -97,8 +116,13 @@ export function isInsideChurnRegion(regions: readonly LeaderChurnRegion[], x: nu
 /**
  * Builds the leadership bands, merging adjacent intervals of one period that are in the same row.
  */
-export function buildLeadershipBands(intervals: readonly LeadershipInterval[], input: LeaderBarInput, x: TimeToPixelScale): LeadershipBand[] {
-  const bands: (LeadershipBand & { readonly reign: LeadershipPeriod; readonly endUs: Micros })[] = [];
+export function buildLeadershipBands(
+  intervals: readonly LeadershipInterval[],
+  input: LeaderBarInput,
+  x: TimeToPixelScale,
+): LeadershipBand[] {
+  const bands: (LeadershipBand & { readonly reign: LeadershipPeriod; readonly endUs: Micros })[] =
+    [];
   /** Index of the most recent band of each leadership period. */
   const lastBandIndexes = new Map<LeadershipPeriod, number>();
   const indices = new Map(input.nodes.map((id, index) => [id, index]));
@@ -141,7 +165,11 @@ export function buildLeadershipBands(intervals: readonly LeadershipInterval[], i
     const named = best?.x === band.x && band.rows === 1;
     const known = Math.min(band.x + band.width, x(input.frontierUs)) - band.x;
     const freePx = known - estimateLabelWidth(band.node);
-    return { ...band, label: named && freePx >= 0 ? band.node : null, said: freePx >= LEADS_LABEL_PX };
+    return {
+      ...band,
+      label: named && freePx >= 0 ? band.node : null,
+      said: freePx >= LEADS_LABEL_PX,
+    };
   });
 }
 
@@ -159,7 +187,8 @@ export function buildLeaderOverlaps(
       const outdated = canBothLead?.(reigns) === false;
       const inOrder = outdated ? reigns.toSorted((a, b) => a.attempt - b.attempt) : reigns;
       const nodes = inOrder.map(({ leader }) => leader);
-      const freePx = x(Math.min(toUs, frontierUs)) - x(fromUs) - estimateLabelWidth(nodes.join(', '));
+      const freePx =
+        x(Math.min(toUs, frontierUs)) - x(fromUs) - estimateLabelWidth(nodes.join(', '));
       if (freePx < 0) return [];
       const ends = toUs < spanUs ? toUs : null;
       const said = freePx >= (outdated ? STALE_LEADER_LABEL_PX : SPLIT_BRAIN_LABEL_PX);

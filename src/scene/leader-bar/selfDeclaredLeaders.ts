@@ -4,13 +4,21 @@
  */
 import type { Fact, NodeId, Micros } from '../../engine/protocol';
 import type { LeadershipPeriod } from '../../session/types';
-import type { LeadershipBand, SelfDeclaredLeaderLine, TimeToPixelScale, LeaderBarInput } from './leaderBarTypes';
+import type {
+  LeadershipBand,
+  SelfDeclaredLeaderLine,
+  TimeToPixelScale,
+  LeaderBarInput,
+} from './leaderBarTypes';
 
 /**
  * Returns the times when a node believed it led, minus its actual leadership periods. If the node
  * crashed with that belief, a hatched line continues until its restart.
  */
-export function buildSelfDeclaredLeaderLines(input: LeaderBarInput, x: TimeToPixelScale): SelfDeclaredLeaderLine[] {
+export function buildSelfDeclaredLeaderLines(
+  input: LeaderBarInput,
+  x: TimeToPixelScale,
+): SelfDeclaredLeaderLine[] {
   const { reigns, selfBeliefs, facts, spanUs, nodes } = input;
   const known = new Set(nodes);
   const rowOf = new Map<NodeId, number>();
@@ -45,7 +53,9 @@ export function buildSelfDeclaredLeaderLines(input: LeaderBarInput, x: TimeToPix
  * Groups leadership periods by node. One node's periods never overlap, so each list is sorted by
  * both start and end.
  */
-function groupByLeader(reigns: readonly LeadershipPeriod[]): ReadonlyMap<NodeId, readonly LeadershipPeriod[]> {
+function groupByLeader(
+  reigns: readonly LeadershipPeriod[],
+): ReadonlyMap<NodeId, readonly LeadershipPeriod[]> {
   const byNode = new Map<NodeId, LeadershipPeriod[]>();
   for (const period of reigns) {
     const own = byNode.get(period.leader);
@@ -56,7 +66,11 @@ function groupByLeader(reigns: readonly LeadershipPeriod[]): ReadonlyMap<NodeId,
 }
 
 /** Returns the index of the first leadership period that ends after `us`. */
-function findFirstEndingAfter(reigns: readonly LeadershipPeriod[], us: Micros, spanUs: Micros): number {
+function findFirstEndingAfter(
+  reigns: readonly LeadershipPeriod[],
+  us: Micros,
+  spanUs: Micros,
+): number {
   let low = 0;
   let high = reigns.length;
   while (low < high) {

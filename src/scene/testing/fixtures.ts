@@ -11,7 +11,10 @@ import type { SceneViewOptions } from '../types';
 /** Creates a session without property checkers. Defaults to Raft with five nodes. */
 export async function createTestSession(scenario: Partial<Scenario> = {}): Promise<Session> {
   const fullScenario: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', ...scenario };
-  const algorithm = await loadAlgorithmWithWorkload(fullScenario.algorithm, fullScenario.workload?.kind);
+  const algorithm = await loadAlgorithmWithWorkload(
+    fullScenario.algorithm,
+    fullScenario.workload?.kind,
+  );
   if (algorithm === null) throw new Error(`no algorithm ${fullScenario.algorithm}`);
   return createSession(fullScenario, algorithm, undefined, () => []);
 }

@@ -12,7 +12,8 @@ export function findLayoutProblems(scene: Scene, width: number): readonly string
   const problems: string[] = [];
   const textBoxes = boxes.filter((box) => box.what !== 'node' && box.what !== 'pill');
   for (const box of textBoxes) {
-    if (!isBoxWithinBounds(box, width, scene.height)) problems.push(`${box.what} of ${box.of} is clipped`);
+    if (!isBoxWithinBounds(box, width, scene.height))
+      problems.push(`${box.what} of ${box.of} is clipped`);
     for (const node of scene.nodes) {
       if (distanceToBox(node, box) < node.radius)
         problems.push(`${box.what} of ${box.of} on ${node.id}`);
@@ -28,10 +29,12 @@ export function findLayoutProblems(scene: Scene, width: number): readonly string
     }
   }
   for (const box of boxes) {
-    if (box.what !== 'node' && box.fontPx < 13) problems.push(`${box.what} of ${box.of} is too small`);
+    if (box.what !== 'node' && box.fontPx < 13)
+      problems.push(`${box.what} of ${box.of} is too small`);
     const form = scene.nodes.find((node) => node.id === box.of)?.label?.form;
     const minFontPx = form === 'small' ? 13 : 18;
-    if (box.what === 'name' && box.fontPx < minFontPx) problems.push(`the name of ${box.of} is too small`);
+    if (box.what === 'name' && box.fontPx < minFontPx)
+      problems.push(`the name of ${box.of} is too small`);
   }
   for (const hit of hits) if (hit.diameter < 24) problems.push(`${hit.node} is hard to hit`);
   return problems;

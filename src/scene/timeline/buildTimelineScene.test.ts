@@ -8,7 +8,12 @@ import type { Session } from '../../session/types';
 import { estimateTextWidth } from '../fontMetrics';
 import { MessageHistogram } from './messageHistogram';
 import { CausalCone } from './causalCone';
-import { hitTestTimeline, MOUSE_HIT_TOLERANCE, findNearestEventOnLane, findAdjacentEventOnLane } from './timelineHitTest';
+import {
+  hitTestTimeline,
+  MOUSE_HIT_TOLERANCE,
+  findNearestEventOnLane,
+  findAdjacentEventOnLane,
+} from './timelineHitTest';
 import { TimelineMessageIndex } from './messageIndex';
 import { MessageKindRegistry } from './messageKinds';
 import type { TimelineSources } from './buildTimelineScene';
@@ -30,7 +35,11 @@ function createSources(run: Session, event: number | null = null): TimelineSourc
   return { run, index, kinds, spans, bins: new MessageHistogram(index), cone };
 }
 
-function createView(fromUs: number, spanUs: number, more: Partial<TimelineView> = {}): TimelineView {
+function createView(
+  fromUs: number,
+  spanUs: number,
+  more: Partial<TimelineView> = {},
+): TimelineView {
   return {
     window: { fromUs, spanUs },
     width: 1200,
@@ -79,8 +88,8 @@ async function createRunWithEveryFate(): Promise<Session> {
   return session;
 }
 
-describe("message lines", () => {
-  it("run from send to end, with the icon for their outcome", async () => {
+describe('message lines', () => {
+  it('run from send to end, with the icon for their outcome', async () => {
     const run = await createRunWithEveryFate();
     const sources = createSources(run);
     const seen = new Set<string>();
@@ -106,7 +115,7 @@ describe("message lines", () => {
     for (const fate of Object.keys(LINE_ENDS_BY_FATE)) expect(seen, fate).toContain(fate);
   });
 
-  it("include every message in the window", async () => {
+  it('include every message in the window', async () => {
     const run = await createRunWithEveryFate();
     const sources = createSources(run);
     const scene = buildTimelineScene(sources, createView(900_000, 500_000));
@@ -118,7 +127,7 @@ describe("message lines", () => {
     expect(scene.lines.map(({ sent }) => sent)).toEqual(expected);
   });
 
-  it("never extend beyond the simulated time", async () => {
+  it('never extend beyond the simulated time', async () => {
     const run = await createTestSession({ seed: '5' });
     run.seekUs(400_000);
     while (run.flights().length < 2) run.stepForward();
@@ -130,7 +139,7 @@ describe("message lines", () => {
     for (const { x } of scene.dots) expect(x).toBeLessThan(edge);
   });
 
-  it("are not drawn for hidden message kinds", async () => {
+  it('are not drawn for hidden message kinds', async () => {
     const run = await createTestSession({ seed: '5' });
     run.seekUs(600_000);
     const sources = createSources(run);
@@ -142,7 +151,7 @@ describe("message lines", () => {
     expect(after).toEqual(before.filter(({ kind }) => kind?.key !== key));
   });
 
-  it("become histograms when there are too many, while key event markers remain", async () => {
+  it('become histograms when there are too many, while key event markers remain', async () => {
     const busy: Partial<Scenario> = {
       nodes: 9,
       params: { heartbeatMs: 5, electionTimeoutMs: [150, 300] },
@@ -165,8 +174,8 @@ describe("message lines", () => {
   });
 });
 
-describe("timeline labels", () => {
-  it("never overlap", async () => {
+describe('timeline labels', () => {
+  it('never overlap', async () => {
     const run = await createRunWithEveryFate();
     const sources = createSources(run);
     let seen = 0;
@@ -200,8 +209,8 @@ describe("timeline labels", () => {
   });
 });
 
-describe("highlighting", () => {
-  it("highlights the causal cone and dims everything else", async () => {
+describe('highlighting', () => {
+  it('highlights the causal cone and dims everything else', async () => {
     const run = await createRunWithEveryFate();
     const plain = createSources(run);
     const event = run.trace.countAt(1_250_000);
@@ -219,8 +228,8 @@ describe("highlighting", () => {
   });
 });
 
-describe("hit testing and navigation", () => {
-  it("finds every event dot, and message lines between the lanes", async () => {
+describe('hit testing and navigation', () => {
+  it('finds every event dot, and message lines between the lanes', async () => {
     const run = await createRunWithEveryFate();
     const sources = createSources(run);
     const scene = buildTimelineScene(sources, createView(940_000, 80_000));
@@ -233,7 +242,13 @@ describe("hit testing and navigation", () => {
     }
     let found = 0;
     for (const { sent, x1, y1, x2, y2 } of scene.lines) {
-      const hit = hitTestTimeline(scene, sources, (x1 + x2) / 2, (y1 + y2) / 2, MOUSE_HIT_TOLERANCE);
+      const hit = hitTestTimeline(
+        scene,
+        sources,
+        (x1 + x2) / 2,
+        (y1 + y2) / 2,
+        MOUSE_HIT_TOLERANCE,
+      );
       if (hit?.on === 'message' && hit.sent === sent) found++;
     }
     expect(found).toBeGreaterThan(5);
@@ -261,7 +276,9 @@ describe("hit testing and navigation", () => {
         expect(own || sources.index.targetsOf(event).includes(lane)).toBe(true);
       }
       const near = findNearestEventOnLane(sources, 1_000_000, lane);
-      const minDistance = Math.min(...forward.map((one) => Math.abs(trace.timeUs(one) - 1_000_000)));
+      const minDistance = Math.min(
+        ...forward.map((one) => Math.abs(trace.timeUs(one) - 1_000_000)),
+      );
       expect(Math.abs(trace.timeUs(near ?? -1) - 1_000_000)).toBe(minDistance);
     }
   });

@@ -4,7 +4,11 @@
  */
 import { ticks } from 'd3';
 import type { RunView } from '../../session/types';
-import { KEY_EVENT_KINDS, EVENT_SYMBOL_STYLES, isSymbolAlwaysShown } from '../../narration/keyEvent';
+import {
+  KEY_EVENT_KINDS,
+  EVENT_SYMBOL_STYLES,
+  isSymbolAlwaysShown,
+} from '../../narration/keyEvent';
 import { getKeyEvents } from '../../narration/keyEventList';
 import type { MessageHistogram } from './messageHistogram';
 import { getHistogramBinLevel, BINS_PER_TILE } from './messageHistogram';
@@ -63,7 +67,10 @@ export interface TimelineSources {
   readonly cone: CausalCone | null;
 }
 
-export function computePlotArea({ width, height, window }: TimelineView, lanes: number): TimelinePlotArea {
+export function computePlotArea(
+  { width, height, window }: TimelineView,
+  lanes: number,
+): TimelinePlotArea {
   const bottom = Math.max(TOP_PX + 20, height - BOTTOM_PX);
   const left = width < NARROW_PX ? LEFT_NARROW_PX : LEFT_PX;
   const right = Math.max(left + 20, width - RIGHT_PX);
@@ -98,7 +105,9 @@ export function buildTimelineScene(sources: TimelineSources, view: TimelineView)
   const lines = isDense ? [] : buildLines(sources, plot, shown, view);
   const spans = buildStatusSpans(sources, plot);
   const dots = isDense ? [] : buildEventDots(sources, plot);
-  const { words: messageLabels, room } = placeMessageLabels(lines, plot, view, (sent) => kinds.label(sent));
+  const { words: messageLabels, room } = placeMessageLabels(lines, plot, view, (sent) =>
+    kinds.label(sent),
+  );
   const words = [...messageLabels, ...placeAttemptLabels(sources.spans, run, plot, view, room)];
   const unknown: number[] = [];
   for (const sent of shown ?? []) if (kinds.getKindId(sent) === 0) unknown.push(sent);
@@ -116,7 +125,10 @@ export function buildTimelineScene(sources: TimelineSources, view: TimelineView)
     ticks: buildAxisTicks(plot, view),
     playheadX: timeToX(plot, run.playhead.us),
     loop: buildLoopMarks(plot, view),
-    knownX: timeToX(plot, Math.min(run.frontier.us, index.events < run.trace.length ? 0 : Infinity)),
+    knownX: timeToX(
+      plot,
+      Math.min(run.frontier.us, index.events < run.trace.length ? 0 : Infinity),
+    ),
     dims: cone !== null,
     us: run.playhead.us,
     cursor: getCursorPosition(run, plot, view),
@@ -125,7 +137,10 @@ export function buildTimelineScene(sources: TimelineSources, view: TimelineView)
 }
 
 /** Returns the messages to draw as lines, in send order, or null if there are too many. */
-function getVisibleMessages({ index, kinds }: TimelineSources, plot: TimelinePlotArea): readonly number[] | null {
+function getVisibleMessages(
+  { index, kinds }: TimelineSources,
+  plot: TimelinePlotArea,
+): readonly number[] | null {
   const { fromUs, spanUs } = plot.window;
   const count = index.countSendsUntil(fromUs + spanUs) - index.countSendsUntil(fromUs - 1);
   if (count > MAX_MESSAGES_TO_FILTER) return null;
@@ -167,7 +182,10 @@ const DOT_KIND_BY_EVENT: { readonly [kind: string]: EventDotKind } = {
   act: 'asked',
 };
 
-function buildEventDots({ run, cone, index, kinds }: TimelineSources, plot: TimelinePlotArea): readonly TimelineEventDot[] {
+function buildEventDots(
+  { run, cone, index, kinds }: TimelineSources,
+  plot: TimelinePlotArea,
+): readonly TimelineEventDot[] {
   const { trace } = run;
   const first = trace.countAt(plot.window.fromUs - 1);
   const last = Math.min(index.events, trace.countAt(plot.window.fromUs + plot.window.spanUs));
@@ -188,7 +206,10 @@ function buildEventDots({ run, cone, index, kinds }: TimelineSources, plot: Time
   return dots;
 }
 
-function buildStatusSpans({ run, spans }: TimelineSources, plot: TimelinePlotArea): readonly NodeStatusSpanMark[] {
+function buildStatusSpans(
+  { run, spans }: TimelineSources,
+  plot: TimelinePlotArea,
+): readonly NodeStatusSpanMark[] {
   const { fromUs, spanUs } = plot.window;
   const marks: NodeStatusSpanMark[] = [];
   run.world.ids.forEach((id, lane) => {
@@ -213,7 +234,10 @@ function buildStatusSpans({ run, spans }: TimelineSources, plot: TimelinePlotAre
  * Builds the key event markers. Faults, elections and violations always get one. Minor events are
  * skipped if they are too close to the previous marker.
  */
-function buildKeyEventMarks({ run, cone, index }: TimelineSources, plot: TimelinePlotArea): readonly TimelineKeyEventMark[] {
+function buildKeyEventMarks(
+  { run, cone, index }: TimelineSources,
+  plot: TimelinePlotArea,
+): readonly TimelineKeyEventMark[] {
   const found: TimelineKeyEventMark[] = [];
   let lastX = -Infinity;
   let freeFrom = -Infinity;
@@ -287,10 +311,15 @@ function buildAxisTicks(plot: TimelinePlotArea, view: TimelineView): TimelineSce
 }
 
 /** Returns the ends of the playback loop that lie within the window. */
-function buildLoopMarks(plot: TimelinePlotArea, { loop }: TimelineView): readonly PlaybackLoopMark[] {
+function buildLoopMarks(
+  plot: TimelinePlotArea,
+  { loop }: TimelineView,
+): readonly PlaybackLoopMark[] {
   const { fromUs, spanUs } = plot.window;
   const mark = (name: 'A' | 'B', us: number | null, inward: 1 | -1): readonly PlaybackLoopMark[] =>
-    us === null || us < fromUs || us > fromUs + spanUs ? [] : [{ name, x: timeToX(plot, us), inward }];
+    us === null || us < fromUs || us > fromUs + spanUs
+      ? []
+      : [{ name, x: timeToX(plot, us), inward }];
   return [...mark('A', loop.fromUs, 1), ...mark('B', loop.toUs, -1)];
 }
 

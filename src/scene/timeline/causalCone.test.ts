@@ -15,7 +15,10 @@ interface VectorClock {
 }
 
 /** Computes the vector clock of every step, merging clocks along messages (Mattern 1989). */
-function computeVectorClocks(session: Session, index: TimelineMessageIndex): Map<number, VectorClock> {
+function computeVectorClocks(
+  session: Session,
+  index: TimelineMessageIndex,
+): Map<number, VectorClock> {
   const { trace, world } = session;
   const last = world.ids.map((): VectorClock => ({
     steps: world.ids.map(() => -1),
@@ -58,8 +61,8 @@ const RUNS = [
   { algorithm: 'bully', seed: '4', nodes: 6 },
 ];
 
-describe.each(RUNS)("causal cone in a $algorithm run with seed $seed", (run) => {
-  it("matches vector clocks", async () => {
+describe.each(RUNS)('causal cone in a $algorithm run with seed $seed', (run) => {
+  it('matches vector clocks', async () => {
     const session = await createTestSession({ ...CRASH_AND_PARTITION_SCENARIO, ...run });
     session.seekUs(3_500_000);
     const index = new TimelineMessageIndex(session, session.revision);
@@ -92,7 +95,7 @@ describe.each(RUNS)("causal cone in a $algorithm run with seed $seed", (run) => 
     expect(relatedCount).toBeGreaterThan(300);
   });
 
-  it("gives a command no past, and the future of the nodes it affected", async () => {
+  it('gives a command no past, and the future of the nodes it affected', async () => {
     const session = await createTestSession({ ...CRASH_AND_PARTITION_SCENARIO, ...run });
     session.seekUs(3_500_000);
     const index = new TimelineMessageIndex(session, session.revision);
@@ -113,7 +116,7 @@ describe.each(RUNS)("causal cone in a $algorithm run with seed $seed", (run) => 
   });
 });
 
-describe("messages in the causal cone", () => {
+describe('messages in the causal cone', () => {
   it("includes a lost message in its sender's future but propagates nothing through it", async () => {
     const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     session.seekUs(3_500_000);
@@ -139,7 +142,7 @@ describe("messages in the causal cone", () => {
     expect(lost).toBeGreaterThan(5);
   });
 
-  it("gives the same result when extended incrementally", async () => {
+  it('gives the same result when extended incrementally', async () => {
     const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     session.seekUs(2_500_000);
     const index = new TimelineMessageIndex(session, session.revision);

@@ -38,7 +38,11 @@ export function placeLaneNames(
     const { look } = spans.at(id, us);
     return look === 'leads' ? 2 : look === 'plain' ? 0 : 1;
   };
-  const all = run.world.ids.map((id, lane) => ({ id, y: rows[lane] as number, rank: getPriority(id) }));
+  const all = run.world.ids.map((id, lane) => ({
+    id,
+    y: rows[lane] as number,
+    rank: getPriority(id),
+  }));
   const taken: number[] = [];
   const names: TimelineLabel[] = [];
   const x = plot.left - 12;
@@ -67,7 +71,12 @@ export function placeLaneNames(
  * Returns the label for a node's attempt at the start of the window, or null if it does not fit
  * under the name.
  */
-function formatInitialAttempt(spans: NodeStatusHistory, id: string, plot: TimelinePlotArea, view: TimelineView): string | null {
+function formatInitialAttempt(
+  spans: NodeStatusHistory,
+  id: string,
+  plot: TimelinePlotArea,
+  view: TimelineView,
+): string | null {
   if (plot.rowPx < TWO_LINE_HEIGHT_PX) return null;
   const { fromUs } = plot.window;
   const attempt = spans.getAttempts(id, fromUs, fromUs).at(-1)?.attempt;
@@ -94,7 +103,9 @@ export function placeAttemptLabels(
   const words: TimelineLabel[] = [];
   run.world.ids.forEach((id, lane) => {
     const middle = plot.top + (lane + 0.5) * plot.rowPx;
-    const attempts = spans.getAttempts(id, fromUs, fromUs + spanUs).filter(({ us }) => us >= fromUs);
+    const attempts = spans
+      .getAttempts(id, fromUs, fromUs + spanUs)
+      .filter(({ us }) => us >= fromUs);
     // The latest attempt is the most informative, so it is placed first.
     for (let at = attempts.length - 1; at >= 0; at--) {
       const { us, attempt } = attempts[at] as (typeof attempts)[number];
@@ -118,7 +129,13 @@ export function placeAttemptLabels(
  * Finds and reserves the first free position above the lane that no line crosses. Returns null if
  * there is none.
  */
-function findAttemptLabelX(from: number, end: number, y: number, text: string, obstacles: LabelObstacleMap): number | null {
+function findAttemptLabelX(
+  from: number,
+  end: number,
+  y: number,
+  text: string,
+  obstacles: LabelObstacleMap,
+): number | null {
   const width = estimateTextWidth(text, TIMELINE_FONT_PX);
   for (let step = 0; step < ATTEMPT_LABEL_STEPS; step++) {
     const x = from + step * ATTEMPT_LABEL_STEP_PX;

@@ -7,8 +7,8 @@ import { MessageHistogram, getHistogramBinLevel, BINS_PER_TILE } from './message
 import { TimelineMessageIndex } from './messageIndex';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 
-describe("MessageHistogram", () => {
-  it("matches a naive count, including after the run grows", async () => {
+describe('MessageHistogram', () => {
+  it('matches a naive count, including after the run grows', async () => {
     const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     session.seekUs(700_000);
     const index = new TimelineMessageIndex(session, session.revision);
@@ -44,7 +44,11 @@ describe("MessageHistogram", () => {
               const lane = Math.floor(place / BINS_PER_TILE);
               const bin = at * BINS_PER_TILE + (place % BINS_PER_TILE);
               if (count !== (expected.get(`${lane} ${bin}`) ?? 0)) {
-                expect([lane, bin, count]).toEqual([lane, bin, expected.get(`${lane} ${bin}`) ?? 0]);
+                expect([lane, bin, count]).toEqual([
+                  lane,
+                  bin,
+                  expected.get(`${lane} ${bin}`) ?? 0,
+                ]);
               }
               counted += count;
             });
@@ -55,7 +59,7 @@ describe("MessageHistogram", () => {
     expect(counted).toBeGreaterThan(1000);
   });
 
-  it("uses the narrowest visible power-of-two bin width", () => {
+  it('uses the narrowest visible power-of-two bin width', () => {
     for (const spanUs of [10_000, 400_000, 3_600_000_000]) {
       const level = getHistogramBinLevel(spanUs, 1200, 2);
       const px = (2 ** level / spanUs) * 1200;

@@ -23,8 +23,8 @@ async function createEventfulSession() {
   return session;
 }
 
-describe("TimelineMessageIndex", () => {
-  it("agrees with the trace on every message, even when built incrementally", async () => {
+describe('TimelineMessageIndex', () => {
+  it('agrees with the trace on every message, even when built incrementally', async () => {
     const session = await createEventfulSession();
     const builtAtOnce = new TimelineMessageIndex(session, session.revision);
     expect(builtAtOnce.extend(Infinity)).toBe(true);
@@ -50,7 +50,7 @@ describe("TimelineMessageIndex", () => {
     }
   });
 
-  it("finds exactly the messages in flight during a window", async () => {
+  it('finds exactly the messages in flight during a window', async () => {
     const session = await createEventfulSession();
     const { trace } = session;
     const index = new TimelineMessageIndex(session, session.revision);
@@ -69,7 +69,7 @@ describe("TimelineMessageIndex", () => {
     }
   });
 
-  it("returns the nodes that a command affected", async () => {
+  it('returns the nodes that a command affected', async () => {
     const session = await createEventfulSession();
     const index = new TimelineMessageIndex(session, session.revision);
     index.extend(Infinity);

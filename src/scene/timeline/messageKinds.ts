@@ -63,7 +63,9 @@ export class MessageKindRegistry {
   label(sent: number): string {
     const kind = this.kind(sent);
     if (kind === null) return this.run.trace.sent(sent).type;
-    return formatMessageLabel(kind.face.carries === undefined ? kind : getSentMessageAppearance(this.run, sent));
+    return formatMessageLabel(
+      kind.face.carries === undefined ? kind : getSentMessageAppearance(this.run, sent),
+    );
   }
 
   /** Classifies a message by replaying the run to recover its payload. */

@@ -41,7 +41,13 @@ const HEARTBEAT = createKind('heartbeat', true);
 const laneY = (lane: number): number => PLOT.top + (lane + 0.5) * ROW;
 
 let sent = 0;
-function line(kind: TimelineMessageKind, from: number, x1: number, to: number, x2: number): TimelineMessageLine {
+function line(
+  kind: TimelineMessageKind,
+  from: number,
+  x1: number,
+  to: number,
+  x2: number,
+): TimelineMessageLine {
   return {
     sent: sent++,
     x1,
@@ -70,9 +76,13 @@ function createElectionLines(spread: number): readonly TimelineMessageLine[] {
   return [...asks, ...answers];
 }
 
-const getLabelBox = ({ text, x, y }: TimelineLabel) => createCenteredBox(x, y, estimateTextWidth(text, 13), LABEL_LINE_HEIGHT_PX - 1);
+const getLabelBox = ({ text, x, y }: TimelineLabel) =>
+  createCenteredBox(x, y, estimateTextWidth(text, 13), LABEL_LINE_HEIGHT_PX - 1);
 
-function expectNoOverlaps(words: readonly TimelineLabel[], lines: readonly TimelineMessageLine[]): void {
+function expectNoOverlaps(
+  words: readonly TimelineLabel[],
+  lines: readonly TimelineMessageLine[],
+): void {
   const boxes = words.map(getLabelBox);
   boxes.forEach((a, at) => {
     for (const b of boxes.slice(at + 1)) {
@@ -90,7 +100,7 @@ function expectNoOverlaps(words: readonly TimelineLabel[], lines: readonly Timel
   });
 }
 
-describe("timeline message labels", () => {
+describe('timeline message labels', () => {
   it('are not cut off by the edge of the plot', () => {
     const lines = createElectionLines(20);
     const dx = PLOT.left + 10 - Math.min(...lines.map(({ x1 }) => x1));
@@ -108,7 +118,7 @@ describe("timeline message labels", () => {
       expect(left < PLOT.left && right > PLOT.left).toBe(false);
   });
 
-  it("label each message separately when there is space", () => {
+  it('label each message separately when there is space', () => {
     const lines = createElectionLines(420);
     const { words } = place(lines);
     expect(words.map(({ text }) => text).sort()).toEqual([
@@ -118,7 +128,7 @@ describe("timeline message labels", () => {
     expectNoOverlaps(words, lines);
   });
 
-  it("share a counted label when crowded, with a callout to the common endpoint", () => {
+  it('share a counted label when crowded, with a callout to the common endpoint', () => {
     const lines = createElectionLines(18);
     const { words } = place(lines);
     expect(words.map(({ text }) => text).sort()).toEqual(['4 × Vote for me?', '4 × Yes']);
@@ -128,7 +138,7 @@ describe("timeline message labels", () => {
     expect(asked?.sinceX).toBe(600);
   });
 
-  it("count no message twice at any zoom level", () => {
+  it('count no message twice at any zoom level', () => {
     for (let spread = 6; spread < 300; spread += 7) {
       const lines = createElectionLines(spread);
       const { words } = place(lines);
@@ -143,7 +153,7 @@ describe("timeline message labels", () => {
     }
   });
 
-  it("avoid the icon of a message that was lost between lanes", () => {
+  it('avoid the icon of a message that was lost between lanes', () => {
     const gapY = (laneY(0) + laneY(1)) / 2;
     const lost: TimelineMessageLine = {
       ...line(HEARTBEAT, 0, 600, 1, 700),
@@ -158,13 +168,16 @@ describe("timeline message labels", () => {
     expectNoOverlaps(words, lines);
   });
 
-  it("are omitted for routine messages unless selected", () => {
-    const lines = [line(HEARTBEAT, 0, 100, 1, 160), { ...line(HEARTBEAT, 0, 300, 1, 420), picked: true }];
+  it('are omitted for routine messages unless selected', () => {
+    const lines = [
+      line(HEARTBEAT, 0, 100, 1, 160),
+      { ...line(HEARTBEAT, 0, 300, 1, 420), picked: true },
+    ];
     const { words } = place(lines);
     expect(words.map(({ text, strong }) => [text, strong])).toEqual([['heartbeat', true]]);
   });
 
-  it("do not move when later messages are added", () => {
+  it('do not move when later messages are added', () => {
     const early = createElectionLines(260);
     const late = [line(VOTE, 0, 1150, 2, 1180), line(YES, 2, 1160, 0, 1186)];
     const before = place(early).words;
@@ -173,8 +186,8 @@ describe("timeline message labels", () => {
   });
 });
 
-describe("LabelObstacleMap", () => {
-  it("sums the weights of the lines that cross a box", () => {
+describe('LabelObstacleMap', () => {
+  it('sums the weights of the lines that cross a box', () => {
     const obstacles = new LabelObstacleMap();
     obstacles.addLine({ owner: 1, x1: 0, y1: 0, x2: 100, y2: 100, weight: 1 });
     obstacles.addLine({ owner: 2, x1: 0, y1: 90, x2: 100, y2: 90, weight: 0.25 });
@@ -185,7 +198,7 @@ describe("LabelObstacleMap", () => {
     expect(obstacles.getCrossingCost(createCenteredBox(-30, 0, 20, 10))).toBe(0);
   });
 
-  it("reports an occupied area as not free", () => {
+  it('reports an occupied area as not free', () => {
     const obstacles = new LabelObstacleMap();
     obstacles.addBox(createCenteredBox(50, 50, 20, 10));
     expect(obstacles.isFree(createCenteredBox(60, 55, 20, 10))).toBe(false);

@@ -63,12 +63,16 @@ export function placeMessageLabels(
     ({ kind, light, picked }) => kind !== null && light > 0 && (picked || !kind.routine),
   );
   const showsLabels = plot.rowPx >= MIN_ROW_HEIGHT_PX && labeled.length <= MAX_LABELED_LINES;
-  const createObstacles = (): LabelObstacleMap => buildObstacleMap(lines.length > MAX_OBSTACLE_LINES ? labeled : lines, plot);
+  const createObstacles = (): LabelObstacleMap =>
+    buildObstacleMap(lines.length > MAX_OBSTACLE_LINES ? labeled : lines, plot);
   if (!showsLabels) return { words: [], room: createObstacles() };
   const singles = sortByPriority(labeled).map((line) => createLabelRequest([line], view, labelOf));
   const first = placeLabels(singles, plot, createObstacles(), false);
   if (first.failed.length === 0) return first;
-  const groups = groupSimultaneousLines(labeled, new Set(first.failed.flatMap((request) => request.lines)));
+  const groups = groupSimultaneousLines(
+    labeled,
+    new Set(first.failed.flatMap((request) => request.lines)),
+  );
   const grouped = new Set(groups.flat());
   const requests = [
     ...groups.map((group) => createLabelRequest(group, view, labelOf)),
@@ -82,7 +86,8 @@ export function placeMessageLabels(
  * earlier labels.
  */
 function sortByPriority(lines: readonly TimelineMessageLine[]): readonly TimelineMessageLine[] {
-  const rank = ({ picked, light }: TimelineMessageLine): number => (picked ? 2 : 0) + (light === 2 ? 1 : 0);
+  const rank = ({ picked, light }: TimelineMessageLine): number =>
+    (picked ? 2 : 0) + (light === 2 ? 1 : 0);
   return [...lines].sort((a, b) => rank(b) - rank(a) || a.sent - b.sent);
 }
 
@@ -102,7 +107,10 @@ function createLabelRequest(
 }
 
 /** Builds the map of everything on the timeline that a label should avoid. */
-function buildObstacleMap(lines: readonly TimelineMessageLine[], plot: TimelinePlotArea): LabelObstacleMap {
+function buildObstacleMap(
+  lines: readonly TimelineMessageLine[],
+  plot: TimelinePlotArea,
+): LabelObstacleMap {
   const room = new LabelObstacleMap();
   for (const { sent, kind, light, x1, y1, kneeX, x2, y2 } of lines) {
     const isSignificant = light > 0 && kind !== null && !kind.routine;
@@ -126,14 +134,23 @@ function placeLabels(
   plot: TimelinePlotArea,
   room: LabelObstacleMap,
   allowCallouts: boolean,
-): { readonly words: readonly TimelineLabel[]; readonly room: LabelObstacleMap; readonly failed: readonly LabelRequest[] } {
+): {
+  readonly words: readonly TimelineLabel[];
+  readonly room: LabelObstacleMap;
+  readonly failed: readonly LabelRequest[];
+} {
   const words: TimelineLabel[] = [];
   const failed: LabelRequest[] = [];
   for (const request of requests) {
     const width = estimateTextWidth(request.text, TIMELINE_FONT_PX) + 4;
     const candidates =
       request.lines.length === 1
-        ? getSingleLabelCandidates(request.lines[0] as TimelineMessageLine, plot, width, allowCallouts)
+        ? getSingleLabelCandidates(
+            request.lines[0] as TimelineMessageLine,
+            plot,
+            width,
+            allowCallouts,
+          )
         : getGroupLabelCandidates(request, plot, width);
     const owners = request.lines.map(({ sent }) => sent);
     // A label that the edge cuts off can lose its count, or read as another name.
@@ -185,7 +202,10 @@ function findBestCandidate(
  * Returns y coordinates in the gaps between lanes that a line crosses, nearest to the line's
  * midpoint first.
  */
-function getLaneGapYs({ y1, y2 }: TimelineMessageLine, { top, rowPx }: TimelinePlotArea): readonly number[] {
+function getLaneGapYs(
+  { y1, y2 }: TimelineMessageLine,
+  { top, rowPx }: TimelinePlotArea,
+): readonly number[] {
   const [low, high] = y1 < y2 ? [y1, y2] : [y2, y1];
   const found: number[] = [];
   const first = Math.round((low - top) / rowPx - 0.5) + 1;
@@ -204,22 +224,39 @@ function getLaneGapYs({ y1, y2 }: TimelineMessageLine, { top, rowPx }: TimelineP
  * Lists positions for one message's label: on the line in each lane gap, then beside the line with
  * a callout.
  */
-function getSingleLabelCandidates(line: TimelineMessageLine, plot: TimelinePlotArea, width: number, allowCallouts: boolean): readonly LabelCandidate[] {
+function getSingleLabelCandidates(
+  line: TimelineMessageLine,
+  plot: TimelinePlotArea,
+  width: number,
+  allowCallouts: boolean,
+): readonly LabelCandidate[] {
   const { x1, y1, kneeX, y2 } = line;
-  const at = getLaneGapYs(line, plot).map((y) => ({ y, x: x1 + ((kneeX - x1) * (y - y1)) / (y2 - y1) }));
+  const at = getLaneGapYs(line, plot).map((y) => ({
+    y,
+    x: x1 + ((kneeX - x1) * (y - y1)) / (y2 - y1),
+  }));
   const on = at.map(({ x, y }, index) => ({ x, y, tie: null, cost: index * 0.01 }));
   if (!allowCallouts) return on;
   const aside = width / 2 + CALLOUT_LENGTH_PX;
   return [
     ...on,
     ...at.flatMap(({ x, y }, index) =>
-      [aside, -aside].map((by) => ({ x: x + by, y, tie: { x, y }, cost: CALLOUT_COST + index * 0.01 })),
+      [aside, -aside].map((by) => ({
+        x: x + by,
+        y,
+        tie: { x, y },
+        cost: CALLOUT_COST + index * 0.01,
+      })),
     ),
   ];
 }
 
 /** Lists positions for a shared label, near the point where its lines start or end. */
-function getGroupLabelCandidates({ lines }: LabelRequest, { rowPx }: TimelinePlotArea, width: number): readonly LabelCandidate[] {
+function getGroupLabelCandidates(
+  { lines }: LabelRequest,
+  { rowPx }: TimelinePlotArea,
+  width: number,
+): readonly LabelCandidate[] {
   const [first] = lines as readonly [TimelineMessageLine, ...TimelineMessageLine[]];
   const isOut = lines.every(({ x1, y1 }) => x1 === first.x1 && y1 === first.y1);
   const hub = isOut
@@ -244,7 +281,10 @@ function getGroupLabelCandidates({ lines }: LabelRequest, { rowPx }: TimelinePlo
  * Groups lines of one kind that were sent together, or else arrive together, if any of their labels
  * did not fit.
  */
-function groupSimultaneousLines(lines: readonly TimelineMessageLine[], failed: ReadonlySet<TimelineMessageLine>): readonly (readonly TimelineMessageLine[])[] {
+function groupSimultaneousLines(
+  lines: readonly TimelineMessageLine[],
+  failed: ReadonlySet<TimelineMessageLine>,
+): readonly (readonly TimelineMessageLine[])[] {
   const free = lines.filter(({ picked }) => !picked);
   const groups: TimelineMessageLine[][] = [];
   const taken = new Set<TimelineMessageLine>();
@@ -272,7 +312,10 @@ function groupSimultaneousLines(lines: readonly TimelineMessageLine[], failed: R
   return groups;
 }
 
-function by(lines: readonly TimelineMessageLine[], keyOf: (line: TimelineMessageLine) => string): readonly TimelineMessageLine[][] {
+function by(
+  lines: readonly TimelineMessageLine[],
+  keyOf: (line: TimelineMessageLine) => string,
+): readonly TimelineMessageLine[][] {
   const groups = new Map<string, TimelineMessageLine[]>();
   for (const line of lines) {
     const key = keyOf(line);

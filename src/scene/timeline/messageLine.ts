@@ -60,7 +60,11 @@ export function buildMessageLine(
   };
 }
 
-function getLineEnding(from: Sources, sent: number, changes: readonly CutLinksChange[]): LineEnding {
+function getLineEnding(
+  from: Sources,
+  sent: number,
+  changes: readonly CutLinksChange[],
+): LineEnding {
   const { run, index, kinds } = from;
   const at = index.end[sent] as number;
   const arrivalEvent = index.arrived[sent] as number;
@@ -94,7 +98,11 @@ function getLineEnding(from: Sources, sent: number, changes: readonly CutLinksCh
     default: {
       const sentUs = index.sentUs[sent] as number;
       const durationUs = Math.max(1, kinds.arrivesUs(sent) - sentUs);
-      return createEnding('byHand', Math.min(UNDELIVERED_FRACTION, Math.max(0.1, (us - sentUs) / durationUs)), us);
+      return createEnding(
+        'byHand',
+        Math.min(UNDELIVERED_FRACTION, Math.max(0.1, (us - sentUs) / durationUs)),
+        us,
+      );
     }
   }
 }
@@ -109,7 +117,13 @@ function getCutEnding(
   changes: readonly CutLinksChange[],
 ): LineEnding {
   const { from, to, sentUs, dueUs } = run.trace.sent(sent);
-  const transit = { from, to, sentUs, arrivesUs: Math.max(dueUs, endUs), tearAt: DEFAULT_CUT_FRACTION };
+  const transit = {
+    from,
+    to,
+    sentUs,
+    arrivesUs: Math.max(dueUs, endUs),
+    partitionLineAt: DEFAULT_CUT_FRACTION,
+  };
   const { share } = computeMessageProgress(transit, endUs, changes);
   const isPast = share > DEFAULT_CUT_FRACTION;
   const started = index.sentUs[sent] as number;
@@ -133,7 +147,10 @@ function getInFlightEnding({ run, index, kinds }: Sources, sent: number): LineEn
   const durationUs = Math.max(1, kinds.arrivesUs(sent) - sentUs);
   const { from, to } = run.trace.sent(sent);
   const isCut = !run.world.linked(from, to);
-  const share = Math.min(isCut ? DEFAULT_CUT_FRACTION : UNDELIVERED_FRACTION + 0.08, Math.max(0, (nowUs - sentUs) / durationUs));
+  const share = Math.min(
+    isCut ? DEFAULT_CUT_FRACTION : UNDELIVERED_FRACTION + 0.08,
+    Math.max(0, (nowUs - sentUs) / durationUs),
+  );
   const kneeUs = Math.min(nowUs, sentUs + share * durationUs);
   return { end: 'flying', share, kneeUs, endUs: nowUs, waitsUs: nowUs };
 }

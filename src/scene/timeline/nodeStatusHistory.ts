@@ -53,7 +53,15 @@ export class NodeStatusHistory {
   constructor(private readonly run: RunView) {
     for (const id of run.world.ids) {
       const spans: NodeStatusSpan[] = [{ fromUs: 0, look: 'plain', paused: false }];
-      const record = { up: true, paused: false, role: '', belief: null, seats: 0, spans, tries: [] };
+      const record = {
+        up: true,
+        paused: false,
+        role: '',
+        belief: null,
+        seats: 0,
+        spans,
+        tries: [],
+      };
       this.records.set(id, record);
     }
   }

@@ -17,8 +17,8 @@ import {
 } from './timeWindow';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 
-describe("window presets", () => {
-  it("flight spans 40 mean delays, with the playhead at its anchor", async () => {
+describe('window presets', () => {
+  it('flight spans 40 mean delays, with the playhead at its anchor', async () => {
     const run = await createTestSession({ seed: '1' });
     run.seekUs(2_000_000);
     const window = getPresetTimeWindow('flight', run, 4_000_000);
@@ -26,7 +26,7 @@ describe("window presets", () => {
     expect(getFractionOfWindow(window, 2_000_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 6);
   });
 
-  it("election spans from the last fault to two heartbeat periods after the election ends", async () => {
+  it('election spans from the last fault to two heartbeat periods after the election ends', async () => {
     const run = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     run.seekUs(1_450_000);
     const election = run.elections.findLast(({ startUs }) => startUs >= 1_000_000);
@@ -38,7 +38,7 @@ describe("window presets", () => {
     expect(fromUs + spanUs).toBeCloseTo((election?.endUs ?? 0) + 2 * routineUs, 0);
   });
 
-  it("election shows the first election if there is no fault, and run matches the leader bar", async () => {
+  it('election shows the first election if there is no fault, and run matches the leader bar', async () => {
     const run = await createTestSession({ seed: '1' });
     run.seekUs(700_000);
     const { fromUs, spanUs } = getPresetTimeWindow('election', run, 2_000_000);
@@ -48,7 +48,7 @@ describe("window presets", () => {
   });
 });
 
-it("keeps the playhead at its anchor during an unfinished election", async () => {
+it('keeps the playhead at its anchor during an unfinished election', async () => {
   const run = await createTestSession({
     nodes: 3,
     commands: [
@@ -64,34 +64,42 @@ it("keeps the playhead at its anchor during an unfinished election", async () =>
   expect(getFractionOfWindow(window, 1_950_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 2);
 });
 
-describe("zooming and panning", () => {
+describe('zooming and panning', () => {
   const window = { fromUs: 1_000_000, spanUs: 400_000 };
 
-  it("zooms around a fixed time, limited to between 10 ms and one hour", () => {
+  it('zooms around a fixed time, limited to between 10 ms and one hour', () => {
     for (const factor of [0.1, 0.5, 1.6, 8]) {
       const next = zoomTimeWindow(window, factor, 1_300_000);
       if (next.fromUs > 0) {
-        expect(getFractionOfWindow(next, 1_300_000)).toBeCloseTo(getFractionOfWindow(window, 1_300_000), 6);
+        expect(getFractionOfWindow(next, 1_300_000)).toBeCloseTo(
+          getFractionOfWindow(window, 1_300_000),
+          6,
+        );
       }
     }
     expect(zoomTimeWindow(window, 1e-9, 1_300_000).spanUs).toBe(MIN_WINDOW_SPAN_US);
     expect(zoomTimeWindow(window, 1e9, 1_300_000).spanUs).toBe(MAX_WINDOW_SPAN_US);
   });
 
-  it("pans by a fraction of the span, but not before time 0", () => {
+  it('pans by a fraction of the span, but not before time 0', () => {
     expect(panTimeWindow(window, 0.5).fromUs).toBe(1_200_000);
     expect(panTimeWindow(window, -10).fromUs).toBe(0);
   });
 
-  it("eases the playhead to 75% of the window and keeps it there", () => {
+  it('eases the playhead to 75% of the window and keeps it there', () => {
     let anchor = 0.95;
     for (let frame = 0; frame < 60; frame++) anchor = easePlayheadAnchor(anchor, 16);
     expect(anchor).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 2);
-    expect(getFractionOfWindow(alignWindowToPlayhead(window, 5_000_000, PLAYHEAD_ANCHOR_FRACTION), 5_000_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 6);
+    expect(
+      getFractionOfWindow(
+        alignWindowToPlayhead(window, 5_000_000, PLAYHEAD_ANCHOR_FRACTION),
+        5_000_000,
+      ),
+    ).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 6);
     expect(easePlayheadAnchor(0.2, 16)).toBe(PLAYHEAD_ANCHOR_FRACTION);
   });
 
-  it("scrolls only when the playhead leaves the window", () => {
+  it('scrolls only when the playhead leaves the window', () => {
     expect(scrollTimeIntoView(window, 1_399_000)).toBe(window);
     for (const us of [10_000, 3_000_000]) {
       const share = getFractionOfWindow(scrollTimeIntoView(window, us), us);

@@ -35,7 +35,11 @@ function createWindow(fromUs: Micros, spanUs: Micros): TimeWindow {
  * Scales the span by `factor` (2 shows twice as much time), keeping `aroundUs` at the same
  * position.
  */
-export function zoomTimeWindow({ fromUs, spanUs }: TimeWindow, factor: number, aroundUs: Micros): TimeWindow {
+export function zoomTimeWindow(
+  { fromUs, spanUs }: TimeWindow,
+  factor: number,
+  aroundUs: Micros,
+): TimeWindow {
   const span = clampWindowSpan(spanUs * factor);
   const fraction = (aroundUs - fromUs) / spanUs;
   return createWindow(aroundUs - fraction * span, span);
@@ -74,13 +78,21 @@ function getElectionWindow(run: RunView): TimeWindow {
   const endUs = election?.endUs ?? null;
   // For an election still in progress, the span is chosen to put the playhead at its anchor
   // position.
-  const soFarUs = Math.max((us - fromUs) / (PLAYHEAD_ANCHOR_FRACTION - MARGIN_FRACTION), DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean);
-  const spanUs = endUs === null ? soFarUs : (endUs + 2 * routineUs - fromUs) / (1 - MARGIN_FRACTION);
+  const soFarUs = Math.max(
+    (us - fromUs) / (PLAYHEAD_ANCHOR_FRACTION - MARGIN_FRACTION),
+    DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean,
+  );
+  const spanUs =
+    endUs === null ? soFarUs : (endUs + 2 * routineUs - fromUs) / (1 - MARGIN_FRACTION);
   return createWindow(fromUs - MARGIN_FRACTION * spanUs, spanUs);
 }
 
 /** Returns a preset's window for the run's current state. `runSpanUs` is the leader bar's span. */
-export function getPresetTimeWindow(preset: TimeWindowPreset, run: RunView, runSpanUs: Micros): TimeWindow {
+export function getPresetTimeWindow(
+  preset: TimeWindowPreset,
+  run: RunView,
+  runSpanUs: Micros,
+): TimeWindow {
   if (preset === 'flight') return getFlightWindow(run);
   if (preset === 'election') return getElectionWindow(run);
   return createWindow(0, runSpanUs);
@@ -92,11 +104,18 @@ export function getPresetTimeWindow(preset: TimeWindowPreset, run: RunView, runS
  */
 export function easePlayheadAnchor(anchor: number, elapsedMs: number): number {
   if (anchor <= PLAYHEAD_ANCHOR_FRACTION) return PLAYHEAD_ANCHOR_FRACTION;
-  return PLAYHEAD_ANCHOR_FRACTION + (anchor - PLAYHEAD_ANCHOR_FRACTION) * Math.max(0, 1 - elapsedMs / EASE_MS);
+  return (
+    PLAYHEAD_ANCHOR_FRACTION +
+    (anchor - PLAYHEAD_ANCHOR_FRACTION) * Math.max(0, 1 - elapsedMs / EASE_MS)
+  );
 }
 
 /** Returns a window of the same span with time `us` at the fraction `anchor` of its width. */
-export function alignWindowToPlayhead({ spanUs }: TimeWindow, us: Micros, anchor: number): TimeWindow {
+export function alignWindowToPlayhead(
+  { spanUs }: TimeWindow,
+  us: Micros,
+  anchor: number,
+): TimeWindow {
   return createWindow(us - anchor * spanUs, spanUs);
 }
 
@@ -112,5 +131,9 @@ export function getFractionOfWindow({ fromUs, spanUs }: TimeWindow, us: Micros):
 export function scrollTimeIntoView(window: TimeWindow, us: Micros): TimeWindow {
   const fraction = getFractionOfWindow(window, us);
   if (fraction >= 0 && fraction <= 1) return window;
-  return alignWindowToPlayhead(window, us, fraction < 0 ? 1 - PLAYHEAD_ANCHOR_FRACTION : PLAYHEAD_ANCHOR_FRACTION);
+  return alignWindowToPlayhead(
+    window,
+    us,
+    fraction < 0 ? 1 - PLAYHEAD_ANCHOR_FRACTION : PLAYHEAD_ANCHOR_FRACTION,
+  );
 }

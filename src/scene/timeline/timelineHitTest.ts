@@ -34,7 +34,11 @@ interface HitTestSources {
  * True if the event is shown on this lane, as a step of the lane's node or as a command that
  * affected the node.
  */
-export function isEventOnLane({ index, kinds }: HitTestSources, event: number, lane: number): boolean {
+export function isEventOnLane(
+  { index, kinds }: HitTestSources,
+  event: number,
+  lane: number,
+): boolean {
   const { trace } = index.run;
   const kind = trace.kind(event);
   if (kind === 'command') return index.targetsOf(event).includes(lane);
@@ -46,7 +50,12 @@ export function isEventOnLane({ index, kinds }: HitTestSources, event: number, l
 /**
  * Returns the next (`step` 1) or previous (`step` -1) event on a lane, or null if there is none.
  */
-export function findAdjacentEventOnLane(sources: HitTestSources, event: number, lane: number, step: 1 | -1): number | null {
+export function findAdjacentEventOnLane(
+  sources: HitTestSources,
+  event: number,
+  lane: number,
+  step: 1 | -1,
+): number | null {
   const { events } = sources.index;
   for (let at = event + step; at >= 0 && at < events; at += step) {
     if (isEventOnLane(sources, at, lane)) return at;
@@ -55,7 +64,11 @@ export function findAdjacentEventOnLane(sources: HitTestSources, event: number, 
 }
 
 /** Returns the event on a lane that is closest to the given time. */
-export function findNearestEventOnLane(sources: HitTestSources, us: number, lane: number): number | null {
+export function findNearestEventOnLane(
+  sources: HitTestSources,
+  us: number,
+  lane: number,
+): number | null {
   const { trace } = sources.index.run;
   const at = Math.min(sources.index.events, trace.countAt(us));
   const before = findAdjacentEventOnLane(sources, at, lane, -1);
@@ -97,18 +110,29 @@ function findNearest<T>(list: readonly T[], far: (one: T) => number, within: num
   return best;
 }
 
-function findEventAt(plot: TimelinePlotArea, sources: HitTestSources, x: number, y: number, tolerance: HitTolerance): TimelineHit | null {
+function findEventAt(
+  plot: TimelinePlotArea,
+  sources: HitTestSources,
+  x: number,
+  y: number,
+  tolerance: HitTolerance,
+): TimelineHit | null {
   const { index } = sources;
   const { trace, world } = index.run;
   const lane = Math.floor((y - plot.top) / plot.rowPx);
   if (lane < 0 || lane >= world.ids.length) return null;
-  if (Math.abs(y - laneToY(plot, lane)) > Math.min(tolerance.event + 1, plot.rowPx / 2)) return null;
+  if (Math.abs(y - laneToY(plot, lane)) > Math.min(tolerance.event + 1, plot.rowPx / 2))
+    return null;
   const middle = Math.min(index.events, trace.countAt(xToTime(plot, x)));
   let best: number | null = null;
   let minDistance: number = tolerance.event;
   for (const step of [1, -1] as const) {
     let at = step === 1 ? middle : middle - 1;
-    for (let seen = 0; seen < MAX_EVENTS_SCANNED && at >= 0 && at < index.events; seen++, at += step) {
+    for (
+      let seen = 0;
+      seen < MAX_EVENTS_SCANNED && at >= 0 && at < index.events;
+      seen++, at += step
+    ) {
       const far = Math.abs(timeToX(plot, trace.timeUs(at)) - x);
       if (far > minDistance) break;
       if (!isEventOnLane(sources, at, lane)) continue;
@@ -129,10 +153,20 @@ function distanceToLine(line: TimelineMessageLine, x: number, y: number): number
   return kneeX === x2 ? first : Math.min(first, distanceToSegment(x, y, kneeX, y2, x2, y2));
 }
 
-function distanceToSegment(x: number, y: number, ax: number, ay: number, bx: number, by: number): number {
+function distanceToSegment(
+  x: number,
+  y: number,
+  ax: number,
+  ay: number,
+  bx: number,
+  by: number,
+): number {
   const dx = bx - ax;
   const dy = by - ay;
   const lengthSquared = dx * dx + dy * dy;
-  const share = lengthSquared === 0 ? 0 : Math.min(1, Math.max(0, ((x - ax) * dx + (y - ay) * dy) / lengthSquared));
+  const share =
+    lengthSquared === 0
+      ? 0
+      : Math.min(1, Math.max(0, ((x - ax) * dx + (y - ay) * dy) / lengthSquared));
   return Math.hypot(x - ax - share * dx, y - ay - share * dy);
 }

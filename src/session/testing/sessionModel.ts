@@ -96,7 +96,8 @@ export class SessionModel {
   }
 
   forward(): void {
-    if (this.position.event < this.referenceRun.times.length) this.seekEvent(this.position.event + 1);
+    if (this.position.event < this.referenceRun.times.length)
+      this.seekEvent(this.position.event + 1);
   }
 
   back(): void {
@@ -126,7 +127,9 @@ export class SessionModel {
     const before = this.position;
     this.position = { scenario, commands: [...commands.slice(0, kept), command], event, us };
     // Scripted commands at the same position run first, so move to just after the new command.
-    const fired = this.referenceRun.facts.find((fact) => fact.fact === 'command' && fact.index === kept);
+    const fired = this.referenceRun.facts.find(
+      (fact) => fact.fact === 'command' && fact.index === kept,
+    );
     if (fired !== undefined) this.seekEvent(fired.event + 1);
     this.remember(before);
   }

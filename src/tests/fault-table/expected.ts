@@ -7,7 +7,12 @@ import { findInFolder } from '../../lib/findInFolder';
 import { ALGORITHM_AND_WORKLOAD_IDS } from '../testTargets';
 
 /** The row order of every list of expected results. */
-const ROW_IDS: readonly string[] = ['minority-crash', 'majority-crash', 'crash-restart', 'disk-lost']
+const ROW_IDS: readonly string[] = [
+  'minority-crash',
+  'majority-crash',
+  'crash-restart',
+  'disk-lost',
+]
   .concat(['loss', 'duplicate', 'delay', 'partition', 'one-way', 'pause'])
   .concat(['drift-inside', 'drift-beyond', 'jump', 'duplicate-ids']);
 

@@ -25,7 +25,8 @@ const registered = await loadFaultTableColumns();
 /** An algorithm joins the table by stating its expected outcomes. */
 const all = registered.filter(
   ({ id, algorithm }) =>
-    isCompleteAlgorithm(algorithm.id) || FAULT_TABLE_ROWS.some((row) => getExpectedResult(id, row.id) !== null),
+    isCompleteAlgorithm(algorithm.id) ||
+    FAULT_TABLE_ROWS.some((row) => getExpectedResult(id, row.id) !== null),
 );
 const names = all.map(({ id }) => id);
 
@@ -60,21 +61,21 @@ beforeAll(() => {
   writeFileSync(PAGE, written);
 }, 600_000);
 
-describe("fault table", () => {
+describe('fault table', () => {
   it('has a row for every class and a column for every variant of every algorithm', () => {
     const wanted = all.flatMap(({ id }) => FAULT_TABLE_ROWS.map((row) => getCellKey(id, row.id)));
     expect([...shown.keys()].sort()).toEqual(wanted.sort());
     for (const shownLetters of shown.values()) expect(shownLetters).toMatch(/^([HBbV]( [Sf])?|X)$/);
   });
 
-  it("has an expected result for every cell", () => {
+  it('has an expected result for every cell', () => {
     const missing = names.filter((column) =>
       FAULT_TABLE_ROWS.some(({ id }) => (getExpectedResult(column, id) ?? '') === ''),
     );
     expect(missing).toEqual([]);
   });
 
-  it("explains every deviation from theory and has no unused explanations", () => {
+  it('explains every deviation from theory and has no unused explanations', () => {
     const needed = new Set<unknown>();
     for (const column of names) {
       for (const { id } of FAULT_TABLE_ROWS) {
@@ -93,7 +94,7 @@ describe("fault table", () => {
   });
 
   it.each(sampleTestCases(all.map((column, index) => [column.id, index] as const)))(
-    "%s: a sampled cell matches the docs",
+    '%s: a sampled cell matches the docs',
     (_id, index) => {
       const column = all[index];
       // Sample a different row for each column. Skip the last row, which only tests validation.
@@ -114,7 +115,7 @@ describe("fault table", () => {
   }
 
   it.runIf(isDeepTestRun && !isUpdate)(
-    "matches the docs in every cell",
+    'matches the docs in every cell',
     () => {
       const measured = measureAllCells();
       expect([...measured]).toEqual([...measured.keys()].map((key) => [key, shown.get(key)]));
@@ -123,7 +124,7 @@ describe("fault table", () => {
   );
 });
 
-describe("result codes", () => {
+describe('result codes', () => {
   const run = { brokenMust: [], brokenIf: [], bugs: [], led: 1, reigns: 1 };
   const baseline = { ...run, seatedTogether: false, believedTogether: false };
   const getCode = (...outcomes: readonly object[]): string =>
@@ -134,7 +135,7 @@ describe("result codes", () => {
       outcomes: outcomes.map((outcome) => ({ ...baseline, ...outcome })),
     });
 
-  it("report the worst safety result and the majority liveness result", () => {
+  it('report the worst safety result and the majority liveness result', () => {
     expect(getCode({}, {})).toBe('H');
     expect(getCode({}, { believedTogether: true })).toBe('b');
     expect(getCode({}, { believedTogether: true, seatedTogether: true })).toBe('B');
@@ -147,7 +148,7 @@ describe("result codes", () => {
     expect(formatResultCode({ refused: true })).toBe('X');
   });
 
-  it("are matched against the expected codes", () => {
+  it('are matched against the expected codes', () => {
     expect(matchesExpectedResult('b', 'H')).toBe(true);
     expect(matchesExpectedResult('b', 'B')).toBe(true);
     expect(matchesExpectedResult('H f', 'H S')).toBe(true);

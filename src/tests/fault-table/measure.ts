@@ -84,12 +84,20 @@ function getVariantParams({ variant }: FaultTableColumn): { readonly [name: stri
  */
 function getTimeUnitMs(column: FaultTableColumn): number {
   const variant = selectVariant(column.algorithm, getVariantParams(column));
-  const given = Object.fromEntries(variant.params.map(({ name, default: defaultValue }) => [name, defaultValue]));
-  const periods = variant.presentation.periods(variant.resolveParams({ ...given, ...getVariantParams(column) }));
+  const given = Object.fromEntries(
+    variant.params.map(({ name, default: defaultValue }) => [name, defaultValue]),
+  );
+  const periods = variant.presentation.periods(
+    variant.resolveParams({ ...given, ...getVariantParams(column) }),
+  );
   return Math.max(periods.detectionUs, periods.routineUs) / 1000;
 }
 
-function createScenario(column: FaultTableColumn, seed: string, overrides: Partial<Scenario>): Scenario {
+function createScenario(
+  column: FaultTableColumn,
+  seed: string,
+  overrides: Partial<Scenario>,
+): Scenario {
   const { algorithm } = column;
   return {
     v: 2,
@@ -153,7 +161,11 @@ function measureLeadership(facts: readonly Fact[], fromUs: Micros, endUs: Micros
   return { believedTogether, seatedTogether, reigns, led: ledUs / (endUs - fromUs) };
 }
 
-function computeOutcome(run: ObservedRun, column: FaultTableColumn, cluster: StableCluster): FaultRunOutcome {
+function computeOutcome(
+  run: ObservedRun,
+  column: FaultTableColumn,
+  cluster: StableCluster,
+): FaultRunOutcome {
   const endUs = run.kernel.us;
   const fromUs = Math.round((cluster.atMs + GRACE_UNITS * cluster.unitMs) * 1000);
   const broken = run.findings(endUs).filter(({ breach }) => breach !== null);
@@ -168,7 +180,11 @@ function computeOutcome(run: ObservedRun, column: FaultTableColumn, cluster: Sta
 }
 
 /** Returns null if the cluster elects no leader before the fault. */
-export function runFaultSeed(column: FaultTableColumn, row: FaultTableRow, seed: string): FaultRunOutcome | null {
+export function runFaultSeed(
+  column: FaultTableColumn,
+  row: FaultTableRow,
+  seed: string,
+): FaultRunOutcome | null {
   const cluster = runUntilStable(column, seed);
   if (cluster === null) return null;
   const scenario = createScenario(column, seed, {
@@ -182,11 +198,21 @@ export function runFaultSeed(column: FaultTableColumn, row: FaultTableRow, seed:
   return computeOutcome(run, column, cluster);
 }
 
-export function measureFaultCell(column: FaultTableColumn, row: FaultTableRow, seeds: number = SEEDS_PER_CELL): FaultMeasurement {
+export function measureFaultCell(
+  column: FaultTableColumn,
+  row: FaultTableRow,
+  seeds: number = SEEDS_PER_CELL,
+): FaultMeasurement {
   const { leadershipRule } = selectVariant(column.algorithm, getVariantParams(column));
   if (row.refused !== undefined) {
-    const { ok } = validateScenario(createScenario(column, '1', row.refused), column.algorithm, 'file');
-    return ok ? { refused: false, seeds: 0, mandate: leadershipRule, outcomes: [] } : { refused: true };
+    const { ok } = validateScenario(
+      createScenario(column, '1', row.refused),
+      column.algorithm,
+      'file',
+    );
+    return ok
+      ? { refused: false, seeds: 0, mandate: leadershipRule, outcomes: [] }
+      : { refused: true };
   }
   const outcomes: FaultRunOutcome[] = [];
   for (let seed = 1; seed <= seeds; seed++) {

@@ -46,7 +46,10 @@ function countEvents(spec: RunSpec): number {
 }
 
 /** Describes where the two runs diverge, or returns null if they match. */
-export function describeCheckpointMismatch(golden: HashCheckpoints, found: HashCheckpoints): string | null {
+export function describeCheckpointMismatch(
+  golden: HashCheckpoints,
+  found: HashCheckpoints,
+): string | null {
   const ends = getCheckpointEvents(golden.events);
   const wrong = golden.hashes.findIndex((hash, quarter) => hash !== found.hashes[quarter]);
   if (wrong >= 0) {

@@ -166,4 +166,8 @@ const MACHINES: readonly GoldenScenarioTemplate[] = [
   },
 ];
 
-export const GOLDEN_CLUSTER_SCENARIOS: readonly GoldenScenarioTemplate[] = [...SIZES, ...NETWORKS, ...MACHINES];
+export const GOLDEN_CLUSTER_SCENARIOS: readonly GoldenScenarioTemplate[] = [
+  ...SIZES,
+  ...NETWORKS,
+  ...MACHINES,
+];

@@ -253,4 +253,9 @@ const COMBINED_FAULTS: readonly GoldenScenarioTemplate[] = [
   },
 ];
 
-export const GOLDEN_COMMAND_SCENARIOS: readonly GoldenScenarioTemplate[] = [...NODE_FAULTS, ...LINK_FAULTS, ...MANUAL_COMMANDS, ...COMBINED_FAULTS];
+export const GOLDEN_COMMAND_SCENARIOS: readonly GoldenScenarioTemplate[] = [
+  ...NODE_FAULTS,
+  ...LINK_FAULTS,
+  ...MANUAL_COMMANDS,
+  ...COMBINED_FAULTS,
+];

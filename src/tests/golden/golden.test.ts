@@ -69,7 +69,9 @@ function getCurrentVersions(): GoldenFile['made'] {
 beforeAll(async () => {
   for (const golden of GOLDEN_SCENARIOS) specs.set(golden.name, await loadGoldenSpec(golden));
   if (process.env['UPDATE_GOLDEN'] === '1') {
-    const all = GOLDEN_SCENARIOS.map(({ name }) => [name, computeCheckpoints(getSpec(name))] as const);
+    const all = GOLDEN_SCENARIOS.map(
+      ({ name }) => [name, computeCheckpoints(getSpec(name))] as const,
+    );
     const file: GoldenFile = { made: getCurrentVersions(), runs: Object.fromEntries(all) };
     writeFileSync(FILE, `${JSON.stringify(file, null, 2)}\n`);
   }
@@ -111,7 +113,7 @@ function describeDivergence(name: string, run: RecordedRun): string {
 }
 
 describe('the golden scenarios', () => {
-  it("have unique names and stored hashes, and cover every algorithm and workload", () => {
+  it('have unique names and stored hashes, and cover every algorithm and workload', () => {
     const names = GOLDEN_SCENARIOS.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
     expect(Object.keys(stored)).toEqual(names);
@@ -127,11 +129,11 @@ describe('the golden scenarios', () => {
     }
   });
 
-  it("were recorded by the current versions", () => {
+  it('were recorded by the current versions', () => {
     expect(made).toEqual(getCurrentVersions());
   });
 
-  it("exercise every command that Raft and Bully support", () => {
+  it('exercise every command that Raft and Bully support', () => {
     for (const id of ['raft', 'bully']) {
       const done = new Set<string>();
       for (const { name, scenario } of GOLDEN_SCENARIOS) {
@@ -170,35 +172,41 @@ describe('the golden scenarios', () => {
   });
 });
 
-describe("a golden run depends only on its scenario", () => {
-  it("is the same with any observer", () => {
+describe('a golden run depends only on its scenario', () => {
+  it('is the same with any observer', () => {
     for (const { name } of sampleTestCases(GOLDEN_SCENARIOS)) {
       const spec = getSpec(name);
       const golden = stored[name];
       for (const [how, observer] of createObservers(spec)) {
-        expect(computeCheckpoints(spec, golden?.events, observer), `${name}, ${how}`).toEqual(golden);
+        expect(computeCheckpoints(spec, golden?.events, observer), `${name}, ${how}`).toEqual(
+          golden,
+        );
       }
     }
   });
 
-  it("is the same when a session seeks back and forth and inspects it", { timeout: 120_000 }, async () => {
-    const random = new RandomStream('reader');
-    for (const { scenario } of sampleTestCases(GOLDEN_SCENARIOS)) {
-      await loadProperties(scenario.algorithm, scenario.workload?.kind);
-    }
-    for (const { name, scenario } of sampleTestCases(GOLDEN_SCENARIOS)) {
-      const { events = 0, hashes = [] } = stored[name] ?? {};
-      const session = createSession(scenario, getSpec(name).algorithm);
-      const endUs = Math.round((scenario.untilMs ?? 0) * 1000);
-      while (!session.advanceTo(endUs, 151)) exerciseSession(session, random);
-      exerciseSession(session, random);
-      expect(session.trace.length, name).toBe(events);
-      const found = getCheckpointEvents(events).map((end) => session.hashAt(end));
-      expect(found, name).toEqual(hashes);
-    }
-  });
+  it(
+    'is the same when a session seeks back and forth and inspects it',
+    { timeout: 120_000 },
+    async () => {
+      const random = new RandomStream('reader');
+      for (const { scenario } of sampleTestCases(GOLDEN_SCENARIOS)) {
+        await loadProperties(scenario.algorithm, scenario.workload?.kind);
+      }
+      for (const { name, scenario } of sampleTestCases(GOLDEN_SCENARIOS)) {
+        const { events = 0, hashes = [] } = stored[name] ?? {};
+        const session = createSession(scenario, getSpec(name).algorithm);
+        const endUs = Math.round((scenario.untilMs ?? 0) * 1000);
+        while (!session.advanceTo(endUs, 151)) exerciseSession(session, random);
+        exerciseSession(session, random);
+        expect(session.trace.length, name).toBe(events);
+        const found = getCheckpointEvents(events).map((end) => session.hashAt(end));
+        expect(found, name).toEqual(hashes);
+      }
+    },
+  );
 
-  it("is the same when loaded from a share link", async () => {
+  it('is the same when loaded from a share link', async () => {
     for (const { name, scenario } of sampleTestCases(GOLDEN_SCENARIOS)) {
       const { algorithm } = getSpec(name);
       const link = encodeLink({ scenario, made: versionsNow(algorithm) });
@@ -210,7 +218,7 @@ describe("a golden run depends only on its scenario", () => {
     }
   });
 
-  it("is the same with any initial clock offsets", () => {
+  it('is the same with any initial clock offsets', () => {
     const random = new RandomStream('offsets');
     for (const { name } of sampleTestCases(GOLDEN_SCENARIOS)) {
       const spec = getSpec(name);

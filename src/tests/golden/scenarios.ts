@@ -21,9 +21,10 @@ const files = import.meta.glob<{ readonly goldenScenarios: readonly GoldenScenar
 );
 
 /** Ordered by algorithm, followed by the workloads. */
-export const GOLDEN_SCENARIOS: readonly GoldenScenario[] = ALGORITHM_AND_WORKLOAD_IDS.flatMap((id) =>
-  (findInFolder(files, id)?.goldenScenarios ?? []).map(({ algorithm = id, ...setup }) => ({
-    name: `${algorithm === id ? id : `${id} on ${algorithm}`}: ${setup.name}`,
-    scenario: { v: 2, algorithm, ...setup },
-  })),
+export const GOLDEN_SCENARIOS: readonly GoldenScenario[] = ALGORITHM_AND_WORKLOAD_IDS.flatMap(
+  (id) =>
+    (findInFolder(files, id)?.goldenScenarios ?? []).map(({ algorithm = id, ...setup }) => ({
+      name: `${algorithm === id ? id : `${id} on ${algorithm}`}: ${setup.name}`,
+      scenario: { v: 2, algorithm, ...setup },
+    })),
 );

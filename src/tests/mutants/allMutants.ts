@@ -45,7 +45,14 @@ export function formatMutantColumns({ of, id, breaks, noticedBy }: Mutant): stri
 }
 
 /** Formats a mutant's search result as a Markdown table row. */
-export function formatMutantRow({ mutant, tried, found, firstSeed, firstBy, by }: MutantSearchResult): string {
+export function formatMutantRow({
+  mutant,
+  tried,
+  found,
+  firstSeed,
+  firstBy,
+  by,
+}: MutantSearchResult): string {
   const first = firstSeed === null ? 'never' : `seed ${firstSeed}, ${firstBy.join(', ')}`;
   const counts = by.map(({ id, seeds }) => `${id} ${seeds}`).join(', ');
   return `${formatMutantColumns(mutant)} ${first} | ${found} of ${tried}${counts && ` (${counts})`} |`;

@@ -14,7 +14,11 @@ import type { QueueItem } from '../../engine/world';
 import type { Mutant } from '../../fuzz/mutation/types';
 
 /** A buggy replacement that receives the object, the original method and its arguments. */
-type BuggyMethod<S, A extends unknown[], R> = (self: S, original: (...args: A) => R, ...args: A) => R;
+type BuggyMethod<S, A extends unknown[], R> = (
+  self: S,
+  original: (...args: A) => R,
+  ...args: A
+) => R;
 
 /** Replaces a method during a run, and restores the original even if the run throws. */
 function patchMethod<S extends object, A extends unknown[], R>(
@@ -51,7 +55,8 @@ function createEngineMutant(
  * detect.
  */
 const AFFECTED_MESSAGE_INTERVAL = 16;
-const isAffected = (flying: MessageEnvelope): boolean => flying.sent >= 0 && flying.number % AFFECTED_MESSAGE_INTERVAL === 0;
+const isAffected = (flying: MessageEnvelope): boolean =>
+  flying.sent >= 0 && flying.number % AFFECTED_MESSAGE_INTERVAL === 0;
 
 const canceledTimerFires = patchMethod<EffectExecutor, [Actor, number, string, string], void>(
   EffectExecutor.prototype,
@@ -202,8 +207,18 @@ const dependsOnEarlierRuns = patchMethod<EffectExecutor, [MessageEnvelope], void
 );
 
 export const engineMutants: readonly Mutant[] = [
-  createEngineMutant('cancelled-timer-rings', 'A cancelled timer rings.', ['E5'], canceledTimerFires),
-  createEngineMutant('fifo-broken', 'A link that keeps order lets messages overtake.', ['E6'], fifoBroken),
+  createEngineMutant(
+    'cancelled-timer-rings',
+    'A cancelled timer rings.',
+    ['E5'],
+    canceledTimerFires,
+  ),
+  createEngineMutant(
+    'fifo-broken',
+    'A link that keeps order lets messages overtake.',
+    ['E6'],
+    fifoBroken,
+  ),
   createEngineMutant(
     'delivers-to-the-dead',
     'A message is handled by a node that is down.',
@@ -211,8 +226,18 @@ export const engineMutants: readonly Mutant[] = [
     deliversToCrashedNode,
   ),
   createEngineMutant('cut-ignored', 'A message crosses a cut.', ['E4'], cutIgnored),
-  createEngineMutant('wakes-for-mail', 'A paused node handles messages.', ['E4', 'E11'], deliversToPausedNode),
-  createEngineMutant('loss-forgotten', 'A lost message arrives all the same, half-way.', ['E2'], deliversLostMessage),
+  createEngineMutant(
+    'wakes-for-mail',
+    'A paused node handles messages.',
+    ['E4', 'E11'],
+    deliversToPausedNode,
+  ),
+  createEngineMutant(
+    'loss-forgotten',
+    'A lost message arrives all the same, half-way.',
+    ['E2'],
+    deliversLostMessage,
+  ),
   createEngineMutant(
     'restart-keeps-memory',
     'A crashed node still knows what was only in its memory.',
@@ -237,15 +262,30 @@ export const engineMutants: readonly Mutant[] = [
     ['E5'],
     timerOutlivesCrash,
   ),
-  createEngineMutant('delivered-twice', 'One message in 16 is handled twice.', ['E2'], deliveredTwice),
+  createEngineMutant(
+    'delivered-twice',
+    'One message in 16 is handled twice.',
+    ['E2'],
+    deliveredTwice,
+  ),
   createEngineMutant(
     'too-late',
     'One message in 16 takes a second longer than its link allows.',
     ['E2', 'E3'],
     deliveredLate,
   ),
-  createEngineMutant('message-vanishes', 'One message in 16 is never heard of again.', ['E3'], messageVanishes),
-  createEngineMutant('inbox-lost', 'What waited for a paused node is lost.', ['E3', 'E11'], inboxLost),
+  createEngineMutant(
+    'message-vanishes',
+    'One message in 16 is never heard of again.',
+    ['E3'],
+    messageVanishes,
+  ),
+  createEngineMutant(
+    'inbox-lost',
+    'What waited for a paused node is lost.',
+    ['E3', 'E11'],
+    inboxLost,
+  ),
   createEngineMutant(
     'timer-lost-in-pause',
     'A timer that falls due in a pause never rings.',

@@ -14,7 +14,13 @@ import type { Algorithm } from '../../engine/protocol';
 import { loadProperties } from '../../properties/registry';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import type { Scenario } from '../../scenario/types';
-import { MUTANT_TABLE_HEADER, ALL_MUTANTS, formatMutantColumns, formatMutantRow, getSeedBudget } from './allMutants';
+import {
+  MUTANT_TABLE_HEADER,
+  ALL_MUTANTS,
+  formatMutantColumns,
+  formatMutantRow,
+  getSeedBudget,
+} from './allMutants';
 import { engineMutants } from './engineMutants';
 import { TrialCache, searchForMutant } from './mutantSearch';
 import type { Mutant } from '../../fuzz/mutation/types';
@@ -72,7 +78,7 @@ function writeRows(): void {
 
 const documented = readDocumentedRows();
 
-describe("fuzzing detects", () => {
+describe('fuzzing detects', () => {
   it.each(
     (isUpdate ? ALL_MUTANTS : sampleTestCases(ALL_MUTANTS)).map(
       (mutant) => [mutant.of, mutant.id, mutant] as const,
@@ -96,8 +102,8 @@ describe("fuzzing detects", () => {
   );
 });
 
-describe("the mutant list", () => {
-  it("has unique IDs and at least five mutants for each algorithm and the engine", () => {
+describe('the mutant list', () => {
+  it('has unique IDs and at least five mutants for each algorithm and the engine', () => {
     for (const of of [...COMPLETE_ALGORITHMS, 'engine']) {
       expect(ALL_MUTANTS.filter((mutant) => mutant.of === of).length, of).toBeGreaterThanOrEqual(5);
     }
@@ -105,7 +111,7 @@ describe("the mutant list", () => {
     expect(new Set(ids).size).toBe(ids.length);
   });
 
-  it("matches the table in README.md", () => {
+  it('matches the table in README.md', () => {
     if (isDeepTestRun) process.stdout.write(`\n${MUTANT_TABLE_HEADER}\n${rows.join('\n')}\n\n`);
     if (isUpdate) writeRows();
     const now = readDocumentedRows();
@@ -117,7 +123,7 @@ describe("the mutant list", () => {
   });
 });
 
-describe("mutants do not leak into later runs", () => {
+describe('mutants do not leak into later runs', () => {
   const scenario: Scenario = {
     v: 2,
     algorithm: 'raft',
@@ -138,7 +144,7 @@ describe("mutants do not leak into later runs", () => {
   };
 
   it.each(engineMutants.map((mutant) => [mutant.id, mutant] as const))(
-    "%s is removed even if the run throws",
+    '%s is removed even if the run throws',
     async (_id, mutant) => {
       const raft = await requireAlgorithm('raft');
       const before = hashOf(raft);
@@ -150,7 +156,7 @@ describe("mutants do not leak into later runs", () => {
     },
   );
 
-  it("the original algorithm is left unchanged", async () => {
+  it('the original algorithm is left unchanged', async () => {
     const raft = await requireAlgorithm('raft');
     const before = hashOf(raft);
     for (const mutant of ALL_MUTANTS.filter(({ of }) => of === 'raft')) {

@@ -68,14 +68,14 @@ async function detectMutant(id: string): Promise<string> {
   return `not found in ${SEEDS} seeds`;
 }
 
-it("lists every workload mutant in README.md", () => {
+it('lists every workload mutant in README.md', () => {
   const text = readFileSync(new URL('./README.md', import.meta.url), 'utf8');
   for (const { of, id, breaks, noticedBy } of mutants) {
     expect(text).toContain(`| ${of} | ${id} | ${breaks} | ${noticedBy.join(', ')} |\n`);
   }
 });
 
-describe("fuzzing detects", () => {
+describe('fuzzing detects', () => {
   it.each(mutants.map(({ of, id, noticedBy }) => [of, id, noticedBy] as const))(
     '%s: %s',
     async (_of, id, noticedBy) => {

@@ -46,21 +46,24 @@ function mean(values: readonly number[]): number {
 }
 
 describe('the first of s timers', () => {
-  it.each([2, 4, 8])("O-E1: with s = %i, fires in the first quarter of the range with probability 1 - (3/4)^s", (s) => {
-    let late = 1;
-    for (let i = 0; i < s; i++) late *= 0.75;
-    const share = mean(getFirstTimeouts(s).map((first) => (first <= 0.25 ? 1 : 0)));
-    expect(Math.abs(share - (1 - late))).toBeLessThan(3 * Math.sqrt((late * (1 - late)) / SEEDS));
-  });
+  it.each([2, 4, 8])(
+    'O-E1: with s = %i, fires in the first quarter of the range with probability 1 - (3/4)^s',
+    (s) => {
+      let late = 1;
+      for (let i = 0; i < s; i++) late *= 0.75;
+      const share = mean(getFirstTimeouts(s).map((first) => (first <= 0.25 ? 1 : 0)));
+      expect(Math.abs(share - (1 - late))).toBeLessThan(3 * Math.sqrt((late * (1 - late)) / SEEDS));
+    },
+  );
 
-  it.each([2, 4, 8])("O-E2: with s = %i, fires after 1/(s + 1) of the range on average", (s) => {
+  it.each([2, 4, 8])('O-E2: with s = %i, fires after 1/(s + 1) of the range on average', (s) => {
     const found = getFirstTimeouts(s);
     const average = mean(found);
     const spread = Math.sqrt(mean(found.map((first) => (first - average) * (first - average))));
     expect(Math.abs(average - 1 / (s + 1))).toBeLessThan(3 * (spread / Math.sqrt(SEEDS)));
   });
 
-  it("O-E2: with s = 4, has a median of 0.159 of the range", () => {
+  it('O-E2: with s = 4, has a median of 0.159 of the range', () => {
     const share = mean(getFirstTimeouts(4).map((first) => (first <= 0.159 ? 1 : 0)));
     expect(Math.abs(share - 0.5)).toBeLessThan(3 * Math.sqrt(0.25 / SEEDS));
   });

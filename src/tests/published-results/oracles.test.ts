@@ -50,19 +50,19 @@ function formatRow({ id, what, left = '' }: Oracle): string {
   return `| ${id} | ${what} | ${where === '' ? `not: ${left}` : where} |`;
 }
 
-describe("published results and test cases", () => {
-  it("each have a test with their ID or a reason for its absence", () => {
+describe('published results and test cases', () => {
+  it('each have a test with their ID or a reason for its absence', () => {
     const missing = ALL_ORACLES.filter(({ id, left }) => !tests.has(id) && left === undefined);
     expect(missing).toEqual([]);
   });
 
-  it("have unique IDs and no outdated reasons", () => {
+  it('have unique IDs and no outdated reasons', () => {
     expect(ALL_ORACLES.filter(({ id, left }) => left !== undefined && tests.has(id))).toEqual([]);
     const ids = ALL_ORACLES.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
   });
 
-  it("match the table in docs/figures.md", () => {
+  it('match the table in docs/figures.md', () => {
     const text = readFileSync(PAGE, 'utf8');
     const kept = text.slice(0, text.indexOf(TABLE_HEAD));
     const wanted = `${kept}${TABLE_HEAD}\n${ALL_ORACLES.map(formatRow).join('\n')}\n`;

@@ -22,7 +22,11 @@ function fromLibrary(algorithm: Algorithm, id: string): Scenario {
   return opened.value.scenario;
 }
 
-function runFirstElections(scenario: Scenario, algorithm: Algorithm, runs: number): readonly LabRow[] {
+function runFirstElections(
+  scenario: Scenario,
+  algorithm: Algorithm,
+  runs: number,
+): readonly LabRow[] {
   const { rows } = runBatch({ scenario, firstSeed: 1, runs, election: 'first' }, algorithm);
   expect(rows.filter((row) => row.endMs === null)).toEqual([]);
   return rows;
@@ -37,10 +41,10 @@ const share = (rows: readonly LabRow[], isTrue: (row: LabRow) => boolean): numbe
 
 const RUNS = 1000;
 
-describe("downtime in the Raft paper, section 9.3 and Figure 16", () => {
+describe('downtime in the Raft paper, section 9.3 and Figure 16', () => {
   const scenario = fromLibrary(raft, 'published-downtime');
 
-  it("150-155 ms: the median downtime is 287 ms", () => {
+  it('150-155 ms: the median downtime is 287 ms', () => {
     const rows = runFirstElections(scenario, raft, RUNS);
     const longer = share(rows, ({ downtimeMs }) => (downtimeMs ?? 0) > 287);
     expect(Math.abs(longer - 0.5)).toBeLessThan(shareTolerance(0.5, RUNS));
@@ -50,14 +54,14 @@ describe("downtime in the Raft paper, section 9.3 and Figure 16", () => {
     expect(buildLabReport(rows, RUNS).measures.downtimeMs.min).toBeGreaterThan(75);
   });
 
-  it("150-200 ms: none of 1,000 crashes exceeds the paper’s 513 ms", () => {
+  it('150-200 ms: none of 1,000 crashes exceeds the paper’s 513 ms', () => {
     const wider = { ...scenario, params: { ...scenario.params, electionTimeoutMs: [150, 200] } };
     const { downtimeMs } = buildLabReport(runFirstElections(wider, raft, RUNS), RUNS).measures;
     expect(downtimeMs.max).toBeLessThan(513);
     expect(downtimeMs.p50).toBeLessThan(200);
   });
 
-  it("150 ms without randomization: split votes last over ten seconds, as in the paper", () => {
+  it('150 ms without randomization: split votes last over ten seconds, as in the paper', () => {
     const fixed = {
       ...scenario,
       params: { ...scenario.params, electionTimeoutMs: 150 },
@@ -76,7 +80,7 @@ describe('the first of several timers: the Raft thesis, section 9.1', () => {
   const rows = runFirstElections(fromLibrary(raft, 'first-timeout'), raft, RUNS);
   const waited = rows.map(({ electedMs }) => (electedMs ?? 0) - OFFSET_MS - 150);
 
-  it("fires after 1/(s+1) of the range on average, which is a fifth for four timers", () => {
+  it('fires after 1/(s+1) of the range on average, which is a fifth for four timers', () => {
     const mean = waited.reduce((sum, ms) => sum + ms, 0) / RUNS;
     // The minimum of four uniform values on [0, 1] has variance 4/150.
     const tolerance = 3 * 150 * Math.sqrt(4 / 150 / RUNS);
@@ -85,7 +89,7 @@ describe('the first of several timers: the Raft thesis, section 9.1', () => {
     expect((downtimeMs.mean ?? 0).toFixed(1)).toBe('180.7');
   });
 
-  it("fires in the first quarter of the range with probability 1 - (3/4)^4", () => {
+  it('fires in the first quarter of the range with probability 1 - (3/4)^4', () => {
     const p = 1 - 0.75 * 0.75 * 0.75 * 0.75;
     const early = waited.filter((ms) => ms <= 150 / 4).length / RUNS;
     expect(Math.abs(early - p)).toBeLessThan(shareTolerance(p, RUNS));
@@ -93,15 +97,19 @@ describe('the first of several timers: the Raft thesis, section 9.1', () => {
 });
 
 describe("Bully's worst-case message count", () => {
-  it("is n² - n - 1 for any delays: 10 ELECTION, 6 OK and 3 COORDINATOR for five nodes", () => {
-    for (const { messages, winner } of runFirstElections(fromLibrary(bully, 'lowest-notices'), bully, 200)) {
+  it('is n² - n - 1 for any delays: 10 ELECTION, 6 OK and 3 COORDINATOR for five nodes', () => {
+    for (const { messages, winner } of runFirstElections(
+      fromLibrary(bully, 'lowest-notices'),
+      bully,
+      200,
+    )) {
       expect(messages).toEqual({ ELECTION: 10, OK: 6, COORDINATOR: 3 });
       expect(winner).toBe('n4');
     }
   });
 });
 
-describe("O-R3: the mean message count of Chang-Roberts over all ID orders", () => {
+describe('O-R3: the mean message count of Chang-Roberts over all ID orders', () => {
   const ring900 = (nodes: number): Scenario => ({
     v: 2,
     algorithm: 'ring',
@@ -112,7 +120,9 @@ describe("O-R3: the mean message count of Chang-Roberts over all ID orders", () 
   });
 
   it.each([3, 5, 8])('n = %i: n times the n-th harmonic number', (n) => {
-    const counts = runFirstElections(ring900(n), ring, RUNS).map(({ messages }) => messages['ELECTION'] ?? 0);
+    const counts = runFirstElections(ring900(n), ring, RUNS).map(
+      ({ messages }) => messages['ELECTION'] ?? 0,
+    );
     const mean = counts.reduce((sum, count) => sum + count, 0) / RUNS;
     const squares = counts.reduce((sum, count) => sum + (count - mean) * (count - mean), 0);
     const harmonic = Array.from({ length: n }, (_, k) => 1 / (k + 1)).reduce((a, b) => a + b, 0);

@@ -60,7 +60,11 @@ export function Page(): ReactNode {
 }
 
 /** Shows a single cluster, or the error page if a link or file could not be opened. */
-function SingleRunLayout({ trouble: loadError }: { readonly trouble: LoadError | null }): ReactNode {
+function SingleRunLayout({
+  trouble: loadError,
+}: {
+  readonly trouble: LoadError | null;
+}): ReactNode {
   const { t } = useTranslation();
   return (
     <PageLayout>

@@ -22,7 +22,8 @@ export function showBootFailure(error: unknown): void {
   };
   appendElement('h1', i18next.t('crash.title'));
   appendElement('p', error instanceof Error ? error.message : String(error));
-  const savedFragment = window.location.hash.length > 1 ? window.location.hash : readLocalStorage('work');
+  const savedFragment =
+    window.location.hash.length > 1 ? window.location.hash : readLocalStorage('work');
   if (savedFragment !== null) {
     appendElement('p', i18next.t('crash.boot'));
     appendElement('code', new URL(savedFragment, window.location.href).href);

@@ -88,7 +88,12 @@ export function composeApp(session: Session): ComposedApp {
     // navigation.
     write: (how, withPosition) => {
       if (isLessonInUrl(stores.lesson.getState())) return;
-      void writeRunToUrl(runAccess, urlState, how, withPosition || !stores.player.getState().playing);
+      void writeRunToUrl(
+        runAccess,
+        urlState,
+        how,
+        withPosition || !stores.player.getState().playing,
+      );
     },
   });
   savePositionOnPageHide(runAccess);
@@ -121,14 +126,25 @@ export function composeApp(session: Session): ComposedApp {
   watchDeviations(frames, session, stores);
   const algorithms = algorithmRegistry.map(({ id, name }) => ({ id, name }));
   const gestures = createGestureState();
-  const app: App = { session, stores, gestures, frames, controls, runAccess, algorithms, modes: MODES };
+  const app: App = {
+    session,
+    stores,
+    gestures,
+    frames,
+    controls,
+    runAccess,
+    algorithms,
+    modes: MODES,
+  };
 
   const handleUrlChange = (): void => {
     const { hash } = window.location;
     if (hash === urlState.fragment) return;
     sync.cancel();
-    if (isLessonUrl(window.location)) void launchLessonFromUrl(app).then(() => recordOpenedFragment(urlState, hash));
-    else if (hash.length > 1) void runAccess.openLink(hash, 'keep').then(() => recordOpenedFragment(urlState, hash));
+    if (isLessonUrl(window.location))
+      void launchLessonFromUrl(app).then(() => recordOpenedFragment(urlState, hash));
+    else if (hash.length > 1)
+      void runAccess.openLink(hash, 'keep').then(() => recordOpenedFragment(urlState, hash));
     else void runAccess.openStart();
   };
   const begin = async (): Promise<void> => {
@@ -156,7 +172,8 @@ export function composeApp(session: Session): ComposedApp {
 /** Lets a reload during playback resume at the same position. */
 function savePositionOnPageHide(runAccess: RunAccess): void {
   window.addEventListener('pagehide', () => {
-    const fragment = pageStore.getState().loadError === null ? runAccess.getUrlFragmentSync() : null;
+    const fragment =
+      pageStore.getState().loadError === null ? runAccess.getUrlFragmentSync() : null;
     if (fragment !== null) saveResumeFragment(window.location.hash, fragment);
   });
 }
@@ -175,7 +192,8 @@ async function writeRunToUrl(
 ): Promise<void> {
   const writeId = ++urlState.writeId;
   const fragment = await runAccess.getUrlFragment(withPosition, how === 'push').catch(() => null);
-  if (fragment === null || writeId !== urlState.writeId || pageStore.getState().loadError !== null) return;
+  if (fragment === null || writeId !== urlState.writeId || pageStore.getState().loadError !== null)
+    return;
   urlState.fragment = fragment;
   writeFragment(how, fragment);
 }

@@ -11,10 +11,10 @@ import { loadLessonPlayer } from '../features/lesson/lessonLauncher';
 import { loadPresentationMode } from '../features/present/presentationLauncher';
 import { prefetchChunks } from '../lib/staleChunks';
 import { loadPlaybackDialog } from '../features/playback/PlaybackBar';
-import { loadActMenu } from '../features/stage/Stage';
+import { loadActionMenu } from '../features/stage/Stage';
 
 const loaders = {
-  menu: loadActMenu,
+  menu: loadActionMenu,
   panels: () => import('../features/inspector/InspectorPanels'),
   timeline: () => import('../features/timeline/Timeline'),
   dialogs: () => import('./Dialogs'),
@@ -36,12 +36,20 @@ export const loadSpeakerNotesPage = () => import('../features/present/PresenterN
 export const Timeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);
 export const Panels = createLazyComponent(async () => (await loaders.panels()).InspectorPanels);
 export const Dialogs = createLazyComponent(async () => (await loaders.dialogs()).Dialogs);
-export const PresentBar = createLazyComponent(async () => (await loaders.present()).PresentationToolbar);
+export const PresentBar = createLazyComponent(
+  async () => (await loaders.present()).PresentationToolbar,
+);
 export const LessonDock = createLazyComponent(async () => (await loaders.lesson()).LessonDock);
-export const WritingDock = createLazyComponent(async () => (await loaders.writing()).LessonEditorDock);
+export const WritingDock = createLazyComponent(
+  async () => (await loaders.writing()).LessonEditorDock,
+);
 export const SideBySide = createLazyComponent(async () => (await loaders.compare()).ComparisonPage);
-export const GuaranteesDialog = createLazyComponent(async () => (await loaders.compare()).GuaranteesDialog);
-export const AnswersDialog = createLazyComponent(async () => (await loaders.answers()).GradingDialog);
+export const GuaranteesDialog = createLazyComponent(
+  async () => (await loaders.compare()).GuaranteesDialog,
+);
+export const AnswersDialog = createLazyComponent(
+  async () => (await loaders.answers()).GradingDialog,
+);
 export const ExportDialog = createLazyComponent(async () => (await loaders.export()).ExportDialog);
 
 /** Prefetches all lazy modules when the browser is idle. */
@@ -54,7 +62,8 @@ export function prefetchWhenIdle(app: App): void {
   };
   const startPrefetch = (): void => void fetchAll();
   const waitForIdle = (): void => {
-    if ('requestIdleCallback' in window) window.requestIdleCallback(startPrefetch, { timeout: 5000 });
+    if ('requestIdleCallback' in window)
+      window.requestIdleCallback(startPrefetch, { timeout: 5000 });
     else setTimeout(startPrefetch, 2000);
   };
   setTimeout(waitForIdle, 1500);

@@ -94,7 +94,9 @@ it('keeps an action behind the Bully timeout that it followed', async () => {
 });
 
 it('reads stored progress and a stored draft', () => {
-  const [place] = parseLessonProgress('[{"id":"course/1-start-here","at":8,"of":18,"tried":{"0":true}}]');
+  const [place] = parseLessonProgress(
+    '[{"id":"course/1-start-here","at":8,"of":18,"tried":{"0":true}}]',
+  );
   const { scenes = [] } = lessons.find(({ id }) => id === place?.id) ?? {};
   expect(scenes[place!.at]?.task).toBeDefined();
   expect(place?.tried).toEqual({ 0: true });

@@ -94,27 +94,27 @@ const all = readSources(join(import.meta.dirname, '..')).join('\n');
 const LITERAL_KEY_PATTERN = /(?:\bt\(|\bkey: |Key: |, )'([a-z]+\.[\w.]+)'/g;
 const DYNAMIC_KEY_PATTERN = /\bt\(\s*`([a-z]+\.[\w.]*)\$\{/g;
 
-describe("the text catalog", () => {
-  it("contains every literal key in the sources", () => {
+describe('the text catalog', () => {
+  it('contains every literal key in the sources', () => {
     const usedKeys = [...all.matchAll(LITERAL_KEY_PATTERN)].map(([, key]) => key!);
     expect(usedKeys.length).toBeGreaterThan(100);
     expect([...new Set(usedKeys)].filter((key) => !hasKey(key))).toEqual([]);
   });
 
-  it("contains a key for every dynamic key prefix", () => {
+  it('contains a key for every dynamic key prefix', () => {
     const families = [...all.matchAll(DYNAMIC_KEY_PATTERN)].map(([, prefix]) => prefix!);
     expect(families.length).toBeGreaterThan(8);
     const keys = Object.keys(catalog);
     expect(families.filter((prefix) => !keys.some((key) => key.startsWith(prefix)))).toEqual([]);
   });
 
-  it("has a label for every action and every marker", () => {
+  it('has a label for every action and every marker', () => {
     const marks = EVENT_SYMBOLS_BY_SEVERITY.map((kind) => `strip.${kind}`);
     const actionLabels = [...QUICK_ACTIONS, ...CLUSTER_ACTIONS].map(({ labelKey }) => labelKey);
     expect([...marks, ...actionLabels].filter((key) => !hasKey(key))).toEqual([]);
   });
 
-  it("has no exclamation marks or duplicate keys", () => {
+  it('has no exclamation marks or duplicate keys', () => {
     expect(Object.values(catalog).filter((text) => text.includes('!'))).toEqual([]);
     const all = [
       pageTexts,

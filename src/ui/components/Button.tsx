@@ -31,7 +31,15 @@ export interface ButtonProps {
 }
 
 export function Button(props: ButtonProps): ReactNode {
-  const { label, onPress, icon: Icon, iconSize = 20, children, shortcut, disabledReason = null } = props;
+  const {
+    label,
+    onPress,
+    icon: Icon,
+    iconSize = 20,
+    children,
+    shortcut,
+    disabledReason = null,
+  } = props;
   const tip = [props.tip ?? label, shortcut && `(${shortcut.shown})`].filter(Boolean).join(' ');
   const tooltip = disabledReason === null ? tip : `${tip}. ${disabledReason}`;
   const icon = children === undefined;
@@ -43,7 +51,10 @@ export function Button(props: ButtonProps): ReactNode {
       {...(shortcut !== undefined && { 'aria-keyshortcuts': shortcut.aria })}
       {...(props.pressed !== undefined && { 'aria-pressed': props.pressed })}
       {...(props.expanded !== undefined && { 'aria-expanded': props.expanded })}
-      {...(disabledReason !== null && { 'aria-disabled': true, 'aria-description': disabledReason })}
+      {...(disabledReason !== null && {
+        'aria-disabled': true,
+        'aria-description': disabledReason,
+      })}
       {...((icon || tooltip !== label) && { 'data-tip': tooltip })}
       onClick={() => {
         if (disabledReason === null) onPress();

@@ -11,7 +11,11 @@ interface CheckboxProps {
 export function Checkbox({ label, checked, onChange }: CheckboxProps): ReactNode {
   return (
     <label className="export__check">
-      <input type="checkbox" checked={checked} onChange={({ target }) => onChange(target.checked)} />
+      <input
+        type="checkbox"
+        checked={checked}
+        onChange={({ target }) => onChange(target.checked)}
+      />
       {label}
     </label>
   );

@@ -48,7 +48,12 @@ interface SectionBoundaryProps {
 }
 
 /** An error boundary for one section of the page, with a standard message and a retry button. */
-export function SectionBoundary({ name, children, fallbackContent, onClose }: SectionBoundaryProps): ReactNode {
+export function SectionBoundary({
+  name,
+  children,
+  fallbackContent,
+  onClose,
+}: SectionBoundaryProps): ReactNode {
   const { t } = useTranslation();
   return (
     <ErrorBoundary

@@ -5,7 +5,11 @@
 import type { RefObject } from 'react';
 import { useLayoutEffect, useRef } from 'react';
 import type { PopoverAnchor } from '../../scene/popoverPlacement';
-import { isPopoverPositionValid, placePopover, placeScrollablePopover } from '../../scene/popoverPlacement';
+import {
+  isPopoverPositionValid,
+  placePopover,
+  placeScrollablePopover,
+} from '../../scene/popoverPlacement';
 import type { Point, Scene } from '../../scene/types';
 
 /**
@@ -17,7 +21,9 @@ const EDGE_TABS_WIDTH_PX = 44;
 
 /** Returns the width that is not covered by the panel or the edge tabs. */
 export function getAvailableWidth(scene: Scene, width: number): number {
-  return width === scene.width && window.innerWidth >= BOTTOM_SHEET_BREAKPOINT_PX ? width - EDGE_TABS_WIDTH_PX : width;
+  return width === scene.width && window.innerWidth >= BOTTOM_SHEET_BREAKPOINT_PX
+    ? width - EDGE_TABS_WIDTH_PX
+    : width;
 }
 
 export interface PopoverPlacementOptions {
@@ -33,7 +39,10 @@ export interface PopoverPlacementOptions {
   readonly canScroll: boolean;
 }
 
-export function usePopoverPlacement(box: RefObject<HTMLElement | null>, props: PopoverPlacementOptions): void {
+export function usePopoverPlacement(
+  box: RefObject<HTMLElement | null>,
+  props: PopoverPlacementOptions,
+): void {
   const { scene, width, anchorKey, contentKey, getAnchor, canScroll } = props;
   const placed = useRef<{ readonly subject: string; readonly at: Point } | null>(null);
   useLayoutEffect(() => {
@@ -51,7 +60,9 @@ export function usePopoverPlacement(box: RefObject<HTMLElement | null>, props: P
     const last = placed.current?.subject === anchorKey ? placed.current.at : null;
     const canStay = last !== null && isPopoverPositionValid(anchor, { ...last, ...size }, bounds);
     const findPosition = canScroll ? placeScrollablePopover : placePopover;
-    const at = canStay ? { ...last, h: size.h } : { h: size.h, ...findPosition(currentScene, anchor, size, bounds) };
+    const at = canStay
+      ? { ...last, h: size.h }
+      : { h: size.h, ...findPosition(currentScene, anchor, size, bounds) };
     placed.current = { subject: anchorKey, at };
     element.style.left = `${at.x}px`;
     element.style.top = `${at.y}px`;

@@ -18,7 +18,7 @@ beforeAll(async () => {
   t = i18next.t;
 });
 
-it("reports both meanings of an ambiguous number", () => {
+it('reports both meanings of an ambiguous number', () => {
   const message = '“1,5” could mean 1.5 or 15. Enter the value you intended.';
   expect(ambiguousNumbers.getAmbiguousNumberError(t, '20', ' 1,5 ')).toBe(message);
   expect(ambiguousNumbers.getAmbiguousNumberError(t, '1,5 s')).toBe(
@@ -27,7 +27,7 @@ it("reports both meanings of an ambiguous number", () => {
   expect(ambiguousNumbers.getAmbiguousNumberError(t, '1,500', '1500 ms', 'soon', '')).toBeNull();
 });
 
-it("reports a comma that could also separate two list items", () => {
+it('reports a comma that could also separate two list items', () => {
   expect(ambiguousNumbers.getAmbiguousListError(t, '0, 1,500')).toBe(
     '“1,500” could mean 1500 or 1, 500. Enter the value you intended.',
   );

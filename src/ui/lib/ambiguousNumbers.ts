@@ -1,6 +1,10 @@
 /** Error messages for ambiguous numbers. For example, `1,5` can mean 1.5 or be a typo for 15. */
 import type { TFunction } from 'i18next';
-import { parseTypedNumber, parseTypedNumberList, getAmbiguousNumberReadings } from '../../scenario/parseTypedNumber';
+import {
+  parseTypedNumber,
+  parseTypedNumberList,
+  getAmbiguousNumberReadings,
+} from '../../scenario/parseTypedNumber';
 import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumbers';
 import { addPageTexts } from '../../i18n/translations';
 
@@ -19,7 +23,9 @@ export function getAmbiguousNumberError(t: TFunction, ...texts: readonly string[
 
 /** Like `getAmbiguousNumberError`, but for a list, where a comma may also separate two numbers. */
 export function getAmbiguousListError(t: TFunction, text: string): string | null {
-  const typed = parseTypedNumberList(text).find((one) => typeof one === 'string' && parseTypedNumber(one) !== null);
+  const typed = parseTypedNumberList(text).find(
+    (one) => typeof one === 'string' && parseTypedNumber(one) !== null,
+  );
   if (typeof typed !== 'string') return null;
   const other = typed.split(',').join(', ');
   return t('typed.unclear', { typed, one: String(parseTypedNumber(typed)), other });

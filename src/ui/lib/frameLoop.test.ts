@@ -47,8 +47,8 @@ function createFakeBrowser() {
   };
 }
 
-describe("the frame loop", () => {
-  it("runs the player, picture and after phases in order, once per frame", () => {
+describe('the frame loop', () => {
+  it('runs the player, picture and after phases in order, once per frame', () => {
     const { loop, paint } = createFakeBrowser();
     const ran: string[] = [];
     loop.on('after', () => void ran.push('after'));
@@ -58,7 +58,7 @@ describe("the frame loop", () => {
     expect(ran).toEqual(['player', 'picture', 'after']);
   });
 
-  it("continues after a callback throws, and reports the error to its handler", () => {
+  it('continues after a callback throws, and reports the error to its handler', () => {
     const { loop, paint, reported } = createFakeBrowser();
     const errors: unknown[] = [];
     let ran = 0;
@@ -78,7 +78,7 @@ describe("the frame loop", () => {
     expect(reported.map(String)).toEqual(['Error: nobody’s', 'Error: nobody’s']);
   });
 
-  it("goes idle when no frame is requested, and resumes on invalidate", () => {
+  it('goes idle when no frame is requested, and resumes on invalidate', () => {
     const { loop, paint } = createFakeBrowser();
     loop.on('picture', () => false);
     expect(paint(16)).toBe(true);
@@ -89,7 +89,7 @@ describe("the frame loop", () => {
     expect(paint(16)).toBe(false);
   });
 
-  it("measures the time between frames, excluding idle time", () => {
+  it('measures the time between frames, excluding idle time', () => {
     const { loop, paint } = createFakeBrowser();
     let left = 2;
     const frames: number[] = [];
@@ -105,7 +105,7 @@ describe("the frame loop", () => {
     expect(frames).toEqual([0, 17, 0]);
   });
 
-  it("caps a long frame at 100 ms", () => {
+  it('caps a long frame at 100 ms', () => {
     const { loop, paint } = createFakeBrowser();
     const frames: number[] = [];
     loop.on('player', ({ elapsedMs }) => {
@@ -133,7 +133,7 @@ describe("the frame loop", () => {
     expect(frames).toEqual([0, 0, 16]);
   });
 
-  it("stops calling a callback after it is removed", () => {
+  it('stops calling a callback after it is removed', () => {
     const { loop, paint } = createFakeBrowser();
     let count = 0;
     const off = loop.on('picture', () => void (count += 1));

@@ -71,8 +71,7 @@ export function createFrameLoop(scheduler: FrameScheduler): FrameLoop {
   };
   const run = (wallMs: number): void => {
     handle = null;
-    const elapsedMs =
-      lastMs === null ? 0 : Math.min(MAX_FRAME_MS, Math.max(0, wallMs - lastMs));
+    const elapsedMs = lastMs === null ? 0 : Math.min(MAX_FRAME_MS, Math.max(0, wallMs - lastMs));
     lastMs = wallMs;
     let needsNextFrame = false;
     for (const phase of PHASES) {

@@ -20,7 +20,9 @@ const MIN_FUZZY_LENGTH = 4;
 /** Maps `fence`, `fenced` and `fencing` to the same term. */
 function stem(word: string): string {
   const lowercase = word.toLowerCase();
-  return lowercase.length > MIN_FUZZY_LENGTH ? lowercase.replace(/(ing|ed|es|e|s)$/, '') : lowercase;
+  return lowercase.length > MIN_FUZZY_LENGTH
+    ? lowercase.replace(/(ing|ed|es|e|s)$/, '')
+    : lowercase;
 }
 
 /** A fuzzy match counts as half a term. */
@@ -57,7 +59,8 @@ export function createFuzzySearch<T>(
   return (typed) => {
     if (typed.trim() === '') return items;
     const hits = index.search(typed);
-    if (!matchAllTerms) hits.sort((a, b) => countMatchedTerms(b) - countMatchedTerms(a) || b.score - a.score);
+    if (!matchAllTerms)
+      hits.sort((a, b) => countMatchedTerms(b) - countMatchedTerms(a) || b.score - a.score);
     return hits.flatMap(({ id }) => items[Number(id)] ?? []);
   };
 }

@@ -1,6 +1,6 @@
 /**
  * Keys of the page in general: how they are written, where they rest (fields, lists, menus, sliders), how
- * they are bound. Which there are is said in `state/actions/pageActs.ts`.
+ * they are bound. Which there are is said in `state/actions/pageActions.ts`.
  */
 
 /** The keys that trigger an action, in tinykeys syntax. */
@@ -81,12 +81,19 @@ const ACTIVATABLE_SELECTOR =
 /** True if the focused element should handle this key press instead of the page. */
 export function shouldIgnoreShortcut(press: KeyPress): boolean {
   if (press.defaultPrevented || press.isComposing) return true;
-  if (press.key === 'Escape') return press.isFocusWithin('[role=dialog], [role=alertdialog], dialog');
-  if (press.isFocusWithin('[role=dialog], [role=alertdialog], dialog') || press.isFocusWithin(INPUT_SELECTOR))
+  if (press.key === 'Escape')
+    return press.isFocusWithin('[role=dialog], [role=alertdialog], dialog');
+  if (
+    press.isFocusWithin('[role=dialog], [role=alertdialog], dialog') ||
+    press.isFocusWithin(INPUT_SELECTOR)
+  )
     return true;
   if (press.key === ' ' || press.key === 'Enter') return press.isFocusWithin(ACTIVATABLE_SELECTOR);
   const isNavigationKey = /^(Arrow|Page|Home|End)/.test(press.key);
-  return isNavigationKey && (press.isFocusWithin(ARROW_NAVIGATION_SELECTOR) || press.isFocusWithin('[data-scrolls]'));
+  return (
+    isNavigationKey &&
+    (press.isFocusWithin(ARROW_NAVIGATION_SELECTOR) || press.isFocusWithin('[data-scrolls]'))
+  );
 }
 
 /**
@@ -103,7 +110,8 @@ export function createKeyBindingMap<A extends KeyBindings>(
   for (const action of actions) {
     for (const binding of [...action.keys, ...(action.aliases ?? [])]) {
       map[binding] = (event) => {
-        if (shouldIgnore(event) || (isSingleKeyShortcut(binding) && !areSingleKeysEnabled())) return;
+        if (shouldIgnore(event) || (isSingleKeyShortcut(binding) && !areSingleKeysEnabled()))
+          return;
         event.preventDefault();
         run(action, binding);
       };

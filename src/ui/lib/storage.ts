@@ -1,9 +1,16 @@
 /**
- * The page’s small memory: theme, keys, the last run and those too long for a link, a learner’s name. With `lesson-editor/deviceDrawer.ts` the one place
+ * The page’s small memory: theme, keys, the last run and those too long for a link, a learner’s name. With `lesson-editor/browserDraftStorage.ts` the one place
  * that touches storage, because merely touching it may throw (private windows, blocked sites, embedded frames).
  */
 
-export type StorageKey = 'theme' | 'singleKeys' | 'plainLabels' | 'work' | 'kept' | 'lessons' | 'name';
+export type StorageKey =
+  | 'theme'
+  | 'singleKeys'
+  | 'plainLabels'
+  | 'work'
+  | 'kept'
+  | 'lessons'
+  | 'name';
 
 const toPrefixedKey = (key: StorageKey): string => `conclave.${key}`;
 

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { formatTimeInput, parseTimeInput } from './timeInput';
 
-it("parses a time in ms or with a unit", () => {
+it('parses a time in ms or with a unit', () => {
   expect(['2060.7', '2,060.7 ms', '2.5 s', '1 min', '0'].map(parseTimeInput)).toEqual([
     2_060_700, 2_060_700, 2_500_000, 60_000_000, 0,
   ]);
@@ -10,7 +10,7 @@ it("parses a time in ms or with a unit", () => {
   expect(invalid.map(parseTimeInput)).toEqual(Array(8).fill(null));
 });
 
-it("formats a time so that it parses back to the same value", () => {
+it('formats a time so that it parses back to the same value', () => {
   expect([1, 500, 1000, 1500, 1240, 0.001, 7_200_000].map(formatTimeInput)).toEqual([
     '1 ms',
     '500 ms',
@@ -20,5 +20,6 @@ it("formats a time so that it parses back to the same value", () => {
     '0.001 ms',
     '7200 s',
   ]);
-  for (const ms of [1, 1000, 1240, 61_100, 0.001]) expect(parseTimeInput(formatTimeInput(ms))).toBe(ms * 1000);
+  for (const ms of [1, 1000, 1240, 61_100, 0.001])
+    expect(parseTimeInput(formatTimeInput(ms))).toBe(ms * 1000);
 });

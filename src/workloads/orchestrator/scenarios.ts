@@ -3,7 +3,12 @@ import type { Json, Preset } from '../../engine/protocol';
 
 type JsonObject = { readonly [key: string]: Json };
 
-function createPreset(id: string, commands: Json, workload: JsonObject = {}, scenario: JsonObject = {}): Preset {
+function createPreset(
+  id: string,
+  commands: Json,
+  workload: JsonObject = {},
+  scenario: JsonObject = {},
+): Preset {
   return {
     id,
     title: `orchestrator.preset.${id}.title`,
@@ -38,7 +43,11 @@ const MAJORITY_CRASHES: Json = [
  * A ring that starts an election only when a leader fails. With no initial leader, it never elects
  * one.
  */
-const NO_ELECTION: JsonObject = { algorithm: 'ring', params: { initiators: 'detector' }, initial: {} };
+const NO_ELECTION: JsonObject = {
+  algorithm: 'ring',
+  params: { initiators: 'detector' },
+  initial: {},
+};
 
 export const scenarios: readonly Preset[] = [
   createPreset('respawn', [{ atMs: 1000, do: 'crash', node: 'a2' }]),
@@ -50,5 +59,10 @@ export const scenarios: readonly Preset[] = [
   createPreset('no-election', LEADER_CRASHES, { elect: false }, NO_ELECTION),
   createPreset('bad-leader', [{ atMs: 2500, do: 'crash', node: 'leader' }], { wrong: 1 }),
   createPreset('majority-gone', MAJORITY_CRASHES),
-  createPreset('one-of-two', MAJORITY_CRASHES, {}, { algorithm: 'bully', initial: { leader: 'n3' } }),
+  createPreset(
+    'one-of-two',
+    MAJORITY_CRASHES,
+    {},
+    { algorithm: 'bully', initial: { leader: 'n3' } },
+  ),
 ];

@@ -45,7 +45,11 @@ const CRASHED: JsonObject = {
  * A ring that starts an election only when a leader fails. With no initial leader, it never elects
  * one.
  */
-const NO_ELECTION: JsonObject = { algorithm: 'ring', params: { initiators: 'detector' }, initial: {} };
+const NO_ELECTION: JsonObject = {
+  algorithm: 'ring',
+  params: { initiators: 'detector' },
+  initial: {},
+};
 
 export const scenarios: readonly Preset[] = [
   createPreset('no-election', { elect: false }, { ...NO_ELECTION, untilMs: 2000 }),

@@ -16,10 +16,20 @@ function collectOperations(world: WorldView): readonly RegisterOperation[] {
     const clockOffsetUs = clock.localUs - world.us;
     const { seen, open } = state as UserState;
     for (const { kind, value, from, to } of toArray(seen)) {
-      operations.push({ kind, value, from: from - clockOffsetUs, to: to === null ? null : to - clockOffsetUs });
+      operations.push({
+        kind,
+        value,
+        from: from - clockOffsetUs,
+        to: to === null ? null : to - clockOffsetUs,
+      });
     }
     if (up && open?.kind === 'write') {
-      operations.push({ kind: 'write', value: open.value, from: open.from - clockOffsetUs, to: null });
+      operations.push({
+        kind: 'write',
+        value: open.value,
+        from: open.from - clockOffsetUs,
+        to: null,
+      });
     }
   }
   return operations;

@@ -3,7 +3,12 @@ import type { Json, Preset } from '../../engine/protocol';
 
 type JsonObject = { readonly [key: string]: Json };
 
-function createPreset(id: string, workload: JsonObject, commands: Json, scenario: JsonObject = {}): Preset {
+function createPreset(
+  id: string,
+  workload: JsonObject,
+  commands: Json,
+  scenario: JsonObject = {},
+): Preset {
   return {
     id,
     title: `register.preset.${id}.title`,

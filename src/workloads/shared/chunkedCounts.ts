@@ -27,7 +27,10 @@ export function incrementCountAt(counts: ChunkedCounts, position: number): Chunk
 }
 
 /** Sums all counters, applying `transform` to each first. */
-export function sumCounts(counts: ChunkedCounts, transform: (count: number) => number = (count) => count): number {
+export function sumCounts(
+  counts: ChunkedCounts,
+  transform: (count: number) => number = (count) => count,
+): number {
   let sum = 0;
   for (const chunk of counts) for (const count of chunk) sum += transform(count);
   return sum;

@@ -6,7 +6,12 @@ import type { ScenarioParams } from '../types';
 const MAX_DURATION_MS = 14_400_000;
 
 /** Declares a duration in milliseconds. `prefix` is the workload's translation key prefix. */
-export function createDurationParam(prefix: string, name: string, ms: number, source: string): ParamSpec {
+export function createDurationParam(
+  prefix: string,
+  name: string,
+  ms: number,
+  source: string,
+): ParamSpec {
   return {
     name,
     unit: 'ms',
@@ -39,7 +44,12 @@ export function createCountParam(
   };
 }
 
-export function createFlagParam(prefix: string, name: string, value: boolean, source: string): ParamSpec {
+export function createFlagParam(
+  prefix: string,
+  name: string,
+  value: boolean,
+  source: string,
+): ParamSpec {
   return {
     name,
     unit: 'flag',
@@ -77,7 +87,12 @@ export function readDurationUs(given: ScenarioParams, name: string): Micros {
  * Creates nodes of one kind, named with a letter and a number from 1. Returns none if the
  * unvalidated count is invalid.
  */
-export function createNumberedNodes(letter: string, kind: string, value: unknown, max: number): NonCandidateNode[] {
+export function createNumberedNodes(
+  letter: string,
+  kind: string,
+  value: unknown,
+  max: number,
+): NonCandidateNode[] {
   const nodeCount = Number(value);
   const isValidCount = Number.isSafeInteger(nodeCount) && nodeCount >= 0 && nodeCount <= max;
   return Array.from({ length: isValidCount ? nodeCount : 0 }, (_, at) => ({

@@ -1,6 +1,11 @@
 /** Adapts a workload's rule table so that it can be merged with the rules of any algorithm. */
 import type { Presentation, RuleConditionTable, Step } from '../../engine/protocol';
-import { buildGuards, buildPseudocode, buildCaptionFunctions, buildCaptionTexts } from '../../sdk/ruleTable';
+import {
+  buildGuards,
+  buildPseudocode,
+  buildCaptionFunctions,
+  buildCaptionTexts,
+} from '../../sdk/ruleTable';
 import type { CommonValuesGetter, RuleTable } from '../../sdk/ruleTable';
 
 /**
@@ -15,7 +20,11 @@ function isWorkloadRule(id: string, { node, world }: Step): boolean {
  * Builds a workload's pseudocode, conditions, captions and texts. Text keys start with the
  * workload's ID.
  */
-export function buildWorkloadRules(workload: string, table: RuleTable, common?: CommonValuesGetter) {
+export function buildWorkloadRules(
+  workload: string,
+  table: RuleTable,
+  common?: CommonValuesGetter,
+) {
   // i18next would read the colon as a namespace separator.
   const toKey = (key: string): string => `${workload}.${key.replace('app:', '')}`;
   const guards: RuleConditionTable = Object.fromEntries(

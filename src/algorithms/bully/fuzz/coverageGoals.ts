@@ -4,7 +4,12 @@
  */
 import type { Step } from '../../../engine/protocol';
 import type { RunInfo } from '../../../properties/types';
-import { RoleTracker, hasAppliedRule, createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/observers';
+import {
+  RoleTracker,
+  hasAppliedRule,
+  createCoverageGoal,
+  observeTwoLeaders,
+} from '../../../fuzz/coverage/observers';
 import type { CoverageObserver, AlgorithmCoverage } from '../../../fuzz/coverage/types';
 
 /** True if the highest node restarts in this step while another node is the leader. */
@@ -30,8 +35,14 @@ export const coverageGoals: AlgorithmCoverage = {
   lookouts: [observeTwoLeaders, bullyObserver],
   own: [
     createCoverageGoal('elections-at-once', 'Two nodes hold elections at the same time'),
-    createCoverageGoal('highest-returns', 'The highest node restarts while another node is the coordinator'),
-    createCoverageGoal('answer-too-late', 'An OK reaches a node that has already declared itself coordinator'),
+    createCoverageGoal(
+      'highest-returns',
+      'The highest node restarts while another node is the coordinator',
+    ),
+    createCoverageGoal(
+      'answer-too-late',
+      'An OK reaches a node that has already declared itself coordinator',
+    ),
     createCoverageGoal('two-leaders', 'Two leaders at the same time'),
   ],
 };

@@ -18,7 +18,11 @@ import type { FaultExperiment } from '../../../fuzz/coverage/types';
 const INVARIANTS = ['B4'];
 
 /** Five nodes with n5 as the initial leader. A short ping interval keeps the runs short. */
-function createFiveNodeScenario(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
+function createFiveNodeScenario(
+  seed: string,
+  untilMs: number,
+  commands: readonly Command[],
+): Scenario {
   return {
     v: 2,
     algorithm: 'bully',
@@ -31,7 +35,9 @@ function createFiveNodeScenario(seed: string, untilMs: number, commands: readonl
   };
 }
 
-function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+function createExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
   return { algorithm: 'bully', properties: INVARIANTS, unbroken: INVARIANTS, ...rest };
 }
 
@@ -83,7 +89,11 @@ const pausedCoordinator = createExperiment({
   fault: 'the coordinator pauses for 0.6 s',
   properties: ['B3', 'B4'],
   scenario: (seed, isFaulty) =>
-    createFiveNodeScenario(seed, 1500, isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 600 }] : []),
+    createFiveNodeScenario(
+      seed,
+      1500,
+      isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 600 }] : [],
+    ),
   isSeen: (run) => violatesProperty(run, 'B3'),
 });
 
@@ -114,7 +124,8 @@ const oneWayLinkFailure = createExperiment({
       3000,
       isFaulty ? [{ atMs: [200, 400], do: 'cut', from: 'n5', to: 'n1', oneWay: true }] : [],
     ),
-  isSeen: (run) => countElectionAttempts(run, 1_000_000) > 5 && countElectionAttempts(run, 2_500_000) > 0,
+  isSeen: (run) =>
+    countElectionAttempts(run, 1_000_000) > 5 && countElectionAttempts(run, 2_500_000) > 0,
 });
 
 const highestRestarts = createExperiment({

@@ -18,7 +18,11 @@ import type { FaultExperiment } from '../../../fuzz/coverage/types';
 const INVARIANTS = ['B9'];
 
 /** Five nodes with n5 as the initial coordinator, which polls the other nodes frequently. */
-function createFiveNodeScenario(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
+function createFiveNodeScenario(
+  seed: string,
+  untilMs: number,
+  commands: readonly Command[],
+): Scenario {
   return {
     v: 2,
     algorithm: 'bully',
@@ -31,7 +35,9 @@ function createFiveNodeScenario(seed: string, untilMs: number, commands: readonl
   };
 }
 
-function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+function createExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
   return { algorithm: 'bully', properties: INVARIANTS, unbroken: INVARIANTS, ...rest };
 }
 
@@ -69,7 +75,11 @@ const pausedCoordinator = createExperiment({
   what: 'The paused coordinator cannot be halted, which results in two coordinators.',
   fault: 'the coordinator pauses for one second',
   scenario: (seed, isFaulty) =>
-    createFiveNodeScenario(seed, 2500, isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 1000 }] : []),
+    createFiveNodeScenario(
+      seed,
+      2500,
+      isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 1000 }] : [],
+    ),
   isSeen: (run) => hadSplitBrain(run),
 });
 
@@ -111,7 +121,8 @@ const oneWayLinkFailure = createExperiment({
       4000,
       isFaulty ? [{ atMs: [200, 400], do: 'cut', from: 'n5', to: 'n1', oneWay: true }] : [],
     ),
-  isSeen: (run) => countElectionAttempts(run, 1_000_000) > 5 && countElectionAttempts(run, 3_000_000) > 0,
+  isSeen: (run) =>
+    countElectionAttempts(run, 1_000_000) > 5 && countElectionAttempts(run, 3_000_000) > 0,
 });
 
 const highestRestarts = createExperiment({
@@ -132,4 +143,12 @@ const highestRestarts = createExperiment({
   isSeen: (run) => countStepDowns(run, 0, 'n4') > 1,
 });
 
-export const garciaMolinaFaultExperiments: readonly FaultExperiment[] = [partition, slowReplies, pausedCoordinator, messageLoss, clockDrift, oneWayLinkFailure, highestRestarts];
+export const garciaMolinaFaultExperiments: readonly FaultExperiment[] = [
+  partition,
+  slowReplies,
+  pausedCoordinator,
+  messageLoss,
+  clockDrift,
+  oneWayLinkFailure,
+  highestRestarts,
+];

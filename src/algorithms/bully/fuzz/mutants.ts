@@ -5,7 +5,12 @@
 import type { Context, MessageContext } from '../../../engine/protocol';
 import { garciaMolinaMutants } from './mutantsGarciaMolina';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { overrideContext, wrapHandlerContexts, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  overrideContext,
+  wrapHandlerContexts,
+  wrapMessageHandler,
+  wrapTimerHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
@@ -62,7 +67,10 @@ const skipsAnnouncement = wrapTimerHandler('okWait', (handle) => (s, ctx, key) =
   handle(s, mutedContext, key);
 });
 
-const repliesWithoutElecting = wrapMessageHandler('ELECTION', () => (_s, _m, ctx) => ctx.reply({ type: 'OK' }));
+const repliesWithoutElecting = wrapMessageHandler(
+  'ELECTION',
+  () => (_s, _m, ctx) => ctx.reply({ type: 'OK' }),
+);
 
 const neverSuspects = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
   overrideContext(ctx, {
@@ -92,7 +100,12 @@ export const mutants: readonly Mutant[] = [
     ['B3', 'B4'],
     ignoresOk,
   ),
-  createMutant('lower-accepted', 'A node accepts a coordinator with a lower ID.', ['B4'], acceptsLowerCoordinator),
+  createMutant(
+    'lower-accepted',
+    'A node accepts a coordinator with a lower ID.',
+    ['B4'],
+    acceptsLowerCoordinator,
+  ),
   createMutant(
     'lower-ignored',
     'A node ignores COORDINATOR from a lower node instead of starting an election.',

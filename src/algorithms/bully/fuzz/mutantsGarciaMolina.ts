@@ -4,7 +4,13 @@
  */
 import type { NodeId, LayerState } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, wrapHandlerContexts, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  castState,
+  overrideContext,
+  wrapHandlerContexts,
+  wrapMessageHandler,
+  wrapTimerHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
@@ -20,7 +26,10 @@ interface MutatedState extends LayerState {
 const CALL_TYPES = ['AreYouThere', 'AreYouNormal', 'Halt', 'NewCoordinator', 'Ready'];
 const MESSAGE_TYPES = CALL_TYPES.flatMap((type) => [type, `${type}Reply`]);
 
-const createMutant = createMutantFactory('bully', { prefix: 'original-', variants: ['garcia-molina'] });
+const createMutant = createMutantFactory('bully', {
+  prefix: 'original-',
+  variants: ['garcia-molina'],
+});
 
 /** A mutation that never sends messages of the given type. */
 const suppressMessages = (type: string): LayerMutation =>
@@ -45,16 +54,22 @@ const overrideTimer = (name: string, change: (us: number) => number | null): Lay
     }),
   );
 
-const ignoresHigherReply = wrapMessageHandler('AreYouThereReply', (handle) => (state, message, ctx) => {
-  if (castState<MutatedState>(state).stage !== 'higher') handle(state, message, ctx);
-});
+const ignoresHigherReply = wrapMessageHandler(
+  'AreYouThereReply',
+  (handle) => (state, message, ctx) => {
+    if (castState<MutatedState>(state).stage !== 'higher') handle(state, message, ctx);
+  },
+);
 
-const acceptsAnyCoordinator = wrapMessageHandler('NewCoordinator', (handle) => (state, message, ctx) => {
-  const s = castState<MutatedState>(state);
-  s.h = ctx.from;
-  s.s = 'ELECTION';
-  handle(s, message, ctx);
-});
+const acceptsAnyCoordinator = wrapMessageHandler(
+  'NewCoordinator',
+  (handle) => (state, message, ctx) => {
+    const s = castState<MutatedState>(state);
+    s.h = ctx.from;
+    s.s = 'ELECTION';
+    handle(s, message, ctx);
+  },
+);
 
 const leaderIgnoresHalt = wrapMessageHandler('Halt', (handle) => (state, message, ctx) => {
   const { c, s } = castState<MutatedState>(state);
@@ -62,9 +77,12 @@ const leaderIgnoresHalt = wrapMessageHandler('Halt', (handle) => (state, message
   else ctx.reply({ ...message, type: 'HaltReply' });
 });
 
-const ignoresNotNormal = wrapMessageHandler('AreYouNormalReply', (handle) => (state, message, ctx) => {
-  handle(state, { ...message, normal: true }, ctx);
-});
+const ignoresNotNormal = wrapMessageHandler(
+  'AreYouNormalReply',
+  (handle) => (state, message, ctx) => {
+    handle(state, { ...message, normal: true }, ctx);
+  },
+);
 
 /** The candidate takes over after the first HaltReply, without halting the remaining nodes. */
 const leadsTooSoon = wrapMessageHandler('HaltReply', (handle) => (state, message, ctx) => {

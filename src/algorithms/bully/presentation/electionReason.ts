@@ -4,7 +4,11 @@
  */
 import type { Presentation } from '../../../engine/protocol';
 
-export const getElectionReason: NonNullable<Presentation['electedBy']> = ({ node, world, began }) => {
+export const getElectionReason: NonNullable<Presentation['electedBy']> = ({
+  node,
+  world,
+  began,
+}) => {
   const { priority } = world.node(node);
   const isHighest = world.candidates.every((id) => world.node(id).priority <= priority);
   if (isHighest) return 'elected.top';

@@ -28,12 +28,19 @@ const ON_COORDINATOR = { group: 'On COORDINATOR from j', source: TEXTBOOK };
 
 // Conditions
 
-const toUpperCase = (status: Json | undefined): string => formatPseudocodeValue(status).toUpperCase();
-const expectStatus = (status: string): RuleCondition => createEqualsCondition('status', status, toUpperCase);
-const withStatus = (text: string): RuleCondition => createRuleCondition(text, ({ status }) => toUpperCase(status));
+const toUpperCase = (status: Json | undefined): string =>
+  formatPseudocodeValue(status).toUpperCase();
+const expectStatus = (status: string): RuleCondition =>
+  createEqualsCondition('status', status, toUpperCase);
+const withStatus = (text: string): RuleCondition =>
+  createRuleCondition(text, ({ status }) => toUpperCase(status));
 
 const withIncumbent = (text: string): RuleCondition =>
-  createRuleCondition(text, ({ leader, incumbent }) => `leader ${formatPseudocodeValue(leader)}; ${formatPseudocodeValue(incumbent)}`);
+  createRuleCondition(
+    text,
+    ({ leader, incumbent }) =>
+      `leader ${formatPseudocodeValue(leader)}; ${formatPseudocodeValue(incumbent)}`,
+  );
 
 const withAnnouncement =
   (text: string): RuleCondition =>
@@ -180,7 +187,8 @@ export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
       '  send PING to leader',
       '  start pingWait unless it is already running',
     ],
-    caption: '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives within {{pingMs}} ms, it will suspect a crash.',
+    caption:
+      '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives within {{pingMs}} ms, it will suspect a crash.',
   }),
   SU1: {
     ...DETECT,
@@ -209,8 +217,11 @@ export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
     source: `${TEXTBOOK}, best case (parameter: shortcut)`,
     if: [
       createEqualsCondition('shortcut', true),
-      createRuleCondition('only the suspected leader has a higher ID', ({ higherNodes, leader }) =>
-        `higher IDs: ${formatPseudocodeValue(higherNodes)}; leader ${formatPseudocodeValue(leader)}`),
+      createRuleCondition(
+        'only the suspected leader has a higher ID',
+        ({ higherNodes, leader }) =>
+          `higher IDs: ${formatPseudocodeValue(higherNodes)}; leader ${formatPseudocodeValue(leader)}`,
+      ),
     ],
     lines: ['  if only the suspected leader has a higher ID: win immediately'],
     caption: {
@@ -284,7 +295,8 @@ export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
     ...ON_OK,
     if: expectStatus('ELECTING'),
     lines: ['if status is ELECTING:', '  cancel okWait', '  status := WAITING; start coordWait'],
-    caption: '{{node}} receives OK from {{from}}, which has a higher ID. It now waits {{coordMs}} ms for a COORDINATOR message.',
+    caption:
+      '{{node}} receives OK from {{from}}, which has a higher ID. It now waits {{coordMs}} ms for a COORDINATOR message.',
   },
   OK2: {
     ...ON_OK,
@@ -346,7 +358,10 @@ export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
       forced:
         '{{node}} is forced to stop waiting for a COORDINATOR message. It resends ELECTION to every higher node ({{higher}}).',
     },
-    getValues: (ruleStep) => ({ case: ruleStep.step.byHand ? 'forced' : 'expired', coordMs: getWaitedMs(ruleStep) }),
+    getValues: (ruleStep) => ({
+      case: ruleStep.step.byHand ? 'forced' : 'expired',
+      coordMs: getWaitedMs(ruleStep),
+    }),
   },
   CO1: {
     ...ON_COORDINATOR,

@@ -4,10 +4,24 @@
  * node). Beliefs are read from the simulator's global state.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Violation, Property, RunInfo } from '../../../properties/types';
-import { ASSUMPTIONS_TEXT, checkAssumptions, findUnmetAssumptionWithinGroup, createAssumptionTracker } from './assumptions';
-import { getMaxDetectionUs, findHighestLiveNode, isElectionMessageType, getMaxConvergenceUs } from './stateAccessors';
+import {
+  ASSUMPTIONS_TEXT,
+  checkAssumptions,
+  findUnmetAssumptionWithinGroup,
+  createAssumptionTracker,
+} from './assumptions';
+import {
+  getMaxDetectionUs,
+  findHighestLiveNode,
+  isElectionMessageType,
+  getMaxConvergenceUs,
+} from './stateAccessors';
 import type { AnyBullyParams } from './stateAccessors';
 
 /** Kinds of facts after which the cluster needs time to converge again. */
@@ -15,14 +29,17 @@ const DISRUPTIVE_FACTS: readonly Fact['fact'][] = ['crashed', 'up', 'paused', 'r
 
 function hasDisruption(facts: readonly Fact[]): boolean {
   return facts.some(
-    (fact) => DISRUPTIVE_FACTS.includes(fact.fact) || (fact.fact === 'command' && fact.effect === 'done'),
+    (fact) =>
+      DISRUPTIVE_FACTS.includes(fact.fact) || (fact.fact === 'command' && fact.effect === 'done'),
   );
 }
 
 function hasElectionActivityOrFault(step: Step, facts: readonly Fact[]): boolean {
   if (isElectionMessageType(step.message?.type) || hasDisruption(facts)) return true;
   if (facts.some((fact) => fact.fact === 'belief')) return true;
-  return step.effects.some((effect) => effect.do === 'send' && isElectionMessageType(effect.message.type));
+  return step.effects.some(
+    (effect) => effect.do === 'send' && isElectionMessageType(effect.message.type),
+  );
 }
 
 /** A live node that does not follow the highest live node of its group. */
@@ -35,7 +52,11 @@ export interface Disagreement {
 /**
  * Returns the first node that does not follow the group's highest live node, or null if all agree.
  */
-function findDisagreement(world: WorldView, group: readonly NodeId[], run: RunInfo): Disagreement | null {
+function findDisagreement(
+  world: WorldView,
+  group: readonly NodeId[],
+  run: RunInfo,
+): Disagreement | null {
   const highest = findHighestLiveNode(world, group, run.rank);
   if (highest === null) return null;
   for (const node of group) {
@@ -128,7 +149,8 @@ export function createConvergenceChecker(
   const describeNonConvergence = (world: WorldView): string => {
     const { since, crashes } = getProgress();
     const waitedUs = world.us - since;
-    if (waitedUs <= getMaxConvergenceUs(tracker.waits.longest(), crashes, world.candidates.length)) return '';
+    if (waitedUs <= getMaxConvergenceUs(tracker.waits.longest(), crashes, world.candidates.length))
+      return '';
     const found = findFirstDisagreement(world);
     if (found === null) return '';
     const { node, believedLeader, highest } = found;
@@ -180,7 +202,12 @@ export const timelyAgreementProperty: Property = {
   source:
     'Coulouris et al., bully algorithm: every reply arrives within T = 2 × delay + processing time',
   start: (run) => {
-    const { around: tracker, memory, see, judge } = createConvergenceChecker(run, () => [run.candidates]);
+    const {
+      around: tracker,
+      memory,
+      see,
+      judge,
+    } = createConvergenceChecker(run, () => [run.candidates]);
     return createStatefulChecker(memory, {
       see,
       judge,
@@ -232,7 +259,8 @@ export const partitionAgreementProperty: Property = {
         const why = findUnmetAssumptionWithinGroup(faultStats, tracker);
         return { held: why === '', why };
       },
-      remark: () => (partitions.get('changes') === undefined ? 'the network was never partitioned' : ''),
+      remark: () =>
+        partitions.get('changes') === undefined ? 'the network was never partitioned' : '',
     });
   },
 };

@@ -39,7 +39,9 @@ interface TimeoutHistory {
   longest(): AnyBullyParams;
 }
 
-function createTimeoutHistory(first: AnyBullyParams): TimeoutHistory & { see(step: Step): void; memory: Rewindable[] } {
+function createTimeoutHistory(
+  first: AnyBullyParams,
+): TimeoutHistory & { see(step: Step): void; memory: Rewindable[] } {
   const versions = createRewindableValue<readonly AnyBullyParams[]>([first]);
   const longest = createRewindableValue(first);
   return {
@@ -116,7 +118,10 @@ export function createAssumptionTracker(params: AnyBullyParams): AssumptionTrack
       // sent ELECTION.
       const isWrong = leader !== null && leader !== node && step.world.node(leader).up;
       if (shortcut && isWrong && (!awaitingPong || step.byHand)) {
-        earlyTimeoutReason.set('why', `${node} was forced to suspect a coordinator that was still alive`);
+        earlyTimeoutReason.set(
+          'why',
+          `${node} was forced to suspect a coordinator that was still alive`,
+        );
       }
     }
     for (const effect of step.effects) {
@@ -138,7 +143,9 @@ export function createAssumptionTracker(params: AnyBullyParams): AssumptionTrack
     countInFlight: () => count.get('afloat') ?? 0,
     waits,
     describeInterference: () =>
-      isHolding.now ? 'messages or timers are being held manually' : (earlyTimeoutReason.get('why') ?? ''),
+      isHolding.now
+        ? 'messages or timers are being held manually'
+        : (earlyTimeoutReason.get('why') ?? ''),
   };
 }
 
@@ -173,7 +180,10 @@ function describeTimingViolation(params: AnyBullyParams, faultStats: FaultStats)
 }
 
 /** Describes the first unmet assumption other than "no partition". Empty if all of them held. */
-export function findUnmetAssumptionWithinGroup(faultStats: FaultStats, tracker: AssumptionTracker): string {
+export function findUnmetAssumptionWithinGroup(
+  faultStats: FaultStats,
+  tracker: AssumptionTracker,
+): string {
   if (faultStats.lost > 0) return 'a message was lost';
   if (faultStats.duplicated > 0) return 'a message was duplicated';
   if (faultStats.blocked > 0) return 'messages were blocked';
@@ -186,8 +196,13 @@ export function findUnmetAssumptionWithinGroup(faultStats: FaultStats, tracker: 
 }
 
 /** Reports whether all of Bully's assumptions have held so far. */
-export function checkAssumptions(faultStats: FaultStats, tracker: AssumptionTracker): AssumptionStatus {
+export function checkAssumptions(
+  faultStats: FaultStats,
+  tracker: AssumptionTracker,
+): AssumptionStatus {
   const isPartitioned = faultStats.partitions > 0 || faultStats.cut > 0;
-  const why = isPartitioned ? 'the network was partitioned' : findUnmetAssumptionWithinGroup(faultStats, tracker);
+  const why = isPartitioned
+    ? 'the network was partitioned'
+    : findUnmetAssumptionWithinGroup(faultStats, tracker);
   return { held: why === '', why };
 }

@@ -5,12 +5,21 @@
  */
 import type { GarciaMolinaParams, GarciaMolinaState } from '../protocol/types';
 import type { Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Violation, Property, RunInfo } from '../../../properties/types';
 import { createConvergenceChecker } from './agreement';
 import type { Disagreement } from './agreement';
 import { ASSUMPTIONS_TEXT, checkAssumptions, createAssumptionTracker } from './assumptions';
-import { findHighestLiveNode, restrictToVariant, getRecipients, getGarciaMolinaTransition } from './stateAccessors';
+import {
+  findHighestLiveNode,
+  restrictToVariant,
+  getRecipients,
+  getGarciaMolinaTransition,
+} from './stateAccessors';
 
 const SOURCE = 'Garcia-Molina 1982, Bully algorithm';
 
@@ -56,7 +65,11 @@ export const sameCoordinatorProperty: Property = restrictToVariant('original', {
  * Returns the first live node that is not NORMAL with the group's highest live node as its
  * coordinator.
  */
-function findNodeNotNormal(world: WorldView, group: readonly NodeId[], run: RunInfo): Disagreement | null {
+function findNodeNotNormal(
+  world: WorldView,
+  group: readonly NodeId[],
+  run: RunInfo,
+): Disagreement | null {
   const highest = findHighestLiveNode(world, group, run.rank);
   if (highest === null) return null;
   for (const node of group) {
@@ -76,7 +89,12 @@ export const allNodesNormalProperty: Property = restrictToVariant('original', {
   assumes: ASSUMPTIONS_TEXT,
   source: `${SOURCE}, second assertion; the time bound is derived from the number of calls`,
   start: (run) => {
-    const { around: tracker, memory, see, judge } = createConvergenceChecker(run, () => [run.candidates], findNodeNotNormal);
+    const {
+      around: tracker,
+      memory,
+      see,
+      judge,
+    } = createConvergenceChecker(run, () => [run.candidates], findNodeNotNormal);
     return createStatefulChecker(memory, {
       see,
       judge,
@@ -117,7 +135,11 @@ function addStepCounts(count: CallCounts, step: Step, second: NodeId): CallCount
 function checkCounts(step: Step, count: CallCounts, expected: number): Violation | null {
   for (const type of COUNTED_CALLS) {
     if (count[type] === expected) continue;
-    return createViolation(step, `the election took ${count[type]} ${type} calls instead of ${expected}`, []);
+    return createViolation(
+      step,
+      `the election took ${count[type]} ${type} calls instead of ${expected}`,
+      [],
+    );
   }
   return null;
 }
@@ -152,7 +174,8 @@ export const callCountProperty: Property = restrictToVariant('original', {
     };
     const waitForCrash = (step: Step, facts: readonly Fact[]): void => {
       if (isInitialCrash(step, facts)) currentPhase.set('phase', 'counting');
-      else if (invalidatesCount(facts) && step.event.kind !== 'start') currentPhase.set('phase', 'over');
+      else if (invalidatesCount(facts) && step.event.kind !== 'start')
+        currentPhase.set('phase', 'over');
     };
     return createStatefulChecker([...tracker.memory, currentPhase, counted, done], {
       see: (step, facts) => {

@@ -3,12 +3,26 @@
  * fault. Each step is checked against its states and messages, not against the rules that the
  * handler reports.
  */
-import type { CallMessage, AreYouNormalReply, GarciaMolinaParams, GarciaMolinaState } from '../protocol/types';
+import type {
+  CallMessage,
+  AreYouNormalReply,
+  GarciaMolinaParams,
+  GarciaMolinaState,
+} from '../protocol/types';
 import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { RewindableMap } from '../../../properties/rewindable';
 import type { Violation, Property, RunInfo } from '../../../properties/types';
-import { isDeliveryOf, restrictToVariant, getRecipients, getGarciaMolinaTransition } from './stateAccessors';
+import {
+  isDeliveryOf,
+  restrictToVariant,
+  getRecipients,
+  getGarciaMolinaTransition,
+} from './stateAccessors';
 
 type Transition = NonNullable<ReturnType<typeof getGarciaMolinaTransition>>;
 type Rank = RunInfo['rank'];
@@ -21,7 +35,11 @@ function isExpectedReply(step: Step, before: GarciaMolinaState, type: string): b
 }
 
 /** Records the higher and lower nodes that a candidate has called since its election started. */
-function trackCalledNodes(step: Step, node: NodeId, called: RewindableMap<NodeId, readonly NodeId[]>): void {
+function trackCalledNodes(
+  step: Step,
+  node: NodeId,
+  called: RewindableMap<NodeId, readonly NodeId[]>,
+): void {
   for (const effect of step.effects) {
     if (effect.do === 'attempt') called.set(node, []);
     if (effect.do !== 'send') continue;
@@ -51,12 +69,19 @@ function checkCalledAllNodes(
   const calledNodes = called.get(node) ?? [];
   const uncalledNode = step.world.candidates.find((id) => id !== node && !calledNodes.includes(id));
   if (uncalledNode === undefined) return null;
-  return createViolation(step, `${node} became the coordinator without calling ${uncalledNode}`, [node, uncalledNode]);
+  return createViolation(step, `${node} became the coordinator without calling ${uncalledNode}`, [
+    node,
+    uncalledNode,
+  ]);
 }
 
 /** A candidate must abandon its election when a higher node replies. */
-function checkYieldsToHigherNode(step: Step, { node, before, after }: Transition): Violation | null {
-  const hasHigherReply = before.stage === 'higher' && isExpectedReply(step, before, 'AreYouThereReply');
+function checkYieldsToHigherNode(
+  step: Step,
+  { node, before, after }: Transition,
+): Violation | null {
+  const hasHigherReply =
+    before.stage === 'higher' && isExpectedReply(step, before, 'AreYouThereReply');
   if (!hasHigherReply || (after.stage === null && after.s === before.s)) return null;
   return createViolation(
     step,
@@ -73,7 +98,8 @@ function checkObeysHaltingNode(step: Step, { node, before, after }: Transition):
   const { from } = step;
   if (step.event.kind === 'start') return null;
   const isNew = after.c !== before.c && after.c !== null && after.c !== node;
-  const mayAccept = isDeliveryOf(step, 'NewCoordinator') && before.h === from && before.s === 'ELECTION';
+  const mayAccept =
+    isDeliveryOf(step, 'NewCoordinator') && before.h === from && before.s === 'ELECTION';
   if (isNew && !(mayAccept && after.c === from)) {
     return createViolation(
       step,
@@ -82,11 +108,14 @@ function checkObeysHaltingNode(step: Step, { node, before, after }: Transition):
     );
   }
   const becomesNormal = after.s === 'NORMAL' && before.s !== 'NORMAL' && after.c !== node;
-  const mayBecomeNormal = isDeliveryOf(step, 'Ready') && before.c === from && before.s === 'REORGANIZATION';
+  const mayBecomeNormal =
+    isDeliveryOf(step, 'Ready') && before.c === from && before.s === 'REORGANIZATION';
   if (becomesNormal && !mayBecomeNormal)
-    return createViolation(step, `${node} entered the NORMAL state without a task from its coordinator`, [
-      node,
-    ]);
+    return createViolation(
+      step,
+      `${node} entered the NORMAL state without a task from its coordinator`,
+      [node],
+    );
   if (!isDeliveryOf(step, 'Halt')) return null;
   const yields = after.s === 'ELECTION' && after.h === from && after.c === null;
   return yields
@@ -127,10 +156,11 @@ function checkRecipients(step: Step, { node, after }: Transition, rank: Rank): V
   const notified = [...getRecipients(step, 'NewCoordinator'), ...getRecipients(step, 'Ready')];
   const unhaltedNode = notified.find((to) => !after.up.includes(to));
   if (unhaltedNode === undefined) return null;
-  return createViolation(step, `${node} acted as coordinator of ${unhaltedNode} without halting it first`, [
-    node,
-    unhaltedNode,
-  ]);
+  return createViolation(
+    step,
+    `${node} acted as coordinator of ${unhaltedNode} without halting it first`,
+    [node, unhaltedNode],
+  );
 }
 
 /** A coordinator that learns that a node is not NORMAL must start an election. */
@@ -156,9 +186,11 @@ function checkTimerIsRunning(step: Step, { node, after }: Transition): Violation
   const expectedTimer = getExpectedTimer(after, node);
   if (expectedTimer === 'check' && step.world.candidates.length === 1) return null;
   if (step.world.node(node).timers.some(({ name }) => name === expectedTimer)) return null;
-  return createViolation(step, `${node} will wait forever because its ${expectedTimer} timer is not running`, [
-    node,
-  ]);
+  return createViolation(
+    step,
+    `${node} will wait forever because its ${expectedTimer} timer is not running`,
+    [node],
+  );
 }
 
 /** The local time at which a node made a call, and how long it must wait for the reply. */
@@ -186,7 +218,11 @@ function checkFullTimeoutElapsed(
   return createViolation(step, why, [node]);
 }
 
-function trackPendingCalls(step: Step, { node, after }: Transition, pendingCalls: RewindableMap<NodeId, PendingCall>): void {
+function trackPendingCalls(
+  step: Step,
+  { node, after }: Transition,
+  pendingCalls: RewindableMap<NodeId, PendingCall>,
+): void {
   const calls = step.effects.some(
     (effect) => effect.do === 'send' && CALL_TYPES.includes(effect.message.type),
   );

@@ -3,10 +3,18 @@
  * messages and do not depend on the handlers. B4 and B6 apply to the textbook variant, B7 to B10 to
  * the Garcia-Molina variant, and the rest to both.
  */
-import { partitionAgreementProperty, stableAgreementProperty, timelyAgreementProperty } from './agreement';
+import {
+  partitionAgreementProperty,
+  stableAgreementProperty,
+  timelyAgreementProperty,
+} from './agreement';
 import { nodeRulesProperty } from './nodeRules';
 import { messageCountProperty } from './messageCounts';
-import { allNodesNormalProperty, callCountProperty, sameCoordinatorProperty } from './garciaMolinaGuarantees';
+import {
+  allNodesNormalProperty,
+  callCountProperty,
+  sameCoordinatorProperty,
+} from './garciaMolinaGuarantees';
 import { leaderOverlapProperty } from './leaderOverlap';
 import { garciaMolinaProceduresProperty } from './garciaMolinaProcedures';
 import { restrictToVariant } from './stateAccessors';

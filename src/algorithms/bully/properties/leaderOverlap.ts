@@ -4,7 +4,11 @@
  * announcement arrives.
  */
 import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
 import { ASSUMPTIONS_TEXT, checkAssumptions, createAssumptionTracker } from './assumptions';
 import { getMaxSafeDelayUs } from './stateAccessors';
@@ -78,7 +82,8 @@ export const leaderOverlapProperty: Property = {
         if (found !== null && found.us > (longest.get('overlap')?.us ?? 0)) {
           longest.set('overlap', found);
         }
-        if (facts.length > 0) currentLeaders.set('leads', updateLeaders(before, facts, step.event.us));
+        if (facts.length > 0)
+          currentLeaders.set('leads', updateLeaders(before, facts, step.event.us));
         if (found === null || found.us <= allowedUs) return null;
         return createViolation(step, describeOverlap(found, allowedUs), found.pair);
       },

@@ -5,7 +5,11 @@
  */
 import type { BullyParams } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { AssumptionStatus, Violation, Property, RunInfo } from '../../../properties/types';
 import { checkAssumptions, createAssumptionTracker } from './assumptions';
 import { getRecipients } from './stateAccessors';
@@ -20,7 +24,13 @@ interface ElectionCounts {
   readonly began: readonly NodeId[];
 }
 
-const ZERO_COUNTS: ElectionCounts = { ELECTION: 0, OK: 0, COORDINATOR: 0, lowest: Infinity, began: [] };
+const ZERO_COUNTS: ElectionCounts = {
+  ELECTION: 0,
+  OK: 0,
+  COORDINATOR: 0,
+  lowest: Infinity,
+  began: [],
+};
 
 /**
  * `waiting`: before the crash. `counting`: after it. `over`: the count is complete or invalid, and
@@ -109,8 +119,15 @@ export const messageCountProperty: Property = {
       const hasRepeatedElection = new Set(now.began).size < now.began.length;
       if (hasRepeatedElection) currentPhase.set('phase', 'over');
       counted.set('count', now);
-      const mayBeFinished = facts.some((fact) => fact.fact === 'belief') || tracker.countInFlight() === 0;
-      if (hasRepeatedElection || !mayBeFinished || tracker.countInFlight() > 0 || now.COORDINATOR === 0) return null;
+      const mayBeFinished =
+        facts.some((fact) => fact.fact === 'belief') || tracker.countInFlight() === 0;
+      if (
+        hasRepeatedElection ||
+        !mayBeFinished ||
+        tracker.countInFlight() > 0 ||
+        now.COORDINATOR === 0
+      )
+        return null;
       if (countFollowers(step.world, run, second ?? '') < run.candidates.length - 1) return null;
       currentPhase.set('phase', 'over');
       done.set('us', step.event.us);

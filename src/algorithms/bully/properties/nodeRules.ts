@@ -4,7 +4,11 @@
  */
 import type { BullyParams } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { RewindableMap } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
 import { isDeliveryOf, getRecipients, getNodeTransition } from './stateAccessors';
@@ -16,7 +20,11 @@ type Rank = (id: NodeId) => number;
  * A node must not declare itself coordinator after a higher node has replied OK in the same
  * election.
  */
-function checkNoWinAfterOk(step: Step, transition: NodeTransition, answered: RewindableMap<NodeId, NodeId>): Violation | null {
+function checkNoWinAfterOk(
+  step: Step,
+  transition: NodeTransition,
+  answered: RewindableMap<NodeId, NodeId>,
+): Violation | null {
   const { node, before, after } = transition;
   const from = answered.get(node);
   const isNew = after.leader === node && before.leader !== node;
@@ -36,7 +44,8 @@ function trackOkReplies(
   answered: RewindableMap<NodeId, NodeId>,
 ): void {
   const { node, before, after } = transition;
-  if (after.status === 'normal' || getRecipients(step, 'ELECTION').length > 0) answered.delete(node);
+  if (after.status === 'normal' || getRecipients(step, 'ELECTION').length > 0)
+    answered.delete(node);
   const isOkReply = isDeliveryOf(step, 'OK') && before.status === 'electing' && step.from !== null;
   if (isOkReply && rank(step.from ?? '') > rank(node)) answered.set(node, step.from ?? '');
 }
@@ -51,7 +60,11 @@ interface PendingElection {
  * A node must wait for the full OK timeout before declaring itself coordinator, unless the timer is
  * fired manually.
  */
-function checkFullTimeoutElapsed(step: Step, transition: NodeTransition, asked: RewindableMap<NodeId, PendingElection>): Violation | null {
+function checkFullTimeoutElapsed(
+  step: Step,
+  transition: NodeTransition,
+  asked: RewindableMap<NodeId, PendingElection>,
+): Violation | null {
   const { node, before, after } = transition;
   const pending = asked.get(node);
   const isNew = after.leader === node && before.status === 'electing';
@@ -66,7 +79,11 @@ function checkFullTimeoutElapsed(step: Step, transition: NodeTransition, asked: 
  * Records when each node sent ELECTION. The record is unusable if the node's clock is set, and is
  * skipped at startup because a scenario may shorten the first timers.
  */
-function trackPendingElections(step: Step, transition: NodeTransition, asked: RewindableMap<NodeId, PendingElection>): void {
+function trackPendingElections(
+  step: Step,
+  transition: NodeTransition,
+  asked: RewindableMap<NodeId, PendingElection>,
+): void {
   const { node, after } = transition;
   if (after.status !== 'electing' || step.event.kind === 'start') asked.delete(node);
   else if (getRecipients(step, 'ELECTION').length > 0) {
@@ -79,7 +96,9 @@ function trackPendingElections(step: Step, transition: NodeTransition, asked: Re
  * Returns the timer that should be running and the message the node is waiting for, or null if the
  * node is not waiting.
  */
-function getExpectedTimer({ after }: NodeTransition): { readonly timer: string; readonly what: string } | null {
+function getExpectedTimer({
+  after,
+}: NodeTransition): { readonly timer: string; readonly what: string } | null {
   if (after.status === 'electing') return { timer: 'okWait', what: 'an OK' };
   if (after.status === 'waiting') return { timer: 'coordWait', what: 'a COORDINATOR message' };
   return after.awaitingPong ? { timer: 'pingWait', what: 'a PONG' } : null;
@@ -95,9 +114,16 @@ function checkTimerIsRunning(step: Step, transition: NodeTransition): Violation 
 }
 
 /** A node that replies OK must start its own election, unless a leader has just been announced. */
-function checkTakesOverElection(step: Step, { node, before, after }: NodeTransition): Violation | null {
+function checkTakesOverElection(
+  step: Step,
+  { node, before, after }: NodeTransition,
+): Violation | null {
   const { from } = step;
-  if (!isDeliveryOf(step, 'ELECTION') || from === null || !getRecipients(step, 'OK').includes(from)) {
+  if (
+    !isDeliveryOf(step, 'ELECTION') ||
+    from === null ||
+    !getRecipients(step, 'OK').includes(from)
+  ) {
     return null;
   }
   const isInElection = before.status !== 'normal' || after.status !== 'normal';
@@ -133,7 +159,11 @@ function checkRecipients(step: Step, { node }: NodeTransition, rank: Rank): Viol
 }
 
 /** A node must respond to COORDINATOR from a lower node with an election, and never accept it. */
-function checkRejectsLowerCoordinator(step: Step, transition: NodeTransition, rank: Rank): Violation | null {
+function checkRejectsLowerCoordinator(
+  step: Step,
+  transition: NodeTransition,
+  rank: Rank,
+): Violation | null {
   const { node, before, after } = transition;
   const { from } = step;
   if (!isDeliveryOf(step, 'COORDINATOR') || from === null || rank(from) > rank(node)) return null;

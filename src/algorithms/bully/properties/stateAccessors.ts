@@ -2,7 +2,12 @@
  * Helpers that Bully's property checkers use to read states and messages from a step, and to
  * compute time bounds. They do not depend on the handlers.
  */
-import type { BullyParams, BullyState, GarciaMolinaParams, GarciaMolinaState } from '../protocol/types';
+import type {
+  BullyParams,
+  BullyState,
+  GarciaMolinaParams,
+  GarciaMolinaState,
+} from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { Property } from '../../../properties/types';
 import { readStep } from '../../../properties/steps';
@@ -18,7 +23,10 @@ export function isGarciaMolinaVariant(params: object): params is GarciaMolinaPar
 
 /** Wraps a property so that it is checked in only one Bully variant. */
 export function restrictToVariant(variant: 'textbook' | 'original', property: Property): Property {
-  return checkOnlyIf((run) => isGarciaMolinaVariant(run.params) === (variant === 'original'), property);
+  return checkOnlyIf(
+    (run) => isGarciaMolinaVariant(run.params) === (variant === 'original'),
+    property,
+  );
 }
 
 /**
@@ -90,11 +98,17 @@ export function getMaxDetectionUs(params: AnyBullyParams, nodes: number): Micros
  * during the election. A Garcia-Molina election has four rounds of calls, and the coordinator's
  * next check may find that a node was left out.
  */
-export function getMaxConvergenceUs(params: AnyBullyParams, crashes: number, nodes: number): Micros {
+export function getMaxConvergenceUs(
+  params: AnyBullyParams,
+  crashes: number,
+  nodes: number,
+): Micros {
   const { okWaitUs, coordinatorWaitUs, pingEveryUs } = params;
   const detectionTimeUs = getMaxDetectionUs(params, nodes);
   if (!isGarciaMolinaVariant(params)) {
-    return detectionTimeUs + (crashes + 1) * (okWaitUs + coordinatorWaitUs) + getMaxSafeDelayUs(params);
+    return (
+      detectionTimeUs + (crashes + 1) * (okWaitUs + coordinatorWaitUs) + getMaxSafeDelayUs(params)
+    );
   }
   const electionUs = 4 * getCallRoundUs(params, nodes);
   const checkUs = pingEveryUs + getCallRoundUs(params, nodes);

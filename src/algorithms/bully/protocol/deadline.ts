@@ -20,7 +20,11 @@ export function startWait<T extends string>(
 }
 
 /** False for a timer that is fired early by a command, or late after a pause. */
-function isAtDeadline({ deadline }: DeadlineState, timer: string | undefined, localUs: Micros): boolean {
+function isAtDeadline(
+  { deadline }: DeadlineState,
+  timer: string | undefined,
+  localUs: Micros,
+): boolean {
   return deadline !== null && deadline.timer === timer && deadline.localUs === localUs;
 }
 

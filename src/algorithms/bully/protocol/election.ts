@@ -104,7 +104,11 @@ export function onCoordWait(s: BullyState, ctx: BullyContext): void {
   startElection(s, 'noAnnouncement', ctx);
 }
 
-export function onCoordinator(s: BullyState, m: CoordinatorMessage, ctx: BullyMessageContext): void {
+export function onCoordinator(
+  s: BullyState,
+  m: CoordinatorMessage,
+  ctx: BullyMessageContext,
+): void {
   const j = ctx.rank(m.leader);
   const i = ctx.rank(ctx.self);
   if (ctx.when('CO2', j < i, { j, i })) {

@@ -41,7 +41,9 @@ export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGE_SCHEMAS> =
  * A follower also uses `AreYouThere` to ping its coordinator. Those pings do not count as election
  * messages.
  */
-export const GARCIA_MOLINA_ELECTION_MESSAGES: ElectionMessages<keyof typeof GARCIA_MOLINA_MESSAGE_SCHEMAS> = {
+export const GARCIA_MOLINA_ELECTION_MESSAGES: ElectionMessages<
+  keyof typeof GARCIA_MOLINA_MESSAGE_SCHEMAS
+> = {
   AreYouThere: (_message, { after }) => (after as { stage?: string } | null)?.stage === 'higher',
   AreYouThereReply: 'reply',
   Halt: 'always',

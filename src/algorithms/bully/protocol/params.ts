@@ -38,7 +38,11 @@ export const paramSpecs: readonly ParamSpec[] = [
     1000,
     'Conclave’s default. The algorithm does not specify a failure detector',
   ),
-  createDurationParam('pingWaitMs', 50, 'Coulouris et al.: the same timeout T as for any other reply'),
+  createDurationParam(
+    'pingWaitMs',
+    50,
+    'Coulouris et al.: the same timeout T as for any other reply',
+  ),
   {
     name: 'shortcut',
     unit: 'flag',
@@ -95,12 +99,18 @@ export const garciaMolinaParamSpecs: readonly ParamSpec[] = [
     50,
     'Garcia-Molina: T = 2 × maximum delay + processing time. The default allows for 15 ms delays plus a margin',
   ),
-  createDurationParam('coordinatorWaitMs', 150, 'Not specified in the paper. The default is three call timeouts'),
+  createDurationParam(
+    'coordinatorWaitMs',
+    150,
+    'Not specified in the paper. The default is three call timeouts',
+  ),
   createDurationParam('pingEveryMs', 1000, 'Not specified in the paper. Conclave uses one second'),
   createDurationParam('pingWaitMs', 50, 'Garcia-Molina: the same timeout T as for any other call'),
 ];
 
-export function resolveGarciaMolinaParams(values: { readonly [name: string]: Json }): GarciaMolinaParams {
+export function resolveGarciaMolinaParams(values: {
+  readonly [name: string]: Json;
+}): GarciaMolinaParams {
   const { okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs } = resolveParams(values);
   return { variant: 'garcia-molina', okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs };
 }

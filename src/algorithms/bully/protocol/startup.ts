@@ -3,7 +3,13 @@
  * initial leader.
  */
 import type { InitialState } from '../../../engine/protocol';
-import { getHigherNodes, becomeLeader, followLeader, recordAttempt, startElection } from './election';
+import {
+  getHigherNodes,
+  becomeLeader,
+  followLeader,
+  recordAttempt,
+  startElection,
+} from './election';
 import type { BullyContext, BullyState } from './types';
 
 /** No state survives a crash, so a first start and a restart are the same. */

@@ -96,7 +96,14 @@ export type GarciaMolinaStatus = 'ELECTION' | 'REORGANIZATION' | 'NORMAL';
  * coordinator. `readying`: distribute the task. `checking`: run the coordinator's periodic check.
  * `asking`: check that the coordinator is alive.
  */
-export type CallStage = 'higher' | 'halting' | 'informing' | 'readying' | 'checking' | 'asking' | null;
+export type CallStage =
+  | 'higher'
+  | 'halting'
+  | 'informing'
+  | 'readying'
+  | 'checking'
+  | 'asking'
+  | null;
 
 /**
  * The state of a Garcia-Molina node, using the paper's variable names. Everything outside `stable`
@@ -160,7 +167,11 @@ export interface GarciaMolinaParams {
   readonly pingWaitUs: Micros;
 }
 
-export type GarciaMolinaContext = Context<GarciaMolinaMessages, GarciaMolinaTimer, GarciaMolinaParams>;
+export type GarciaMolinaContext = Context<
+  GarciaMolinaMessages,
+  GarciaMolinaTimer,
+  GarciaMolinaParams
+>;
 export type GarciaMolinaMessageContext = MessageContext<
   GarciaMolinaMessages,
   GarciaMolinaTimer,

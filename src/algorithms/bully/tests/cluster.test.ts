@@ -16,8 +16,8 @@ import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 const base = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
 
-describe("reordered COORDINATOR messages", () => {
-  it("leave a node following a stale leader until its next ping goes unanswered", () => {
+describe('reordered COORDINATOR messages', () => {
+  it('leave a node following a stale leader until its next ping goes unanswered', () => {
     const run = startPreset('overtaken').to(280);
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n5', 'n3>n5', 'n4>n5', 'n5>n5']);
 
@@ -32,7 +32,7 @@ describe("reordered COORDINATOR messages", () => {
     expect(run.findings().every((finding) => finding.verdict === 'holds')).toBe(true);
   });
 
-  it("would leave the node with a stale leader forever if every live node replied to pings (B1)", () => {
+  it('would leave the node with a stale leader forever if every live node replied to pings (B1)', () => {
     const alwaysReplies = {
       ...bullyLayer,
       on: {
@@ -53,7 +53,7 @@ describe("reordered COORDINATOR messages", () => {
 });
 
 describe('pings', () => {
-  it("detect a crashed leader even when the ping interval is shorter than the ping timeout", () => {
+  it('detect a crashed leader even when the ping interval is shorter than the ping timeout', () => {
     const run = startScenario({
       ...base,
       initial: { leader: 'n5' },
@@ -64,7 +64,7 @@ describe('pings', () => {
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
   });
 
-  it("never trigger an election in a healthy cluster", () => {
+  it('never trigger an election in a healthy cluster', () => {
     const run = startScenario({ ...base, initial: { leader: 'n5' } }).to(60_000);
 
     expect(run.sends('ELECTION')).toEqual([]);
@@ -73,8 +73,8 @@ describe('pings', () => {
   });
 });
 
-describe("effective leader", () => {
-  it("is the leader that can reach the most nodes, while the other leader keeps its role", () => {
+describe('effective leader', () => {
+  it('is the leader that can reach the most nodes, while the other leader keeps its role', () => {
     const run = startPreset('two-leaders').to(2000);
     const { view } = run.kernel;
 
@@ -82,13 +82,13 @@ describe("effective leader", () => {
     expect(run.nodesInRole('leader')).toEqual(['n3', 'n5']);
   });
 
-  it("is null while there is no established leader", () => {
+  it('is null while there is no established leader', () => {
     expect(findEffectiveLeader(startPreset('leader-crashes').to(1000).kernel.view)).toBeNull();
   });
 });
 
-describe("simultaneous startup", () => {
-  it.each([1, 2, 3, 9, 25])("%i nodes elect the highest node", (nodes) => {
+describe('simultaneous startup', () => {
+  it.each([1, 2, 3, 9, 25])('%i nodes elect the highest node', (nodes) => {
     const run = startScenario({ ...base, nodes }).to(3000);
 
     expect(run.nodesInRole('leader')).toEqual([`n${nodes}`]);
@@ -98,8 +98,8 @@ describe("simultaneous startup", () => {
   });
 });
 
-describe("ELECTION messages that arrive after the announcement (ER3)", () => {
-  it.each([5, 9, 13, 25])("%i nodes send at most n² messages at startup", (nodes) => {
+describe('ELECTION messages that arrive after the announcement (ER3)', () => {
+  it.each([5, 9, 13, 25])('%i nodes send at most n² messages at startup', (nodes) => {
     const run = startScenario({ ...base, nodes }).to(900);
 
     const pairs = (nodes * (nodes - 1)) / 2;
@@ -108,7 +108,7 @@ describe("ELECTION messages that arrive after the announcement (ER3)", () => {
     expect(run.sends('COORDINATOR')).toHaveLength(nodes - 1);
   });
 
-  it("do not exclude a node that restarted too late to receive the announcement", () => {
+  it('do not exclude a node that restarted too late to receive the announcement', () => {
     // n1 restarts 1 ms after the announcement was dropped, so its ELECTION is treated as stale.
     const run = startScenario({
       ...base,
@@ -128,7 +128,7 @@ describe("ELECTION messages that arrive after the announcement (ER3)", () => {
   });
 });
 
-describe("captions", () => {
+describe('captions', () => {
   const texts = algorithm.presentation.texts.en;
 
   function getCaption(step: Step): string | null {
@@ -145,7 +145,7 @@ describe("captions", () => {
     return null;
   }
 
-  it("exist and are complete for every node step in every preset", () => {
+  it('exist and are complete for every node step in every preset', () => {
     const captions = new Set<string>();
     for (const { id } of getAlgorithmPresets(algorithm)) {
       for (const step of startPreset(id).to(6000).steps) {
@@ -159,7 +159,7 @@ describe("captions", () => {
     expect(captions.size).toBeGreaterThan(60);
   });
 
-  it("describe what happened and why", () => {
+  it('describe what happened and why', () => {
     const run = startPreset('lowest-notices').to(900);
     const captions = run.steps.map(getCaption);
 
@@ -174,7 +174,7 @@ describe("captions", () => {
     ).toHaveLength(1);
   });
 
-  it("cover every role change reason and include no unused text", () => {
+  it('cover every role change reason and include no unused text', () => {
     const reasons = new Set<string>();
     const keys = new Set<string>();
     const collectKeys = (run: TestRun): void => {
@@ -234,7 +234,9 @@ describe("captions", () => {
       { atMs: 501, do: 'timeout', node: 'n2' },
       { atMs: 545, do: 'timeout', node: 'n2', timer: 'coordWait' },
     ];
-    collectKeys(startScenario({ ...base, initial: { leader: 'n5' }, commands: manualTimeouts }).to(600));
+    collectKeys(
+      startScenario({ ...base, initial: { leader: 'n5' }, commands: manualTimeouts }).to(600),
+    );
     for (const why of reasons) expect(texts[why], why).toBeTypeOf('string');
     for (const key of keys) expect(texts[key], key).toBeTypeOf('string');
     const unusedKeys = Object.keys(texts).filter((key) => key.startsWith('say.') && !keys.has(key));

@@ -44,7 +44,7 @@ describe('the textbook variant', () => {
     expect(summary.properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
   });
 
-  it("has split brain when okWait is one microsecond shorter, and reports the reason", () => {
+  it('has split brain when okWait is one microsecond shorter, and reports the reason', () => {
     const summary = runAndSummarize({ okWaitMs: 19.999 });
     expect(summary.splitBrainMs).toBeGreaterThan(0);
     expect(summary.properties.find(({ id }) => id === 'B1')?.why).toContain('19.999 ms');
@@ -55,8 +55,10 @@ describe('the textbook variant', () => {
     expect(runAndSummarize({ pingWaitMs: 19.999 }, []).elections).not.toEqual([]);
   });
 
-  it("does not report a bug if a command fires the ping timeout early", () => {
-    const summary = runAndSummarize({ shortcut: true }, [{ atMs: 1015, do: 'timeout', node: 'n5' }]);
+  it('does not report a bug if a command fires the ping timeout early', () => {
+    const summary = runAndSummarize({ shortcut: true }, [
+      { atMs: 1015, do: 'timeout', node: 'n5' },
+    ]);
     expect(summary.splitBrainMs).toBeGreaterThan(0);
     expect(summary.properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
   });
@@ -64,7 +66,9 @@ describe('the textbook variant', () => {
   it('accepts a COORDINATOR that arrives at the deadline', () => {
     // n1 gets its first OK at 120 ms and the announcement at 170 ms.
     expect(runAndSummarize({ coordinatorWaitMs: 50 }).messages.byType['ELECTION']).toBe(15);
-    expect(runAndSummarize({ coordinatorWaitMs: 49.999 }).messages.byType['ELECTION']).toBeGreaterThan(15);
+    expect(
+      runAndSummarize({ coordinatorWaitMs: 49.999 }).messages.byType['ELECTION'],
+    ).toBeGreaterThan(15);
   });
 });
 

@@ -11,7 +11,7 @@ const electing = { status: 'electing', leader: null } as const;
 const waiting = { status: 'waiting', leader: null } as const;
 
 describe('ST: start and restart', () => {
-  it("ST1 the highest node announces itself without sending ELECTION", () => {
+  it('ST1 the highest node announces itself without sending ELECTION', () => {
     expect(createTestNode({ self: 'n5', nodes: 3 }).effects).toEqual([]);
     expect(createTestNode({ self: 'n3', nodes: 3 }).start().effects).toEqual([
       'ST1',
@@ -23,7 +23,7 @@ describe('ST: start and restart', () => {
     ]);
   });
 
-  it("ST2 any other node sends ELECTION to the higher nodes only", () => {
+  it('ST2 any other node sends ELECTION to the higher nodes only', () => {
     expect(createTestNode({ self: 'n3' }).start().effects).toEqual([
       'ST2',
       'EL2',
@@ -36,13 +36,13 @@ describe('ST: start and restart', () => {
     ]);
   });
 
-  it("compares nodes by rank, not by list position", () => {
+  it('compares nodes by rank, not by list position', () => {
     const reversedRank = (id: string): number => 10 - Number(id.slice(1));
     const sent = createTestNode({ self: 'n3', rank: reversedRank }).start().effects.slice(-3, -1);
     expect(sent).toEqual(['send n1 ELECTION', 'send n2 ELECTION']);
   });
 
-  it("ST3 nodes adopt the initial leader without sending messages, and followers start the ping timer", () => {
+  it('ST3 nodes adopt the initial leader without sending messages, and followers start the ping timer', () => {
     expect(createTestNode({ self: 'n5' }).startWithLeader('n5').effects).toEqual([
       'ST3',
       'becomes leader (seated)',
@@ -59,8 +59,11 @@ describe('ST: start and restart', () => {
 });
 
 describe('ER: ELECTION', () => {
-  it("ER1 replies OK and starts its own election", () => {
-    const { effects, s } = createTestNode({ self: 'n4', state: follower }).receive('n2', 'ELECTION');
+  it('ER1 replies OK and starts its own election', () => {
+    const { effects, s } = createTestNode({ self: 'n4', state: follower }).receive(
+      'n2',
+      'ELECTION',
+    );
 
     expect(effects.slice(0, 3)).toEqual(['ER1', 'send n2 OK', 'EL2']);
     expect(effects).toContain('send n5 ELECTION');
@@ -70,7 +73,7 @@ describe('ER: ELECTION', () => {
   it.each([
     ['electing', electing],
     ['waiting', waiting],
-  ])("EL1 only replies OK while %s", (_, state) => {
+  ])('EL1 only replies OK while %s', (_, state) => {
     expect(createTestNode({ self: 'n4', state }).receive('n2', 'ELECTION').effects).toEqual([
       'ER1',
       'send n2 OK',
@@ -78,8 +81,11 @@ describe('ER: ELECTION', () => {
     ]);
   });
 
-  it("EL3 the highest node wins immediately and notifies all nodes", () => {
-    const { effects } = createTestNode({ self: 'n3', nodes: 3, state: leading }).receive('n1', 'ELECTION');
+  it('EL3 the highest node wins immediately and notifies all nodes', () => {
+    const { effects } = createTestNode({ self: 'n3', nodes: 3, state: leading }).receive(
+      'n1',
+      'ELECTION',
+    );
 
     expect(effects).toEqual([
       'ER1',
@@ -93,7 +99,7 @@ describe('ER: ELECTION', () => {
     ]);
   });
 
-  it("ER3 an ELECTION sent before the last announcement does not start an election", () => {
+  it('ER3 an ELECTION sent before the last announcement does not start an election', () => {
     const informed = createTestNode({ self: 'n4' }).receive('n5', 'COORDINATOR');
     informed.receive('n2', 'ELECTION');
     expect(informed.effects.slice(-2)).toEqual(['ER3', 'send n2 OK']);
@@ -109,7 +115,7 @@ describe('ER: ELECTION', () => {
     expect(setBack.receive('n2', 'ELECTION').effects).toContain('EL2');
   });
 
-  it("ER2 the leader replies with COORDINATOR if incumbent is \"coordinator\"", () => {
+  it('ER2 the leader replies with COORDINATOR if incumbent is "coordinator"', () => {
     const params = { incumbent: 'coordinator' } as const;
     const leader = createTestNode({ self: 'n3', state: leading, params });
     expect(leader.receive('n1', 'ELECTION').effects).toEqual(['ER2', 'send n1 COORDINATOR']);
@@ -119,8 +125,8 @@ describe('ER: ELECTION', () => {
   });
 });
 
-describe("OK: replies to ELECTION", () => {
-  it("OK1 an OK ends the candidacy", () => {
+describe('OK: replies to ELECTION', () => {
+  it('OK1 an OK ends the candidacy', () => {
     const { effects, s } = createTestNode({ self: 'n2', state: electing }).receive('n4', 'OK');
 
     expect(effects).toEqual(['OK1', 'becomes waiting (answered)', 'set coordWait 150']);
@@ -131,13 +137,13 @@ describe("OK: replies to ELECTION", () => {
     ['waiting', waiting],
     ['leading', { leader: 'n2' }],
     ['following', follower],
-  ])("OK2 ignores an OK while %s", (_, state) => {
+  ])('OK2 ignores an OK while %s', (_, state) => {
     expect(createTestNode({ self: 'n2', state }).receive('n4', 'OK').effects).toEqual(['OK2']);
   });
 });
 
-describe("WN, CW: timeouts", () => {
-  it("WN1 wins if no higher node replies, and notifies the lower nodes", () => {
+describe('WN, CW: timeouts', () => {
+  it('WN1 wins if no higher node replies, and notifies the lower nodes', () => {
     expect(createTestNode({ self: 'n3', state: electing }).fireTimer('okWait').effects).toEqual([
       'WN1',
       'becomes leader (silence)',
@@ -147,15 +153,19 @@ describe("WN, CW: timeouts", () => {
     ]);
   });
 
-  it("WN1 notifies all nodes if announceTo is \"all\"", () => {
-    const { effects } = createTestNode({ self: 'n3', state: electing, params: { announceTo: 'all' } }).fireTimer(
-      'okWait',
-    );
+  it('WN1 notifies all nodes if announceTo is "all"', () => {
+    const { effects } = createTestNode({
+      self: 'n3',
+      state: electing,
+      params: { announceTo: 'all' },
+    }).fireTimer('okWait');
     expect(effects.filter((line) => line.startsWith('send'))).toHaveLength(4);
   });
 
-  it("CW1 starts a new election if no COORDINATOR arrives", () => {
-    const { effects } = createTestNode({ self: 'n3', state: { ...waiting, bids: 1 } }).fireTimer('coordWait');
+  it('CW1 starts a new election if no COORDINATOR arrives', () => {
+    const { effects } = createTestNode({ self: 'n3', state: { ...waiting, bids: 1 } }).fireTimer(
+      'coordWait',
+    );
     expect(effects.slice(0, 4)).toEqual([
       'CW1',
       'EL2',
@@ -164,9 +174,11 @@ describe("WN, CW: timeouts", () => {
     ]);
   });
 
-  it("ignores a timeout that does not apply to the current status", () => {
+  it('ignores a timeout that does not apply to the current status', () => {
     expect(createTestNode({ self: 'n3', state: follower }).fireTimer('okWait').effects).toEqual([]);
-    expect(createTestNode({ self: 'n3', state: electing }).fireTimer('coordWait').effects).toEqual([]);
+    expect(createTestNode({ self: 'n3', state: electing }).fireTimer('coordWait').effects).toEqual(
+      [],
+    );
     expect(createTestNode({ self: 'n3', state: leading }).fireTimer('ping').effects).toEqual([]);
   });
 });
@@ -177,34 +189,48 @@ describe('CO: announcements', () => {
     ['leading', leading],
     ['electing', electing],
     ['waiting', waiting],
-  ])("CO1 accepts COORDINATOR from a higher node while %s", (_, state) => {
+  ])('CO1 accepts COORDINATOR from a higher node while %s', (_, state) => {
     const { effects, s } = createTestNode({ self: 'n3', state }).receive('n5', 'COORDINATOR');
 
-    expect(effects).toEqual(['CO1', 'becomes follower (announced)', 'believes n5', 'set ping 1000']);
+    expect(effects).toEqual([
+      'CO1',
+      'becomes follower (announced)',
+      'believes n5',
+      'set ping 1000',
+    ]);
     expect(s).toMatchObject({ status: 'normal', leader: 'n5', awaitingPong: false });
   });
 
-  it("CO2 starts an election on COORDINATOR from a lower node", () => {
-    const { effects } = createTestNode({ self: 'n3', state: follower }).receive('n2', 'COORDINATOR');
+  it('CO2 starts an election on COORDINATOR from a lower node', () => {
+    const { effects } = createTestNode({ self: 'n3', state: follower }).receive(
+      'n2',
+      'COORDINATOR',
+    );
     expect(effects.slice(0, 2)).toEqual(['CO2', 'EL2']);
   });
 
-  it("CO2 the highest node immediately overrides a lower coordinator", () => {
-    const { effects } = createTestNode({ self: 'n5', state: { leader: 'n5' } }).receive('n2', 'COORDINATOR');
+  it('CO2 the highest node immediately overrides a lower coordinator', () => {
+    const { effects } = createTestNode({ self: 'n5', state: { leader: 'n5' } }).receive(
+      'n2',
+      'COORDINATOR',
+    );
     expect(effects.slice(0, 2)).toEqual(['CO2', 'EL3']);
     expect(effects).toContain('send n2 COORDINATOR');
   });
 });
 
-describe("PI, PO, SU: failure detection", () => {
-  it("PI1 pings the leader and starts the ping timeout", () => {
+describe('PI, PO, SU: failure detection', () => {
+  it('PI1 pings the leader and starts the ping timeout', () => {
     const node = createTestNode({ self: 'n1', state: follower }).fireTimer('ping');
     expect(node.effects).toEqual(['PI1', 'send n5 PING', 'set pingWait 50', 'set ping 1000']);
     expect(node.s.awaitingPong).toBe(true);
   });
 
-  it("PI1 a second ping does not extend the deadline of the first", () => {
-    const node = createTestNode({ self: 'n1', state: { ...follower, awaitingPong: true } }).fireTimer('ping');
+  it('PI1 a second ping does not extend the deadline of the first', () => {
+    const node = createTestNode({
+      self: 'n1',
+      state: { ...follower, awaitingPong: true },
+    }).fireTimer('ping');
     expect(node.effects).toEqual(['PI1', 'send n5 PING', 'set ping 1000']);
   });
 
@@ -212,30 +238,35 @@ describe("PI, PO, SU: failure detection", () => {
     ['leads', leading, 'PI2'],
     ['holds an election', electing, 'PI2'],
     ['follows another', follower, 'PI3'],
-  ])("on PING, a node that %s applies rule %s", (_, state, rule) => {
+  ])('on PING, a node that %s applies rule %s', (_, state, rule) => {
     const { effects } = createTestNode({ self: 'n3', state }).receive('n1', 'PING');
     expect(effects).toEqual(rule === 'PI2' ? ['PI2', 'send n1 PONG'] : ['PI3']);
   });
 
-  it("PO1 accepts a PONG only from the leader and only while waiting for one", () => {
+  it('PO1 accepts a PONG only from the leader and only while waiting for one', () => {
     const expecting = { ...follower, awaitingPong: true };
     const node = createTestNode({ self: 'n1', state: expecting }).receive('n5', 'PONG');
     expect(node.effects).toEqual(['PO1']);
     expect(node.s.awaitingPong).toBe(false);
-    expect(createTestNode({ self: 'n1', state: expecting }).receive('n4', 'PONG').effects).toEqual(['PO2']);
-    expect(createTestNode({ self: 'n1', state: follower }).receive('n5', 'PONG').effects).toEqual(['PO2']);
+    expect(createTestNode({ self: 'n1', state: expecting }).receive('n4', 'PONG').effects).toEqual([
+      'PO2',
+    ]);
+    expect(createTestNode({ self: 'n1', state: follower }).receive('n5', 'PONG').effects).toEqual([
+      'PO2',
+    ]);
   });
 
-  it("SU1 suspects a silent leader but still sends it ELECTION", () => {
-    const { effects, s } = createTestNode({ self: 'n3', state: { ...follower, awaitingPong: true } }).fireTimer(
-      'pingWait',
-    );
+  it('SU1 suspects a silent leader but still sends it ELECTION', () => {
+    const { effects, s } = createTestNode({
+      self: 'n3',
+      state: { ...follower, awaitingPong: true },
+    }).fireTimer('pingWait');
     expect(effects.slice(0, 2)).toEqual(['SU1', 'EL2']);
     expect(effects).toContain('send n5 ELECTION');
     expect(s.awaitingPong).toBe(false);
   });
 
-  it("SU2 with the shortcut, the second-highest node wins without sending ELECTION", () => {
+  it('SU2 with the shortcut, the second-highest node wins without sending ELECTION', () => {
     const params = { shortcut: true };
     const second = createTestNode({ self: 'n4', state: follower, params }).fireTimer('pingWait');
     expect(second.effects.slice(0, 4)).toEqual([
@@ -244,7 +275,9 @@ describe("PI, PO, SU: failure detection", () => {
       'attempt 4',
       'becomes leader (onlyDeadAbove)',
     ]);
-    expect(createTestNode({ self: 'n3', state: follower, params }).fireTimer('pingWait').effects).not.toContain('SU2');
+    expect(
+      createTestNode({ self: 'n3', state: follower, params }).fireTimer('pingWait').effects,
+    ).not.toContain('SU2');
     const other = createTestNode({ self: 'n4', state: electing, params }).fireTimer('pingWait');
     expect(other.effects).toEqual(['SU1', 'EL1']);
   });

@@ -44,8 +44,8 @@ const cases = CLUSTER_SIZES.flatMap((n) =>
   Array.from({ length: n - 1 }, (_, i) => [n, i + 1] as const),
 );
 
-describe("O-B1, O-B2, O-B3: message counts of one election", () => {
-  it.each(cases)("n = %i, n%i detects the crash first", (n, k) => {
+describe('O-B1, O-B2, O-B3: message counts of one election', () => {
+  it.each(cases)('n = %i, n%i detects the crash first', (n, k) => {
     const m = n - k;
 
     const cluster = runElection(n, k);
@@ -69,40 +69,46 @@ describe('O-B5: the best case', () => {
     expect(getAgreementTimeMs(cluster, `n${n - 1}`)).toBe(DELAY_MS);
   });
 
-  it("does not take the shortcut if a higher node is alive", () => {
+  it('does not take the shortcut if a higher node is alive', () => {
     expect(runElection(5, 3, { shortcut: true }).counts()).toEqual(runElection(5, 3).counts());
   });
 });
 
 describe('O-B6: the worst case', () => {
-  it.each(CLUSTER_SIZES)("n = %i: n² - n - 1 messages when the lowest node detects the crash", (n) => {
-    const counts = runElection(n, 1).counts();
+  it.each(CLUSTER_SIZES)(
+    'n = %i: n² - n - 1 messages when the lowest node detects the crash',
+    (n) => {
+      const counts = runElection(n, 1).counts();
 
-    const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
-    expect(total).toBe(n * n - n - 1);
-  });
+      const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
+      expect(total).toBe(n * n - n - 1);
+    },
+  );
 });
 
-describe("O-B9: restart of the highest node", () => {
-  it.each(CLUSTER_SIZES)("n = %i: n - 1 COORDINATOR messages, no ELECTION messages and one message delay", (n) => {
-    const cluster = runElection(n, n - 1);
-    const before = cluster.counts();
+describe('O-B9: restart of the highest node', () => {
+  it.each(CLUSTER_SIZES)(
+    'n = %i: n - 1 COORDINATOR messages, no ELECTION messages and one message delay',
+    (n) => {
+      const cluster = runElection(n, n - 1);
+      const before = cluster.counts();
 
-    cluster.do({ do: 'restart', node: `n${n}` }).advance(DELAY_MS * 1000);
+      cluster.do({ do: 'restart', node: `n${n}` }).advance(DELAY_MS * 1000);
 
-    const after = cluster.counts();
-    expect((after['COORDINATOR'] ?? 0) - (before['COORDINATOR'] ?? 0)).toBe(n - 1);
-    expect(after['ELECTION']).toBe(before['ELECTION']);
-    expect(after['OK']).toBe(before['OK']);
-    const restart = cluster.facts.findLast((fact) => fact.fact === 'up');
-    expect(getAgreementTimeMs(cluster, `n${n}`)).toBe((restart?.us ?? 0) / 1000 + DELAY_MS);
-    const unseated = cluster.facts.findLast((fact) => fact.fact === 'unseated');
-    expect(unseated).toMatchObject({ node: `n${n - 1}`, why: 'steppedDown' });
-  });
+      const after = cluster.counts();
+      expect((after['COORDINATOR'] ?? 0) - (before['COORDINATOR'] ?? 0)).toBe(n - 1);
+      expect(after['ELECTION']).toBe(before['ELECTION']);
+      expect(after['OK']).toBe(before['OK']);
+      const restart = cluster.facts.findLast((fact) => fact.fact === 'up');
+      expect(getAgreementTimeMs(cluster, `n${n}`)).toBe((restart?.us ?? 0) / 1000 + DELAY_MS);
+      const unseated = cluster.facts.findLast((fact) => fact.fact === 'unseated');
+      expect(unseated).toMatchObject({ node: `n${n - 1}`, why: 'steppedDown' });
+    },
+  );
 });
 
-describe("O-B10: election time does not depend on the cluster size", () => {
-  it.each(cases)("n = %i, n%i detects the crash first", (n, k) => {
+describe('O-B10: election time does not depend on the cluster size', () => {
+  it.each(cases)('n = %i, n%i detects the crash first', (n, k) => {
     const cluster = runElection(n, k);
 
     const expectedMs = k === n - 1 ? OK_WAIT_MS + DELAY_MS : DELAY_MS + OK_WAIT_MS + DELAY_MS;
@@ -117,7 +123,7 @@ describe('O-B12: a partition', () => {
     [5, 3],
     [7, 1],
     [10, 5],
-  ])("n = %i, lowest %i nodes partitioned: the split brain is permanent", (n, size) => {
+  ])('n = %i, lowest %i nodes partitioned: the split brain is permanent', (n, size) => {
     const low = Array.from({ length: size }, (_, i) => `n${i + 1}`);
     const cluster = new ClusterDriver(algorithm, { nodes: n, leader: `n${n}`, timers: true });
     cluster.do({ do: 'partition', groups: [low, ['rest']] }).advance(3_000_000);
@@ -133,7 +139,7 @@ describe('O-B12: a partition', () => {
     }
   });
 
-  it("the split brain ends when a node starts an election after the partition heals", () => {
+  it('the split brain ends when a node starts an election after the partition heals', () => {
     const cluster = new ClusterDriver(algorithm, { nodes: 5, leader: 'n5', timers: true });
     cluster.do({ do: 'partition', groups: [['n1', 'n2'], ['rest']] }).advance(3_000_000);
     cluster.heal().hup('n1').advance(1_000_000);
@@ -142,7 +148,7 @@ describe('O-B12: a partition', () => {
   });
 });
 
-describe("an OK timeout shorter than the round trip", () => {
+describe('an OK timeout shorter than the round trip', () => {
   it.each(CLUSTER_SIZES)('n = %i: at least two nodes announce themselves', (n) => {
     const cluster = new ClusterDriver(algorithm, {
       nodes: n + 1,

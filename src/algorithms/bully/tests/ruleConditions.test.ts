@@ -33,7 +33,7 @@ function findTimeout(node: string, timer: string): Step | undefined {
   );
 }
 
-it("lists the higher nodes when a node suspects its leader", () => {
+it('lists the higher nodes when a node suspects its leader', () => {
   const step = findTimeout('n2', 'pingWait');
   expect(formatConditions(step, 'SU1')).toEqual([]);
   expect(formatConditions(step, 'SU2')).toEqual(['- shortcut = true | false']);
@@ -41,25 +41,32 @@ it("lists the higher nodes when a node suspects its leader", () => {
     '+ status = NORMAL | ',
     '+ some node has a higher ID than i | n3',
   ]);
-  expect(formatConditions(step, 'EL3')).toEqual(['+ status = NORMAL | ', '- i has the highest ID | n3']);
+  expect(formatConditions(step, 'EL3')).toEqual([
+    '+ status = NORMAL | ',
+    '- i has the highest ID | n3',
+  ]);
 });
 
-it("shows that the node was still electing when the OK timeout fired", () => {
+it('shows that the node was still electing when the OK timeout fired', () => {
   const step = findTimeout('n2', 'okWait');
   expect(formatConditions(step, 'WN1')).toEqual(['+ status = ELECTING | ']);
   expect(formatConditions(step, 'CW1')).toBeNull();
 });
 
-it("compares IDs when a COORDINATOR message arrives", () => {
+it('compares IDs when a COORDINATOR message arrives', () => {
   const findAnnouncement = (from: string, to: string) =>
     driver.steps.find(
       (step) => step.message?.type === 'COORDINATOR' && step.from === from && step.node === to,
     );
-  expect(formatConditions(findAnnouncement('n2', 'n1'), 'CO1')).toEqual(['+ ID of j >= ID of i | 2 > 1']);
-  expect(formatConditions(findAnnouncement('n3', 'n2'), 'CO2')).toEqual(['- ID of j < ID of i | 3 > 2']);
+  expect(formatConditions(findAnnouncement('n2', 'n1'), 'CO1')).toEqual([
+    '+ ID of j >= ID of i | 2 > 1',
+  ]);
+  expect(formatConditions(findAnnouncement('n3', 'n2'), 'CO2')).toEqual([
+    '- ID of j < ID of i | 3 > 2',
+  ]);
 });
 
-it("shows that no node is higher when the highest node restarts", () => {
+it('shows that no node is higher when the highest node restarts', () => {
   const step = driver.steps.find(({ event }) => event.kind === 'restart');
   expect(formatConditions(step, 'ST1')).toEqual(['+ i has the highest ID | none']);
 });

@@ -17,7 +17,7 @@ const EXPECTED_VIOLATIONS: { readonly [preset: string]: readonly string[] } = {
 
 describe('presets', () => {
   it.each(getAlgorithmPresets(algorithm).map((preset) => preset.id))(
-    "%s violates only the properties that it demonstrates",
+    '%s violates only the properties that it demonstrates',
     (id) => {
       const run = startPreset(id).to(12_000);
 
@@ -31,7 +31,7 @@ describe('presets', () => {
     },
   );
 
-  it("leader-crashes: all four followers detect the crash at the next ping, and only n4 gets no OK", () => {
+  it('leader-crashes: all four followers detect the crash at the next ping, and only n4 gets no OK', () => {
     const run = startPreset('leader-crashes').to(1049);
     expect(run.beliefs()).toEqual(['n1>n5', 'n2>n5', 'n3>n5', 'n4>n5']);
     expect(run.sends('ELECTION')).toEqual([]);
@@ -56,7 +56,7 @@ describe('presets', () => {
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
   });
 
-  it("lowest-notices: sends 10 ELECTION, 6 OK and 3 COORDINATOR messages", () => {
+  it('lowest-notices: sends 10 ELECTION, 6 OK and 3 COORDINATOR messages', () => {
     const run = startPreset('lowest-notices').to(900);
 
     expect(run.sends('ELECTION')).toHaveLength(10);
@@ -65,7 +65,7 @@ describe('presets', () => {
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
   });
 
-  it("second-notices: sends three COORDINATOR messages and no ELECTION, in one message delay", () => {
+  it('second-notices: sends three COORDINATOR messages and no ELECTION, in one message delay', () => {
     const run = startPreset('second-notices').to(515);
 
     expect(run.sends('ELECTION')).toEqual([]);
@@ -73,7 +73,7 @@ describe('presets', () => {
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
   });
 
-  it("answerer-dies: n3 times out after 150 ms, holds a second election and wins", () => {
+  it('answerer-dies: n3 times out after 150 ms, holds a second election and wins', () => {
     const run = startPreset('answerer-dies').to(669);
     expect(run.nodesInRole('down')).toEqual(['n4', 'n5']);
     expect(run.state('n3').status).toBe('waiting');
@@ -87,7 +87,7 @@ describe('presets', () => {
     expect(run.beliefs()).toEqual(['n1>n3', 'n2>n3', 'n3>n3']);
   });
 
-  it("slow-answer: n3 and n4 declare themselves 10 ms apart, and both lead until COORDINATOR reaches n3", () => {
+  it('slow-answer: n3 and n4 declare themselves 10 ms apart, and both lead until COORDINATOR reaches n3', () => {
     const run = startPreset('slow-answer').to(565);
     expect(run.nodesInRole('leader')).toEqual(['n3', 'n4']);
     expect(run.sends('COORDINATOR').map((send) => send.replace(/>n\d/, ''))).toEqual([
@@ -107,7 +107,7 @@ describe('presets', () => {
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
   });
 
-  it("short-wait: the OK arrives 20 ms late, two nodes announce themselves, and B3 reports the cause", () => {
+  it('short-wait: the OK arrives 20 ms late, two nodes announce themselves, and B3 reports the cause', () => {
     const run = startPreset('short-wait').to(555);
     expect(run.nodesInRole('leader')).toEqual(['n3']);
 
@@ -139,7 +139,7 @@ describe('presets', () => {
     );
   });
 
-  it("two-leaders: each side has its own leader, even after the partition heals (O-B12)", () => {
+  it('two-leaders: each side has its own leader, even after the partition heals (O-B12)', () => {
     const run = startPreset('two-leaders').to(2499);
     const split = ['n1>n3', 'n2>n3', 'n3>n3', 'n4>n5', 'n5>n5'];
     expect(run.beliefs()).toEqual(split);
@@ -155,7 +155,7 @@ describe('presets', () => {
     expect(run.kernel.view.leaderships.map((seat) => seat.node)).toEqual(['n5', 'n3']);
   });
 
-  it("highest-returns: n5 replaces the healthy n4 without sending ELECTION", () => {
+  it('highest-returns: n5 replaces the healthy n4 without sending ELECTION', () => {
     const run = startPreset('highest-returns').to(1199);
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
     const elections = run.sends('ELECTION').length;

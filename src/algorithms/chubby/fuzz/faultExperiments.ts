@@ -39,8 +39,15 @@ function createScenario(
   };
 }
 
-function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
-  return { algorithm: 'chubby', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
+function createExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
+  return {
+    algorithm: 'chubby',
+    properties: SAFETY_PROPERTIES,
+    unbroken: SAFETY_PROPERTIES,
+    ...rest,
+  };
 }
 
 const clockDrift = createExperiment({
@@ -115,4 +122,9 @@ export function createEarlyClientCrashScenario(seed: string): Scenario {
   ]);
 }
 
-export const faultExperiments: readonly FaultExperiment[] = [clockDrift, lateWrite, noMajority, graceExpired];
+export const faultExperiments: readonly FaultExperiment[] = [
+  clockDrift,
+  lateWrite,
+  noMajority,
+  graceExpired,
+];

@@ -67,14 +67,22 @@ const servesPastLease: LayerMutation = (part) => {
   const messages = ['KEEPALIVE', 'ACQUIRE', 'SET_CONTENTS', 'RENEW_ACK', 'WRITE_ACK'].map((type) =>
     wrapMessageHandler(
       type,
-      (handle) => (s, m, ctx) => handle(s, m, withUnexpiredLease<MessageContext>(castState<ReplicaState>(s), ctx)),
+      (handle) => (s, m, ctx) =>
+        handle(s, m, withUnexpiredLease<MessageContext>(castState<ReplicaState>(s), ctx)),
     ),
   );
   const timers = ['renew', 'hold', 'session'].map((name) =>
-    wrapTimerHandler(name, (handle) => (s, ctx, key) => handle(s, withUnexpiredLease(castState<ReplicaState>(s), ctx), key)),
+    wrapTimerHandler(
+      name,
+      (handle) => (s, ctx, key) =>
+        handle(s, withUnexpiredLease(castState<ReplicaState>(s), ctx), key),
+    ),
   );
   const ignoreLeaseTimer = wrapTimerHandler('lease', () => () => undefined);
-  return [...messages, ...timers, ignoreLeaseTimer].reduce((changed, change) => change(changed), part);
+  return [...messages, ...timers, ignoreLeaseTimer].reduce(
+    (changed, change) => change(changed),
+    part,
+  );
 };
 
 const sameEpoch = wrapTimerHandler('takeOver', (handle) => (state, ctx, key) => {

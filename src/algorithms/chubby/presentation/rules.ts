@@ -30,7 +30,10 @@ const HAS_SESSION = 'session is not none';
 
 const describeCount =
   (text: string, name: string): RuleCondition =>
-  (values) => ({ text, value: `${formatPseudocodeValue(values[name])} of ${formatPseudocodeValue(values['total'])}` });
+  (values) => ({
+    text,
+    value: `${formatPseudocodeValue(values[name])} of ${formatPseudocodeValue(values['total'])}`,
+  });
 
 /** For a condition that is more than one comparison, where `5 = 5` would not explain the result. */
 const listValues =
@@ -46,7 +49,10 @@ const describeSequencer =
   (_, { message, before }) => {
     const call = message as unknown as SequencedCall;
     const { holder, generation } = (before as ReplicaState).stable.database;
-    return { text, value: `${call.session}, ${call.generation}; ${formatPseudocodeValue(holder)}, ${generation}` };
+    return {
+      text,
+      value: `${call.session}, ${call.generation}; ${formatPseudocodeValue(holder)}, ${generation}`,
+    };
   };
 
 const isServing: RuleCondition = ({ stage }, { message }) => ({
@@ -87,8 +93,12 @@ function readVotes({ step, after }: ReplicaStep): ConditionValues {
   return { ballot: after.ballot, votes, needed: getMajoritySize(count), count };
 }
 
-const readEpoch = ({ after }: ReplicaStep): ConditionValues => ({ epoch: after.stable.database.epoch });
-const readMaster = ({ after }: ReplicaStep): ConditionValues => ({ master: after.master ?? 'unknown' });
+const readEpoch = ({ after }: ReplicaStep): ConditionValues => ({
+  epoch: after.stable.database.epoch,
+});
+const readMaster = ({ after }: ReplicaStep): ConditionValues => ({
+  master: after.master ?? 'unknown',
+});
 
 export const ruleTable: RuleTable = {
   ST1: {
@@ -101,7 +111,8 @@ export const ruleTable: RuleTable = {
     group: 'On replica restart',
     source: LEASE_SOURCE,
     do: 'promises are lost: do not vote for leaseMs',
-    caption: '{{node}} restarts. It may have made a promise before the crash, so it will not vote for the next {{leaseMs}} ms.',
+    caption:
+      '{{node}} restarts. It may have made a promise before the crash, so it will not vote for the next {{leaseMs}} ms.',
   },
   ST3: {
     group: 'On replica restart',
@@ -129,7 +140,8 @@ export const ruleTable: RuleTable = {
       '  ballot := next ballot; vote for self; persist',
       '  tSend := now; send VOTE_REQ to all',
     ],
-    caption: '{{node}} knows of no master, so it requests votes for ballot {{ballot}}. It needs {{needed}} of {{count}} votes.',
+    caption:
+      '{{node}} knows of no master, so it requests votes for ballot {{ballot}}. It needs {{needed}} of {{count}} votes.',
     getValues: readVotes,
   },
   VR1: {
@@ -140,7 +152,8 @@ export const ruleTable: RuleTable = {
       'if waiting, still promised to another replica, or b is stale:',
       '  reply VOTE{refused, promisedBallot}',
     ],
-    caption: '{{node}} rejects the VOTE_REQ from {{from}} because it cannot vote yet or has made a conflicting promise.',
+    caption:
+      '{{node}} rejects the VOTE_REQ from {{from}} because it cannot vote yet or has made a conflicting promise.',
   },
   VR2: {
     group: 'On VOTE_REQ{b, c}',
@@ -151,7 +164,8 @@ export const ruleTable: RuleTable = {
       '  promiseUntil := now + leaseMs',
       '  reply VOTE{granted, database}',
     ],
-    caption: '{{node}} votes for {{from}} and promises not to elect a different master for {{leaseMs}} ms.',
+    caption:
+      '{{node}} votes for {{from}} and promises not to elect a different master for {{leaseMs}} ms.',
   },
   VO1: {
     group: 'On VOTE',
@@ -184,7 +198,8 @@ export const ruleTable: RuleTable = {
     source: LEASE_SOURCE,
     if: [NOT_MASTER, 'now >= promiseUntil'],
     lines: ['if now >= promiseUntil:', '  master := none; start a random backoff'],
-    caption: '{{node}}’s promise expires without a renewal from a master. It waits for a random backoff before requesting votes.',
+    caption:
+      '{{node}}’s promise expires without a renewal from a master. It waits for a random backoff before requesting votes.',
   },
   RN1: {
     group: 'Every renewEveryMs',
@@ -202,7 +217,8 @@ export const ruleTable: RuleTable = {
       '  promiseUntil := now + leaseMs',
       '  reply RENEW_ACK',
     ],
-    caption: '{{node}} renews {{from}}’s master lease and will not elect a different master for {{leaseMs}} ms.',
+    caption:
+      '{{node}} renews {{from}}’s master lease and will not elect a different master for {{leaseMs}} ms.',
   },
   RN3: {
     group: 'On RENEW_ACK',
@@ -220,7 +236,8 @@ export const ruleTable: RuleTable = {
       'if no majority has promisedBallot <= my ballot:',
       '  writes cannot commit, so start a new election',
     ],
-    caption: '{{node}} cannot commit writes because too many replicas have promised a higher ballot. It starts a new election.',
+    caption:
+      '{{node}} cannot commit writes because too many replicas have promised a higher ballot. It starts a new election.',
   },
   LE1: {
     group: 'Before every step',
@@ -263,7 +280,8 @@ export const ruleTable: RuleTable = {
       '1. epoch := epoch + 1; replicate it to a majority',
       '2. until then, answer only master location requests',
     ],
-    caption: '{{node}} starts epoch {{epoch}} and replicates the new epoch number before serving clients.',
+    caption:
+      '{{node}} starts epoch {{epoch}} and replicates the new epoch number before serving clients.',
     getValues: readEpoch,
   },
   TK2: {
@@ -275,7 +293,8 @@ export const ruleTable: RuleTable = {
       '4. accept only KeepAlives',
       '5. send a failover event to every session',
     ],
-    caption: 'Epoch {{epoch}} is committed. {{node}} notifies every client that it is the new master.',
+    caption:
+      'Epoch {{epoch}} is committed. {{node}} notifies every client that it is the new master.',
     getValues: readEpoch,
   },
   TK3: {
@@ -301,7 +320,8 @@ export const ruleTable: RuleTable = {
     source: CELL_SOURCE,
     if: NOT_MASTER,
     lines: ['if not master: reply with the known master'],
-    caption: '{{node}} is not the master, so it redirects {{from}} to the master if it knows of one.',
+    caption:
+      '{{node}} is not the master, so it redirects {{from}} to the master if it knows of one.',
   },
   SE3: {
     group: 'On KEEPALIVE',
@@ -340,7 +360,8 @@ export const ruleTable: RuleTable = {
     source: SESSION_SOURCE,
     ifNamed: ADMISSION_CONDITIONS,
     do: 'hold the call until the lease is about to expire or an event occurs',
-    caption: '{{from}} has sent a KeepAlive. {{node}} holds it until the session lease is about to expire or there is an event to deliver.',
+    caption:
+      '{{from}} has sent a KeepAlive. {{node}} holds it until the session lease is about to expire or there is an event to deliver.',
   },
   SE7: {
     group: 'When a held KeepAlive is due',
@@ -350,7 +371,8 @@ export const ruleTable: RuleTable = {
       isHeld: 'a KeepAlive is held',
     },
     lines: ['lease := now + sessionLeaseMs', 'reply KEEPALIVE_REPLY{lease, held, events}'],
-    caption: '{{node}} answers a KeepAlive and extends the client’s session lease by {{sessionLeaseMs}} ms.',
+    caption:
+      '{{node}} answers a KeepAlive and extends the client’s session lease by {{sessionLeaseMs}} ms.',
   },
   SE8: {
     group: 'On OPEN',
@@ -415,14 +437,16 @@ export const ruleTable: RuleTable = {
     source: LOCK_SOURCE,
     if: 'holder = session',
     lines: ['if the session held the lock: do not grant it for lockDelayMs'],
-    caption: 'The holder’s session expired before it released the lock. A lock-delay keeps the lock unavailable for {{delayMs}} ms.',
+    caption:
+      'The holder’s session expired before it released the lock. A lock-delay keeps the lock unavailable for {{delayMs}} ms.',
   },
   LK7: {
     group: 'When the lock-delay ends',
     source: LOCK_SOURCE,
     if: 'now >= freeAt',
     lines: ['notify all sessions that the lock is free'],
-    caption: 'The lock-delay has ended, so {{node}} notifies the clients that the lock is available.',
+    caption:
+      'The lock-delay has ended, so {{node}} notifies the clients that the lock is available.',
   },
   CS0: {
     group: 'On client start',
@@ -436,12 +460,18 @@ export const ruleTable: RuleTable = {
     if: 'seeking = false',
     lines: ['send WHO_IS_MASTER to the next replica; start the retry timer'],
     caption: '{{node}} sends WHO_IS_MASTER to {{to}} to locate the master.',
-    getValues: ({ step }) => ({ to: step.effects.find((effect) => effect.do === 'send')?.to ?? '' }),
+    getValues: ({ step }) => ({
+      to: step.effects.find((effect) => effect.do === 'send')?.to ?? '',
+    }),
   },
   CS2: {
     group: 'On MASTER',
     source: SESSION_SOURCE,
-    if: [IS_RELEVANT_REPLY, 'master is not none', 'a lookup is in progress, or this is the first redirect'],
+    if: [
+      IS_RELEVANT_REPLY,
+      'master is not none',
+      'a lookup is in progress, or this is the first redirect',
+    ],
     lines: [
       'ignore a reply to an earlier request',
       'if there is no session: send OPEN',
@@ -470,8 +500,11 @@ export const ruleTable: RuleTable = {
       'if a redirect names no master or follows another redirect:',
       '  back off, then look for the master again',
     ],
-    caption: '{{from}} is not the master, so {{node}} waits {{waitMs}} ms before looking for the master again.',
-    getValues: ({ before, params }: ClientStep) => ({ waitMs: toMs(computeBackoff(before, params)) }),
+    caption:
+      '{{from}} is not the master, so {{node}} waits {{waitMs}} ms before looking for the master again.',
+    getValues: ({ before, params }: ClientStep) => ({
+      waitMs: toMs(computeBackoff(before, params)),
+    }),
   },
   CS4: {
     group: 'On OPENED',
@@ -498,7 +531,8 @@ export const ruleTable: RuleTable = {
       'if now >= lease: enter jeopardy',
       '  clear the cache; block calls; grace := lease + graceMs',
     ],
-    caption: '{{node}}’s local lease has expired, so its session is in jeopardy. It stops working and waits up to {{graceMs}} ms for a master.',
+    caption:
+      '{{node}}’s local lease has expired, so its session is in jeopardy. It stops working and waits up to {{graceMs}} ms for a master.',
   },
   CS7: {
     group: 'On KEEPALIVE_REPLY',
@@ -512,7 +546,8 @@ export const ruleTable: RuleTable = {
     source: SESSION_SOURCE,
     if: ['status = jeopardy', 'now >= grace'],
     lines: ['if now >= grace: status := expired; drop the session and lock'],
-    caption: 'No master responded within the {{graceMs}} ms grace period, so {{node}} treats its session as expired.',
+    caption:
+      'No master responded within the {{graceMs}} ms grace period, so {{node}} treats its session as expired.',
   },
   CS9: {
     group: 'On SESSION_EXPIRED',

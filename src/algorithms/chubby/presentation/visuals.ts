@@ -52,7 +52,10 @@ function createYesNoStyle(
 }
 
 /** Extends a message style with a number taken from the message. */
-function withCarriedValue(presentation: () => MessageStyle, field: string): (message: AnyMessage) => MessageStyle {
+function withCarriedValue(
+  presentation: () => MessageStyle,
+  field: string,
+): (message: AnyMessage) => MessageStyle {
   return (message) => ({ ...presentation(), carries: Number(message[field]) });
 }
 
@@ -82,7 +85,10 @@ const messages: Presentation['messages'] = {
   SESSION_EXPIRED: createStyle('SESSION_EXPIRED', 'SE', 'refusal', 'no'),
   ACQUIRE: createStyle('ACQUIRE', 'A', 'request', 'ask'),
   LOCK: createYesNoStyle('LOCK', 'L', 'generation', 'generation'),
-  SET_CONTENTS: withCarriedValue(createStyle('SET_CONTENTS', 'SC', 'request', 'lead'), 'generation'),
+  SET_CONTENTS: withCarriedValue(
+    createStyle('SET_CONTENTS', 'SC', 'request', 'lead'),
+    'generation',
+  ),
   CONTENTS_SET: createYesNoStyle('CONTENTS_SET', 'CS', 'done', 'generation'),
   RELEASE: withCarriedValue(createStyle('RELEASE', 'REL', 'announce', 'ask'), 'generation'),
 };
@@ -91,7 +97,11 @@ const ROUTINE_MESSAGES: readonly string[] = ['RENEW', 'RENEW_ACK'];
 
 // Decorations
 
-function getReplicaDecorations(s: ReplicaState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getReplicaDecorations(
+  s: ReplicaState,
+  world: WorldView,
+  node: NodeId,
+): readonly Decoration[] {
   const { leaseUs, lockDelayUs } = world.params as ChubbyParams;
   if (s.role === 'candidate') {
     const voteOf = (id: NodeId): 'yes' | 'no' | 'pending' => {
@@ -199,7 +209,11 @@ function findRestartWait({ candidates, node }: WorldView): LeaderlessExplanation
   return { key: 'awaits.promises', values: { nodes: nodes.join(', ') }, until };
 }
 
-function getClientDecorations(s: ClientState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getClientDecorations(
+  s: ClientState,
+  world: WorldView,
+  node: NodeId,
+): readonly Decoration[] {
   const { sessionLeaseUs, graceUs } = world.params as ChubbyParams;
   const found: Decoration[] = [];
   if (s.master !== null) found.push({ kind: 'tie', to: s.master, label: 'mark.tie' });

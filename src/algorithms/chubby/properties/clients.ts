@@ -9,7 +9,8 @@ const CALL_TYPES: readonly string[] = ['ACQUIRE', 'SET_CONTENTS', 'RELEASE'];
 /** Returns the type of the first lock or write call sent in the step, or null. */
 function findFirstCall({ effects }: Step): string | null {
   for (const effect of effects) {
-    if (effect.do === 'send' && CALL_TYPES.includes(effect.message.type)) return effect.message.type;
+    if (effect.do === 'send' && CALL_TYPES.includes(effect.message.type))
+      return effect.message.type;
   }
   return null;
 }
@@ -28,7 +29,8 @@ export const noCallsInJeopardy: Property = {
         if (transition === null) return null;
         const { node, after } = transition;
         const { status, leaseEnd } = after;
-        if (status === 'safe' && leaseEnd !== null && getLocalTime(step, node) < leaseEnd) return null;
+        if (status === 'safe' && leaseEnd !== null && getLocalTime(step, node) < leaseEnd)
+          return null;
         const why = `${node} sends ${call} ${status === 'safe' ? 'after its session lease expired' : `while its session status is ${status}`}`;
         return createViolation(step, why, [node]);
       },

@@ -4,7 +4,12 @@
  */
 import { noCallsInJeopardy } from './clients';
 import { fencedWrites, lockDelayRespected, noLateWrites, increasingGenerations } from './locks';
-import { masterEventuallyElected, oneMasterPerEpoch, oneValidLease, noServiceAfterLease } from './masters';
+import {
+  masterEventuallyElected,
+  oneMasterPerEpoch,
+  oneValidLease,
+  noServiceAfterLease,
+} from './masters';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

@@ -4,7 +4,12 @@
  */
 import type { ChubbyParams, SequencedCall } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { RewindableValue } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
 import {
@@ -30,7 +35,11 @@ interface GenerationRange {
  * only once a majority has the write, so replies of a later ballot are ordered after all replies of
  * an earlier ballot, regardless of send time.
  */
-function checkGenerationOrder(spans: RewindableValue<readonly GenerationRange[]>, ballot: number, generation: number): string {
+function checkGenerationOrder(
+  spans: RewindableValue<readonly GenerationRange[]>,
+  ballot: number,
+  generation: number,
+): string {
   const own = spans.now.find((span) => span.ballot === ballot);
   if (own !== undefined && generation < own.max) return `after generation ${own.max}`;
   for (const span of spans.now) {
@@ -163,7 +172,8 @@ export const lockDelayRespected: Property = {
           latest.delete(node);
         }
         const isGrant = isActiveMaster(before) && before.stable.database.delayed && !isDelayActive;
-        if (!isGrant || !isActiveMaster(after) || after.stable.database.holder === null) return null;
+        if (!isGrant || !isActiveMaster(after) || after.stable.database.holder === null)
+          return null;
         const waitedUs = maxNow - (began ?? maxNow);
         if (waitedUs >= getParams(step).lockDelayUs) return null;
         const why = `${node} grants the lock only ${waitedUs / 1000} ms after the previous holder’s session expired`;
@@ -201,7 +211,8 @@ export const noLateWrites: Property = {
           if (known !== given.holder) sessionOf.set(given.generation, given.holder);
         }
         if (step.event.kind !== 'deliver') return null;
-        if (step.message?.type !== 'SET_CONTENTS' || !isActiveMaster(transition.before)) return null;
+        if (step.message?.type !== 'SET_CONTENTS' || !isActiveMaster(transition.before))
+          return null;
         const { generation, session } = step.message as unknown as SequencedCall;
         const { generation: newest, holder } = transition.before.stable.database;
         if (generation >= newest || holder === null) return null;
@@ -210,7 +221,10 @@ export const noLateWrites: Property = {
         // session.
         mistaken.now ??= session !== sessionOf.get(generation);
         const why = `a write from ${step.from ?? 'a client'} arrived after the lock had been granted again`;
-        return createViolation(step, why, [transition.node, ...(step.from === null ? [] : [step.from])]);
+        return createViolation(step, why, [
+          transition.node,
+          ...(step.from === null ? [] : [step.from]),
+        ]);
       },
       assumed: (faultStats) => {
         const params = run.params as ChubbyParams;

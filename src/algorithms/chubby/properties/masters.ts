@@ -4,9 +4,22 @@
  */
 import type { ChubbyParams, ReplicaState } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { FaultStats, Property } from '../../../properties/types';
-import { DURABILITY_ASSUMPTION, explainClockDrift, explainDiskWipe, isActiveMaster, hasValidLease, getLocalTime, getReplicaTransition } from './stateAccessors';
+import {
+  DURABILITY_ASSUMPTION,
+  explainClockDrift,
+  explainDiskWipe,
+  isActiveMaster,
+  hasValidLease,
+  getLocalTime,
+  getReplicaTransition,
+} from './stateAccessors';
 
 export const oneMasterPerEpoch: Property = {
   id: 'M1',
@@ -64,10 +77,15 @@ export const oneValidLease: Property = {
           return up && hasValidLease(state as ReplicaState, getLocalTime(step, id));
         });
         if (valid.length < 2) return null;
-        return createViolation(step, `${valid.join(' and ')} both hold a valid master lease`, valid);
+        return createViolation(
+          step,
+          `${valid.join(' and ')} both hold a valid master lease`,
+          valid,
+        );
       },
       assumed: (faultStats) => {
-        const why = explainClockDrift(faultStats, run.params as ChubbyParams) || explainDiskWipe(faultStats);
+        const why =
+          explainClockDrift(faultStats, run.params as ChubbyParams) || explainDiskWipe(faultStats);
         return { held: why === '', why };
       },
     });
@@ -86,7 +104,11 @@ export const noServiceAfterLease: Property = {
     createStatefulChecker([], {
       see: (step) => {
         const transition = getReplicaTransition(step);
-        if (transition === null || hasValidLease(transition.after, getLocalTime(step, transition.node))) return null;
+        if (
+          transition === null ||
+          hasValidLease(transition.after, getLocalTime(step, transition.node))
+        )
+          return null;
         for (const effect of step.effects) {
           if (effect.do !== 'send' || !CLIENT_REPLY_TYPES.includes(effect.message.type)) continue;
           const why = `${transition.node} sends ${effect.message.type} without a valid lease`;
@@ -163,7 +185,8 @@ export const masterEventuallyElected: Property = {
       judge: (world, faultStats) => {
         const { leaseUs, backoffUs } = run.params as ChubbyParams;
         const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
-        if (world.leaderships.length > 0 || explainNoQuorum(world, run.candidates) !== '') return null;
+        if (world.leaderships.length > 0 || explainNoQuorum(world, run.candidates) !== '')
+          return null;
         if (waitedUs <= LEASES_TO_ELECT * (leaseUs + backoffUs[1])) return null;
         const why = `there has been no master for ${waitedUs / 1000} ms, even though a majority is running and connected`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };

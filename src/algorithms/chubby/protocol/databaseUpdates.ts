@@ -95,7 +95,11 @@ export function onAcquire(s: ReplicaState, m: SessionCall, ctx: ReplicaMessageCo
   const { database } = s.stable;
   const isAvailable = canAcquire(s, m.session, ctx.now);
   if (ctx.when('LK2', !isAvailable, { isAvailable })) {
-    ctx.reply({ type: 'LOCK', generation: null, holder: findSessionClient(database, database.holder) });
+    ctx.reply({
+      type: 'LOCK',
+      generation: null,
+      holder: findSessionClient(database, database.holder),
+    });
   }
   if (!ctx.when('LK1', isAvailable, { isAvailable })) return;
   const isHeld = database.holder === m.session;

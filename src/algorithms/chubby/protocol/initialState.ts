@@ -6,7 +6,11 @@ import type { InitialState } from '../../../engine/protocol';
 import { broadcastRenew, computeLeaseEnd, computeNextBallot, onStart, makePromise } from './voting';
 import type { ReplicaContext, ReplicaState } from './types';
 
-export function onInitialState(s: ReplicaState, { leader }: InitialState, ctx: ReplicaContext): void {
+export function onInitialState(
+  s: ReplicaState,
+  { leader }: InitialState,
+  ctx: ReplicaContext,
+): void {
   if (leader === null) {
     onStart(s, ctx);
     return;

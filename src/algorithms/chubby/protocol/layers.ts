@@ -42,7 +42,12 @@ type OnTimer = (s: ReplicaState, ctx: ReplicaContext, key: string) => void;
 
 const guardTimer = (handle: OnTimer): OnTimer => withLeaseCheck(handle, 0);
 
-export const replicaLayer: ProtocolLayer<ReplicaState, ReplicaMessages, ReplicaTimer, ChubbyParams> = {
+export const replicaLayer: ProtocolLayer<
+  ReplicaState,
+  ReplicaMessages,
+  ReplicaTimer,
+  ChubbyParams
+> = {
   messages: { ...INTER_REPLICA_MESSAGES, ...MESSAGES_TO_REPLICAS },
   sends: MESSAGES_TO_CLIENTS,
   timers: [

@@ -21,7 +21,11 @@ function createDurationParam(name: string, ms: number, source: string, min = 0.0
 }
 
 export const paramSpecs: readonly ParamSpec[] = [
-  createDurationParam('leaseMs', 3000, 'Chubby paper, section 2.1: the master lease is "a few seconds"'),
+  createDurationParam(
+    'leaseMs',
+    3000,
+    'Chubby paper, section 2.1: the master lease is "a few seconds"',
+  ),
   createDurationParam(
     'renewEveryMs',
     1000,
@@ -69,7 +73,9 @@ export const paramSpecs: readonly ParamSpec[] = [
 ];
 
 /** Creates the clients c1, c2 and so on. The parameters may not have been validated yet. */
-export function createClientNodes(given: { readonly [name: string]: Json }): readonly NonCandidateNode[] {
+export function createClientNodes(given: {
+  readonly [name: string]: Json;
+}): readonly NonCandidateNode[] {
   const count = Number(given['clients']);
   const isValidCount = Number.isSafeInteger(count) && count >= 0 && count <= MAX_CLIENTS;
   return Array.from({ length: isValidCount ? count : 0 }, (_, index) => ({

@@ -7,7 +7,14 @@ import type { NodeId } from '../../../engine/protocol';
 import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quorum';
 import { onWriteCommitted } from './sessions';
 import { pickDatabaseFields } from './state';
-import { broadcastRenew, hasPromisedAnother, computeLeaseEnd, makePromise, startElection, clearMasterState } from './voting';
+import {
+  broadcastRenew,
+  hasPromisedAnother,
+  computeLeaseEnd,
+  makePromise,
+  startElection,
+  clearMasterState,
+} from './voting';
 import type {
   PendingReply,
   Database,
@@ -64,7 +71,12 @@ function addRenewAck(s: ReplicaState, m: RenewAck, from: NodeId): ReplicaState['
 }
 
 /** True if this replica is the master and the acknowledgment is for its ballot. */
-function isAckForCurrentBallot(s: ReplicaState, b: number, rule: string, ctx: ReplicaContext): boolean {
+function isAckForCurrentBallot(
+  s: ReplicaState,
+  b: number,
+  rule: string,
+  ctx: ReplicaContext,
+): boolean {
   const { role, ballot } = s;
   return (
     ctx.given(rule, role === 'master', { role }) && ctx.given(rule, b === ballot, { b, ballot })
@@ -99,7 +111,10 @@ function updateRejectors(s: ReplicaState, m: RenewAck, from: NodeId): readonly N
 }
 
 /** True if the replicas that still accept this master's writes are not a majority. */
-function hasLostWriteQuorum({ beyond }: Pick<ReplicaState, 'beyond'>, all: readonly NodeId[]): boolean {
+function hasLostWriteQuorum(
+  { beyond }: Pick<ReplicaState, 'beyond'>,
+  all: readonly NodeId[],
+): boolean {
   return beyond.length > all.length - getMajoritySize(all.length);
 }
 

@@ -134,7 +134,11 @@ function acceptKeepAlive(
  * True if a held KeepAlive needs a reply now, because the lease is about to expire or an event is
  * pending.
  */
-function isReplyDue(lease: SessionLease | undefined, now: Micros, { holdUs }: ChubbyParams): boolean {
+function isReplyDue(
+  lease: SessionLease | undefined,
+  now: Micros,
+  { holdUs }: ChubbyParams,
+): boolean {
   if (lease === undefined || lease.kept === null) return false;
   return lease.events.length > 0 || !isBefore(now, lease.fromUs + holdUs);
 }

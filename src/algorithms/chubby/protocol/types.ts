@@ -225,7 +225,9 @@ export interface ClientState extends LayerState {
 
 // Messages
 
-export type ReplicaMessages = MessagesOf<typeof INTER_REPLICA_MESSAGES & typeof MESSAGES_TO_REPLICAS>;
+export type ReplicaMessages = MessagesOf<
+  typeof INTER_REPLICA_MESSAGES & typeof MESSAGES_TO_REPLICAS
+>;
 export type VoteReq = ReplicaMessages['VOTE_REQ'];
 export type Vote = ReplicaMessages['VOTE'];
 export type Renew = ReplicaMessages['RENEW'];

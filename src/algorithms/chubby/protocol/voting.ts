@@ -155,7 +155,11 @@ function createVoteMessage(
 }
 
 /** True if the replica may vote for this candidate in this ballot. */
-function canGrantVote(s: ReplicaState, { ballot, candidate }: VoteReq, ctx: ReplicaContext): boolean {
+function canGrantVote(
+  s: ReplicaState,
+  { ballot, candidate }: VoteReq,
+  ctx: ReplicaContext,
+): boolean {
   if (!canVote(s, candidate, 'VR2', ctx)) return false;
   const { promisedBallot, acceptedMaster } = s.stable;
   const isRepeated = ballot === promisedBallot && candidate === acceptedMaster;
@@ -209,7 +213,8 @@ export function onVote(s: ReplicaState, m: Vote, ctx: ReplicaMessageContext): vo
   const total = ctx.all.length;
   if (!ctx.given('VO3', votes >= getMajoritySize(total), { votes, total })) return;
   const leaseEnd = computeLeaseEnd(s.sentUs, ctx.params);
-  if (ctx.when('VO3', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) becomeMaster(s, leaseEnd, ctx);
+  if (ctx.when('VO3', ctx.now < leaseEnd, { now: ctx.now, leaseEnd }))
+    becomeMaster(s, leaseEnd, ctx);
 }
 
 /** Returns the votes with a grant from this node, replacing any earlier refusal. */

@@ -29,7 +29,7 @@ describe('a Chubby client that is redirected', () => {
     }
   });
 
-  it("doubles its backoff with each consecutive redirect", () => {
+  it('doubles its backoff with each consecutive redirect', () => {
     const run = playMasterRestart({ delayMs: 1 });
     const searches = run.applied('CS1', 'c1');
     const waits = run

@@ -37,7 +37,7 @@ function listRolesAfterOutage(run: ChubbyTestRun, client: string): readonly stri
 }
 
 describe('O-L1', () => {
-  it("O-L1: the default margin satisfies T_h (1 + rho) <= T_g (1 - rho)", () => {
+  it('O-L1: the default margin satisfies T_h (1 + rho) <= T_g (1 - rho)', () => {
     const resolved = resolveParams(defaults);
     const holderUs = applyDriftMargin(resolved.leaseUs, resolved);
     // A 5% margin tolerates clocks that are off by 2.5% in either direction.
@@ -49,7 +49,7 @@ describe('O-L1', () => {
   it.each([
     ['within the bound', 26_000, 0],
     ['beyond the bound', 400_000, 1],
-  ])("O-L1: master leases overlap only with excessive drift (%s, %s ppm)", (_, ppm, overlaps) => {
+  ])('O-L1: master leases overlap only with excessive drift (%s, %s ppm)', (_, ppm, overlaps) => {
     const run = runDocument({
       v: 2,
       algorithm: 'chubby',
@@ -68,12 +68,16 @@ describe('O-L1', () => {
 });
 
 describe('O-L2', () => {
-  it("O-L2: defaults to a 12 s session lease, 45 s grace period and 60 s lock-delay", () => {
-    expect(defaults).toMatchObject({ sessionLeaseMs: 12_000, graceMs: 45_000, lockDelayMs: 60_000 });
+  it('O-L2: defaults to a 12 s session lease, 45 s grace period and 60 s lock-delay', () => {
+    expect(defaults).toMatchObject({
+      sessionLeaseMs: 12_000,
+      graceMs: 45_000,
+      lockDelayMs: 60_000,
+    });
     expect(defaults['leaseMs']).toBe(3000);
   });
 
-  it("O-L2: elects a new master within 6 s of a crash in all 30 seeds", () => {
+  it('O-L2: elects a new master within 6 s of a crash in all 30 seeds', () => {
     for (let seed = 1; seed <= 30; seed++) {
       const run = runDocument({
         v: 2,
@@ -88,7 +92,7 @@ describe('O-L2', () => {
     }
   });
 
-  it("O-L2: replaces a crashed primary after its session expires and the 60 s lock-delay ends", () => {
+  it('O-L2: replaces a crashed primary after its session expires and the 60 s lock-delay ends', () => {
     const run = runDocument({
       v: 2,
       algorithm: 'chubby',
@@ -107,37 +111,41 @@ describe('O-L2', () => {
 });
 
 describe('O-L4', () => {
-  it("O-L4: sessions stay safe if a master returns before the lease expires", () => {
+  it('O-L4: sessions stay safe if a master returns before the lease expires', () => {
     // A restart takes a 3 s wait plus up to 1 s of backoff.
     const run = runOutage(30_100);
     expect(getFirstElectionMs(run)).toBeLessThan(34_200);
-    for (const client of ['c1', 'c2']) expect(listRolesAfterOutage(run.to(60_000), client)).toEqual([]);
+    for (const client of ['c1', 'c2'])
+      expect(listRolesAfterOutage(run.to(60_000), client)).toEqual([]);
   });
 
   it.each([
     ['44 s', 70_850, ['jeopardy', 'safe']],
     ['58 s', 84_850, ['jeopardy', 'expired']],
-  ])("O-L4: a %s outage causes jeopardy, then recovery or expiry depending on the grace period", (_, untilMs, expectedStates) => {
-    const run = runOutage(untilMs).to(untilMs + 25_000);
-    for (const client of ['c1', 'c2']) {
-      const roles = run.roles(client).filter(([ms]) => ms > 30_000);
-      const [jeopardy, next] = roles;
-      expect(jeopardy?.[1]).toBe('jeopardy');
-      const r = (jeopardy?.[0] ?? 0) - 30_000;
-      expect(r).toBeGreaterThan(2000);
-      expect(r).toBeLessThanOrEqual(11_400);
-      if (expectedStates[1] === 'expired') {
-        expect(next?.[1]).toBe('expired');
-        // The session expires exactly 45 s after jeopardy begins.
-        expect(next?.[0]).toBeCloseTo(30_000 + r + 45_000, 2);
-      } else {
-        expect(['client', 'primary']).toContain(next?.[1]);
-        expect(next?.[0]).toBeLessThan(30_000 + r + 45_000);
+  ])(
+    'O-L4: a %s outage causes jeopardy, then recovery or expiry depending on the grace period',
+    (_, untilMs, expectedStates) => {
+      const run = runOutage(untilMs).to(untilMs + 25_000);
+      for (const client of ['c1', 'c2']) {
+        const roles = run.roles(client).filter(([ms]) => ms > 30_000);
+        const [jeopardy, next] = roles;
+        expect(jeopardy?.[1]).toBe('jeopardy');
+        const r = (jeopardy?.[0] ?? 0) - 30_000;
+        expect(r).toBeGreaterThan(2000);
+        expect(r).toBeLessThanOrEqual(11_400);
+        if (expectedStates[1] === 'expired') {
+          expect(next?.[1]).toBe('expired');
+          // The session expires exactly 45 s after jeopardy begins.
+          expect(next?.[0]).toBeCloseTo(30_000 + r + 45_000, 2);
+        } else {
+          expect(['client', 'primary']).toContain(next?.[1]);
+          expect(next?.[0]).toBeLessThan(30_000 + r + 45_000);
+        }
       }
-    }
-    const goneMs = getFirstElectionMs(run) - 30_000;
-    expect(Math.abs(goneMs - (expectedStates[1] === 'safe' ? 44_000 : 58_000))).toBeLessThan(500);
-  });
+      const goneMs = getFirstElectionMs(run) - 30_000;
+      expect(Math.abs(goneMs - (expectedStates[1] === 'safe' ? 44_000 : 58_000))).toBeLessThan(500);
+    },
+  );
 });
 
 describe('B6', () => {
@@ -148,7 +156,7 @@ describe('B6', () => {
     [4, 1],
     [5, 2],
     [7, 3],
-  ])("B6: a cell of %i replicas tolerates %i crashes", (nodes, crashes) => {
+  ])('B6: a cell of %i replicas tolerates %i crashes', (nodes, crashes) => {
     const runWithCrashes = (down: number): ChubbyTestRun =>
       runDocument({
         v: 2,

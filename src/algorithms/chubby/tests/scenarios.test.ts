@@ -40,20 +40,21 @@ function listRejectedWriteTimes({ steps }: ChubbyTestRun): readonly number[] {
   );
 }
 
-describe("Chubby scenarios", () => {
-  it("typical: a new master starts epoch 2 within two leases, with no session in jeopardy", () => {
+describe('Chubby scenarios', () => {
+  it('typical: a new master starts epoch 2 within two leases, with no session in jeopardy', () => {
     const run = runPreset('typical').to(6000);
     const seated = run.facts.filter((fact) => fact.fact === 'seated');
     expect(seated).toHaveLength(2);
     expect(seated[1]?.us).toBeLessThan(3_200_000);
     expect(run.client('c1').epoch).toBe(2);
-    for (const client of ['c1', 'c2']) expect(findFirstRoleMs(run, client, 'jeopardy')).toBeUndefined();
+    for (const client of ['c1', 'c2'])
+      expect(findFirstRoleMs(run, client, 'jeopardy')).toBeUndefined();
     expect(
       run.replica(String(run.kernel.view.leaderships[0]?.node)).stable.database.sessions,
     ).toHaveLength(2);
   });
 
-  it("best: the next client becomes primary within 60 ms of the release, with no lock-delay", () => {
+  it('best: the next client becomes primary within 60 ms of the release, with no lock-delay', () => {
     const run = runPreset('best').to(4000);
     const after = findFirstRoleMs(run, 'c2', 'primary') ?? Infinity;
     expect(after).toBeGreaterThan(2000);
@@ -61,7 +62,7 @@ describe("Chubby scenarios", () => {
     expect(run.applied('LK6')).toEqual([]);
   });
 
-  it("worst: the next client becomes primary only after session expiry and the lock-delay", () => {
+  it('worst: the next client becomes primary only after session expiry and the lock-delay', () => {
     const run = runPreset('worst').to(7000);
     const [lost = 0] = run.applied('LK6');
     const after = findFirstRoleMs(run, 'c2', 'primary') ?? 0;
@@ -72,13 +73,13 @@ describe("Chubby scenarios", () => {
     expect(run.client('c2').holds).toBe(2);
   });
 
-  it("split-vote: no master is elected until the promises expire", () => {
+  it('split-vote: no master is elected until the promises expire', () => {
     const run = runPreset('split-vote').to(3000);
     expect(run.applied('EL1').filter((ms) => ms === 30)).toHaveLength(2);
     expect(run.applied('VO3')[0]).toBeGreaterThan(630);
   });
 
-  it("cut-off: the old primary enters jeopardy before the next one acquires the lock", () => {
+  it('cut-off: the old primary enters jeopardy before the next one acquires the lock', () => {
     const run = runPreset('cut-off').to(8000);
     const jeopardy = findFirstRoleMs(run, 'c1', 'jeopardy') ?? Infinity;
     expect(jeopardy).toBeLessThan(run.applied('SE9')[0] ?? 0);
@@ -86,7 +87,7 @@ describe("Chubby scenarios", () => {
     expect(run.applied('CS9')[0]).toBeGreaterThan(6000);
   });
 
-  it("jeopardy-safe and jeopardy-expired: sessions survive a 4.4 s outage but not a 5.7 s one", () => {
+  it('jeopardy-safe and jeopardy-expired: sessions survive a 4.4 s outage but not a 5.7 s one', () => {
     const safe = runPreset('jeopardy-safe').to(10_000);
     const expired = runPreset('jeopardy-expired').to(10_000);
     for (const client of ['c1', 'c2']) {
@@ -101,20 +102,20 @@ describe("Chubby scenarios", () => {
     expect(outageMs[1]).toBeGreaterThan(5700);
   });
 
-  it("drift: is the only scenario with two masters at once", () => {
+  it('drift: is the only scenario with two masters at once', () => {
     for (const { id } of getAlgorithmPresets(algorithm)) {
       expect(countMaxConcurrentMasters(runPreset(id).to(10_000)), id).toBe(id === 'drift' ? 2 : 1);
     }
   });
 
-  it("late-write: the write arrives after c2 has acquired the lock, and is rejected", () => {
+  it('late-write: the write arrives after c2 has acquired the lock, and is rejected', () => {
     const run = runPreset('late-write').to(8000);
     const [refused = 0] = listRejectedWriteTimes(run);
     expect(refused).toBeGreaterThan(findFirstRoleMs(run, 'c2', 'primary') ?? Infinity);
     expect(run.applied('CS8').length + run.applied('CS9').length).toBeGreaterThan(0);
   });
 
-  it("stale-answer: c1 believes it is the primary for 20 ms while c2 holds the lock", () => {
+  it('stale-answer: c1 believes it is the primary for 20 ms while c2 holds the lock', () => {
     const run = runPreset('stale-answer').to(5000);
     const roles = run.roles('c1').slice(-2);
     expect(roles.map(([, role]) => role)).toEqual(['primary', 'client']);
@@ -122,7 +123,7 @@ describe("Chubby scenarios", () => {
     expect(run.client('c2').holds).toBe(2);
   });
 
-  it("worn-out: the master starts a new election after the second replica rejoins", () => {
+  it('worn-out: the master starts a new election after the second replica rejoins', () => {
     const run = runPreset('worn-out').to(9000);
     expect(run.applied('RN4')).toHaveLength(1);
     expect(run.applied('RN4')[0]).toBeGreaterThan(5500);

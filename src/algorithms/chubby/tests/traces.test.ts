@@ -36,7 +36,10 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
   ],
   [
     'primary-lost',
-    createScenario([{ atMs: 450, do: 'crash', node: 'c1' }], { initial: { leader: 'n1' }, nodes: 1 }),
+    createScenario([{ atMs: 450, do: 'crash', node: 'c1' }], {
+      initial: { leader: 'n1' },
+      nodes: 1,
+    }),
     2400,
   ],
 ];

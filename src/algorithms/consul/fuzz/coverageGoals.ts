@@ -1,7 +1,14 @@
 /** Consul coverage goals that random trials rarely reach, each with a scenario that reaches it. */
-import { createRejectedPreVoteScenario, createStalePreVoteScenario, createInheritedEntryScenario } from '../../../fuzz/coverage/embeddedRaftScenarios';
+import {
+  createRejectedPreVoteScenario,
+  createStalePreVoteScenario,
+  createInheritedEntryScenario,
+} from '../../../fuzz/coverage/embeddedRaftScenarios';
 import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
-import { createCrashDuringElectionScenario, createLockLossNotificationScenario } from './faultExperiments';
+import {
+  createCrashDuringElectionScenario,
+  createLockLossNotificationScenario,
+} from './faultExperiments';
 
 export const coverageGoals: AlgorithmCoverage = {
   elsewhere: {

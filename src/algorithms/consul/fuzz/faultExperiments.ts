@@ -36,8 +36,15 @@ function createScenario(
   };
 }
 
-function defineExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
-  return { algorithm: 'consul', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
+function defineExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
+  return {
+    algorithm: 'consul',
+    properties: SAFETY_PROPERTIES,
+    unbroken: SAFETY_PROPERTIES,
+    ...rest,
+  };
 }
 
 const partitionedLeader = defineExperiment({
@@ -46,9 +53,14 @@ const partitionedLeader = defineExperiment({
   fault: 'the leader is partitioned with “careful” off (control: with “careful” on)',
   properties: [...SAFETY_PROPERTIES, 'K7'],
   scenario: (seed, isFaulty) =>
-    createScenario(seed, 8000, [{ atMs: [2000, 2400], do: 'partition', groups: [['leader'], ['rest']] }], {
-      careful: !isFaulty,
-    }),
+    createScenario(
+      seed,
+      8000,
+      [{ atMs: [2000, 2400], do: 'partition', groups: [['leader'], ['rest']] }],
+      {
+        careful: !isFaulty,
+      },
+    ),
   isSeen: (run) => violatesProperty(run, 'K7'),
 });
 
@@ -124,4 +136,9 @@ export function createCrashDuringElectionScenario(seed: string): Scenario {
   );
 }
 
-export const faultExperiments: readonly FaultExperiment[] = [partitionedLeader, pause, drift, noMajority];
+export const faultExperiments: readonly FaultExperiment[] = [
+  partitionedLeader,
+  pause,
+  drift,
+  noMajority,
+];

@@ -25,7 +25,10 @@ function defineServerMutant(
   change: LayerMutation,
 ): Mutant {
   return {
-    ...{ id, of: 'consul', breaks, noticedBy },
+    id,
+    of: 'consul',
+    breaks,
+    noticedBy,
     exhibit: (algorithm, play) => play(withServers(algorithm, change)),
   };
 }

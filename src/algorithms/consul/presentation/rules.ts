@@ -21,7 +21,9 @@ const toMs = (us: number): number => Math.round(us) / 1000;
 
 type ServerRuleInput = RuleContext<ServerState, ConsulParams>;
 
-const getSessionLifetimeValue = ({ params }: ServerRuleInput): ConditionValues => ({ wholeMs: 2 * toMs(params.ttlUs) });
+const getSessionLifetimeValue = ({ params }: ServerRuleInput): ConditionValues => ({
+  wholeMs: 2 * toMs(params.ttlUs),
+});
 
 function getRequestTypeValue({ step }: ServerRuleInput): ConditionValues {
   return { what: step.message?.type ?? 'a request' };
@@ -110,7 +112,8 @@ const serverRules = {
     source: KVS,
     if: 'the lock holder’s session was invalidated',
     do: ['release the lock or delete the key', 'freeAt := now + lockDelayMs'],
-    caption: 'The lock holder’s session has ended, so {{node}} starts a lock-delay of {{delayMs}} ms.',
+    caption:
+      'The lock holder’s session has ended, so {{node}} starts a lock-delay of {{delayMs}} ms.',
     getValues: ({ params }) => ({ delayMs: toMs(params.lockDelayUs) }),
   },
   SE1: {
@@ -202,7 +205,8 @@ const clientRules = {
     ...onRenewed,
     if: ['the reply matches my pending renewal', 'the renewal succeeded'],
     do: 'sessionEnd := tSend + ttlMs',
-    caption: '{{node}}’s renewal succeeded, so its session is valid for {{ttlMs}} ms from when it sent the request.',
+    caption:
+      '{{node}}’s renewal succeeded, so its session is valid for {{ttlMs}} ms from when it sent the request.',
     getValues: (input) => ({ ttlMs: ttlMs(input) }),
   },
   CL5: {
@@ -226,7 +230,8 @@ const clientRules = {
       'if now >= sessionEnd and (I am not the leader or “careful” is on):',
       '  discard the session and the lock; send SessionCreate',
     ],
-    caption: '{{node}} has been unable to renew its session for {{ttlMs}} ms by its own clock, so it abandons the session.',
+    caption:
+      '{{node}} has been unable to renew its session for {{ttlMs}} ms by its own clock, so it abandons the session.',
     getValues: (input) => ({ ttlMs: ttlMs(input) }),
   },
   CL7: {
@@ -380,5 +385,8 @@ function withLeaderLeaseText(rule: PseudocodeRule): PseudocodeRule {
   };
 }
 
-export const consulRules = [...buildPseudocode(consulRuleTable), ...getEmbeddedRules().map(withLeaderLeaseText)];
+export const consulRules = [
+  ...buildPseudocode(consulRuleTable),
+  ...getEmbeddedRules().map(withLeaderLeaseText),
+];
 export type ConsulRule = keyof typeof consulRuleTable;

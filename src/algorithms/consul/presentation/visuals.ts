@@ -29,9 +29,9 @@ function createMessageStyle(
   word: string,
   initial: string,
   shape: MessageStyle['shape'],
-  colour: MessageStyle['color'],
+  color: MessageStyle['color'],
 ): MessageStyle {
-  return { word: `word.${word}`, initial, shape, color: colour };
+  return { word: `word.${word}`, initial, shape, color };
 }
 
 function withCarriedValue(presentation: MessageStyle, value: unknown): MessageStyle {
@@ -42,21 +42,30 @@ function withCarriedValue(presentation: MessageStyle, value: unknown): MessageSt
 const styleSessionReply =
   (presentation: MessageStyle) =>
   ({ done }: AnyMessage): MessageStyle =>
-    done === true ? presentation : createMessageStyle('SessionRenewReply.gone', presentation.initial, 'refusal', 'no');
+    done === true
+      ? presentation
+      : createMessageStyle('SessionRenewReply.gone', presentation.initial, 'refusal', 'no');
 
 const messages: Presentation['messages'] = {
   SessionCreate: () => createMessageStyle('SessionCreate', 'SC', 'request', 'ask'),
   SessionCreateReply: ({ session }) =>
     withCarriedValue(createMessageStyle('SessionCreateReply', 'SCR', 'grant', 'yes'), session),
   SessionRenew: () => createMessageStyle('SessionRenew', 'SR', 'routine', 'quiet'),
-  SessionRenewReply: styleSessionReply(createMessageStyle('SessionRenewReply', 'SRR', 'routine', 'quiet')),
+  SessionRenewReply: styleSessionReply(
+    createMessageStyle('SessionRenewReply', 'SRR', 'routine', 'quiet'),
+  ),
   SessionDestroy: ({ session }) =>
     withCarriedValue(createMessageStyle('SessionDestroy', 'SD', 'announce', 'ask'), session),
-  SessionDestroyReply: styleSessionReply(createMessageStyle('SessionDestroyReply', 'SDR', 'answer', 'yes')),
+  SessionDestroyReply: styleSessionReply(
+    createMessageStyle('SessionDestroyReply', 'SDR', 'answer', 'yes'),
+  ),
   Acquire: () => createMessageStyle('Acquire', 'A', 'request', 'ask'),
   AcquireReply: (message) =>
     message['done'] === true
-      ? withCarriedValue(createMessageStyle('AcquireReply.yes', 'AR', 'grant', 'yes'), message['lockIndex'])
+      ? withCarriedValue(
+          createMessageStyle('AcquireReply.yes', 'AR', 'grant', 'yes'),
+          message['lockIndex'],
+        )
       : createMessageStyle('AcquireReply.no', 'AR', 'refusal', 'no'),
   Release: () => createMessageStyle('Release', 'R', 'announce', 'ask'),
   ReleaseReply: ({ done }) =>
@@ -91,7 +100,9 @@ function findServerSessionExpiry(
   for (const id of world.ids) {
     const { kind, up, state } = world.node(id);
     if (kind !== 'replica' || !up) continue;
-    const found = (state as ServerState).timers.find((describeVariable) => describeVariable.session === session);
+    const found = (state as ServerState).timers.find(
+      (describeVariable) => describeVariable.session === session,
+    );
     if (found !== undefined) return { untilUs: found.endUs, clock: id };
   }
   return null;
@@ -124,7 +135,11 @@ function findLockBlocker(world: WorldView): BlockingLease | null {
   return null;
 }
 
-function getClientDecorations(s: ClientState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getClientDecorations(
+  s: ClientState,
+  world: WorldView,
+  node: NodeId,
+): readonly Decoration[] {
   const { ttlUs } = world.params as ConsulParams;
   const decorations: Decoration[] = [];
   if (s.store !== null) decorations.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
@@ -145,16 +160,20 @@ function getClientDecorations(s: ClientState, world: WorldView, node: NodeId): r
   return decorations;
 }
 
-function getServerDecorations(s: ServerState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getServerDecorations(
+  s: ServerState,
+  world: WorldView,
+  node: NodeId,
+): readonly Decoration[] {
   const { lockDelayUs } = world.params as ConsulParams;
   const isShown = s.role === 'leader' && s.freeAt !== null;
   if (!isShown || s.freeAt === null || world.node(node).clock.localUs >= s.freeAt) {
-    return raft.ornaments(world, node);
+    return raft.decorations(world, node);
   }
   const until = { untilUs: s.freeAt, clock: node };
   return [
     { kind: 'arc', until, wholeUs: lockDelayUs, label: 'mark.lockDelay' },
-    ...raft.ornaments(world, node),
+    ...raft.decorations(world, node),
   ];
 }
 
@@ -228,7 +247,8 @@ export const presentation: Presentation = {
   },
   messages,
   routine: (message) =>
-    raft.routine(message) || (ROUTINE_MESSAGE_TYPES.includes(message.type) && message['done'] !== false),
+    raft.routine(message) ||
+    (ROUTINE_MESSAGE_TYPES.includes(message.type) && message['done'] !== false),
   waits: {
     ...raft.waits,
     session: { word: 'wait.session', arc: false, detection: true },

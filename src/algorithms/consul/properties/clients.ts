@@ -4,9 +4,22 @@
  */
 import type { ConsulParams } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
-import { findSelfBelievedLeaders, getClientTransition, describeDiskLoss, isStartOrRestart, getLocalTimeUs, getConsulParams, getSentMessages } from './stateAccessors';
+import {
+  findSelfBelievedLeaders,
+  getClientTransition,
+  describeDiskLoss,
+  isStartOrRestart,
+  getLocalTimeUs,
+  getConsulParams,
+  getSentMessages,
+} from './stateAccessors';
 
 export const validSessionProperty: Property = {
   id: 'K5',
@@ -34,7 +47,8 @@ export const validSessionProperty: Property = {
           if (us !== undefined) granted.set(node, Math.max(us, granted.get(node) ?? us));
         }
         for (const type of ['SessionCreate', 'SessionRenew'] as const) {
-          for (const one of getSentMessages(step, type)) sent.set(`${node} ${one.message.number}`, now);
+          for (const one of getSentMessages(step, type))
+            sent.set(`${node} ${one.message.number}`, now);
         }
         if (after.role !== 'leader' || !getConsulParams(step).careful) return null;
         const last = granted.get(node);
@@ -58,37 +72,46 @@ function isAwaitedSessionReply(
 }
 
 /** Explains why split brain is possible in this run, or returns an empty string if it is not. */
-function findSplitBrainCause(ledger: FaultStats, params: ConsulParams): string {
-  if (ledger.byHand > 0) return 'messages or timers were controlled manually';
-  const heldUs = (params.ttlUs * 1_000_000) / ledger.slowestPpm;
-  const keptUs = (2 * params.ttlUs * 1_000_000) / ledger.fastestPpm;
+function findSplitBrainCause(faultStats: FaultStats, params: ConsulParams): string {
+  if (faultStats.byHand > 0) return 'messages or timers were controlled manually';
+  const heldUs = (params.ttlUs * 1_000_000) / faultStats.slowestPpm;
+  const keptUs = (2 * params.ttlUs * 1_000_000) / faultStats.fastestPpm;
   if (heldUs >= keptUs) return 'clock rates differed by a factor of two or more';
-  if (heldUs + ledger.pauseUsMax >= keptUs)
+  if (heldUs + faultStats.pauseUsMax >= keptUs)
     return 'a node was paused or its disk stalled for too long';
-  return describeDiskLoss(ledger) || findStaleServerCause(params, ledger) || findLateNotificationCause(params, ledger);
+  return (
+    describeDiskLoss(faultStats) ||
+    findStaleServerCause(params, faultStats) ||
+    findLateNotificationCause(params, faultStats)
+  );
 }
 
 /**
  * Explains why a leader with `careful` off may learn too late that it lost the lock, or returns an
  * empty string.
  */
-function findLateNotificationCause({ careful, lockDelayUs, replicas }: ConsulParams, ledger: FaultStats): string {
+function findLateNotificationCause(
+  { careful, lockDelayUs, replicas }: ConsulParams,
+  faultStats: FaultStats,
+): string {
   if (careful) return '';
-  const { lost, blocked, cut, crashes, pauseUsMax, delayUsMax, writeUsMax } = ledger;
+  const { lost, blocked, cut, crashes, pauseUsMax, delayUsMax, writeUsMax } = faultStats;
   if (lost + blocked + cut + crashes + pauseUsMax > 0) {
     return '“careful” is off, and a fault may have kept the leader from learning that it lost the lock';
   }
   // A successor needs at least the lock-delay, two messages and a write to acquire the lock.
   const isNotifiedInTime = delayUsMax + (replicas > 1 ? writeUsMax : 0) < lockDelayUs;
-  return isNotifiedInTime ? '' : 'the lock-delay was too short for the old leader to be notified in time';
+  return isNotifiedInTime
+    ? ''
+    : 'the lock-delay was too short for the old leader to be notified in time';
 }
 
 /** Explains why a replaced Raft leader may still be serving clients, or returns an empty string. */
-function findStaleServerCause(params: ConsulParams, ledger: FaultStats): string {
+function findStaleServerCause(params: ConsulParams, faultStats: FaultStats): string {
   if (params.replicas === 1) return '';
-  if (ledger.lost + ledger.blocked + ledger.cut > 0) return 'messages were lost';
+  if (faultStats.lost + faultStats.blocked + faultStats.cut > 0) return 'messages were lost';
   const isSlow = (us: Micros): boolean => us * 10 > params.electionTimeoutUsMin;
-  const slow = isSlow(ledger.delayUsMax) || isSlow(ledger.writeUsMax);
+  const slow = isSlow(faultStats.delayUsMax) || isSlow(faultStats.writeUsMax);
   return slow ? 'messages or disk writes were too slow for the Raft election timeout' : '';
 }
 
@@ -108,8 +131,8 @@ export const singleLeaderProperty: Property = {
         if (all.length < 2) return null;
         return createViolation(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
-      assumed: (ledger): AssumptionStatus => {
-        const why = findSplitBrainCause(ledger, run.params as ConsulParams);
+      assumed: (faultStats): AssumptionStatus => {
+        const why = findSplitBrainCause(faultStats, run.params as ConsulParams);
         return { held: why === '', why };
       },
     }),
@@ -120,7 +143,8 @@ export const singleLeaderProperty: Property = {
 const getServerIds = (world: WorldView): readonly NodeId[] =>
   world.ids.filter((id) => world.node(id).kind === 'replica');
 
-const isRunning = (world: WorldView, id: NodeId): boolean => world.node(id).up && !world.node(id).paused;
+const isRunning = (world: WorldView, id: NodeId): boolean =>
+  world.node(id).up && !world.node(id).paused;
 
 function areConnected(world: WorldView, a: NodeId, b: NodeId): boolean {
   return a === b || (world.linked(a, b) && world.linked(b, a));
@@ -136,13 +160,15 @@ function findAvailabilityProblem(world: WorldView): string {
   }
   const canReachAllServers = (id: NodeId): boolean =>
     isRunning(world, id) && all.every((one) => areConnected(world, id, one));
-  return world.candidates.some(canReachAllServers) ? '' : 'no running candidate can reach all of the servers';
+  return world.candidates.some(canReachAllServers)
+    ? ''
+    : 'no running candidate can reach all of the servers';
 }
 
 /** Describes the timing assumption that failed, or returns an empty string if all held. */
-function findBrokenTimingAssumption(params: ConsulParams, ledger: FaultStats): string {
+function findBrokenTimingAssumption(params: ConsulParams, faultStats: FaultStats): string {
   const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, ttlUs, answerUs } = params;
-  const roundTripUs = 2 * (ledger.delayUsMax + ledger.writeUsMax);
+  const roundTripUs = 2 * (faultStats.delayUsMax + faultStats.writeUsMax);
   if (roundTripUs * 5 > electionTimeoutUsMin) {
     return 'messages or disk writes are too slow for the election timeout';
   }
@@ -155,9 +181,10 @@ function findBrokenTimingAssumption(params: ConsulParams, ledger: FaultStats): s
   if (electionTimeoutUsMax - electionTimeoutUsMin < 3 * roundTripUs) {
     return 'the election timeout range is too narrow to prevent repeated split votes';
   }
-  if (3 * roundTripUs > answerUs) return 'replies take too long for the candidates’ request timeout';
+  if (3 * roundTripUs > answerUs)
+    return 'replies take too long for the candidates’ request timeout';
   if (ttlUs / 2 + 2 * answerUs > ttlUs) return 'renewals take too long for the session TTL';
-  const hasClockDrift = ledger.fastestPpm * 10 > ledger.slowestPpm * 11;
+  const hasClockDrift = faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11;
   return hasClockDrift ? 'clock rates differed by more than 10%' : '';
 }
 
@@ -187,8 +214,8 @@ export const eventualLeaderProperty: Property = {
         if (losesMessage(step)) lost.now = step.event.us;
         return null;
       },
-      judge: (world, ledger) => {
-        const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
+      judge: (world, faultStats) => {
+        const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
         if (world.leaderships.length > 0 || findAvailabilityProblem(world) !== '') return null;
         const { ttlUs, lockDelayUs, retryUs, electionTimeoutUsMax } = params;
         // Allow for the expiry of a failed client's session and of a session whose replies were
@@ -198,10 +225,14 @@ export const eventualLeaderProperty: Property = {
         const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
-      assumed: (ledger, world): AssumptionStatus => {
+      assumed: (faultStats, world): AssumptionStatus => {
         const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
-        const manual = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
-        const why = findAvailabilityProblem(world) || held || manual || findBrokenTimingAssumption(params, ledger);
+        const manual = faultStats.byHand > 0 ? 'messages or timers were controlled manually' : '';
+        const why =
+          findAvailabilityProblem(world) ||
+          held ||
+          manual ||
+          findBrokenTimingAssumption(params, faultStats);
         return { held: why === '', why };
       },
       remark: findAvailabilityProblem,

@@ -3,7 +3,12 @@
  * by algorithm ID.
  */
 import { eventualLeaderProperty, singleLeaderProperty, validSessionProperty } from './clients';
-import { noEarlySessionExpiryProperty, lockDelayProperty, consistentDatabasesProperty, increasingTokenProperty } from './servers';
+import {
+  noEarlySessionExpiryProperty,
+  lockDelayProperty,
+  consistentDatabasesProperty,
+  increasingTokenProperty,
+} from './servers';
 import { embedProperties, createRaftEmbedding } from '../../../properties/embeddedProperties';
 import { properties as raft } from '../../raft/properties';
 import type { Property } from '../../../properties/types';

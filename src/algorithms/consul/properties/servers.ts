@@ -4,10 +4,22 @@
  */
 import type { ServerState } from '../protocol/types';
 import type { NodeId, LayerState, Step, Micros } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { RewindableMap } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, isStartOrRestart, getLocalTimeUs, getConsulParams, getSentMessages, getServerTransition } from './stateAccessors';
+import {
+  DURABLE_DISK_ASSUMPTION,
+  describeDiskLoss,
+  isStartOrRestart,
+  getLocalTimeUs,
+  getConsulParams,
+  getSentMessages,
+  getServerTransition,
+} from './stateAccessors';
 
 export const consistentDatabasesProperty: Property = {
   id: 'K1',
@@ -21,7 +33,8 @@ export const consistentDatabasesProperty: Property = {
     return createStatefulChecker([databases], {
       see: (step) => {
         const transition = getServerTransition(step);
-        if (transition === null || transition.before.applied === transition.after.applied) return null;
+        if (transition === null || transition.before.applied === transition.after.applied)
+          return null;
         const { applied, database } = transition.after;
         if (applied === 0) return null;
         const text = JSON.stringify(database);
@@ -76,7 +89,8 @@ export const noEarlySessionExpiryProperty: Property = {
         if (!before.ready && after.ready) {
           for (const { session } of after.timers) recordRenewal(session);
         }
-        for (const { message } of getSentMessages(step, 'SessionCreateReply')) recordRenewal(message.session);
+        for (const { message } of getSentMessages(step, 'SessionCreateReply'))
+          recordRenewal(message.session);
         for (const { message } of getSentMessages(step, 'SessionRenewReply')) {
           if (message.done) recordRenewal(message.session);
         }
@@ -85,7 +99,8 @@ export const noEarlySessionExpiryProperty: Property = {
         for (const { session } of before.timers.filter(({ ending }) => !ending)) {
           // Check only a session that this timer expired: its invalidation is in the log or already
           // applied.
-          if (firedKey !== String(session) || findSessionTimer(after, session)?.ending === false) continue;
+          if (firedKey !== String(session) || findSessionTimer(after, session)?.ending === false)
+            continue;
           const waitedUs = now - (since.get(`${node} ${session}`) ?? now);
           if (waitedUs >= 2 * getConsulParams(step).ttlUs) continue;
           const why = `${node} invalidated session ${session} after only ${waitedUs / 1000} ms`;
@@ -132,7 +147,8 @@ export const lockDelayProperty: Property = {
         if (losesLock(transition)) lostAt.set(node, now);
         else if ((after.database.key?.session ?? null) !== null) lostAt.delete(node);
         if (step.event.kind !== 'deliver' || step.message?.type !== 'Acquire') return null;
-        if (getRaftLogLength(step.within?.after) <= getRaftLogLength(step.within?.before)) return null;
+        if (getRaftLogLength(step.within?.after) <= getRaftLogLength(step.within?.before))
+          return null;
         const { lockDelayUs } = getConsulParams(step);
         if (since === undefined || now - since >= lockDelayUs) return null;
         const why = `${node} accepted an Acquire from ${step.from ?? ''} only ${(now - since) / 1000} ms into the lock-delay`;

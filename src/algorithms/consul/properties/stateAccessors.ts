@@ -33,14 +33,18 @@ export const isStartOrRestart = ({ event }: Step): boolean =>
 export const getSentMessages: SendFinder<ConsulMessages> = findSends;
 
 /** Returns the live clients that believe they are the leader. */
-export function findSelfBelievedLeaders(world: WorldView, clients: readonly NodeId[]): readonly NodeId[] {
+export function findSelfBelievedLeaders(
+  world: WorldView,
+  clients: readonly NodeId[],
+): readonly NodeId[] {
   return clients.filter((id) => {
     const { up, state } = world.node(id);
     return up && (state as ClientState).role === 'leader';
   });
 }
 
-export const DURABLE_DISK_ASSUMPTION = 'No disk is wiped, so everything the servers have written survives a crash.';
+export const DURABLE_DISK_ASSUMPTION =
+  'No disk is wiped, so everything the servers have written survives a crash.';
 
 /** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
 export function describeDiskLoss({ wiped }: FaultStats): string {

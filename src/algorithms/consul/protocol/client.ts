@@ -29,7 +29,12 @@ export function onClientStart(s: ClientState, ctx: ClientContext): void {
 // Requests
 
 /** Sends a request. If it times out, it is resent to the next server. */
-function sendRequest(s: ClientState, what: PendingRequest['what'], index: number, ctx: ClientContext): void {
+function sendRequest(
+  s: ClientState,
+  what: PendingRequest['what'],
+  index: number,
+  ctx: ClientContext,
+): void {
   const { store, session } = s;
   s.number += 1;
   const { number } = s;
@@ -82,7 +87,10 @@ function getNextServer(s: ClientState, ctx: ClientContext): NodeId | null {
 }
 
 /** True if a request or renewal sent to this server is still unanswered. */
-export function hasPendingRequestTo({ store, awaited, renewal }: ClientState, server: NodeId): boolean {
+export function hasPendingRequestTo(
+  { store, awaited, renewal }: ClientState,
+  server: NodeId,
+): boolean {
   return store === server && (awaited !== null || renewal !== null);
 }
 
@@ -342,7 +350,10 @@ export function onQueryReply(s: ClientState, m: QueryReply, ctx: ClientMessageCo
   if (ctx.when('LK4', session !== null, { holder })) {
     // If this node's previous session still holds the lock, there is no leader.
     const isOwnOldSession = holder === ctx.self;
-    ctx.believes(isOwnOldSession ? null : holder, isOwnOldSession ? null : getFencingToken(m, ctx.params));
+    ctx.believes(
+      isOwnOldSession ? null : holder,
+      isOwnOldSession ? null : getFencingToken(m, ctx.params),
+    );
     sendRequest(s, 'query', m.modifyIndex, ctx);
     return;
   }

@@ -20,7 +20,12 @@ import type {
 } from './types';
 
 /** The server's store layer, which runs on top of the Raft layer. */
-export const consulServerLayer: ProtocolLayer<ServerState, ServerMessages, ServerTimer, ConsulParams> = {
+export const consulServerLayer: ProtocolLayer<
+  ServerState,
+  ServerMessages,
+  ServerTimer,
+  ConsulParams
+> = {
   messages: SERVER_MESSAGE_SCHEMAS,
   sends: CLIENT_MESSAGE_SCHEMAS,
   timers: ['session', 'block'],
@@ -80,7 +85,12 @@ function guardActionHandler(handle: ActionHandler): ActionHandler {
   };
 }
 
-export const consulClientLayer: ProtocolLayer<ClientState, ClientMessages, ClientTimer, ConsulParams> = {
+export const consulClientLayer: ProtocolLayer<
+  ClientState,
+  ClientMessages,
+  ClientTimer,
+  ConsulParams
+> = {
   messages: CLIENT_MESSAGE_SCHEMAS,
   sends: SERVER_MESSAGE_SCHEMAS,
   timers: ['answer', 'renew', 'sessionEnd', 'retry', 'connection'],
@@ -118,5 +128,8 @@ export const consulClientLayer: ProtocolLayer<ClientState, ClientMessages, Clien
     connection: guardTimerHandler(client.onConnectionTimeout),
   },
   connection: { closed: 'Closed', isOpen: client.hasPendingRequestTo },
-  actions: { release: guardActionHandler(client.releaseLock), destroy: guardActionHandler(client.destroySession) },
+  actions: {
+    release: guardActionHandler(client.releaseLock),
+    destroy: guardActionHandler(client.destroySession),
+  },
 };

@@ -112,7 +112,9 @@ export const consulParamSpecs: readonly ParamSpec[] = [
 ];
 
 /** Lists the servers s1, s2 and so on. The parameters may not have been validated yet. */
-export function createServerNodes(rawParams: { readonly [name: string]: Json }): readonly NonCandidateNode[] {
+export function createServerNodes(rawParams: {
+  readonly [name: string]: Json;
+}): readonly NonCandidateNode[] {
   const count = Number(rawParams['replicas']);
   const isKnown = Number.isSafeInteger(count) && count >= 1 && count <= MAX_REPLICAS;
   return Array.from({ length: isKnown ? count : 1 }, (_, index) => ({
@@ -135,7 +137,12 @@ export function getParamWarnings(consulParamSpecs: object): readonly string[] {
 /** Converts the scenario's parameters from milliseconds to microseconds at the start of a run. */
 export function resolveParams(rawParams: { readonly [name: string]: Json }): ConsulParams {
   const us = (name: string): Micros => Math.round(Number(rawParams[name]) * 1000);
-  const raft = resolveRaftParams({ ...rawParams, noop: true, preVoteReading: 'etcd', reads: 'log' });
+  const raft = resolveRaftParams({
+    ...rawParams,
+    noop: true,
+    preVoteReading: 'etcd',
+    reads: 'log',
+  });
   const ttlUs = us('ttlMs');
   const lockDelayUs = us('lockDelayMs');
   return {

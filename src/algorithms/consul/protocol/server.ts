@@ -3,7 +3,12 @@
  * session timers and blocking queries. Based on hashicorp/consul agent/consul/session_ttl.go,
  * kvs_endpoint.go and rpc.go.
  */
-import { STORE_ROLE_NAMES, takePendingRequest, proposeCommand as propose, applyRaftRoleChange } from '../../shared/replicatedStore';
+import {
+  STORE_ROLE_NAMES,
+  takePendingRequest,
+  proposeCommand as propose,
+  applyRaftRoleChange,
+} from '../../shared/replicatedStore';
 import { EMPTY_LOCK_KEY, applyCommand } from './database';
 import type { CommandOutcome } from './database';
 import type {
@@ -80,7 +85,11 @@ export function isServing({ role, ready }: ServerState): boolean {
 /**
  * Returns true if this server can serve the request. Otherwise replies NotLeader and returns false.
  */
-function ensureServing(s: ServerState, { number }: NumberedRequest, ctx: ServerMessageContext): boolean {
+function ensureServing(
+  s: ServerState,
+  { number }: NumberedRequest,
+  ctx: ServerMessageContext,
+): boolean {
   const { role } = s;
   const leader = role === 'leader' ? null : s.leader;
   if (!ctx.when('SV4', !isServing(s), { role, leader })) return true;
@@ -174,7 +183,8 @@ function execute(s: ServerState, text: string, ctx: ServerContext): void {
   pruneSessionTimers(s, ctx);
   if (command.op === 'create') resetSessionTimer(s, outcome.session, ctx);
   if (takePendingRequest(s, command)) replyToCommand(s, command, outcome, ctx);
-  if (ctx.given('BQ3', s.database.modifyIndex !== previous.modifyIndex)) notifyBlockedQueries(s, ctx);
+  if (ctx.given('BQ3', s.database.modifyIndex !== previous.modifyIndex))
+    notifyBlockedQueries(s, ctx);
 }
 
 /** Cancels the timers of sessions that no longer exist. */
@@ -187,7 +197,12 @@ function pruneSessionTimers(s: ServerState, ctx: ServerContext): void {
   s.timers = s.timers.filter((one) => !gone.includes(one));
 }
 
-function replyToCommand(s: ServerState, command: Command, outcome: CommandOutcome, ctx: ServerContext): void {
+function replyToCommand(
+  s: ServerState,
+  command: Command,
+  outcome: CommandOutcome,
+  ctx: ServerContext,
+): void {
   if (command.op === 'expire') return;
   const { from: to, number } = command;
   const { session, done } = outcome;

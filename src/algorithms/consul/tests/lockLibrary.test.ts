@@ -31,8 +31,8 @@ function getStepDownMs(run: ConsulTestRun): number {
 
 const PARTITION_LEADER: Command = { atMs: 60_000, do: 'partition', groups: [['leader'], ['rest']] };
 
-describe("a partitioned leader (issue 18271)", () => {
-  it("keeps leading until its query’s TCP timeout, minutes after another client has the lock", () => {
+describe('a partitioned leader (issue 18271)', () => {
+  it('keeps leading until its query’s TCP timeout, minutes after another client has the lock', () => {
     const run = createRun([PARTITION_LEADER]).to(500_000);
     const next = run.led()[1]?.[1] ?? 0;
     expect(next).toBeGreaterThan(60_000 + 30_000);
@@ -42,7 +42,7 @@ describe("a partitioned leader (issue 18271)", () => {
     expect(countMaxConcurrentLeaders(run)).toBe(2);
   });
 
-  it("steps down within one TTL with careful on, avoiding split brain", () => {
+  it('steps down within one TTL with careful on, avoiding split brain', () => {
     const run = createRun([PARTITION_LEADER], { careful: true }).to(200_000);
     expect(getStepDownMs(run)).toBeGreaterThan(60_000);
     expect(getStepDownMs(run)).toBeLessThan(60_000 + 15_000);
@@ -50,11 +50,13 @@ describe("a partitioned leader (issue 18271)", () => {
     expect(countMaxConcurrentLeaders(run)).toBe(1);
   });
 
-  it("stops renewing after one TTL without a reply, even after the partition heals", () => {
+  it('stops renewing after one TTL without a reply, even after the partition heals', () => {
     const run = createRun([PARTITION_LEADER, { atMs: 78_000, do: 'heal' }]).to(200_000);
     const [first = ''] = run.led()[0] ?? [];
     expect(run.applied('CL7', first)).toHaveLength(1);
-    const renewals = run.applied('CL3', first).filter((ms) => ms > 78_000 && ms < getStepDownMs(run));
+    const renewals = run
+      .applied('CL3', first)
+      .filter((ms) => ms > 78_000 && ms < getStepDownMs(run));
     expect(renewals).toEqual([]);
     // The blocking query notifies the leader as soon as the server invalidates the session.
     expect(run.applied('LK6', first)).toHaveLength(1);
@@ -62,10 +64,10 @@ describe("a partitioned leader (issue 18271)", () => {
   });
 });
 
-describe("a server crash", () => {
+describe('a server crash', () => {
   const restart: Command = { atMs: 63_000, do: 'restart', node: 's1' };
 
-  it("makes the leader step down after one delay and later resume, if only the process crashes", () => {
+  it('makes the leader step down after one delay and later resume, if only the process crashes', () => {
     const crash: Command = { atMs: 60_000, do: 'crash', node: 's1' };
     const run = createRun([crash, restart], { ttlMs: 30_000 }).to(100_000);
     expect(getStepDownMs(run)).toBeCloseTo(60_010, 1);
@@ -73,15 +75,15 @@ describe("a server crash", () => {
     expect(run.database().key?.lockIndex).toBe(1);
   });
 
-  it("goes unnoticed by the leader if the machine loses power", () => {
+  it('goes unnoticed by the leader if the machine loses power', () => {
     const power: Command = { atMs: 60_000, do: 'crash', node: 's1', how: 'power' };
     const run = createRun([power, restart]).to(100_000);
     expect(getStepDownMs(run)).toBe(Infinity);
   });
 });
 
-describe("a client that was denied the lock", () => {
-  it("retries after 5 s (DefaultLockRetryTime), regardless of the lock-delay", () => {
+describe('a client that was denied the lock', () => {
+  it('retries after 5 s (DefaultLockRetryTime), regardless of the lock-delay', () => {
     for (const lockDelayMs of [12_000, 60_000]) {
       const end: Command = { atMs: 60_000, do: 'act', node: 'leader', action: 'destroy' };
       const run = createRun([end], { lockDelayMs }).to(80_000);
@@ -93,14 +95,14 @@ describe("a client that was denied the lock", () => {
     }
   });
 
-  it("cannot be configured with a lock-delay above 60 s", () => {
+  it('cannot be configured with a lock-delay above 60 s', () => {
     expect(() => createRun([], { lockDelayMs: 60_000 })).not.toThrow();
     expect(() => createRun([], { lockDelayMs: 60_001 })).toThrow('lockDelayMs');
   });
 });
 
-describe("default timing", () => {
-  it("matches raft_multiplier 5, with PreVote on as in hashicorp/raft 1.7", () => {
+describe('default timing', () => {
+  it('matches raft_multiplier 5, with PreVote on as in hashicorp/raft 1.7', () => {
     expect(resolveParams(defaults)).toMatchObject({
       electionTimeoutUsMin: 5_000_000,
       electionTimeoutUsMax: 10_000_000,
@@ -111,27 +113,36 @@ describe("default timing", () => {
     });
   });
 
-  it("makes a Raft leader without a majority step down within two leader leases", () => {
-    const run = createRun([{ atMs: 60_000, do: 'partition', groups: [['store-leader'], ['rest']] }], {
-      replicas: 3,
-    }).to(70_000);
+  it('makes a Raft leader without a majority step down within two leader leases', () => {
+    const run = createRun(
+      [{ atMs: 60_000, do: 'partition', groups: [['store-leader'], ['rest']] }],
+      {
+        replicas: 3,
+      },
+    ).to(70_000);
     const [down = 0] = run.applied('SV3');
     expect(down).toBeGreaterThan(60_000 + 2000);
     expect(down).toBeLessThan(60_000 + 5000);
   });
 });
 
-describe("a wall clock jump", () => {
-  it("has no effect because timers and TTLs use the monotonic clock", () => {
+describe('a wall clock jump', () => {
+  it('has no effect because timers and TTLs use the monotonic clock', () => {
     const jumps = (jumpMs: number): readonly Command[] => [
       { atMs: 30_000, do: 'clock', node: 'leader', jumpMs },
       { atMs: 31_000, do: 'clock', node: 's1', jumpMs: -jumpMs },
       PARTITION_LEADER,
     ];
-    const roles = (run: ConsulTestRun): unknown => [run.roles('n1'), run.roles('n2'), run.roles('s1')];
+    const roles = (run: ConsulTestRun): unknown => [
+      run.roles('n1'),
+      run.roles('n2'),
+      run.roles('s1'),
+    ];
     const baseline = createRun(jumps(0), { careful: true }).to(150_000);
     for (const jumpMs of [-3_600_000, 3_600_000]) {
-      expect(roles(createRun(jumps(jumpMs), { careful: true }).to(150_000))).toEqual(roles(baseline));
+      expect(roles(createRun(jumps(jumpMs), { careful: true }).to(150_000))).toEqual(
+        roles(baseline),
+      );
     }
   });
 });

@@ -23,7 +23,10 @@ function createRun(overrides: object): ConsulTestRun {
 }
 
 /** Applies the commands in order and returns the database and whether each succeeded. */
-function applyCommands(commands: readonly object[]): { database: Database; done: readonly boolean[] } {
+function applyCommands(commands: readonly object[]): {
+  database: Database;
+  done: readonly boolean[];
+} {
   let database = EMPTY_DATABASE;
   const done: boolean[] = [];
   for (const [number, command] of commands.entries()) {
@@ -52,7 +55,7 @@ describe('O-L21', () => {
     expect(ended - last).toBe(30_000);
   });
 
-  it("O-L21: another client acquires the lock on its first retry after the 15 s lock-delay", () => {
+  it('O-L21: another client acquires the lock on its first retry after the 15 s lock-delay', () => {
     const run = createRun({ commands: [{ atMs: 20_000, do: 'crash', node: 'leader' }] }).to(80_000);
     const [lost = 0] = run.applied('LD2');
     const next = run.led()[1]?.[1] ?? 0;
@@ -62,7 +65,7 @@ describe('O-L21', () => {
 });
 
 describe('O-L23', () => {
-  it("O-L23: the next acquire succeeds immediately after a voluntary release", () => {
+  it('O-L23: the next acquire succeeds immediately after a voluntary release', () => {
     const run = createRun({
       commands: [{ atMs: 20_000, do: 'act', node: 'leader', action: 'release' }],
     }).to(25_000);
@@ -74,7 +77,7 @@ describe('O-L23', () => {
 });
 
 describe('O-L24', () => {
-  it("O-L24: the LockIndex increments when a free lock is acquired, but not on re-acquire or release", () => {
+  it('O-L24: the LockIndex increments when a free lock is acquired, but not on re-acquire or release', () => {
     const steps = [
       CREATE_SESSION,
       CREATE_SESSION,
@@ -94,7 +97,7 @@ describe('O-L24', () => {
 });
 
 describe('C-K7', () => {
-  it("C-K7: locks and unlocks a key like KVSLock and KVSUnlock", () => {
+  it('C-K7: locks and unlocks a key like KVSLock and KVSUnlock', () => {
     // Acquiring with an unknown session fails.
     expect(applyCommands([acquire(7)]).done).toEqual([false]);
     const steps = [
@@ -114,16 +117,27 @@ describe('C-K7', () => {
 });
 
 describe('C-K8', () => {
-  it.each(['release', 'delete'])("C-K8: destroying a session with behavior %s frees the lock", (behavior) => {
-    const before = applyCommands([{ ...CREATE_SESSION, behavior }, CREATE_SESSION, acquire(1)]).database;
-    const { database, lost } = applyCommand(before, { ...createRequestFields(9), op: 'destroy', session: 1 });
-    expect(lost).toBe(true);
-    expect(database.modifyIndex).toBeGreaterThan(before.modifyIndex);
-    if (behavior === 'delete') expect(database.key).toBeNull();
-    else expect(database.key).toMatchObject({ session: null, lockIndex: 1 });
-  });
+  it.each(['release', 'delete'])(
+    'C-K8: destroying a session with behavior %s frees the lock',
+    (behavior) => {
+      const before = applyCommands([
+        { ...CREATE_SESSION, behavior },
+        CREATE_SESSION,
+        acquire(1),
+      ]).database;
+      const { database, lost } = applyCommand(before, {
+        ...createRequestFields(9),
+        op: 'destroy',
+        session: 1,
+      });
+      expect(lost).toBe(true);
+      expect(database.modifyIndex).toBeGreaterThan(before.modifyIndex);
+      if (behavior === 'delete') expect(database.key).toBeNull();
+      else expect(database.key).toMatchObject({ session: null, lockIndex: 1 });
+    },
+  );
 
-  it("C-K8: denies the lock during the lock-delay and grants it afterward", () => {
+  it('C-K8: denies the lock during the lock-delay and grants it afterward', () => {
     const run = createRun({
       params: { lockDelayMs: 6000 },
       commands: [{ atMs: 20_000, do: 'act', node: 'leader', action: 'destroy' }],
@@ -136,10 +150,13 @@ describe('C-K8', () => {
   });
 });
 
-const createRequestFields = (number: number): { from: string; number: number } => ({ from: 'n1', number });
+const createRequestFields = (number: number): { from: string; number: number } => ({
+  from: 'n1',
+  number,
+});
 
 describe('C-K9', () => {
-  it("C-K9: keeps only the three renewed sessions out of five", () => {
+  it('C-K9: keeps only the three renewed sessions out of five', () => {
     // n4 and n5 crash after about one TTL. The servers keep their sessions for twice the TTL.
     const run = createRun({
       nodes: 5,

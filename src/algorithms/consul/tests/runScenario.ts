@@ -23,6 +23,9 @@ export class ConsulTestRun extends ServiceTestRun {
 }
 
 /** Validates a scenario document as strictly as a share link and creates a run from it. */
-export function runScenarioDocument(document: unknown, algorithm: Algorithm = consul): ConsulTestRun {
+export function runScenarioDocument(
+  document: unknown,
+  algorithm: Algorithm = consul,
+): ConsulTestRun {
   return new ConsulTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }

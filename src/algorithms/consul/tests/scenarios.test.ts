@@ -17,7 +17,7 @@ function runPreset(id: string, overrides: object = {}): ConsulTestRun {
 const getFailoverMs = (run: ConsulTestRun): number => run.led()[1]?.[1] ?? 0;
 
 describe('presets of Consul', () => {
-  it("typical: fails over after twice the TTL plus the lock-delay", () => {
+  it('typical: fails over after twice the TTL plus the lock-delay', () => {
     const run = runPreset('typical').to(9000);
     const [lost = 0] = run.applied('LD2');
     const renewed =
@@ -31,7 +31,7 @@ describe('presets of Consul', () => {
     expect(run.database().key?.lockIndex).toBe(2);
   });
 
-  it("best: hands over a released lock within a few messages, without a lock-delay", () => {
+  it('best: hands over a released lock within a few messages, without a lock-delay', () => {
     const run = runPreset('best').to(6000);
     expect(getFailoverMs(run)).toBeGreaterThan(3000);
     expect(getFailoverMs(run)).toBeLessThan(3080);
@@ -39,7 +39,7 @@ describe('presets of Consul', () => {
     expect(run.led()[1]?.[0]).not.toBe(run.led()[0]?.[0]);
   });
 
-  it("worst: restarts the session timer on the new Raft leader", () => {
+  it('worst: restarts the session timer on the new Raft leader', () => {
     const run = runPreset('worst').to(12_000);
     const [, again = 0] = run.applied('SV2');
     const [lost = 0] = run.applied('LD2');
@@ -48,7 +48,7 @@ describe('presets of Consul', () => {
     expect(getFailoverMs(run)).toBeGreaterThan(lost + 1000);
   });
 
-  it("lock-delay: frees the lock immediately but denies it until the delay has passed", () => {
+  it('lock-delay: frees the lock immediately but denies it until the delay has passed', () => {
     const run = runPreset('lock-delay').to(7000);
     const [lost = 0] = run.applied('LD2');
     expect(lost).toBeLessThan(3020);
@@ -57,14 +57,14 @@ describe('presets of Consul', () => {
     expect(getFailoverMs(run)).toBeLessThan(lost + 1400);
   });
 
-  it("shows split brain only in cut-off, pause and drift", () => {
+  it('shows split brain only in cut-off, pause and drift', () => {
     for (const { id } of getAlgorithmPresets(algorithm)) {
       const most = countMaxConcurrentLeaders(runPreset(id).to(10_000));
       expect(most, id).toBe(['cut-off', 'pause', 'drift'].includes(id) ? 2 : 1);
     }
   });
 
-  it("cut-off: has two leaders until the TCP timeout, unless “careful” stops the old one after a TTL", () => {
+  it('cut-off: has two leaders until the TCP timeout, unless “careful” stops the old one after a TTL', () => {
     const run = runPreset('cut-off').to(30_000);
     const [old, next] = run.led();
     const getStepDownMs = (of: ConsulTestRun): number =>
@@ -80,7 +80,7 @@ describe('presets of Consul', () => {
     expect(countMaxConcurrentLeaders(careful)).toBe(1);
   });
 
-  it("store-leader: restores the same client as leader after a Raft failover", () => {
+  it('store-leader: restores the same client as leader after a Raft failover', () => {
     const run = runPreset('store-leader').to(9000);
     expect(run.applied('SV2')).toHaveLength(2);
     const [first, again] = run.led();
@@ -90,14 +90,14 @@ describe('presets of Consul', () => {
     expect(run.applied('CL6')).toEqual([]);
   });
 
-  it("stale-store: never commits the release sent to the partitioned server", () => {
+  it('stale-store: never commits the release sent to the partitioned server', () => {
     const run = runPreset('stale-store').to(9000);
     expect(run.applied('raft:AE5').length).toBeGreaterThan(0);
     expect(run.applied('RL3')).toEqual([]);
     expect(run.applied('SV3')[0]).toBeLessThan(3700);
   });
 
-  it("all-restart: restores the sessions and the lock from the log", () => {
+  it('all-restart: restores the sessions and the lock from the log', () => {
     const run = runPreset('all-restart').to(4500);
     const restarts = run.steps.filter(({ event }) => event.kind === 'restart');
     expect(restarts).toHaveLength(3);
@@ -107,13 +107,13 @@ describe('presets of Consul', () => {
     expect(again?.[0]).toBe(first?.[0]);
   });
 
-  it("pre-vote: rejects the server that missed the release, without starting a new term", () => {
+  it('pre-vote: rejects the server that missed the release, without starting a new term', () => {
     const run = runPreset('pre-vote').to(9000);
     expect(run.applied('raft:PV3').length).toBeGreaterThan(0);
     expect(run.applied('SV2')).toHaveLength(1);
   });
 
-  it("delete: resets the LockIndex while the fencing token keeps increasing", () => {
+  it('delete: resets the LockIndex while the fencing token keeps increasing', () => {
     const run = runPreset('delete').to(9000);
     expect(run.led()).toHaveLength(3);
     expect(run.database().key?.lockIndex).toBe(1);

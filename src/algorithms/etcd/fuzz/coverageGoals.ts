@@ -1,7 +1,11 @@
 /**
  * Coverage goals for etcd that random trials rarely reach, each with a scenario that reaches it.
  */
-import { createRejectedPreVoteScenario, createStalePreVoteScenario, createInheritedEntryScenario } from '../../../fuzz/coverage/embeddedRaftScenarios';
+import {
+  createRejectedPreVoteScenario,
+  createStalePreVoteScenario,
+  createInheritedEntryScenario,
+} from '../../../fuzz/coverage/embeddedRaftScenarios';
 import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
 import { createCrashDuringElectionScenario, createLateProclaimScenario } from './faultExperiments';
 

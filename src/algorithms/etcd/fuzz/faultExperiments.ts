@@ -6,7 +6,12 @@
 import type { Command, Scenario } from '../../../scenario/types';
 import type { Micros } from '../../../engine/protocol';
 import type { ObservedRun } from '../../../fuzz/observedRun';
-import { SelfBeliefTracker, violatesProperty, isLeaderless, getSelfDeclaredLeaders } from '../../../fuzz/coverage/runQueries';
+import {
+  SelfBeliefTracker,
+  violatesProperty,
+  isLeaderless,
+  getSelfDeclaredLeaders,
+} from '../../../fuzz/coverage/runQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold in every etcd fault experiment. */
@@ -29,7 +34,9 @@ function createScenario(
   };
 }
 
-function defineExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+function defineExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
   return { algorithm: 'etcd', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 
@@ -77,9 +84,14 @@ const ignoresSessionEnd = defineExperiment({
   what: 'Split brain lasts indefinitely because the application never notices that its session has ended.',
   fault: 'the leader is partitioned and does not watch session.Done() (control: with “careful” on)',
   scenario: (seed, isFaulty) =>
-    createScenario(seed, 12_000, [{ atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] }], {
-      careful: !isFaulty,
-    }),
+    createScenario(
+      seed,
+      12_000,
+      [{ atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] }],
+      {
+        careful: !isFaulty,
+      },
+    ),
   isSeen: (run) => getSelfDeclaredLeaders(run).length > 1,
 });
 
@@ -169,4 +181,11 @@ export function createLateProclaimScenario(seed: string): Scenario {
   ]);
 }
 
-export const faultExperiments: readonly FaultExperiment[] = [pause, drift, ignoresSessionEnd, skipsKeyCheck, noMajority, leasesResetOnFailover];
+export const faultExperiments: readonly FaultExperiment[] = [
+  pause,
+  drift,
+  ignoresSessionEnd,
+  skipsKeyCheck,
+  noMajority,
+  leasesResetOnFailover,
+];

@@ -3,9 +3,19 @@
  * sessions.
  */
 import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
-import type { getClientTransition, getEtcdParams, getServerTransition } from '../properties/stateAccessors';
+import type {
+  getClientTransition,
+  getEtcdParams,
+  getServerTransition,
+} from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler, withMutatedLayer } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  castState,
+  overrideContext,
+  wrapMessageHandler,
+  wrapTimerHandler,
+  withMutatedLayer,
+} from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
@@ -35,14 +45,19 @@ function defineServerMutant(
   change: LayerMutation,
 ): Mutant {
   return {
-    ...{ id, of: 'etcd', breaks, noticedBy },
+    id,
+    of: 'etcd',
+    breaks,
+    noticedBy,
     exhibit: (algorithm, play) => play(withStore(algorithm, change)),
   };
 }
 
 /** Wraps the handler that applies each log entry on a server. */
 function onApply(
-  change: (handle: NonNullable<ProtocolLayer['ups']>[string]) => NonNullable<ProtocolLayer['ups']>[string],
+  change: (
+    handle: NonNullable<ProtocolLayer['ups']>[string],
+  ) => NonNullable<ProtocolLayer['ups']>[string],
 ): LayerMutation {
   return (part) => {
     const handle = part.ups?.['apply'];
@@ -138,8 +153,18 @@ const ignoresLeaseExpiry = wrapTimerHandler('leaseEnd', () => () => undefined);
 export const seeds = 60;
 
 export const mutants: readonly Mutant[] = [
-  defineServerMutant('etcd-hasty', 'Leases expire after two thirds of their TTL', ['K2'], expiresLeasesEarly),
-  defineServerMutant('etcd-keeps-keys', 'A revoked lease leaves its keys behind', ['K1'], keepsKeys),
+  defineServerMutant(
+    'etcd-hasty',
+    'Leases expire after two thirds of their TTL',
+    ['K2'],
+    expiresLeasesEarly,
+  ),
+  defineServerMutant(
+    'etcd-keeps-keys',
+    'A revoked lease leaves its keys behind',
+    ['K1'],
+    keepsKeys,
+  ),
   defineServerMutant(
     'etcd-own-revisions',
     'One server numbers revisions differently from the others',
@@ -148,9 +173,17 @@ export const mutants: readonly Mutant[] = [
   ),
   defineServerMutant('etcd-reversed', 'The newest key comes first', ['K1', 'K3'], reversesKeyOrder),
   {
-    ...{ id: 'etcd-unguarded', of: 'etcd', breaks: 'Guarded writes are always accepted' },
+    id: 'etcd-unguarded',
+    of: 'etcd',
+    breaks: 'Guarded writes are always accepted',
     noticedBy: ['K4'],
-    exhibit: (algorithm, play) => play(withMutatedLayer(withStore(algorithm, acceptsAllGuardedWrites), proclaimsOnEveryNotification)),
+    exhibit: (algorithm, play) =>
+      play(
+        withMutatedLayer(
+          withStore(algorithm, acceptsAllGuardedWrites),
+          proclaimsOnEveryNotification,
+        ),
+      ),
   },
   defineClientMutant(
     'etcd-not-looking',
@@ -170,5 +203,10 @@ export const mutants: readonly Mutant[] = [
     ['K7'],
     leadsWhileResigning,
   ),
-  defineClientMutant('etcd-never-ends', 'A leader ignores the expiry of its lease', ['K8'], ignoresLeaseExpiry),
+  defineClientMutant(
+    'etcd-never-ends',
+    'A leader ignores the expiry of its lease',
+    ['K8'],
+    ignoresLeaseExpiry,
+  ),
 ];

@@ -31,7 +31,8 @@ export const clientRules = {
     group: 'On LeaseGrantReply',
     source: LEASE,
     do: ['lease := the granted ID; leaseEnd := now + 5 s', 'send LeaseKeepAlive{lease}; campaign'],
-    caption: '{{node}} is granted a lease with a TTL of {{ttlMs}} ms and sends Campaign to join the queue.',
+    caption:
+      '{{node}} is granted a lease with a TTL of {{ttlMs}} ms and sends Campaign to join the queue.',
     getValues: ({ message }) => ({ ttlMs: toMs(Number(message['ttl'])) }),
   },
   SE3: {
@@ -156,7 +157,8 @@ export const clientRules = {
     source: 'client/v3/concurrency/mutex.go',
     if: ['checkKey is on', 'my key has been deleted'],
     do: 'start a new session',
-    caption: '{{node}} finds that its own key was deleted, so it requests a new lease instead of becoming the leader.',
+    caption:
+      '{{node}} finds that its own key was deleted, so it requests a new lease instead of becoming the leader.',
   },
   EL6: {
     ...onRanged,

@@ -62,7 +62,8 @@ export const storeRules = {
     ...onKeepAlive,
     if: 'the lease has expired',
     do: 'reply once it has been revoked',
-    caption: '{{from}}’s lease has already expired, so {{node}} will not reply until the lease is revoked.',
+    caption:
+      '{{from}}’s lease has already expired, so {{node}} will not reply until the lease is revoked.',
   },
   LK3: {
     ...onKeepAlive,

@@ -109,7 +109,9 @@ function findServerLeaseExpiry(
   for (const id of world.ids) {
     const { kind, up, state, clock } = world.node(id);
     if (kind !== 'replica' || !up) continue;
-    const found = (state as StoreState).expiries.find((describeVariable) => describeVariable.lease === lease);
+    const found = (state as StoreState).expiries.find(
+      (describeVariable) => describeVariable.lease === lease,
+    );
     const aheadUs = wallClock ? clock.wallUs - clock.localUs : 0;
     if (found !== undefined) return { untilUs: found.endUs - aheadUs, clock: id };
   }
@@ -130,7 +132,9 @@ function findLingeringLease(world: WorldView): BlockingLease | null {
   const ownerUsesLease = up && (state as ClientState).lease === lease;
   // The owner is first in the queue and is about to learn that.
   if (ownerUsesLease) return null;
-  const { ttlUs: wholeUs } = database?.leases.find((describeVariable) => describeVariable.lease === lease) ?? { ttlUs: 0 };
+  const { ttlUs: wholeUs } = database?.leases.find(
+    (describeVariable) => describeVariable.lease === lease,
+  ) ?? { ttlUs: 0 };
   return { what: 'held.lease', of, isOld: up, until, wholeUs, label: 'mark.held' };
 }
 
@@ -152,12 +156,20 @@ function describeDroppedCandidate(world: WorldView, leader: NodeId): Phrase | nu
   const node = world.candidates.find((id) => {
     const { up, role, state } = world.node(id);
     const { rev } = state as ClientState;
-    return up && role === 'waiting' && !getElectionQueue(database).some(({ createRev }) => createRev === rev);
+    return (
+      up &&
+      role === 'waiting' &&
+      !getElectionQueue(database).some(({ createRev }) => createRev === rev)
+    );
   });
   return node === undefined ? null : { key: 'under.dropped', values: { leader, node } };
 }
 
-function getClientDecorations(s: ClientState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getClientDecorations(
+  s: ClientState,
+  world: WorldView,
+  node: NodeId,
+): readonly Decoration[] {
   const decorations: Decoration[] = [];
   if (s.store !== null) decorations.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
   const database = findLatestDatabase(world);
@@ -209,7 +221,10 @@ function getClientVariables(state: LayerState): ReturnType<Presentation['variabl
     describeVariable('value', s.value),
     describeVariable('wanted', s.wanted),
     describeVariable('before', s.before === null ? null : `${s.before.rev}: ${s.before.owner}`),
-    describeVariable('observed', s.observed === null ? null : `${s.observed.rev}: ${s.observed.owner}`),
+    describeVariable(
+      'observed',
+      s.observed === null ? null : `${s.observed.rev}: ${s.observed.owner}`,
+    ),
     describeVariable('awaited', s.awaited?.what ?? null),
   ];
 }
@@ -223,7 +238,9 @@ function getServerVariables(state: LayerState): ReturnType<Presentation['variabl
     describeVariable('revision', database.revision),
     describeVariable(
       'keys',
-      getElectionQueue(database).map(({ createRev, owner, value }) => `${createRev}: ${owner} "${value}"`),
+      getElectionQueue(database).map(
+        ({ createRev, owner, value }) => `${createRev}: ${owner} "${value}"`,
+      ),
     ),
     describeVariable(
       'leases',
@@ -293,7 +310,7 @@ export const presentation: Presentation = {
   variables: getClientVariables,
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
-      ? raft.ornaments(world, node)
+      ? raft.decorations(world, node)
       : getClientDecorations(state as ClientState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

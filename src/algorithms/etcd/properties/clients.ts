@@ -4,7 +4,12 @@
  */
 import type { ClientState, EtcdParams, LeaseKeepAliveReply, RangeReply } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import type { RewindableValue } from '../../../properties/rewindable';
 import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import {
@@ -23,9 +28,16 @@ import type { NodeTransition } from '../../../properties/steps';
  * Returns the client that becomes the leader in this step and the RangeReply that caused it, or
  * null.
  */
-function findNewLeader(step: Step): { readonly node: NodeId; readonly reply: RangeReply | null } | null {
+function findNewLeader(
+  step: Step,
+): { readonly node: NodeId; readonly reply: RangeReply | null } | null {
   const transition = getClientTransition(step);
-  if (transition === null || transition.after.role !== 'leader' || transition.before.role === 'leader') return null;
+  if (
+    transition === null ||
+    transition.after.role !== 'leader' ||
+    transition.before.role === 'leader'
+  )
+    return null;
   const rangeReply = step.message?.type === 'RangeReply' ? step.message : null;
   return { node: transition.node, reply: rangeReply as unknown as RangeReply | null };
 }
@@ -42,7 +54,9 @@ export const firstInQueueProperty: Property = {
       if (found === null) return null;
       const { node, reply } = found;
       if (reply === null)
-        return createViolation(step, `${node} became the leader without checking the queue`, [node]);
+        return createViolation(step, `${node} became the leader without checking the queue`, [
+          node,
+        ]);
       if (reply.before === 0) return null;
       return createViolation(
         step,
@@ -67,7 +81,11 @@ export const leaderKeyExistsProperty: Property = {
         const { node, reply } = found;
         if (!getEtcdParams(step).checkKey) unchecked.now ??= node;
         if (reply?.mine === true) return null;
-        return createViolation(step, `${node} became the leader although its key had been deleted`, [node]);
+        return createViolation(
+          step,
+          `${node} became the leader although its key had been deleted`,
+          [node],
+        );
       },
       assumed: () => ({
         held: unchecked.now === null,
@@ -80,13 +98,15 @@ export const leaderKeyExistsProperty: Property = {
 /** Returns the client that learns in this step that its session has ended, or null. */
 function findClientLosingSession(step: Step): NodeTransition<ClientState> | null {
   const transition = getClientTransition(step);
-  if (transition === null || transition.before.lease === null || transition.before.isDone) return null;
+  if (transition === null || transition.before.lease === null || transition.before.isDone)
+    return null;
   const { lease, leaseEnd } = transition.before;
   const reply = step.message as unknown as LeaseKeepAliveReply | null;
   const isNotified =
     step.message?.type === 'LeaseKeepAliveReply' && reply?.ttl === 0 && reply.lease === lease;
   const isLate =
-    step.event.timer?.name === 'leaseEnd' && getLocalTimeUs(step, transition.node) > (leaseEnd ?? Infinity);
+    step.event.timer?.name === 'leaseEnd' &&
+    getLocalTimeUs(step, transition.node) > (leaseEnd ?? Infinity);
   return isNotified || isLate ? transition : null;
 }
 
@@ -94,7 +114,11 @@ function findClientLosingSession(step: Step): NodeTransition<ClientState> | null
  * Records the first client that keeps running after its session ends because it does not watch
  * `session.Done()`.
  */
-function trackIgnoredSessionEnd(): { readonly who: RewindableValue<NodeId | null>; see(step: Step): void; why(): string } {
+function trackIgnoredSessionEnd(): {
+  readonly who: RewindableValue<NodeId | null>;
+  see(step: Step): void;
+  why(): string;
+} {
   const who = createRewindableValue<NodeId | null>(null);
   return {
     who,
@@ -135,11 +159,11 @@ export const stepsDownOnSessionEndProperty: Property = {
  * Describes the clock or pause assumption of leases that failed, or returns an empty string if all
  * held.
  */
-function findBrokenClockAssumption(ledger: FaultStats): string {
-  if (ledger.jumpUsMax > 0) return 'a clock jumped';
-  if (ledger.fastestPpm > ledger.slowestPpm) return 'clocks ran at different rates';
-  if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stalled';
-  return ledger.byHand + ledger.timersForced > 0
+function findBrokenClockAssumption(faultStats: FaultStats): string {
+  if (faultStats.jumpUsMax > 0) return 'a clock jumped';
+  if (faultStats.fastestPpm > faultStats.slowestPpm) return 'clocks ran at different rates';
+  if (faultStats.pauseUsMax > 0) return 'a node was paused or its disk stalled';
+  return faultStats.byHand + faultStats.timersForced > 0
     ? 'messages or timers were controlled manually'
     : '';
 }
@@ -164,16 +188,18 @@ export const singleLeaderProperty: Property = {
         lost.who.now ??= all.find((id) => getClientState(step.world, id).isDone) ?? null;
         return createViolation(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
-      assumed: (ledger, world): AssumptionStatus => {
+      assumed: (faultStats, world): AssumptionStatus => {
         const params = run.params as EtcdParams;
         // A pause that began before this checker started is missing from the fault statistics.
-        const pausedReason = world.ids.some((id) => world.node(id).paused) ? 'a node is paused' : '';
+        const pausedReason = world.ids.some((id) => world.node(id).paused)
+          ? 'a node is paused'
+          : '';
         const why =
           lost.why() ||
-          findBrokenClockAssumption(ledger) ||
+          findBrokenClockAssumption(faultStats) ||
           pausedReason ||
-          describeDiskLoss(ledger) ||
-          findLateNotificationCause(params, ledger);
+          describeDiskLoss(faultStats) ||
+          findLateNotificationCause(params, faultStats);
         return { held: why === '', why };
       },
     });
@@ -217,11 +243,12 @@ function findAvailabilityProblem(world: WorldView): string {
 }
 
 /** Describes the timing assumption that failed, or returns an empty string if all held. */
-function findBrokenTimingAssumption(params: EtcdParams, ledger: FaultStats): string {
+function findBrokenTimingAssumption(params: EtcdParams, faultStats: FaultStats): string {
   const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, tickUs, keepAliveUs } = params;
-  const roundTripUs = 2 * (ledger.delayUsMax + ledger.writeUsMax);
+  const roundTripUs = 2 * (faultStats.delayUsMax + faultStats.writeUsMax);
   const minTimeoutUs = electionTimeoutUsMin - (tickUs ?? 0);
-  if (roundTripUs * 5 > minTimeoutUs) return 'messages or disk writes are too slow for the election timeout';
+  if (roundTripUs * 5 > minTimeoutUs)
+    return 'messages or disk writes are too slow for the election timeout';
   if (Math.max(heartbeatUs, tickUs ?? 0) * 12 + roundTripUs * 12 > minTimeoutUs * 10) {
     return 'the heartbeat interval is too long for the election timeout';
   }
@@ -234,7 +261,7 @@ function findBrokenTimingAssumption(params: EtcdParams, ledger: FaultStats): str
   if (Math.min(keepAliveUs, ttlUs / 3) + 2 * roundTripUs > ttlUs / 2) {
     return 'keep-alives take too long for the lease TTL';
   }
-  const hasClockDrift = ledger.fastestPpm * 10 > ledger.slowestPpm * 11;
+  const hasClockDrift = faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11;
   return hasClockDrift ? 'clock rates differed by more than 10%' : '';
 }
 
@@ -263,9 +290,9 @@ export const eventualLeaderProperty: Property = {
         if (losesMessage(step)) lost.now = step.event.us;
         return null;
       },
-      judge: (world, ledger) => {
+      judge: (world, faultStats) => {
         const { ttlUs, ttlLeastUs, checkUs, electionTimeoutUsMax } = run.params as EtcdParams;
-        const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
+        const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
         if (world.leaderships.length > 0 || findAvailabilityProblem(world) !== '') return null;
         // Allow for the expiry of a failed client's lease and of a lease whose replies were lost.
         const leasesUs = 3 * (Math.max(ttlUs, ttlLeastUs) + checkUs);
@@ -273,11 +300,15 @@ export const eventualLeaderProperty: Property = {
         const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
-      assumed: (ledger, world): AssumptionStatus => {
+      assumed: (faultStats, world): AssumptionStatus => {
         const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
-        const manual = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
+        const manual = faultStats.byHand > 0 ? 'messages or timers were controlled manually' : '';
         const params = run.params as EtcdParams;
-        const why = findAvailabilityProblem(world) || held || manual || findBrokenTimingAssumption(params, ledger);
+        const why =
+          findAvailabilityProblem(world) ||
+          held ||
+          manual ||
+          findBrokenTimingAssumption(params, faultStats);
         return { held: why === '', why };
       },
       remark: findAvailabilityProblem,

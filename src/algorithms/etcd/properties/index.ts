@@ -3,8 +3,19 @@
  * by algorithm ID.
  */
 import { embedProperties, createRaftEmbedding } from '../../../properties/embeddedProperties';
-import { leaderKeyExistsProperty, firstInQueueProperty, eventualLeaderProperty, singleLeaderProperty, stepsDownOnSessionEndProperty } from './clients';
-import { guardedWritesProperty, consistentDatabasesProperty, queueOrderProperty, noEarlyLeaseExpiryProperty } from './server';
+import {
+  leaderKeyExistsProperty,
+  firstInQueueProperty,
+  eventualLeaderProperty,
+  singleLeaderProperty,
+  stepsDownOnSessionEndProperty,
+} from './clients';
+import {
+  guardedWritesProperty,
+  consistentDatabasesProperty,
+  queueOrderProperty,
+  noEarlyLeaseExpiryProperty,
+} from './server';
 import { properties as raft } from '../../raft/properties';
 import type { Property } from '../../../properties/types';
 

@@ -6,9 +6,23 @@ import type { Command, Database } from '../protocol/types';
 import type { RaftState } from '../../raft/protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import { getItem } from '../../../lib/persistentList';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, hasKey, getFirstKeyRevision, getLocalTimeUs, getSentMessages, getServerTransition } from './stateAccessors';
+import {
+  DURABLE_DISK_ASSUMPTION,
+  describeDiskLoss,
+  hasKey,
+  getFirstKeyRevision,
+  getLocalTimeUs,
+  getSentMessages,
+  getServerTransition,
+} from './stateAccessors';
 import type { StoreState } from '../protocol/types';
 import type { NodeTransition } from '../../../properties/steps';
 
@@ -84,7 +98,11 @@ export const noEarlyLeaseExpiryProperty: Property = {
   start: () => {
     /** The last renewal time on the server's clock, keyed by server and lease. */
     const renewed = createRewindableMap<string, Micros>();
-    const recordRenewals = ({ node, before, after }: NodeTransition<StoreState>, step: Step, now: Micros): void => {
+    const recordRenewals = (
+      { node, before, after }: NodeTransition<StoreState>,
+      step: Step,
+      now: Micros,
+    ): void => {
       const isNew = before.role !== 'leader' && after.role === 'leader';
       const known = before.database.leases;
       for (const { lease } of after.database.leases) {

@@ -52,14 +52,17 @@ export function getClientState(world: WorldView, client: NodeId): ClientState {
 
 /** Returns the live clients that believe they are the leader. */
 export function findSelfBelievedLeaders(world: WorldView): readonly NodeId[] {
-  return world.candidates.filter((id) => world.node(id).up && getClientState(world, id).role === 'leader');
+  return world.candidates.filter(
+    (id) => world.node(id).up && getClientState(world, id).role === 'leader',
+  );
 }
 
 export function getReplicaIds(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === 'replica');
 }
 
-export const DURABLE_DISK_ASSUMPTION = 'No disk is wiped, so everything the servers have written survives a crash.';
+export const DURABLE_DISK_ASSUMPTION =
+  'No disk is wiped, so everything the servers have written survives a crash.';
 
 /** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
 export function describeDiskLoss({ wiped }: FaultStats): string {
@@ -70,10 +73,10 @@ export function describeDiskLoss({ wiped }: FaultStats): string {
  * Explains why a client may learn of its lease's expiry too late or hear from a stale Raft leader.
  * Returns an empty string if neither can happen.
  */
-export function findLateNotificationCause(params: EtcdParams, ledger: FaultStats): string {
-  if (ledger.lost + ledger.blocked + ledger.cut > 0) return 'messages were lost';
+export function findLateNotificationCause(params: EtcdParams, faultStats: FaultStats): string {
+  if (faultStats.lost + faultStats.blocked + faultStats.cut > 0) return 'messages were lost';
   const isSlow = (us: Micros): boolean => us * 10 > params.electionTimeoutUsMin;
-  if (isSlow(ledger.delayUsMax) || isSlow(ledger.writeUsMax)) {
+  if (isSlow(faultStats.delayUsMax) || isSlow(faultStats.writeUsMax)) {
     return 'messages or disk writes were too slow for the Raft election timeout';
   }
   return '';

@@ -5,7 +5,13 @@
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
 import { joinElection, resendPendingRequest } from './election';
-import { clearPendingRequest, requestLease, markSessionDone, isPendingRequest, sendToServer } from './session';
+import {
+  clearPendingRequest,
+  requestLease,
+  markSessionDone,
+  isPendingRequest,
+  sendToServer,
+} from './session';
 import type {
   ClientContext,
   ClientMessageContext,
@@ -95,7 +101,10 @@ export function onLeaseGrantReply(
 function setLeaseDeadline(s: ClientState, end: Micros, ctx: ClientContext): void {
   s.leaseEnd = end;
   const sinceUs = end - (s.looksFromUs ?? end);
-  ctx.setTimer('leaseEnd', end - ctx.now + EXPIRY_CHECK_INTERVAL_US - (sinceUs % EXPIRY_CHECK_INTERVAL_US));
+  ctx.setTimer(
+    'leaseEnd',
+    end - ctx.now + EXPIRY_CHECK_INTERVAL_US - (sinceUs % EXPIRY_CHECK_INTERVAL_US),
+  );
 }
 
 /** Returns the configured keep-alive interval, capped at a third of the TTL. */

@@ -60,7 +60,8 @@ export function applyCommand(database: Database, command: Command): Outcome {
     case 'create':
       return applyCreate(database, command.lease, command.value);
     case 'range': {
-      const found = getElectionQueue(database).findLast(({ createRev }) => createRev < command.rev) ?? null;
+      const found =
+        getElectionQueue(database).findLast(({ createRev }) => createRev < command.rev) ?? null;
       const mine = findKeyByLease(database, command.lease)?.createRev === command.rev;
       return { database, result: { op: 'range', before: found, mine } };
     }

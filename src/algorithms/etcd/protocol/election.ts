@@ -4,7 +4,13 @@
  * client/v3/concurrency/{election,key}.go.
  */
 import type { Json } from '../../../engine/protocol';
-import { clearPendingRequest, beginRequest, endSession, isPendingRequest, sendToServer } from './session';
+import {
+  clearPendingRequest,
+  beginRequest,
+  endSession,
+  isPendingRequest,
+  sendToServer,
+} from './session';
 import type {
   CampaignReply,
   ClientContext,
@@ -168,7 +174,11 @@ export function onResignReply(s: ClientState, m: GuardedReply, ctx: ClientMessag
 }
 
 /** The lease and its key are gone, so the client starts a new session. */
-export function onLeaseRevokeReply(s: ClientState, m: NumberedReply, ctx: ClientMessageContext): void {
+export function onLeaseRevokeReply(
+  s: ClientState,
+  m: NumberedReply,
+  ctx: ClientMessageContext,
+): void {
   if (!isPendingRequest(s, 'close', m.number)) return;
   ctx.rule('DO3');
   endSession(s, 'closed', ctx);

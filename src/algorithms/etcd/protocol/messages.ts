@@ -51,13 +51,14 @@ export const CLIENT_MESSAGE_SCHEMAS = {
  * Messages counted as election traffic: campaigns and their notifications, but not lease
  * maintenance.
  */
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof SERVER_MESSAGE_SCHEMAS | keyof typeof CLIENT_MESSAGE_SCHEMAS> =
-  {
-    Campaign: 'always',
-    CampaignReply: 'always',
-    Range: 'always',
-    RangeReply: 'always',
-    Watch: 'always',
-    Deleted: 'always',
-    Leader: 'always',
-  };
+export const ELECTION_MESSAGES: ElectionMessages<
+  keyof typeof SERVER_MESSAGE_SCHEMAS | keyof typeof CLIENT_MESSAGE_SCHEMAS
+> = {
+  Campaign: 'always',
+  CampaignReply: 'always',
+  Range: 'always',
+  RangeReply: 'always',
+  Watch: 'always',
+  Deleted: 'always',
+  Leader: 'always',
+};

@@ -118,7 +118,9 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
 ];
 
 /** Lists the servers s1, s2 and so on. The parameters may not have been validated yet. */
-export function createServerNodes(rawParams: { readonly [name: string]: Json }): readonly NonCandidateNode[] {
+export function createServerNodes(rawParams: {
+  readonly [name: string]: Json;
+}): readonly NonCandidateNode[] {
   const count = Number(rawParams['replicas']);
   const isKnown = Number.isSafeInteger(count) && count >= 1 && count <= (CLUSTER_SIZES.at(-1) ?? 1);
   return Array.from({ length: isKnown ? count : 1 }, (_, index) => ({
@@ -137,7 +139,12 @@ function getMinTtlUs(electionTimeoutUsMin: Micros): Micros {
 /** Converts the scenario's parameters from milliseconds to microseconds at the start of a run. */
 export function resolveParams(rawParams: { readonly [name: string]: Json }): EtcdParams {
   const us = (name: string): Micros => Math.round(Number(rawParams[name]) * 1000);
-  const raft = resolveRaftParams({ ...rawParams, noop: true, preVoteReading: 'etcd', reads: 'log' });
+  const raft = resolveRaftParams({
+    ...rawParams,
+    noop: true,
+    preVoteReading: 'etcd',
+    reads: 'log',
+  });
   const ttlUs = us('ttlMs');
   const ttlLeastUs = getMinTtlUs(raft.electionTimeoutUsMin);
   const third = Math.max(1, Math.floor(Math.max(ttlUs, ttlLeastUs) / 3));

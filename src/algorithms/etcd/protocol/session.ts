@@ -2,7 +2,13 @@
  * Helpers shared by the etcd client and election handlers: tracking the pending request and ending
  * a session.
  */
-import type { PendingRequest, ClientContext, ClientMessages, ClientState, EtcdMessages } from './types';
+import type {
+  PendingRequest,
+  ClientContext,
+  ClientMessages,
+  ClientState,
+  EtcdMessages,
+} from './types';
 
 type ClientRequest = Exclude<
   {
@@ -15,7 +21,11 @@ type ClientRequest = Exclude<
  * Records a new pending request, starts its timeout and returns its number. The caller sends the
  * message.
  */
-export function beginRequest(s: ClientState, what: PendingRequest['what'], ctx: ClientContext): number {
+export function beginRequest(
+  s: ClientState,
+  what: PendingRequest['what'],
+  ctx: ClientContext,
+): number {
   s.number += 1;
   s.awaited = { number: s.number, sentUs: ctx.now, what };
   ctx.setTimer('answer', ctx.params.answerUs);
@@ -32,7 +42,11 @@ export function requestLease(s: ClientState, ctx: ClientContext): void {
 }
 
 /** True if a reply with this kind and number answers the pending request. */
-export function isPendingRequest(s: ClientState, what: PendingRequest['what'], number: number): boolean {
+export function isPendingRequest(
+  s: ClientState,
+  what: PendingRequest['what'],
+  number: number,
+): boolean {
   return s.awaited !== null && s.awaited.what === what && s.awaited.number === number;
 }
 

@@ -4,7 +4,12 @@
  * server/etcdserver (proposals).
  */
 import type { Micros } from '../../../engine/protocol';
-import { STORE_ROLE_NAMES, takePendingRequest, proposeCommand, applyRaftRoleChange } from '../../shared/replicatedStore';
+import {
+  STORE_ROLE_NAMES,
+  takePendingRequest,
+  proposeCommand,
+  applyRaftRoleChange,
+} from '../../shared/replicatedStore';
 import { applyCommand, getQueueHead, getElectionQueue } from './database';
 import type { CommandResult } from './database';
 import type {
@@ -185,7 +190,10 @@ function isGone(database: Database, rev: number): boolean {
 }
 
 /** True if the election leader or its value changed. */
-function hasLeaderChanged(previous: ObservedLeader | null, current: ObservedLeader | null): boolean {
+function hasLeaderChanged(
+  previous: ObservedLeader | null,
+  current: ObservedLeader | null,
+): boolean {
   return previous?.rev !== current?.rev || previous?.value !== current?.value;
 }
 

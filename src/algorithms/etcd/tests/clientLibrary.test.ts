@@ -35,7 +35,11 @@ const getSelfBelievedLeaders = (run: EtcdTestRun): readonly string[] =>
  * Returns the time in milliseconds and the recipient of each message of this type that a client
  * sent.
  */
-function getSends(run: EtcdTestRun, node: string, type: string): readonly (readonly [number, string])[] {
+function getSends(
+  run: EtcdTestRun,
+  node: string,
+  type: string,
+): readonly (readonly [number, string])[] {
   return run.steps.flatMap((step) =>
     step.node === node
       ? step.effects.flatMap((effect) =>
@@ -47,8 +51,8 @@ function getSends(run: EtcdTestRun, node: string, type: string): readonly (reado
   );
 }
 
-describe("a server crash", () => {
-  it("moves the keep-alive to the next server 500 ms later after a power loss, keeping all sessions", () => {
+describe('a server crash', () => {
+  it('moves the keep-alive to the next server 500 ms later after a power loss, keeping all sessions', () => {
     const run = createRun([{ atMs: 10_000, do: 'crash', node: 'store-leader', how: 'power' }]).to(
       90_000,
     );
@@ -61,7 +65,7 @@ describe("a server crash", () => {
     for (const rule of ['DO1', 'DO2', 'DO3']) expect(run.applied(rule)).toEqual([]);
   });
 
-  it("moves the watch to the next server within 100 ms after a process crash", () => {
+  it('moves the watch to the next server within 100 ms after a process crash', () => {
     const run = createRun([
       { atMs: 10_000, do: 'crash', node: 'store-leader' },
       { atMs: 13_000, do: 'act', node: 'leader', action: 'resign' },
@@ -74,7 +78,7 @@ describe("a server crash", () => {
     expect(run.seated().at(-1)?.[2]).toBeLessThan(13_000 + 1500);
   });
 
-  it("does not delay a later leader failover beyond one lease TTL", () => {
+  it('does not delay a later leader failover beyond one lease TTL', () => {
     const run = createRun(
       [
         { atMs: 10_000, do: 'crash', node: 'store-leader', how: 'power' },
@@ -87,12 +91,14 @@ describe("a server crash", () => {
   });
 });
 
-describe("client-side lease expiry", () => {
-  it("counts from the last reply and is checked once a second", () => {
+describe('client-side lease expiry', () => {
+  it('counts from the last reply and is checked once a second', () => {
     const cut: Command = { atMs: 5000, do: 'partition', groups: [['leader'], ['rest']] };
     for (let seed = 1; seed <= 10; seed++) {
       const scenario = { seed: `${seed}`, network: { delayMs: [5, 15] as [number, number] } };
-      const run = createRun([cut], { replicas: 1, ttlMs: 3000, careful: true }, scenario).to(12_000);
+      const run = createRun([cut], { replicas: 1, ttlMs: 3000, careful: true }, scenario).to(
+        12_000,
+      );
       const [expiredMs = 0] = run.applied('SE6');
       const [leader] = run.seated()[0] ?? [];
       const answers = run.delivered('LeaseKeepAliveReply').filter(([, to]) => to === leader);
@@ -103,27 +109,27 @@ describe("client-side lease expiry", () => {
   });
 });
 
-describe("an application that does not watch session.Done()", () => {
+describe('an application that does not watch session.Done()', () => {
   /** The cluster has no quorum for longer than a lease TTL, then recovers. */
   const outage: readonly Command[] = [
     { atMs: 5000, do: 'crash', node: ['s1', 's2'] },
     { atMs: 12_000, do: 'restart', node: ['s1', 's2'] },
   ];
 
-  it("ends up with every candidate as leader (etcd-io/etcd#11007)", () => {
+  it('ends up with every candidate as leader (etcd-io/etcd#11007)', () => {
     const run = createRun(outage, { ttlMs: 3000 }).to(60_000);
     expect(getSelfBelievedLeaders(run)).toEqual(['n1', 'n2', 'n3']);
     expect(run.view.leaderships).toEqual([]);
   });
 
-  it("has a single leader once careful is on", () => {
+  it('has a single leader once careful is on', () => {
     const run = createRun(outage, { ttlMs: 3000, careful: true }).to(60_000);
     expect(countMaxConcurrentLeaders(run)).toBe(1);
     expect(getSelfBelievedLeaders(run)).toHaveLength(1);
     expect(run.view.leaderships).toHaveLength(1);
   });
 
-  it("never starts leading without a key once checkKey is on", () => {
+  it('never starts leading without a key once checkKey is on', () => {
     const run = createRun(outage, { ttlMs: 3000, checkKey: true }).to(60_000);
     expect(run.applied('EL5')).toHaveLength(2);
     expect(run.view.leaderships).toHaveLength(1);
@@ -132,25 +138,27 @@ describe("an application that does not watch session.Done()", () => {
   });
 });
 
-describe("a clock jump", () => {
+describe('a clock jump', () => {
   const ahead: Command = { atMs: 5000, do: 'clock', node: 's1', jumpMs: 60_000 };
   const paramOverrides = { replicas: 1, ttlMs: 10_000 };
 
-  it("expires no lease by default", () => {
+  it('expires no lease by default', () => {
     const run = createRun([ahead], paramOverrides).to(20_000);
     expect(run.applied('LE1')).toEqual([]);
     expect(run.seated()).toHaveLength(1);
   });
 
-  it("expires all leases at once if the server uses the wall clock", () => {
+  it('expires all leases at once if the server uses the wall clock', () => {
     const run = createRun([ahead], { ...paramOverrides, wallClock: true }).to(20_000);
     expect(run.applied('LE1')[0]).toBeLessThan(5600);
     expect(run.store('s1').database.leases).toEqual([]);
   });
 });
 
-it("enables PreVote by default, as etcd does since 3.5.0", () => {
-  const defaults = Object.fromEntries(etcdParamSpecs.map(({ name, default: value }) => [name, value]));
+it('enables PreVote by default, as etcd does since 3.5.0', () => {
+  const defaults = Object.fromEntries(
+    etcdParamSpecs.map(({ name, default: value }) => [name, value]),
+  );
   expect(resolveParams(defaults)).toMatchObject({
     preVote: true,
     checkQuorum: true,

@@ -37,7 +37,14 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     name: 'five replicas, cuts and clocks, asked by hand',
     nodes: 3,
     seed: '303',
-    params: { ...SHORT_LEASES, replicas: 5, tickMs: null, careful: true, checkKey: true, wallClock: true },
+    params: {
+      ...SHORT_LEASES,
+      replicas: 5,
+      tickMs: null,
+      careful: true,
+      checkKey: true,
+      wallClock: true,
+    },
     clocks: { n1: { ppm: 20_000 }, s2: { ppm: -100_000 }, n2: { ppm: 15_000, offsetMs: -500 } },
     commands: [
       { atMs: 3000, do: 'partition', groups: [['store-leader', 'n1'], ['rest']] },

@@ -9,7 +9,9 @@ import { etcdParamSpecs, resolveParams } from '../protocol/params';
 import { runScenario } from './runScenario';
 import type { Command as LogCommand, Database, Key } from '../protocol/types';
 
-const defaults = Object.fromEntries(etcdParamSpecs.map(({ name, default: value }) => [name, value]));
+const defaults = Object.fromEntries(
+  etcdParamSpecs.map(({ name, default: value }) => [name, value]),
+);
 
 function createScenario(commands: readonly Command[], overrides: Partial<Scenario> = {}): Scenario {
   return {
@@ -25,7 +27,10 @@ function createScenario(commands: readonly Command[], overrides: Partial<Scenari
 }
 
 /** Applies the commands in order as requests from n1 and returns the database. */
-function applyCommands(commands: readonly Partial<LogCommand>[], from: Database = EMPTY_DATABASE): Database {
+function applyCommands(
+  commands: readonly Partial<LogCommand>[],
+  from: Database = EMPTY_DATABASE,
+): Database {
   return commands.reduce<Database>(
     (database, command, number) =>
       applyCommand(database, { from: 'n1', number, ...command } as LogCommand).database,
@@ -40,8 +45,8 @@ const create = (lease: number, value: string): Partial<LogCommand> => ({
   value,
 });
 
-describe("published values", () => {
-  it("O-L16: grants no lease shorter than 1.5 election timeouts, rounded up to whole seconds", () => {
+describe('published values', () => {
+  it('O-L16: grants no lease shorter than 1.5 election timeouts, rounded up to whole seconds', () => {
     expect(resolveParams(defaults).ttlLeastUs).toBe(2_000_000);
     const quick = { ...defaults, electionTimeoutMs: [150, 300] };
     expect(resolveParams(quick).ttlLeastUs).toBe(1_000_000);
@@ -49,7 +54,7 @@ describe("published values", () => {
     expect(run.client('n1').leaseLengthUs).toBe(2_000_000);
   });
 
-  it("O-L17: revokes a lease within 500 ms after it expires, and never earlier", () => {
+  it('O-L17: revokes a lease within 500 ms after it expires, and never earlier', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const crash: Command = { atMs: [4000, 5000], do: 'crash', node: 'leader' };
       const run = runScenario(createScenario([crash], { seed: `${seed}` })).to(10_000);
@@ -64,7 +69,7 @@ describe("published values", () => {
     }
   });
 
-  it("O-L19: notifies only one candidate when the leader crashes, and the next create revision leads", () => {
+  it('O-L19: notifies only one candidate when the leader crashes, and the next create revision leads', () => {
     for (const nodes of [3, 5, 10]) {
       const crash: Command = { atMs: 5000, do: 'crash', node: 'leader' };
       const run = runScenario(createScenario([crash], { nodes })).to(10_000);
@@ -83,8 +88,8 @@ describe("published values", () => {
   });
 });
 
-describe("published test cases", () => {
-  it("C-K1: reports the next leader to observers when the leader closes its session", () => {
+describe('published test cases', () => {
+  it('C-K1: reports the next leader to observers when the leader closes its session', () => {
     const close: Command = { atMs: 5000, do: 'act', node: 'leader', action: 'close' };
     const run = runScenario(createScenario([close])).to(6000);
     const [first, second] = run.seated();
@@ -93,7 +98,7 @@ describe("published test cases", () => {
     expect(run.client(third).observed?.owner).toBe(second?.[0]);
   });
 
-  it("C-K2: changes the value but not the create revision when the same lease campaigns again", () => {
+  it('C-K2: changes the value but not the create revision when the same lease campaigns again', () => {
     const twice = applyCommands([GRANT, create(1, 'abc'), create(1, 'def')]);
     expect(getQueueHead(twice)).toEqual({ rev: 1, owner: 'n1', value: 'abc' });
     const proclaimed = applyCommands([{ op: 'proclaim', lease: 1, rev: 1, value: 'def' }], twice);
@@ -110,7 +115,7 @@ describe("published test cases", () => {
     expect(run.seated()).toHaveLength(1);
   });
 
-  it("C-K3: excludes a key whose name merely starts with the election name", () => {
+  it('C-K3: excludes a key whose name merely starts with the election name', () => {
     const unrelatedKey: Key = {
       key: 'electiona',
       value: '',
@@ -120,7 +125,11 @@ describe("published test cases", () => {
       lease: 0,
       owner: 'n9',
     };
-    const database = applyCommands([GRANT, create(1, 'abc')], { ...EMPTY_DATABASE, revision: 1, keys: [unrelatedKey] });
+    const database = applyCommands([GRANT, create(1, 'abc')], {
+      ...EMPTY_DATABASE,
+      revision: 1,
+      keys: [unrelatedKey],
+    });
     expect(getElectionQueue(database)).toHaveLength(1);
     expect(getQueueHead(database)).toMatchObject({ rev: 2, owner: 'n1' });
   });

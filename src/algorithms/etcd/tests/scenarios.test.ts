@@ -18,7 +18,7 @@ const getSelfBelievedLeaders = (run: EtcdTestRun): readonly string[] =>
   run.view.candidates.filter((id) => run.view.node(id).up && run.client(id).role === 'leader');
 
 describe('presets of etcd', () => {
-  it("typical: notifies one candidate when the lease expires, and that candidate takes over", () => {
+  it('typical: notifies one candidate when the lease expires, and that candidate takes over', () => {
     const run = runPreset('typical').to(10_000);
     const [expired = 0] = run.applied('LE1');
     expect(expired).toBeGreaterThan(5000 + 1000);
@@ -31,7 +31,7 @@ describe('presets of etcd', () => {
     expect(run.seated()[1]?.[2]).toBeGreaterThan(expired);
   });
 
-  it("best: fails over immediately after a resignation and after a session close", () => {
+  it('best: fails over immediately after a resignation and after a session close', () => {
     const run = runPreset('best').to(10_000);
     const [, second, third] = run.seated();
     expect(second?.[2]).toBeLessThan(5000 + 150);
@@ -40,7 +40,7 @@ describe('presets of etcd', () => {
     expect(run.applied('LE1')).toEqual([]);
   });
 
-  it("worst: resets every lease on the new Raft leader", () => {
+  it('worst: resets every lease on the new Raft leader', () => {
     const run = runPreset('worst').to(18_000);
     const promoted = run.applied('SV2')[1] ?? 0;
     expect(promoted).toBeGreaterThan(9000);
@@ -51,14 +51,14 @@ describe('presets of etcd', () => {
     expect(run.roles('n2').some(([ms, role]) => ms > 2500 && role === 'outside')).toBe(false);
   });
 
-  it("pause: leaves two leaders indefinitely, unless `careful` stops the old one when it resumes", () => {
+  it('pause: leaves two leaders indefinitely, unless `careful` stops the old one when it resumes', () => {
     expect(getSelfBelievedLeaders(runPreset('pause').to(60_000))).toEqual(['n1', 'n2']);
     const careful = runPreset('pause', { careful: true });
     expect(getSelfBelievedLeaders(careful.to(10_900))).toEqual(['n1', 'n2']);
     expect(getSelfBelievedLeaders(careful.to(11_050))).toEqual(['n2']);
   });
 
-  it("stuck-disk: elects a new Raft leader only once a write stalls", () => {
+  it('stuck-disk: elects a new Raft leader only once a write stalls', () => {
     const run = runPreset('stuck-disk').to(5190);
     expect(run.view.node('s3')).toMatchObject({ diskStuck: true, writingUntilUs: null });
     run.to(6000);
@@ -70,14 +70,14 @@ describe('presets of etcd', () => {
     expect(run.seated()[1]?.[2]).toBeGreaterThan(5200 + 1000);
   });
 
-  it("shows split brain only in the presets that describe it", () => {
+  it('shows split brain only in the presets that describe it', () => {
     const two = getAlgorithmPresets(algorithm).flatMap(({ id }) =>
       countMaxConcurrentLeaders(runPreset(id).to(14_000)) > 1 ? [id] : [],
     );
     expect(two).toEqual(['pause', 'cut-off', 'just-too-late', 'fenced', 'drift']);
   });
 
-  it("cut-off: overlaps the old and new leaders for less than a second", () => {
+  it('cut-off: overlaps the old and new leaders for less than a second', () => {
     const run = runPreset('cut-off').to(11_000);
     const next = run.seated()[1]?.[2] ?? 0;
     const [stopped = 0] = run.roles('n1').findLast(([, role]) => role === 'outside') ?? [];
@@ -85,7 +85,7 @@ describe('presets of etcd', () => {
     expect(stopped - next).toBeLessThan(1000);
   });
 
-  it("mid-queue: notifies at most one candidate, which keeps waiting under the same leader", () => {
+  it('mid-queue: notifies at most one candidate, which keeps waiting under the same leader', () => {
     const run = runPreset('mid-queue').to(12_000);
     expect(run.seated()).toHaveLength(1);
     const woken = run.delivered('Deleted');
@@ -93,7 +93,7 @@ describe('presets of etcd', () => {
     for (const [, node] of woken) expect(run.client(node).role).toBe('waiting');
   });
 
-  it("store-cut: makes the Raft leader step down, then the leader after a TTL without replies", () => {
+  it('store-cut: makes the Raft leader step down, then the leader after a TTL without replies', () => {
     const run = runPreset('store-cut').to(20_000);
     const [first] = run.seated();
     const left = run.roles(first?.[0] ?? '').findLast(([, role]) => role === 'outside');
@@ -105,7 +105,7 @@ describe('presets of etcd', () => {
     expect(run.seated().at(-1)?.[2]).toBeGreaterThan(12_000);
   });
 
-  it("proclaim: delivers the new value to every session", () => {
+  it('proclaim: delivers the new value to every session', () => {
     const run = runPreset('proclaim').to(7000);
     for (const node of ['n2', 'n3']) {
       expect(run.client(node).observed?.value).toBe('another word');
@@ -113,19 +113,19 @@ describe('presets of etcd', () => {
     expect(run.seated()).toHaveLength(1);
   });
 
-  it("stale-store: overwrites the stale Raft leader’s uncommitted entries", () => {
+  it('stale-store: overwrites the stale Raft leader’s uncommitted entries', () => {
     const run = runPreset('stale-store').to(12_000);
     expect(run.applied('raft:AE5').length).toBeGreaterThan(0);
     expect(run.seated().at(-1)?.[2]).toBeGreaterThan(5900);
   });
 
-  it("just-too-late: defers the keep-alive and then rejects it", () => {
+  it('just-too-late: defers the keep-alive and then rejects it', () => {
     const run = runPreset('just-too-late').to(9000);
     expect(run.applied('LK2')).toHaveLength(1);
     expect(run.seated()).toHaveLength(2);
   });
 
-  it("fenced: stops the stale leader only when its write is rejected", () => {
+  it('fenced: stops the stale leader only when its write is rejected', () => {
     const run = runPreset('fenced').to(9499);
     expect(getSelfBelievedLeaders(run)).toEqual(['n1', 'n2']);
     run.to(11_000);
@@ -133,45 +133,45 @@ describe('presets of etcd', () => {
     expect(getSelfBelievedLeaders(run)).toEqual(['n2']);
   });
 
-  it("drift: lets a candidate without a key lead alongside the real leader", () => {
+  it('drift: lets a candidate without a key lead alongside the real leader', () => {
     const run = runPreset('drift').to(9000);
     expect(getSelfBelievedLeaders(run)).toEqual(['n2', 'n3']);
     expect(run.seated().map(([node]) => node)).toEqual(['n1', 'n3']);
   });
 
-  it("own-key: keeps a candidate from leading once it finds its key is gone", () => {
+  it('own-key: keeps a candidate from leading once it finds its key is gone', () => {
     const run = runPreset('own-key').to(9000);
     expect(getSelfBelievedLeaders(run)).toEqual(['n3']);
     expect(run.applied('EL5', 'n2')).toHaveLength(1);
   });
 
-  it("split-vote: grants no lease until a Raft leader is elected", () => {
+  it('split-vote: grants no lease until a Raft leader is elected', () => {
     const run = runPreset('split-vote').to(7000);
     expect(run.applied('raft:RVR4').length).toBeGreaterThan(0);
     const elected = run.applied('SV2')[0] ?? Infinity;
     expect(run.applied('SE2')[0]).toBeGreaterThan(elected);
   });
 
-  it("left-behind: rejects the previously partitioned server’s stale term", () => {
+  it('left-behind: rejects the previously partitioned server’s stale term', () => {
     const run = runPreset('left-behind').to(5000);
     expect(run.applied('raft:RV1')).toEqual([3910, 3910]);
   });
 
-  it("written-before: grants n3’s lease once an entry of the new term commits", () => {
+  it('written-before: grants n3’s lease once an entry of the new term commits', () => {
     const run = runPreset('written-before').to(10_000);
     const [waits = 0] = run.applied('raft:C2');
     expect(waits).toBeGreaterThan(4300);
     expect(run.delivered('LeaseGrantReply', waits).map(([, to]) => to)).toContain('n3');
   });
 
-  it("all-restart: restores the database from the log", () => {
+  it('all-restart: restores the database from the log', () => {
     const run = runPreset('all-restart').to(9900);
     const best = ['s1', 's2', 's3'].map((id) => run.store(id).database.lastLease);
     expect(Math.max(...best)).toBeGreaterThanOrEqual(3);
     expect(run.applied('SV2').length).toBeGreaterThan(1);
   });
 
-  it("pre-vote: rejects the returning server and keeps the Raft leader", () => {
+  it('pre-vote: rejects the returning server and keeps the Raft leader', () => {
     const run = runPreset('pre-vote').to(7500);
     expect(run.applied('raft:PVR4').length).toBeGreaterThan(0);
     expect(run.applied('SV3').filter((ms) => ms > 3500)).toEqual([]);

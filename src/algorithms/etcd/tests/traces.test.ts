@@ -22,7 +22,11 @@ function createScenario(replicas: number, commands: readonly Command[]): Scenari
 const TRACES: readonly (readonly [string, Scenario, number])[] = [
   ['first-leader', createScenario(1, []), 2200],
   ['leader-lost', createScenario(1, [{ atMs: 2200, do: 'crash', node: 'leader' }]), 5000],
-  ['store-leader-lost', createScenario(3, [{ atMs: 2500, do: 'crash', node: 'store-leader' }]), 5000],
+  [
+    'store-leader-lost',
+    createScenario(3, [{ atMs: 2500, do: 'crash', node: 'store-leader' }]),
+    5000,
+  ],
 ];
 
 describe('golden traces', () => {

@@ -12,12 +12,23 @@ const SAFETY_PROPERTIES = ['K1', 'K2', 'K4', 'K5'];
 /** Shorter timings than the client-go defaults (15 s, 10 s and 2 s). */
 const FAST_PARAMS = { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 } as const;
 
-function createThreeNodeScenario(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
+function createThreeNodeScenario(
+  seed: string,
+  untilMs: number,
+  commands: readonly Command[],
+): Scenario {
   return { v: 2, algorithm: 'kubernetes', nodes: 3, seed, params: FAST_PARAMS, commands, untilMs };
 }
 
-function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
-  return { algorithm: 'kubernetes', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
+function createExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
+  return {
+    algorithm: 'kubernetes',
+    properties: SAFETY_PROPERTIES,
+    unbroken: SAFETY_PROPERTIES,
+    ...rest,
+  };
 }
 
 const pausedLeader = createExperiment({
@@ -62,4 +73,8 @@ export function createApiServerCrashScenario(seed: string): Scenario {
   return createThreeNodeScenario(seed, 1000, [{ atMs: 500, do: 'crash', node: 's1' }]);
 }
 
-export const faultExperiments: readonly FaultExperiment[] = [pausedLeader, slowClock, apiServerDown];
+export const faultExperiments: readonly FaultExperiment[] = [
+  pausedLeader,
+  slowClock,
+  apiServerDown,
+];

@@ -5,7 +5,12 @@
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
 import type { getCandidateTransition, getServerTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  castState,
+  overrideContext,
+  wrapMessageHandler,
+  wrapTimerHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
@@ -25,7 +30,10 @@ function createServerMutant(
   change: LayerMutation,
 ): Mutant {
   return {
-    ...{ id, of: 'kubernetes', breaks, noticedBy },
+    id,
+    of: 'kubernetes',
+    breaks,
+    noticedBy,
     exhibit: (algorithm, play) => play(withMutatedServer(algorithm, change)),
   };
 }
@@ -53,7 +61,8 @@ const trustsStoredTime = wrapMessageHandler('GetReply', (handle) => (state, m, c
 const waitsHalfLease = wrapMessageHandler('GetReply', (handle) => (state, m, ctx) => {
   const s = castState<CandidateState>(state);
   const originalTime = s.observedTime;
-  const early = (originalTime ?? 0) - Math.floor((ctx.params as { readonly leaseUs: number }).leaseUs / 2);
+  const early =
+    (originalTime ?? 0) - Math.floor((ctx.params as { readonly leaseUs: number }).leaseUs / 2);
   if (originalTime !== null) s.observedTime = early;
   handle(state, m, ctx);
   if (s.observedTime === early) s.observedTime = originalTime;
@@ -79,17 +88,22 @@ const neverStepsDown: LayerMutation = (part) => {
   const messages = ['GetReply', 'UpdateReply'].map((type) =>
     wrapMessageHandler(
       type,
-      (handle) => (s, m, ctx) => handle(s, m, clampTimeBeforeDeadline<MessageContext>(castState<CandidateState>(s), ctx)),
+      (handle) => (s, m, ctx) =>
+        handle(s, m, clampTimeBeforeDeadline<MessageContext>(castState<CandidateState>(s), ctx)),
     ),
   );
   const timers = ['retry', 'call'].map((name) =>
     wrapTimerHandler(
       name,
-      (handle) => (s, ctx, key) => handle(s, clampTimeBeforeDeadline(castState<CandidateState>(s), ctx), key),
+      (handle) => (s, ctx, key) =>
+        handle(s, clampTimeBeforeDeadline(castState<CandidateState>(s), ctx), key),
     ),
   );
   const ignoreDeadlineTimer = wrapTimerHandler('renewDeadline', () => () => undefined);
-  return [...messages, ...timers, ignoreDeadlineTimer].reduce((changed, change) => change(changed), part);
+  return [...messages, ...timers, ignoreDeadlineTimer].reduce(
+    (changed, change) => change(changed),
+    part,
+  );
 };
 
 /**

@@ -101,14 +101,18 @@ const candidateRules = {
       other:
         '{{node}} has seen no renewal from {{holder}} for {{leaseMs}} ms, so it sends Update to take over the lease.',
     },
-    getValues: (ruleStep) => ({ ...getHolderValues(ruleStep), leaseMs: toMilliseconds(ruleStep.params.leaseUs) }),
+    getValues: (ruleStep) => ({
+      ...getHolderValues(ruleStep),
+      leaseMs: toMilliseconds(ruleStep.params.leaseUs),
+    }),
   },
   TR7: {
     ...onWriteReply,
     source: TRY_ACQUIRE_SOURCE,
     if: 'the write was rejected with a conflict',
     do: 'the write fails',
-    caption: '{{node}}’s write fails with a conflict, because the Lease object has changed since {{node}} last read it.',
+    caption:
+      '{{node}}’s write fails with a conflict, because the Lease object has changed since {{node}} last read it.',
   },
   TR8: {
     group: 'On request timeout',
@@ -122,7 +126,8 @@ const candidateRules = {
     source: TRY_ACQUIRE_SOURCE,
     if: 'the reset applies to the pending request',
     do: 'the request fails',
-    caption: '{{node}}’s request fails immediately, because the API server process on {{from}} has crashed.',
+    caption:
+      '{{node}}’s request fails immediately, because the API server process on {{from}} has crashed.',
   },
   LE1: {
     ...onWriteReply,
@@ -131,13 +136,15 @@ const candidateRules = {
       'if the write succeeded and not the leader: become the leader',
       '  deadline := tSend + retryPeriodMs + renewDeadlineMs',
     ],
-    caption: '{{node}} acquires the lease and becomes the leader. Unless it renews the lease, it will step down in {{left}}.',
+    caption:
+      '{{node}} acquires the lease and becomes the leader. Unless it renews the lease, it will step down in {{left}}.',
     getValues: getTimeLeftValues,
   },
   LE2: {
     ...onWriteReply,
     do: 'if the write succeeded and already the leader: deadline := tSend + retryPeriodMs + renewDeadlineMs',
-    caption: '{{node}} has renewed its lease. Unless it renews again, it will step down in {{left}}.',
+    caption:
+      '{{node}} has renewed its lease. Unless it renews again, it will step down in {{left}}.',
     getValues: getTimeLeftValues,
   },
   RD1: {
@@ -145,7 +152,8 @@ const candidateRules = {
     source: RENEW_LOOP_SOURCE,
     if: ['leading', 'now >= deadline'],
     lines: ['if leading and now >= deadline: step down'],
-    caption: '{{node}} has been unable to renew its lease for {{actMs}} ms by its own clock, so it steps down.',
+    caption:
+      '{{node}} has been unable to renew its lease for {{actMs}} ms by its own clock, so it steps down.',
     getValues: ({ params }) => ({ actMs: toMilliseconds(params.actUs) }),
   },
   RC1: {
@@ -195,7 +203,10 @@ const serverRules = {
     getValues: ({ after }) => {
       const { record } = after.stable;
       if (record === null) return { record: 'none' };
-      return { record: record.holder === null ? 'free' : 'held', holder: getHolderNode(record.holder) };
+      return {
+        record: record.holder === null ? 'free' : 'held',
+        holder: getHolderNode(record.holder),
+      };
     },
   },
   AS2: {

@@ -41,8 +41,12 @@ const createWriteReplyStyler =
 
 const styleGetReply = ({ found, holder }: AnyMessage): MessageStyle => {
   if (found !== true) return createMessageStyle('GetReply.none', 'GR', 'answer', 'quiet');
-  if (typeof holder !== 'string') return createMessageStyle('GetReply.free', 'GR', 'answer', 'lead');
-  return { ...createMessageStyle('GetReply', 'GR', 'answer', 'quiet'), carries: getNodeFromIdentity(holder) };
+  if (typeof holder !== 'string')
+    return createMessageStyle('GetReply.free', 'GR', 'answer', 'lead');
+  return {
+    ...createMessageStyle('GetReply', 'GR', 'answer', 'quiet'),
+    carries: getNodeFromIdentity(holder),
+  };
 };
 
 const messageStyles: Presentation['messages'] = {
@@ -54,7 +58,9 @@ const messageStyles: Presentation['messages'] = {
     if (holder === null) return createMessageStyle('Update.free', 'U', 'announce', 'ask');
     // A candidate that acquires the lease sets `acquireTime` and `renewTime` to the same value.
     const isAcquiring = acquireTime === renewTime;
-    return isAcquiring ? createMessageStyle('Create', 'U', 'request', 'ask') : createMessageStyle('Update', 'U', 'request', 'ask');
+    return isAcquiring
+      ? createMessageStyle('Create', 'U', 'request', 'ask')
+      : createMessageStyle('Update', 'U', 'request', 'ask');
   },
   UpdateReply: createWriteReplyStyler('UR'),
   Reset: ({ number }) =>
@@ -63,7 +69,8 @@ const messageStyles: Presentation['messages'] = {
 
 // Decorations
 
-const getServerStore = (world: WorldView): ServerStore => world.node(API_SERVER_ID).durable as ServerStore;
+const getServerStore = (world: WorldView): ServerStore =>
+  world.node(API_SERVER_ID).durable as ServerStore;
 
 /**
  * Returns the earliest time at which another process could take over the lease, and the clock it is
@@ -113,7 +120,11 @@ function findHeldLease(world: WorldView): BlockingLease | null {
   };
 }
 
-function getCandidateDecorations(s: CandidateState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getCandidateDecorations(
+  s: CandidateState,
+  world: WorldView,
+  node: NodeId,
+): readonly Decoration[] {
   const { leaseUs } = world.params as KubernetesParams;
   const found: Decoration[] = [{ kind: 'tie', to: API_SERVER_ID, label: 'mark.tie' }];
   if (s.leading && s.deadline !== null) {
@@ -188,7 +199,10 @@ export const presentation: Presentation = {
     standby: { glyph: 'plain', word: 'role.standby' },
     leader: { glyph: 'crown', word: 'role.leader' },
   },
-  kinds: { replica: apiServerStyle, candidate: { glyph: 'server', word: 'kind.candidate', place: 'main' } },
+  kinds: {
+    replica: apiServerStyle,
+    candidate: { glyph: 'server', word: 'kind.candidate', place: 'main' },
+  },
   messages: messageStyles,
   // Polls and successful renewal replies never stop, so they count as routine traffic.
   routine: ({ type, done, holder, found }) => {

@@ -4,11 +4,17 @@
  */
 import type { GetReply, KubernetesParams, WriteReply } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { FaultStats, Property } from '../../../properties/types';
 import { getCandidateTransition, explainDiskWipe, getLocalTime, getParams } from './stateAccessors';
 
-const isStartOrRestart = ({ event }: Step): boolean => event.kind === 'start' || event.kind === 'restart';
+const isStartOrRestart = ({ event }: Step): boolean =>
+  event.kind === 'start' || event.kind === 'restart';
 
 /**
  * Returns the reply delivered in this step if it matches the candidate's pending request, otherwise
@@ -116,7 +122,10 @@ export const stepsDownByDeadlineProperty: Property = {
 /**
  * Returns the reason why two leaders are possible in this run, or an empty string if they are not.
  */
-function explainPossibleSplitBrain(faultStats: FaultStats, { leaseUs, actUs }: KubernetesParams): string {
+function explainPossibleSplitBrain(
+  faultStats: FaultStats,
+  { leaseUs, actUs }: KubernetesParams,
+): string {
   if (leaseUs <= actUs) {
     return 'these settings let a leader keep acting until another candidate takes over, because the stored lease duration does not exceed renewDeadlineMs + retryPeriodMs';
   }
@@ -162,7 +171,9 @@ export const singleLeaderProperty: Property = {
         );
       },
       assumed: (faultStats) => {
-        const early = releasedEarly.now ? 'a leader released the lease before stopping its work' : '';
+        const early = releasedEarly.now
+          ? 'a leader released the lease before stopping its work'
+          : '';
         const why = early || explainPossibleSplitBrain(faultStats, run.params as KubernetesParams);
         return { held: why === '', why };
       },
@@ -220,7 +231,8 @@ export const eventualLeaderProperty: Property = {
       },
       judge: (world, faultStats) => {
         const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
-        if (world.leaderships.length > 0 || explainNoLeaderPossible(world, run.candidates) !== '') return null;
+        if (world.leaderships.length > 0 || explainNoLeaderPossible(world, run.candidates) !== '')
+          return null;
         if (waitedUs <= computeElectionTimeLimit(params, faultStats)) return null;
         const why = `there was no leader for ${waitedUs / 1000} ms although the API server was reachable`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
@@ -228,9 +240,12 @@ export const eventualLeaderProperty: Property = {
       assumed: (faultStats, world) => {
         const roundTripUs = 2 * faultStats.delayUsMax + 2 * faultStats.writeUsMax;
         const slow =
-          3 * roundTripUs >= params.callUs ? 'replies are too slow for the configured deadlines' : '';
+          3 * roundTripUs >= params.callUs
+            ? 'replies are too slow for the configured deadlines'
+            : '';
         const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
-        const manualReason = faultStats.byHand > 0 ? 'messages or timers were controlled manually' : '';
+        const manualReason =
+          faultStats.byHand > 0 ? 'messages or timers were controlled manually' : '';
         const why = explainNoLeaderPossible(world, run.candidates) || held || manualReason || slow;
         return { held: why === '', why };
       },

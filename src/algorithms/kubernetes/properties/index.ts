@@ -2,7 +2,12 @@
  * The checked properties of Kubernetes leader election, loaded by algorithm ID. The checkers read
  * only states and messages and do not depend on the handlers.
  */
-import { eventualLeaderProperty, singleLeaderProperty, stepsDownByDeadlineProperty, waitsForLeaseExpiryProperty } from './candidates';
+import {
+  eventualLeaderProperty,
+  singleLeaderProperty,
+  stepsDownByDeadlineProperty,
+  waitsForLeaseExpiryProperty,
+} from './candidates';
 import { compareAndSwapProperty, leaderTransitionsProperty } from './leaseRecord';
 import type { Property } from '../../../properties/types';
 

@@ -4,7 +4,13 @@
  */
 import type { UpdateMessage } from '../protocol/types';
 import type { Step } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
 import { DURABLE_DISK_ASSUMPTION, explainDiskWipe, getServerTransition } from './stateAccessors';
 
@@ -17,7 +23,8 @@ function explainInvalidWrite(step: Step): string {
   if (transition === null) return '';
   const previous = transition.before.stable;
   const current = transition.after.stable;
-  if (previous.record === current.record && previous.resourceVersion === current.resourceVersion) return '';
+  if (previous.record === current.record && previous.resourceVersion === current.resourceVersion)
+    return '';
   if (current.resourceVersion !== previous.resourceVersion + 1) {
     return `resourceVersion went from ${previous.resourceVersion} to ${current.resourceVersion}`;
   }
@@ -68,19 +75,23 @@ export const leaderTransitionsProperty: Property = {
         firstUnusedCount.now = minCount.now + 1;
         return null;
       }
-      if (transition === null || transition.before.stable.record === transition.after.stable.record) return null;
+      if (transition === null || transition.before.stable.record === transition.after.stable.record)
+        return null;
       const previous = transition.before.stable.record;
       const current = transition.after.stable.record;
-      if (current === null) return createViolation(step, 'the Lease object has disappeared', [transition.node]);
+      if (current === null)
+        return createViolation(step, 'the Lease object has disappeared', [transition.node]);
       const count = current.leaderTransitions;
-      const same = previous === null || previous.holder === current.holder || current.holder === null;
+      const same =
+        previous === null || previous.holder === current.holder || current.holder === null;
       const expected = previous === null ? 0 : previous.leaderTransitions + (same ? 0 : 1);
       const nodes = [transition.node, ...(step.from === null ? [] : [step.from])];
       if (count !== expected) {
         const why = `${String(current.holder)} was stored with leaderTransitions ${count} instead of ${expected}`;
         return createViolation(step, why, nodes);
       }
-      if (count < minCount.now) return createViolation(step, `leaderTransitions decreased to ${count}`, nodes);
+      if (count < minCount.now)
+        return createViolation(step, `leaderTransitions decreased to ${count}`, nodes);
       minCount.now = count;
       if (current.holder === null) return null;
       const first = count < firstUnusedCount.now ? holderByCount.get(count) : undefined;

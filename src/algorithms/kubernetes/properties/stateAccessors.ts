@@ -27,7 +27,8 @@ export function getLocalTime({ world }: Step, node: NodeId): Micros {
   return world.node(node).clock.localUs;
 }
 
-export const DURABLE_DISK_ASSUMPTION = 'No disk is wiped, so the Lease object survives every crash.';
+export const DURABLE_DISK_ASSUMPTION =
+  'No disk is wiped, so the Lease object survives every crash.';
 
 /**
  * Returns the reason why the Lease object was lost in this run, or an empty string if no disk was

@@ -60,7 +60,8 @@ export function onUpdate(s: ServerState, m: UpdateMessage, ctx: ServerMessageCon
   const { number, resourceVersion: read, holder, leaderTransitions: transitions } = m;
   const { record, resourceVersion: version } = s.stable;
   const isVersionCurrent = record !== null && version === read;
-  if (ctx.when('AS4', isVersionCurrent, { read, version, holder, transitions })) storeRecord(s, m, ctx);
+  if (ctx.when('AS4', isVersionCurrent, { read, version, holder, transitions }))
+    storeRecord(s, m, ctx);
   else ctx.rule('AS5', { read, version });
   const { resourceVersion } = s.stable;
   ctx.reply({ type: 'UpdateReply', number, done: isVersionCurrent, resourceVersion });

@@ -207,7 +207,12 @@ export function onGetReply(s: CandidateState, m: GetReply, ctx: CandidateMessage
   const leaderTransitions = m.leaderTransitions + 1;
   ctx.rule('TR6', { holder, transitions: leaderTransitions });
   ctx.attempt(leaderTransitions);
-  sendUpdate(s, 'write', { ...buildRenewedRecord(s, ctx), acquireTime: ctx.wallTime, leaderTransitions }, ctx);
+  sendUpdate(
+    s,
+    'write',
+    { ...buildRenewedRecord(s, ctx), acquireTime: ctx.wallTime, leaderTransitions },
+    ctx,
+  );
 }
 
 export function onWriteReply(s: CandidateState, m: WriteReply, ctx: CandidateMessageContext): void {
@@ -258,7 +263,11 @@ function handleAttemptFailure(s: CandidateState, ctx: CandidateContext): void {
   ctx.setTimer('retry', waitUs);
 }
 
-function handleAttemptSuccess(s: CandidateState, { sentUs, record }: PendingRequest, ctx: CandidateContext): void {
+function handleAttemptSuccess(
+  s: CandidateState,
+  { sentUs, record }: PendingRequest,
+  ctx: CandidateContext,
+): void {
   s.pending = null;
   ctx.cancelTimer('call');
   ctx.setTimer('retry', ctx.params.retryUs);

@@ -47,7 +47,10 @@ export const candidateLayer: ProtocolLayer<
   sends: SERVER_MESSAGES,
   timers: ['retry', 'call', 'renewDeadline'],
   suspect: 'retry',
-  connection: { closed: 'Reset', isOpen: (s, other) => other === API_SERVER_ID && s.pending !== null },
+  connection: {
+    closed: 'Reset',
+    isOpen: (s, other) => other === API_SERVER_ID && s.pending !== null,
+  },
   init: electing.createCandidateState,
   copyState: electing.copyCandidateState,
   onStart: electing.onStart,

@@ -36,7 +36,7 @@ function getLastWriteMs(run: KubernetesTestRun, node: string, beforeMs: number):
 }
 
 describe('O-L25', () => {
-  it("O-L25: defaults to 15 s, 10 s and 2 s, which is valid because 15 > 10 > 1.2 x 2", () => {
+  it('O-L25: defaults to 15 s, 10 s and 2 s, which is valid because 15 > 10 > 1.2 x 2', () => {
     expect(defaultParams).toEqual({
       leaseDurationMs: 15_000,
       renewDeadlineMs: 10_000,
@@ -56,11 +56,14 @@ describe('O-L25', () => {
     [{ renewDeadlineMs: 2401 }, []],
     [{ leaseDurationMs: 12_000 }, ['doubt.round']],
     [{ leaseDurationMs: 13_000 }, []],
-  ])("O-L25: warns about settings that NewLeaderElector rejects or that allow two leaders: %o", (given, warnings) => {
-    expect(getParamWarnings(resolveParams({ ...defaultParams, ...given }))).toEqual(warnings);
-  });
+  ])(
+    'O-L25: warns about settings that NewLeaderElector rejects or that allow two leaders: %o',
+    (given, warnings) => {
+      expect(getParamWarnings(resolveParams({ ...defaultParams, ...given }))).toEqual(warnings);
+    },
+  );
 
-  it("O-L25: candidates poll at intervals of 1 to 2.2 retry periods", () => {
+  it('O-L25: candidates poll at intervals of 1 to 2.2 retry periods', () => {
     const run = play({}).to(600_000);
     const [leader] = run.led();
     const follower = ['n1', 'n2', 'n3'].find((id) => id !== leader?.[0]) ?? '';
@@ -75,7 +78,7 @@ describe('O-L25', () => {
     expect(mean).toBeLessThan(3400);
   });
 
-  it("O-L25: failover takes 15 to 23.8 s from the last renewal for all 60 seeds", () => {
+  it('O-L25: failover takes 15 to 23.8 s from the last renewal for all 60 seeds', () => {
     const spans = Array.from({ length: 60 }, (_, index) => {
       const run = play({
         nodes: 2,
@@ -92,7 +95,7 @@ describe('O-L25', () => {
     expect(Math.max(...spans)).toBeGreaterThan(20_500);
   });
 
-  it("O-L25: a partitioned leader steps down 2 s + 10 s after its last renewal", () => {
+  it('O-L25: a partitioned leader steps down 2 s + 10 s after its last renewal', () => {
     for (let seed = 1; seed <= 30; seed++) {
       const run = play({
         seed: String(seed),
@@ -114,23 +117,26 @@ describe('O-L25', () => {
   it.each([
     ['within', -195_000, 1],
     ['beyond', -300_000, 2],
-  ])("O-L25: tolerates clock rate ratios only up to 1.25 (%s the limit, %s ppm)", (_, ppm, maxLeaders) => {
-    const worst = Array.from({ length: 12 }, (_one, index) =>
-      countMaxConcurrentLeaders(
-        play({
-          seed: String(index + 1),
-          commands: [
-            { atMs: 10_000, do: 'clock', node: 'leader', ppm },
-            { atMs: [20_000, 24_000], do: 'partition', groups: [['leader'], ['rest']] },
-          ],
-        }).to(70_000),
-      ),
-    );
-    expect(Math.max(...worst)).toBe(maxLeaders);
-  });
+  ])(
+    'O-L25: tolerates clock rate ratios only up to 1.25 (%s the limit, %s ppm)',
+    (_, ppm, maxLeaders) => {
+      const worst = Array.from({ length: 12 }, (_one, index) =>
+        countMaxConcurrentLeaders(
+          play({
+            seed: String(index + 1),
+            commands: [
+              { atMs: 10_000, do: 'clock', node: 'leader', ppm },
+              { atMs: [20_000, 24_000], do: 'partition', groups: [['leader'], ['rest']] },
+            ],
+          }).to(70_000),
+        ),
+      );
+      expect(Math.max(...worst)).toBe(maxLeaders);
+    },
+  );
 });
 
-describe("API server outage", () => {
+describe('API server outage', () => {
   const OPENSHIFT = { leaseDurationMs: 137_000, renewDeadlineMs: 107_000, retryPeriodMs: 26_000 };
 
   /**
@@ -159,18 +165,18 @@ describe("API server outage", () => {
   it.each([
     ['8 s by default', {}, 8000, 10_100],
     ['78 s with the settings of OpenShift', OPENSHIFT, 78_000, 131_000],
-  ])("the leader survives an API server crash lasting %s", (_, given, toleratedMs, tooLongMs) => {
+  ])('the leader survives an API server crash lasting %s', (_, given, toleratedMs, tooLongMs) => {
     expect(countStepDowns(given, toleratedMs, CRASH, RESTART)).toBe(0);
     expect(countStepDowns(given, tooLongMs, CRASH, RESTART)).toBeGreaterThan(35);
   });
 
-  it("the leader steps down sooner after a power loss or a partition, because its requests time out", () => {
+  it('the leader steps down sooner after a power loss or a partition, because its requests time out', () => {
     const partition = { do: 'partition', groups: [['s1'], ['rest']] };
     expect(countStepDowns({}, 8000, { ...CRASH, how: 'power' }, RESTART)).toBe(40);
     expect(countStepDowns({}, 8000, partition, { do: 'heal' })).toBe(40);
   });
 
-  it("a request fails immediately if the server crashes while it is pending", () => {
+  it('a request fails immediately if the server crashes while it is pending', () => {
     const run = play({
       nodes: 1,
       commands: [
@@ -196,13 +202,13 @@ describe('C-K10', () => {
     return found;
   }
 
-  it("C-K10: acquires the lease with zero transitions if no record exists", () => {
+  it('C-K10: acquires the lease with zero transitions if no record exists', () => {
     const run = play({ nodes: 1 }).to(1000);
     expect(run.led()).toEqual([['n1', 4]]);
     expect(run.stored()).toMatchObject({ resourceVersion: 1, record: { leaderTransitions: 0 } });
   });
 
-  it("C-K10: acquires a lease that has no holder and increments the transition count", () => {
+  it('C-K10: acquires a lease that has no holder and increments the transition count', () => {
     const run = play({
       nodes: 2,
       commands: [{ atMs: 5000, do: 'act', node: 'leader', action: 'release' }],
@@ -229,14 +235,14 @@ describe('C-K10', () => {
     expect(run.led()[1]?.[1]).toBeGreaterThan(55_000);
   });
 
-  it("C-K10: acquires a lease seen unchanged for its full duration and increments the transition count", () => {
+  it('C-K10: acquires a lease seen unchanged for its full duration and increments the transition count', () => {
     const run = play({ nodes: 2, commands: [CLOCK, { atMs: 9000, do: 'crash', node: 'leader' }] });
     run.to(40_000);
     expect(run.led()).toHaveLength(2);
     expect(run.stored().record).toMatchObject({ leaderTransitions: 1 });
   });
 
-  it("C-K10: renews its own lease without changing the transition count or acquireTime", () => {
+  it('C-K10: renews its own lease without changing the transition count or acquireTime', () => {
     const run = play({ nodes: 1 }).to(60_000);
     const records = getRecordHistory(run);
     expect(records.length).toBeGreaterThan(25);
@@ -246,7 +252,7 @@ describe('C-K10', () => {
     expect(new Set(records.map((one) => one.renewTime)).size).toBe(records.length);
   });
 
-  it("C-K10: never compares the stored timestamps with a local clock", () => {
+  it('C-K10: never compares the stored timestamps with a local clock', () => {
     const runWithOffset = (offsetMs: number): KubernetesTestRun =>
       play({
         clocks: { n1: { offsetMs }, n2: { offsetMs: -offsetMs } },

@@ -15,6 +15,9 @@ export class KubernetesTestRun extends ServiceTestRun {
 }
 
 /** Runs a scenario document after validating it as strictly as a share link. */
-export function runScenarioDocument(document: unknown, algorithm: Algorithm = kubernetes): KubernetesTestRun {
+export function runScenarioDocument(
+  document: unknown,
+  algorithm: Algorithm = kubernetes,
+): KubernetesTestRun {
   return new KubernetesTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }

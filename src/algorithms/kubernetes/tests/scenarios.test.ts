@@ -16,8 +16,8 @@ function getFirstStepDownMs(run: KubernetesTestRun): number {
   return run.roles(first?.[0] ?? '').find(([ms, role]) => role === 'standby' && ms > 100)?.[0] ?? 0;
 }
 
-describe("Kubernetes presets", () => {
-  it("typical: another candidate takes over after one lease duration and at most two polls", () => {
+describe('Kubernetes presets', () => {
+  it('typical: another candidate takes over after one lease duration and at most two polls', () => {
     const run = runPreset('typical').to(8000);
     const [first, second] = run.led();
     const renewed =
@@ -32,7 +32,7 @@ describe("Kubernetes presets", () => {
     expect(run.stored().record?.leaderTransitions).toBe(1);
   });
 
-  it("best: the next candidate acquires the lease within one poll, without waiting for expiry", () => {
+  it('best: the next candidate acquires the lease within one poll, without waiting for expiry', () => {
     const run = runPreset('best').to(4000);
     const next = run.led()[1]?.[1] ?? Infinity;
     expect(next).toBeGreaterThan(2000);
@@ -47,14 +47,14 @@ describe("Kubernetes presets", () => {
     expect(run.stored().record?.leaderTransitions).toBe(1);
   });
 
-  it("cut-off: the leader steps down before another candidate takes over", () => {
+  it('cut-off: the leader steps down before another candidate takes over', () => {
     const run = runPreset('cut-off').to(11_000);
     expect(getFirstStepDownMs(run)).toBeLessThan(4200);
     expect(run.led()[1]?.[1]).toBeGreaterThan(getFirstStepDownMs(run));
     expect(countMaxConcurrentLeaders(run)).toBe(1);
   });
 
-  it("let-go: two leaders overlap until the release is acknowledged, unless careful is set", () => {
+  it('let-go: two leaders overlap until the release is acknowledged, unless careful is set', () => {
     const run = runPreset('let-go').to(6000);
     const next = run.led()[1]?.[1] ?? Infinity;
     expect(countMaxConcurrentLeaders(run)).toBe(2);
@@ -66,14 +66,14 @@ describe("Kubernetes presets", () => {
     expect(countMaxConcurrentLeaders(runScenarioDocument(careful).to(6000))).toBe(1);
   });
 
-  it("only let-go, pause and drift have two leaders at once", () => {
+  it('only let-go, pause and drift have two leaders at once', () => {
     for (const { id } of getAlgorithmPresets(algorithm)) {
       const maxLeaders = countMaxConcurrentLeaders(runPreset(id).to(10_000));
       expect(maxLeaders, id).toBe(['let-go', 'pause', 'drift'].includes(id) ? 2 : 1);
     }
   });
 
-  it("no-server: there is no leader from the renew deadline until the API server restarts", () => {
+  it('no-server: there is no leader from the renew deadline until the API server restarts', () => {
     const run = runPreset('no-server').to(9000);
     expect(getFirstStepDownMs(run)).toBeLessThan(4200);
     expect(run.led()).toHaveLength(2);
@@ -81,14 +81,14 @@ describe("Kubernetes presets", () => {
     expect(run.led()[1]?.[1]).toBeLessThan(7600);
   });
 
-  it("lost-answer: the leader reads its own record and remains the leader", () => {
+  it('lost-answer: the leader reads its own record and remains the leader', () => {
     const run = runPreset('lost-answer').to(6000);
     expect(run.applied('TR5')).toHaveLength(1);
     expect(run.led()).toHaveLength(1);
     expect(run.applied('RD1')).toEqual([]);
   });
 
-  it("race: only one of the updates based on the same version succeeds", () => {
+  it('race: only one of the updates based on the same version succeeds', () => {
     const run = runPreset('race').to(4000);
     const attempts = run.applied('TR6').filter((ms) => ms > 1500);
     expect(attempts.length).toBeGreaterThan(1);

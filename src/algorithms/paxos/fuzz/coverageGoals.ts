@@ -1,7 +1,14 @@
 /** Paxos coverage goals that random trials rarely reach, each with a scenario that reaches it. */
 import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
-import { createLateAcceptScenario, createCrashBetweenPhasesScenario, createIgnoredStaleLeaderScenario } from './faultExperiments';
-import { createCrashWhileProposingScenario, createReleaseDuringExtensionScenario } from './leaseFaultExperiments';
+import {
+  createLateAcceptScenario,
+  createCrashBetweenPhasesScenario,
+  createIgnoredStaleLeaderScenario,
+} from './faultExperiments';
+import {
+  createCrashWhileProposingScenario,
+  createReleaseDuringExtensionScenario,
+} from './leaseFaultExperiments';
 
 export const coverageGoals: AlgorithmCoverage = {
   elsewhere: {

@@ -30,8 +30,15 @@ function createScenario(seed: string, nodes: number, untilMs: number, params: Pa
   };
 }
 
-function defineExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
-  return { algorithm: 'paxos', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
+function defineExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
+  return {
+    algorithm: 'paxos',
+    properties: SAFETY_PROPERTIES,
+    unbroken: SAFETY_PROPERTIES,
+    ...rest,
+  };
 }
 
 const duel = defineExperiment({

@@ -32,8 +32,15 @@ function createThreeNodeScenario(
   };
 }
 
-function defineExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
-  return { algorithm: 'paxos', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
+function defineExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
+  return {
+    algorithm: 'paxos',
+    properties: SAFETY_PROPERTIES,
+    unbroken: SAFETY_PROPERTIES,
+    ...rest,
+  };
 }
 
 const ISOLATE_HOLDER: Command = { atMs: [1200, 1800], do: 'partition', groups: [['n1'], ['rest']] };
@@ -139,7 +146,12 @@ const lateReply = defineExperiment({
   isSeen: (run) => hadSplitBrain(run),
 });
 
-export const leaseFaultExperiments: readonly FaultExperiment[] = [noRestartWait, drift, pause, lateReply];
+export const leaseFaultExperiments: readonly FaultExperiment[] = [
+  noRestartWait,
+  drift,
+  pause,
+  lateReply,
+];
 
 /** The holder releases its lease during an extension, then receives a second release request. */
 export function createReleaseDuringExtensionScenario(seed: string): Scenario {

@@ -5,7 +5,12 @@
 import type { AnyMessage, MessageContext, LayerState } from '../../../engine/protocol';
 import type { LeaseTransition } from '../properties/lease/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  castState,
+  overrideContext,
+  wrapMessageHandler,
+  wrapTimerHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 

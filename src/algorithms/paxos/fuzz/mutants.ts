@@ -5,7 +5,12 @@
 import type { AnyMessage, Context, MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
-import { overrideContext, withoutPersistence, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  overrideContext,
+  withoutPersistence,
+  wrapMessageHandler,
+  wrapTimerHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
 import { leaseMutants } from './leaseMutants';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
@@ -19,7 +24,10 @@ function composeChanges(...changes: readonly LayerMutation[]): LayerMutation {
 }
 
 /** Wraps a context so that every outgoing message passes through `rewrite`. */
-function withRewrittenMessages<C extends Context>(ctx: C, rewrite: (message: AnyMessage) => AnyMessage): C {
+function withRewrittenMessages<C extends Context>(
+  ctx: C,
+  rewrite: (message: AnyMessage) => AnyMessage,
+): C {
   return overrideContext<Context>(ctx, {
     send: (to, message) => ctx.send(to, rewrite(message)),
     broadcast: (message) => ctx.broadcast(rewrite(message)),
@@ -109,7 +117,9 @@ const proposesOtherNode = wrapMessageHandler('Promise', (handle) => (s, m, ctx) 
   handle(
     s,
     m,
-    withRewrittenMessages(ctx, (message) => (message.type === 'Accept' ? { ...message, v } : message)),
+    withRewrittenMessages(ctx, (message) =>
+      message.type === 'Accept' ? { ...message, v } : message,
+    ),
   );
 });
 
@@ -131,7 +141,12 @@ export const mutants: readonly Mutant[] = [
     ['P4', 'P1'],
     forgetsPromise,
   ),
-  defineMutant('never-writes', 'An acceptor replies without writing to disk.', ['P4', 'P1'], neverWrites),
+  defineMutant(
+    'never-writes',
+    'An acceptor replies without writing to disk.',
+    ['P4', 'P1'],
+    neverWrites,
+  ),
   defineMutant(
     'says-first',
     'An acceptor sends Accepted before writing the value to disk.',
@@ -169,9 +184,13 @@ export const mutants: readonly Mutant[] = [
     ['P3'],
     learnsFromOne,
   ),
-  defineMutant('two-values', 'A proposer sends two different values in one ballot.', ['P5'], twoValues, [
-    'single',
-  ]),
+  defineMutant(
+    'two-values',
+    'A proposer sends two different values in one ballot.',
+    ['P5'],
+    twoValues,
+    ['single'],
+  ),
   defineMutant(
     'another-name',
     'A proposer sends the ID of a node that never proposed.',
@@ -180,9 +199,13 @@ export const mutants: readonly Mutant[] = [
     ['single'],
   ),
   defineMutant('gives-up', 'A proposer never retries.', ['P7', 'liveness'], neverRetries),
-  defineMutant('keeps-silent', 'The leader sends no heartbeats.', ['P7', 'liveness'], sendsNoHeartbeats, [
-    'multi',
-  ]),
+  defineMutant(
+    'keeps-silent',
+    'The leader sends no heartbeats.',
+    ['P7', 'liveness'],
+    sendsNoHeartbeats,
+    ['multi'],
+  ),
   defineMutant(
     'skips-reported',
     'A new leader skips the first reported slot.',

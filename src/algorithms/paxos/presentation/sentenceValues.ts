@@ -5,7 +5,10 @@ import type { RuleContext } from '../../../sdk/ruleTable';
 import { getMajoritySize } from '../../shared/quorum';
 
 /** The fields of the message, its sender, the size of a majority, and whether the node waits for its disk. */
-export function getCommonSentenceValues({ step, message }: RuleContext<unknown, unknown>): ConditionValues {
+export function getCommonSentenceValues({
+  step,
+  message,
+}: RuleContext<unknown, unknown>): ConditionValues {
   return {
     ...(message as ConditionValues),
     // Every node is also its own acceptor.

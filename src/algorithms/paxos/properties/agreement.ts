@@ -3,10 +3,23 @@
  * chosen values.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
 import { createChosenValueTracker } from './chosenValueTracker';
-import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, getConsensusVariant, getInitiallyChosenValue, getLearnedValues, formatValue, getSentProposals, getSentMessages } from './stateAccessors';
+import {
+  DURABLE_DISK_ASSUMPTION,
+  describeDiskLoss,
+  getConsensusVariant,
+  getInitiallyChosenValue,
+  getLearnedValues,
+  formatValue,
+  getSentProposals,
+  getSentMessages,
+} from './stateAccessors';
 
 const CONSISTENCY = 'Lamport, Paxos Made Simple, section 2.1: the safety requirements';
 
@@ -23,7 +36,10 @@ export const agreementProperty: Property = {
   start: (run) => {
     const tracker = createChosenValueTracker(run.candidates);
     /** The first node to learn each slot, and the value it learned. */
-    const known = createRewindableMap<number, { readonly node: NodeId; readonly value: string | null }>();
+    const known = createRewindableMap<
+      number,
+      { readonly node: NodeId; readonly value: string | null }
+    >();
     return createStatefulChecker([...tracker.memory, known], {
       see: (step): Violation | null => {
         const { node } = step;

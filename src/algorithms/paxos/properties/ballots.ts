@@ -3,9 +3,22 @@
  * ballot below an accepted one.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Violation, Property, RunInfo } from '../../../properties/types';
-import { DURABLE_DISK_ASSUMPTION, getAcceptedProposals, describeDiskLoss, getConsensusVariant, formatValue, getPersistedPromise, getSentProposals, getSentMessages } from './stateAccessors';
+import {
+  DURABLE_DISK_ASSUMPTION,
+  getAcceptedProposals,
+  describeDiskLoss,
+  getConsensusVariant,
+  formatValue,
+  getPersistedPromise,
+  getSentProposals,
+  getSentMessages,
+} from './stateAccessors';
 import type { SlotProposal } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 

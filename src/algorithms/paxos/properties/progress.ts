@@ -4,10 +4,20 @@
  */
 import type { MultiParams, MultiState, SingleParams, SingleState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { RewindableValue, RewindableMap } from '../../../properties/rewindable';
 import type { Violation, Checker, FaultStats, Property, RunInfo } from '../../../properties/types';
-import { findLargestLiveGroup, isDisturbed, getMaxRoundTripUs, findTimingInterference, findQuorumProblem } from './livenessAssumptions';
+import {
+  findLargestLiveGroup,
+  isDisturbed,
+  getMaxRoundTripUs,
+  findTimingInterference,
+  findQuorumProblem,
+} from './livenessAssumptions';
 import { getConsensusVariant } from './stateAccessors';
 
 /** A leader must be elected within this many of the longest retry timeouts. */
@@ -46,7 +56,11 @@ function isActiveProposer(world: WorldView, node: NodeId): boolean {
  * Returns the nodes that stepped or crashed. The first call returns all nodes, because checking may
  * start mid-run.
  */
-function getAffectedNodes({ aloneSince }: ProgressState, step: Step, facts: readonly Fact[]): readonly NodeId[] {
+function getAffectedNodes(
+  { aloneSince }: ProgressState,
+  step: Step,
+  facts: readonly Fact[],
+): readonly NodeId[] {
   if (aloneSince.now === undefined) return step.world.candidates;
   const crashed = facts.flatMap((fact) => (fact.fact === 'crashed' ? [fact.node] : []));
   return step.node === null ? crashed : [...crashed, step.node];
@@ -64,7 +78,12 @@ function watchProposers(memory: ProgressState, step: Step, facts: readonly Fact[
 }
 
 /** Reports a violation if the only proposer has had enough time and still has no decision. */
-function checkLoneProposerDecides(memory: ProgressState, run: RunInfo, world: WorldView, ledger: FaultStats): Violation | null {
+function checkLoneProposerDecides(
+  memory: ProgressState,
+  run: RunInfo,
+  world: WorldView,
+  ledger: FaultStats,
+): Violation | null {
   const since = memory.aloneSince.now;
   if (since === null || since === undefined) return null;
   const { proposeAtUs } = run.params as SingleParams;
@@ -101,7 +120,11 @@ function watchRequests({ open }: ProgressState, step: Step): void {
 
 function checkLeaderElected(memory: ProgressState, world: WorldView): Violation | null {
   const waitedUs = world.us - memory.quietSince.now;
-  if (world.leaderships.length > 0 || waitedUs <= MAX_TIMEOUTS_WITHOUT_LEADER * getMaxRetryUs(memory)) return null;
+  if (
+    world.leaderships.length > 0 ||
+    waitedUs <= MAX_TIMEOUTS_WITHOUT_LEADER * getMaxRetryUs(memory)
+  )
+    return null;
   return createViolation(
     world,
     `there has been no leader for ${waitedUs / 1000} ms, even though a majority is running and connected`,
@@ -109,7 +132,11 @@ function checkLeaderElected(memory: ProgressState, world: WorldView): Violation 
   );
 }
 
-function checkRequestChosen(memory: ProgressState, world: WorldView, ledger: FaultStats): Violation | null {
+function checkRequestChosen(
+  memory: ProgressState,
+  world: WorldView,
+  ledger: FaultStats,
+): Violation | null {
   const { now } = memory.open;
   if (now === null) return null;
   const waitedUs = world.us - Math.max(now.us, memory.quietSince.now);
@@ -117,7 +144,8 @@ function checkRequestChosen(memory: ProgressState, world: WorldView, ledger: Fau
     ({ node, attempt }) => node === now.node && attempt === now.ballot,
   );
   const { heartbeatUs } = world.params as MultiParams;
-  if (!isEstablishedLeader || waitedUs <= 4 * heartbeatUs + 4 * getMaxRoundTripUs(ledger)) return null;
+  if (!isEstablishedLeader || waitedUs <= 4 * heartbeatUs + 4 * getMaxRoundTripUs(ledger))
+    return null;
   return createViolation(
     world,
     `${now.node}’s proposal for slot ${now.slot} has been pending for ${waitedUs / 1000} ms`,
@@ -179,7 +207,9 @@ function createProgressChecker(run: RunInfo): Checker {
       return checkLeaderElected(memory, world) ?? checkRequestChosen(memory, world, ledger);
     },
     assumed: (ledger, world) => {
-      const slow = versions.now.map((one) => findBrokenTimingAssumption(one, ledger)).find((why) => why !== '');
+      const slow = versions.now
+        .map((one) => findBrokenTimingAssumption(one, ledger))
+        .find((why) => why !== '');
       const why = findQuorumProblem(world) || findTimingInterference(world, ledger) || (slow ?? '');
       return { held: why === '', why };
     },
@@ -198,5 +228,6 @@ export const progressProperty: Property = {
   assumes:
     'A majority is running and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Lamport, Paxos Made Simple, section 2.4: Progress',
-  start: (run) => (getConsensusVariant(run.params) === null ? noOpChecker : createProgressChecker(run)),
+  start: (run) =>
+    getConsensusVariant(run.params) === null ? noOpChecker : createProgressChecker(run),
 };

@@ -4,10 +4,22 @@
  */
 import type { SingleState, MultiState } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { RewindableMap } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
-import { DURABLE_DISK_ASSUMPTION, getAcceptedProposals, getPersistedAcceptedBallot, describeDiskLoss, getConsensusVariant, getPersistedPromise, getSentMessages } from './stateAccessors';
+import {
+  DURABLE_DISK_ASSUMPTION,
+  getAcceptedProposals,
+  getPersistedAcceptedBallot,
+  describeDiskLoss,
+  getConsensusVariant,
+  getPersistedPromise,
+  getSentMessages,
+} from './stateAccessors';
 
 /** The highest ballot for which each node has sent a Promise or Accepted message. */
 type AnnouncedBallots = RewindableMap<NodeId, number>;
@@ -18,10 +30,14 @@ function checkPromises(step: Step, node: NodeId, announced: AnnouncedBallots): V
     const ballot = Number(message['b']);
     const before = announced.get(node) ?? 0;
     if (ballot <= before) {
-      return createViolation(step, `${node} promises ballot ${ballot} after ballot ${before}`, [node]);
+      return createViolation(step, `${node} promises ballot ${ballot} after ballot ${before}`, [
+        node,
+      ]);
     }
     if (getPersistedPromise(step, node) < ballot) {
-      return createViolation(step, `${node} promises ballot ${ballot} before writing it to disk`, [node]);
+      return createViolation(step, `${node} promises ballot ${ballot} before writing it to disk`, [
+        node,
+      ]);
     }
     announced.set(node, ballot);
   }
@@ -32,12 +48,19 @@ function checkAcceptances(step: Step, node: NodeId, announced: AnnouncedBallots)
   for (const { slot, ballot } of getAcceptedProposals(step)) {
     const before = announced.get(node) ?? 0;
     if (ballot < before) {
-      return createViolation(step, `${node} accepts ballot ${ballot} after promising ballot ${before}`, [
+      return createViolation(
+        step,
+        `${node} accepts ballot ${ballot} after promising ballot ${before}`,
+        [node],
+      );
+    }
+    if (
+      getPersistedAcceptedBallot(step, node, slot) < ballot ||
+      getPersistedPromise(step, node) < ballot
+    ) {
+      return createViolation(step, `${node} accepts ballot ${ballot} before writing it to disk`, [
         node,
       ]);
-    }
-    if (getPersistedAcceptedBallot(step, node, slot) < ballot || getPersistedPromise(step, node) < ballot) {
-      return createViolation(step, `${node} accepts ballot ${ballot} before writing it to disk`, [node]);
     }
     announced.set(node, ballot);
   }
@@ -56,7 +79,8 @@ export const promisesKeptProperty: Property = {
     return createStatefulChecker([announced], {
       see: (step): Violation | null => {
         const { node, after } = step;
-        if (node === null || after === null || getConsensusVariant(step.params) === null) return null;
+        if (node === null || after === null || getConsensusVariant(step.params) === null)
+          return null;
         const { maxBal } = (after as SingleState | MultiState).stable;
         const minBallot = announced.get(node) ?? 0;
         if (maxBal < minBallot) {

@@ -2,12 +2,18 @@
  * Reads what a step proposed, promised, accepted and learned, for the property checkers. Treats the
  * single decree as slot 0 of a log, and does not use the handlers.
  */
-import type { MultiPersistentState, MultiState, SinglePersistentState, SingleState } from '../protocol/types';
+import type {
+  MultiPersistentState,
+  MultiState,
+  SinglePersistentState,
+  SingleState,
+} from '../protocol/types';
 import type { AnyMessage, NodeId, Step } from '../../../engine/protocol';
 import { getItem } from '../../../lib/persistentList';
 import type { FaultStats } from '../../../properties/types';
 
-export const DURABLE_DISK_ASSUMPTION = 'No disk is wiped, so promises and accepted values survive every crash.';
+export const DURABLE_DISK_ASSUMPTION =
+  'No disk is wiped, so promises and accepted values survive every crash.';
 
 /** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
 export function describeDiskLoss({ wiped }: FaultStats): string {
@@ -88,7 +94,8 @@ export function getPersistedPromise(step: Step, node: NodeId): number {
 /** Returns the ballot of the slot's accepted value on the node's disk, or 0 if there is none. */
 export function getPersistedAcceptedBallot(step: Step, node: NodeId, slot: number): number {
   const { durable } = step.world.node(node);
-  if (getConsensusVariant(step.params) === 'single') return (durable as SinglePersistentState).maxVBal;
+  if (getConsensusVariant(step.params) === 'single')
+    return (durable as SinglePersistentState).maxVBal;
   return getItem((durable as MultiPersistentState).accepted, slot - 1)?.bal ?? 0;
 }
 

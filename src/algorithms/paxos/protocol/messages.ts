@@ -39,7 +39,9 @@ export const MULTI_PAXOS_MESSAGE_SCHEMAS = {
 } as const;
 
 /** The value that is chosen is the leader, so both phases are the election. */
-export const SINGLE_ELECTION_MESSAGES: ElectionMessages<keyof typeof SINGLE_DECREE_MESSAGE_SCHEMAS> = {
+export const SINGLE_ELECTION_MESSAGES: ElectionMessages<
+  keyof typeof SINGLE_DECREE_MESSAGE_SCHEMAS
+> = {
   Prepare: 'always',
   Promise: 'always',
   Accept: 'always',

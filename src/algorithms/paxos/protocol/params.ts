@@ -107,7 +107,11 @@ export const multiPaxosParamSpecs: readonly ParamSpec[] = [
   defineProposersParam(['all']),
   defineRetryParam(RETRY_MS, RETRY_SOURCE),
   defineNackParam(),
-  defineDurationParam('heartbeatMs', HEARTBEAT_MS, 'Conclave default: one third of the shortest retry timeout'),
+  defineDurationParam(
+    'heartbeatMs',
+    HEARTBEAT_MS,
+    'Conclave default: one third of the shortest retry timeout',
+  ),
 ];
 
 function toUs(ms: Json | undefined, defaultMs: number): number {
@@ -117,7 +121,10 @@ function toUs(ms: Json | undefined, defaultMs: number): number {
 /**
  * Resolves the validated parameters that all variants share. `retryMs` is the variant's default.
  */
-export function resolveCommonParams(given: RawParams, retryMs: readonly [number, number]): CommonParams {
+export function resolveCommonParams(
+  given: RawParams,
+  retryMs: readonly [number, number],
+): CommonParams {
   const { proposers: who, retryMs: retrying } = given;
   const [lo, hi] = Array.isArray(retrying)
     ? (retrying as readonly Json[])

@@ -41,7 +41,11 @@ export const leasePresets: readonly Preset[] = [
     untilMs: 26_000,
   }),
   definePreset('best', { nodes: 5, params: { proposers: ['n1'] }, untilMs: 8000 }),
-  definePreset('worst', { initial: { leader: 'n1' }, commands: ISOLATE_HOLDER_AND_RESTART_ACCEPTORS, untilMs: 20_000 }),
+  definePreset('worst', {
+    initial: { leader: 'n1' },
+    commands: ISOLATE_HOLDER_AND_RESTART_ACCEPTORS,
+    untilMs: 20_000,
+  }),
   definePreset('too-short', {
     params: { leaseMs: 21, retryMs: 200, proposers: ['n1'] },
     network: { delayMs: [10, 11] },

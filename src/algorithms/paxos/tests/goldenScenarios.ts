@@ -112,6 +112,13 @@ const MULTI: readonly GoldenScenarioTemplate[] = [
     ],
     untilMs: 4000,
   },
-].map((trouble) => ({ ...trouble, params: { variant: 'multi', ...trouble.params } }) as GoldenScenarioTemplate);
+].map(
+  (trouble) =>
+    ({ ...trouble, params: { variant: 'multi', ...trouble.params } }) as GoldenScenarioTemplate,
+);
 
-export const goldenScenarios: readonly GoldenScenarioTemplate[] = [...SINGLE, ...MULTI, ...leaseGoldenScenarios];
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
+  ...SINGLE,
+  ...MULTI,
+  ...leaseGoldenScenarios,
+];

@@ -14,8 +14,8 @@ function getAppliedRules({ steps }: PaxosTestRun, node: string): readonly string
   );
 }
 
-describe("single-decree Paxos", () => {
-  it("sends no reply until the disk write completes", () => {
+describe('single-decree Paxos', () => {
+  it('sends no reply until the disk write completes', () => {
     const run = createCluster(3, { proposers: ['n1'] }, { disk: { writeMs: 5 } });
     // Phase 1 takes 5 ms to persist the ballot, 10 to deliver it, 5 to persist the promise and 10
     // to reply.
@@ -27,7 +27,7 @@ describe("single-decree Paxos", () => {
     expect(run.to(55).learnt('n1').get('n1')).toBe(55);
   });
 
-  it("ignores a duplicate Prepare but accepts a duplicate Accept", () => {
+  it('ignores a duplicate Prepare but accepts a duplicate Accept', () => {
     const run = createCluster(
       3,
       { proposers: ['n1'] },
@@ -42,7 +42,7 @@ describe("single-decree Paxos", () => {
     expect(run.single('n1').promises.map(({ from }) => from)).toEqual(['n1', 'n2']);
   });
 
-  it("picks a ballot above all ballots seen or reported in Nacks", () => {
+  it('picks a ballot above all ballots seen or reported in Nacks', () => {
     const run = createCluster(
       5,
       { proposers: ['n1', 'n4'], proposeAtMs: [0, 5], retryMs: 200 },
@@ -52,7 +52,7 @@ describe("single-decree Paxos", () => {
     expect(run.to(200).single('n1').ballot).toBe(6);
   });
 
-  it("does not reuse a ballot after a crash", () => {
+  it('does not reuse a ballot after a crash', () => {
     const run = createCluster(
       3,
       { proposers: ['n1'], retryMs: 50 },
@@ -68,7 +68,7 @@ describe("single-decree Paxos", () => {
     ]);
   });
 
-  it("abandons a ballot that cannot win a majority, unless Nacks are off", () => {
+  it('abandons a ballot that cannot win a majority, unless Nacks are off', () => {
     const params = { proposers: ['n1', 'n5'], proposeAtMs: [4, 0], retryMs: 500 };
     expect(getAppliedRules(createCluster(5, params).to(60), 'n1')).toContain('NK2');
     const silent = createCluster(5, { ...params, nack: false }).to(45);
@@ -78,7 +78,7 @@ describe("single-decree Paxos", () => {
 });
 
 describe('Multi-Paxos', () => {
-  it("sends a restarted node the values it missed", () => {
+  it('sends a restarted node the values it missed', () => {
     const run = createCluster(
       3,
       { variant: 'multi' },
@@ -100,7 +100,7 @@ describe('Multi-Paxos', () => {
     expect(getAppliedRules(run, 'n1')).toContain('MHR2');
   });
 
-  it("buffers a value chosen after a gap until the gap is filled", () => {
+  it('buffers a value chosen after a gap until the gap is filled', () => {
     const run = createCluster(
       3,
       { variant: 'multi' },
@@ -122,7 +122,7 @@ describe('Multi-Paxos', () => {
     expect(run.multi('n3').beyond).toEqual([]);
   });
 
-  it("re-proposes every reported slot in the new leader’s ballot", () => {
+  it('re-proposes every reported slot in the new leader’s ballot', () => {
     const run = createCluster(
       3,
       { variant: 'multi' },
@@ -137,7 +137,7 @@ describe('Multi-Paxos', () => {
     expect(run.multi('n3').nextSlot).toBe(3);
   });
 
-  it("rejects a request on a follower and names the leader", () => {
+  it('rejects a request on a follower and names the leader', () => {
     const run = createCluster(
       3,
       { variant: 'multi' },

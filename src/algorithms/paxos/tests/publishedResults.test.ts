@@ -19,7 +19,7 @@ function put(atMs: number, node: string, value: string): Command {
 
 const encodePut = (value: string): string => JSON.stringify({ put: ['x', value] });
 
-function getLedger(run: PaxosTestRun, node: NodeId): readonly (string | null)[] {
+function getFaultStats(run: PaxosTestRun, node: NodeId): readonly (string | null)[] {
   return toArray(run.multi(node).stable.ledger).map(({ command }) => command);
 }
 
@@ -35,7 +35,7 @@ function countSends({ steps }: PaxosTestRun, type: string): number {
   ).length;
 }
 
-describe("O-P1 latency of an uncontested decision", () => {
+describe('O-P1 latency of an uncontested decision', () => {
   it.each([3, 5, 7])('%i nodes: accepted at 3d, known to the proposer at 4d', (nodes) => {
     const run = createCluster(nodes, { proposers: ['n1'] });
     const accepted = (): number =>
@@ -54,7 +54,7 @@ describe("O-P1 latency of an uncontested decision", () => {
     ).toBe(4 * DELAY_MS);
   });
 
-  it("informs other learners at 4d if Accepted goes to all nodes, or at 5d via the proposer", () => {
+  it('informs other learners at 4d if Accepted goes to all nodes, or at 5d via the proposer', () => {
     const all = createCluster(5, { proposers: ['n1'], learners: 'all' })
       .to(100)
       .learnt('n1');
@@ -68,8 +68,8 @@ describe("O-P1 latency of an uncontested decision", () => {
   });
 });
 
-describe("O-P2 a stable leader", () => {
-  it("has its command accepted by a majority at d and learns the result at 2d", () => {
+describe('O-P2 a stable leader', () => {
+  it('has its command accepted by a majority at d and learns the result at 2d', () => {
     const run = createCluster(
       5,
       { variant: 'multi' },
@@ -82,22 +82,25 @@ describe("O-P2 a stable leader", () => {
     run.to(100 + DELAY_MS);
     expect(accepted()).toBe(5);
     run.before(100 + 2 * DELAY_MS);
-    expect(getLedger(run, 'n1')).toEqual([]);
-    expect(getLedger(run.to(100 + 2 * DELAY_MS), 'n1')).toEqual([encodePut('a')]);
+    expect(getFaultStats(run, 'n1')).toEqual([]);
+    expect(getFaultStats(run.to(100 + 2 * DELAY_MS), 'n1')).toEqual([encodePut('a')]);
   });
 });
 
 describe('O-P3 messages of a decision', () => {
-  it.each([3, 4, 5, 9])("sends 4n messages with %i acceptors, including the proposer’s to itself", (nodes) => {
-    const run = createCluster(nodes, { proposers: ['n1'] }).to(100);
-    for (const type of ['Prepare', 'Promise', 'Accept', 'Accepted']) {
-      expect(countSends(run, type), type).toBe(nodes);
-      expect(run.counts()[type], type).toBe(nodes - 1);
-    }
-    expect(run.counts()['Chosen']).toBe(nodes - 1);
-  });
+  it.each([3, 4, 5, 9])(
+    'sends 4n messages with %i acceptors, including the proposer’s to itself',
+    (nodes) => {
+      const run = createCluster(nodes, { proposers: ['n1'] }).to(100);
+      for (const type of ['Prepare', 'Promise', 'Accept', 'Accepted']) {
+        expect(countSends(run, type), type).toBe(nodes);
+        expect(run.counts()[type], type).toBe(nodes - 1);
+      }
+      expect(run.counts()['Chosen']).toBe(nodes - 1);
+    },
+  );
 
-  it.each([3, 4, 5, 9])("sends 2n messages with %i acceptors and a stable leader", (nodes) => {
+  it.each([3, 4, 5, 9])('sends 2n messages with %i acceptors and a stable leader', (nodes) => {
     const run = createCluster(
       nodes,
       { variant: 'multi' },
@@ -108,12 +111,12 @@ describe('O-P3 messages of a decision', () => {
   });
 });
 
-describe("O-P7 message overhead", () => {
-  it("uses at most 75 messages per command over 500 sequential commands", () => {
+describe('O-P7 message overhead', () => {
+  it('uses at most 75 messages per command over 500 sequential commands', () => {
     const commands = Array.from({ length: 500 }, (_, i) => put(100 + 30 * i, 'n1', `${i}`));
     const run = createCluster(5, { variant: 'multi' }, { initial: { leader: 'n1' }, commands });
     run.to(100 + 30 * 500);
-    for (const id of run.kernel.view.candidates) expect(getLedger(run, id)).toHaveLength(500);
+    for (const id of run.kernel.view.candidates) expect(getFaultStats(run, id)).toHaveLength(500);
     const delivered = run.steps.filter(
       ({ event, from, node }) => event.kind === 'deliver' && from !== node,
     ).length;
@@ -138,14 +141,14 @@ function createDuel(retry: number, offset: number, nodes: number): PaxosTestRun 
 
 const isDecided = (run: PaxosTestRun): boolean => run.beliefs().every((leader) => leader !== null);
 
-describe("C6 dueling proposers", () => {
-  it("livelocks with retry timeout R = 3d and an offset of 1.5d", () => {
+describe('C6 dueling proposers', () => {
+  it('livelocks with retry timeout R = 3d and an offset of 1.5d', () => {
     const run = createDuel(3, 1.5, 3).to(20_000);
     expect(run.beliefs()).toEqual([null, null, null]);
     expect(run.ballots()).toBeGreaterThan(1300);
   });
 
-  it("decides with retry timeout R = 4.2d and an offset of 1.5d", () => {
+  it('decides with retry timeout R = 4.2d and an offset of 1.5d', () => {
     const run = createDuel(4.2, 1.5, 3).to(200);
     expect(isDecided(run)).toBe(true);
     expect(new Set(run.beliefs()).size).toBe(1);
@@ -157,24 +160,28 @@ describe("C6 dueling proposers", () => {
    * so the duel is endless exactly when neither gap exceeds 2d. That is impossible for R > 4d, and
    * needs delta = 2d for R = 4d.
    */
-  it.each([3, 5])("duels forever on %i nodes exactly when no gap between ballots exceeds 2d", (nodes) => {
-    for (const retry of [2.2, 2.6, 3, 3.4, 3.8, 4.2, 4.6, 5, 6]) {
-      for (let offset = 1.1; offset < retry - 0.05; offset += 0.2) {
-        const longest = Math.max(offset, retry - offset);
-        if (Math.abs(longest - 2) < 0.05) continue;
-        const run = createDuel(retry, Math.round(offset * 10) / 10, nodes).to(3000);
-        expect(isDecided(run), `R = ${retry}d, ${offset}d apart`).toBe(longest > 2);
+  it.each([3, 5])(
+    'duels forever on %i nodes exactly when no gap between ballots exceeds 2d',
+    (nodes) => {
+      for (const retry of [2.2, 2.6, 3, 3.4, 3.8, 4.2, 4.6, 5, 6]) {
+        for (let offset = 1.1; offset < retry - 0.05; offset += 0.2) {
+          const longest = Math.max(offset, retry - offset);
+          if (Math.abs(longest - 2) < 0.05) continue;
+          const run = createDuel(retry, Math.round(offset * 10) / 10, nodes).to(3000);
+          expect(isDecided(run), `R = ${retry}d, ${offset}d apart`).toBe(longest > 2);
+        }
       }
-    }
-  });
+    },
+  );
 
-  it("makes a lone proposer preempt itself with R = 2d and decide at 4d with a larger R", () => {
+  it('makes a lone proposer preempt itself with R = 2d and decide at 4d with a larger R', () => {
     const lone = (retry: number): PaxosTestRun =>
       createCluster(3, { proposers: ['n1'], retryMs: retry * DELAY_MS }).to(3000);
     expect(isDecided(lone(2))).toBe(false);
     // The proposer is in its second ballot when the first ballot's acceptances arrive, and it still
     // counts them.
-    for (const retry of [2.1, 3, 3.9]) expect(lone(retry).learnt('n1').get('n1')).toBe(4 * DELAY_MS);
+    for (const retry of [2.1, 3, 3.9])
+      expect(lone(retry).learnt('n1').get('n1')).toBe(4 * DELAY_MS);
   });
 });
 
@@ -185,7 +192,7 @@ describe('C-P1 majority and minority', () => {
     groups: [[...group], ['rest']],
   });
 
-  it("makes progress only in a majority partition and preserves chosen values", () => {
+  it('makes progress only in a majority partition and preserves chosen values', () => {
     const run = createCluster(
       5,
       { variant: 'multi' },
@@ -206,32 +213,32 @@ describe('C-P1 majority and minority', () => {
       },
     );
     run.to(1000);
-    expect(getLedger(run, 'n1')).toEqual([encodePut('majority')]);
-    expect(getLedger(run, 'n4')).toEqual([]);
+    expect(getFaultStats(run, 'n1')).toEqual([encodePut('majority')]);
+    expect(getFaultStats(run, 'n4')).toEqual([]);
     // The request in the minority partition is still not chosen after more than two seconds.
     run.to(3090);
-    expect(getLedger(run, 'n1')).toEqual([encodePut('majority')]);
+    expect(getFaultStats(run, 'n1')).toEqual([encodePut('majority')]);
     run.to(4900);
     for (const id of run.kernel.view.candidates) {
-      expect(getLedger(run, id)).toContain(encodePut('healed'));
-      expect(areLogsConsistent(getLedger(run, 'n3'), getLedger(run, id))).toBe(true);
+      expect(getFaultStats(run, id)).toContain(encodePut('healed'));
+      expect(areLogsConsistent(getFaultStats(run, 'n3'), getFaultStats(run, id))).toBe(true);
     }
-    const before = getLedger(run.to(6900), 'n3');
+    const before = getFaultStats(run.to(6900), 'n3');
     run.to(9000);
-    const read = getLedger(run, 'n4');
+    const read = getFaultStats(run, 'n4');
     expect(read).toContain(JSON.stringify({ get: 'x' }));
     expect(read.slice(0, before.length)).toEqual(before);
   });
 });
 
-describe("C-P3 single server, message loss and repeated partitions", () => {
-  it("decides on a single server", () => {
+describe('C-P3 single server, message loss and repeated partitions', () => {
+  it('decides on a single server', () => {
     expect(createCluster(1, {}).to(10).beliefs()).toEqual(['n1']);
     const run = createCluster(1, { variant: 'multi' }, { commands: [put(500, 'n1', 'a')] }).to(600);
-    expect(getLedger(run, 'n1')).toEqual([encodePut('a')]);
+    expect(getFaultStats(run, 'n1')).toEqual([encodePut('a')]);
   });
 
-  it("makes progress with 20 percent message loss and keeps the logs consistent", () => {
+  it('makes progress with 20 percent message loss and keeps the logs consistent', () => {
     for (const seed of ['1', '2', '3', '4']) {
       const commands = Array.from({ length: 40 }, (_, i) => put(1000 + 200 * i, 'leader', `${i}`));
       const run = createCluster(
@@ -239,13 +246,13 @@ describe("C-P3 single server, message loss and repeated partitions", () => {
         { variant: 'multi' },
         { seed, network: { delayMs: [5, 15], loss: 0.2 }, commands },
       ).to(12_000);
-      const logs = run.kernel.view.candidates.map((id) => getLedger(run, id));
+      const logs = run.kernel.view.candidates.map((id) => getFaultStats(run, id));
       for (const log of logs) expect(areLogsConsistent(logs[0] ?? [], log)).toBe(true);
       expect(Math.max(...logs.map(({ length }) => length))).toBeGreaterThan(20);
     }
   });
 
-  it("makes progress with a new partition every 700 ms and keeps the logs consistent", () => {
+  it('makes progress with a new partition every 700 ms and keeps the logs consistent', () => {
     const commands: Command[] = [];
     for (let round = 0; round < 12; round++) {
       const atMs = 700 * (round + 1);
@@ -256,7 +263,7 @@ describe("C-P3 single server, message loss and repeated partitions", () => {
     }
     const run = createCluster(5, { variant: 'multi' }, { network: { delayMs: [5, 15] }, commands });
     run.to(700 * 14);
-    const logs = run.kernel.view.candidates.map((id) => getLedger(run, id));
+    const logs = run.kernel.view.candidates.map((id) => getFaultStats(run, id));
     for (const a of logs) for (const b of logs) expect(areLogsConsistent(a, b)).toBe(true);
     const done = logs.flat().filter((command) => command !== null);
     expect(new Set(done).size).toBeGreaterThanOrEqual(10);

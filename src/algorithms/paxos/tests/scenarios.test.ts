@@ -3,34 +3,34 @@ import { describe, expect, it } from 'vitest';
 import { runPreset } from './runScenario';
 
 describe('presets of single-decree Paxos', () => {
-  it("typical: chooses one of five proposers, and all nodes learn it", () => {
+  it('typical: chooses one of five proposers, and all nodes learn it', () => {
     const run = runPreset('typical').to(1000);
     expect(run.ballots()).toBe(5);
     expect(new Set(run.beliefs()).size).toBe(1);
     expect(run.kernel.view.leaderships).toHaveLength(1);
   });
 
-  it("best: decides in two round trips and announces the result with one more message", () => {
+  it('best: decides in two round trips and announces the result with one more message', () => {
     const run = runPreset('best').to(1000);
     expect(run.learnt('n5').get('n5')).toBe(40);
     expect(run.learnt('n5').get('n1')).toBe(50);
     expect(run.counts()).toEqual({ Prepare: 4, Promise: 4, Accept: 4, Accepted: 4, Chosen: 4 });
   });
 
-  it("duel: never chooses or learns a value", () => {
+  it('duel: never chooses or learns a value', () => {
     const run = runPreset('duel').to(20_000);
     expect(run.ballots()).toBeGreaterThan(1300);
     expect(run.beliefs()).toEqual([null, null, null]);
   });
 
-  it("duel-ends: decides with a retry timeout of 4.2 message delays", () => {
+  it('duel-ends: decides with a retry timeout of 4.2 message delays', () => {
     const run = runPreset('duel-ends').to(200);
     expect(new Set(run.beliefs()).size).toBe(1);
     expect(run.beliefs()).not.toContain(null);
     expect(run.ballots()).toBe(3);
   });
 
-  it("bound: forces n5 to propose n1", () => {
+  it('bound: forces n5 to propose n1', () => {
     const run = runPreset('bound').to(1000);
     expect(run.beliefs()).toEqual(['n1', 'n1', 'n1', 'n1']);
     const asked = run.steps.flatMap(({ node, effects }) =>
@@ -43,7 +43,7 @@ describe('presets of single-decree Paxos', () => {
     expect(new Set(asked)).toEqual(new Set(['n1']));
   });
 
-  it("dead-leader: chooses the crashed leader again in a later ballot", () => {
+  it('dead-leader: chooses the crashed leader again in a later ballot', () => {
     const run = runPreset('dead-leader').to(3000);
     expect(run.kernel.view.node('n5').up).toBe(false);
     expect(run.kernel.view.leaderships).toEqual([]);
@@ -51,7 +51,7 @@ describe('presets of single-decree Paxos', () => {
     expect(run.ballots()).toBe(2);
   });
 
-  it("no-majority: decides with three of five nodes but not with two", () => {
+  it('no-majority: decides with three of five nodes but not with two', () => {
     const run = runPreset('no-majority').to(1999);
     expect(run.beliefs()).toEqual([null, null]);
     expect(run.ballots()).toBeGreaterThan(5);

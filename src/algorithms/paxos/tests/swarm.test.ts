@@ -14,17 +14,21 @@ beforeAll(() => loadProperties('paxos'));
 const SEEDS = Number(process.env['PAXOS_SEEDS'] ?? 20);
 
 describe('random trials', () => {
-  it.each(['single', 'multi'])("finds no violation in variant %s", { timeout: 60_000 }, (variant) => {
-    const failures: string[] = [];
-    let trials = 0;
-    for (let number = 0; trials < SEEDS; number++) {
-      const trial = generateTrial(algorithm, String(number));
-      if (trial.scenario.params?.['variant'] !== variant) continue;
-      trials += 1;
-      const outcome = runTrial(trial, algorithm, getLoadedProperties('paxos'));
-      if (outcome.verdict !== 'fine')
-        failures.push(`seed ${number}: ${outcome.verdict}, ${outcome.why}`);
-    }
-    expect(failures).toEqual([]);
-  });
+  it.each(['single', 'multi'])(
+    'finds no violation in variant %s',
+    { timeout: 60_000 },
+    (variant) => {
+      const failures: string[] = [];
+      let trials = 0;
+      for (let number = 0; trials < SEEDS; number++) {
+        const trial = generateTrial(algorithm, String(number));
+        if (trial.scenario.params?.['variant'] !== variant) continue;
+        trials += 1;
+        const outcome = runTrial(trial, algorithm, getLoadedProperties('paxos'));
+        if (outcome.verdict !== 'fine')
+          failures.push(`seed ${number}: ${outcome.verdict}, ${outcome.why}`);
+      }
+      expect(failures).toEqual([]);
+    },
+  );
 });

@@ -26,7 +26,11 @@ const MULTI: Params = { variant: 'multi' };
 
 const TRACES: readonly (readonly [string, Scenario, number])[] = [
   ['single-unchallenged', createScenario({ proposers: ['n1'] }), 100],
-  ['single-duel', createScenario({ proposers: ['n1', 'n2'], proposeAtMs: [0, 15], retryMs: 30 }), 100],
+  [
+    'single-duel',
+    createScenario({ proposers: ['n1', 'n2'], proposeAtMs: [0, 15], retryMs: 30 }),
+    100,
+  ],
   [
     'single-bound-by-a-dead-proposer',
     createScenario(

@@ -4,10 +4,18 @@
  */
 import type { Json, NodeId } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
-import { RoleTracker, hasAppliedRule, createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/observers';
+import {
+  RoleTracker,
+  hasAppliedRule,
+  createCoverageGoal,
+  observeTwoLeaders,
+} from '../../../fuzz/coverage/observers';
 import type { CoverageObserver, AlgorithmCoverage } from '../../../fuzz/coverage/types';
 import { createMinorityPartitionScenario } from './faultExperiments';
-import { createRequestDuringTransferScenario, createDuplicateTimeoutNowScenario } from './optionalFeatureExperiments';
+import {
+  createRequestDuringTransferScenario,
+  createDuplicateTimeoutNowScenario,
+} from './optionalFeatureExperiments';
 
 const raftObserver: CoverageObserver = (_run, markReached) => {
   const roles = new RoleTracker();
@@ -20,10 +28,12 @@ const raftObserver: CoverageObserver = (_run, markReached) => {
     if (hasAppliedRule(step, 'AE5')) markReached('log-repaired');
     for (const fact of facts) {
       roles.note(fact);
-      if (fact.fact === 'belief' && fact.leader === fact.node) termsWithLeader.add(fact.attempt ?? 0);
+      if (fact.fact === 'belief' && fact.leader === fact.node)
+        termsWithLeader.add(fact.attempt ?? 0);
       if (fact.fact !== 'attempt') continue;
       const before = candidatesByTerm.get(latestTerm)?.size ?? 0;
-      if (fact.key > latestTerm && before > 1 && !termsWithLeader.has(latestTerm)) markReached('split-vote');
+      if (fact.key > latestTerm && before > 1 && !termsWithLeader.has(latestTerm))
+        markReached('split-vote');
       latestTerm = Math.max(latestTerm, fact.key);
       candidatesByTerm.set(fact.key, (candidatesByTerm.get(fact.key) ?? new Set()).add(fact.node));
     }
@@ -95,7 +105,10 @@ export const coverageGoals: AlgorithmCoverage = {
     ),
     createCoverageGoal('split-vote', 'A term with several candidates and no winner'),
     createCoverageGoal('overthrown', 'A leader sees a higher term and steps down'),
-    createCoverageGoal('log-repaired', "A follower deletes entries that conflict with the leader's log"),
+    createCoverageGoal(
+      'log-repaired',
+      "A follower deletes entries that conflict with the leader's log",
+    ),
   ],
   elsewhere: {
     'rule:CR3': createRequestDuringTransferScenario,

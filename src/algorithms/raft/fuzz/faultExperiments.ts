@@ -20,11 +20,17 @@ type RaftState = RaftTransition['after'];
 const SAFETY_PROPERTIES = ['R1', 'R3', 'R4', 'R5', 'R6'];
 
 /** n1 is the initial leader. */
-function createFiveNodeScenario(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
+function createFiveNodeScenario(
+  seed: string,
+  untilMs: number,
+  commands: readonly Command[],
+): Scenario {
   return { v: 2, algorithm: 'raft', nodes: 5, seed, initial: { leader: 'n1' }, commands, untilMs };
 }
 
-function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+function createExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
   return { algorithm: 'raft', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 
@@ -91,7 +97,11 @@ const twoLeaders = createExperiment({
   scenario: (seed, isFaulty) =>
     isFaulty
       ? createMinorityPartitionScenario(seed, null)
-      : createFiveNodeScenario(seed, 2000, createMinorityPartitionScenario(seed, null).commands?.slice(1) ?? []),
+      : createFiveNodeScenario(
+          seed,
+          2000,
+          createMinorityPartitionScenario(seed, null).commands?.slice(1) ?? [],
+        ),
   isSeen: (run) => hadSplitBrain(run),
 });
 
@@ -102,7 +112,11 @@ const minorityWaits = createExperiment({
   scenario: (seed, isFaulty) =>
     isFaulty
       ? createMinorityPartitionScenario(seed, null)
-      : createFiveNodeScenario(seed, 2000, createMinorityPartitionScenario(seed, null).commands?.slice(1) ?? []),
+      : createFiveNodeScenario(
+          seed,
+          2000,
+          createMinorityPartitionScenario(seed, null).commands?.slice(1) ?? [],
+        ),
   isSeen: ({ kernel }) => {
     const { stable, commitIndex } = kernel.view.node('n1').state as RaftState;
     return stable.log.length > commitIndex;
@@ -178,7 +192,11 @@ const pausedLeader = createExperiment({
   what: 'A paused leader resumes and still believes it is the leader, although it has been replaced.',
   fault: 'the leader pauses for one second',
   scenario: (seed, isFaulty) =>
-    createFiveNodeScenario(seed, 1600, isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n1', forMs: 1000 }] : []),
+    createFiveNodeScenario(
+      seed,
+      1600,
+      isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n1', forMs: 1000 }] : [],
+    ),
   isSeen: (run) => hadSplitBrain(run) && getSelfDeclaredLeaders(run).length === 1,
 });
 

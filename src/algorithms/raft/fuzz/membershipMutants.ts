@@ -59,14 +59,17 @@ function countLearnersAsVoters({ members }: RaftState): Members {
 /** The leader makes every membership change immediately, without the safety checks. */
 const skipsSafetyChecks: LayerMutation = (part) => {
   const change = part.actions?.['change'];
-  const createUncheckedAction = (actionName: string) => (state: LayerState, args: Json, ctx: never) =>
-    change?.(state, { [actionName]: args, careless: true }, ctx);
+  const createUncheckedAction =
+    (actionName: string) => (state: LayerState, args: Json, ctx: never) =>
+      change?.(state, { [actionName]: args, careless: true }, ctx);
   const actionNames = ['add', 'addLearner', 'promote', 'demote', 'remove'];
   return {
     ...part,
     actions: {
       ...part.actions,
-      ...Object.fromEntries(actionNames.map((actionName) => [actionName, createUncheckedAction(actionName)])),
+      ...Object.fromEntries(
+        actionNames.map((actionName) => [actionName, createUncheckedAction(actionName)]),
+      ),
     },
   };
 };
@@ -90,7 +93,10 @@ const staleSnapshot: LayerMutation = (part) => {
       const { snapshot: fresh } = s.stable;
       if (fresh !== null && fresh !== snapshot) s.stable.snapshot = { ...fresh, machine };
     };
-  return wrapMessageHandler('AppendEntriesReply', withStaleSnapshot)(wrapMessageHandler('AppendEntries', withStaleSnapshot)(part));
+  return wrapMessageHandler(
+    'AppendEntriesReply',
+    withStaleSnapshot,
+  )(wrapMessageHandler('AppendEntries', withStaleSnapshot)(part));
 };
 
 export const membershipMutants: readonly Mutant[] = [

@@ -9,7 +9,13 @@ import type { RaftTransition, getHandledMessage } from '../properties/stateAcces
 import { withSmallerQuorum, membershipMutants } from './membershipMutants';
 import { optionalFeatureMutants } from './optionalFeatureMutants';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, withoutPersistence, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  castState,
+  overrideContext,
+  withoutPersistence,
+  wrapMessageHandler,
+  wrapTimerHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 

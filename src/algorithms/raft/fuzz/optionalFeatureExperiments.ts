@@ -4,7 +4,11 @@
  * enabled.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { violatesProperty, countStepDowns, getSelfDeclaredLeaders } from '../../../fuzz/coverage/runQueries';
+import {
+  violatesProperty,
+  countStepDowns,
+  getSelfDeclaredLeaders,
+} from '../../../fuzz/coverage/runQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 const SAFETY_PROPERTIES = ['R1', 'R3', 'R4', 'R5', 'R6'];
@@ -12,12 +16,18 @@ const SAFETY_PROPERTIES = ['R1', 'R3', 'R4', 'R5', 'R6'];
 type Params = NonNullable<Scenario['params']>;
 
 /** n1 is the initial leader. */
-function createFiveNodeScenario(seed: string, params: Params, commands: readonly Command[]): Scenario {
+function createFiveNodeScenario(
+  seed: string,
+  params: Params,
+  commands: readonly Command[],
+): Scenario {
   const initial = { leader: 'n1' };
   return { v: 2, algorithm: 'raft', nodes: 5, seed, params, initial, commands, untilMs: 2500 };
 }
 
-function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+function createExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
   return { algorithm: 'raft', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 

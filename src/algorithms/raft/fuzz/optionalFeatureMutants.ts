@@ -6,7 +6,11 @@
 import type { RaftTransition, getHandledMessage } from '../properties/stateAccessors';
 import { withSmallerQuorum } from './membershipMutants';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  castState,
+  wrapMessageHandler,
+  wrapTimerHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type RaftState = RaftTransition['after'];

@@ -60,7 +60,8 @@ export const checkQuorumAndLeaseRules = {
       'if leaderLease, when a majority has acknowledged a round of heartbeats:',
       '  lease expiry := time the round was sent + minimum election timeout / 1.1',
     ],
-    caption: "A majority has acknowledged {{node}}'s heartbeat, so its lease is valid for another {{leftMs}} ms.",
+    caption:
+      "A majority has acknowledged {{node}}'s heartbeat, so its lease is valid for another {{leftMs}} ms.",
     getValues: ({ step, after }) => {
       const leftUs = after.leaseUntilUs - step.world.node(step.node ?? '').clock.localUs;
       return { leftMs: Math.max(0, Math.round(leftUs / 1000)) };

@@ -52,7 +52,8 @@ export function describeClusterStatus(world: WorldView, leader: NodeId): Phrase 
   if (members.old !== null) return createPhrase('joint');
   if (!isVoter(members, leader)) return createPhrase('leaving');
   const hasOwnEntry = getLastLogTerm(stable.log) === stable.currentTerm;
-  if (state.reading.length > 0 && !knowsCommitIndex(state) && !hasOwnEntry) return createPhrase('reading');
+  if (state.reading.length > 0 && !knowsCommitIndex(state) && !hasOwnEntry)
+    return createPhrase('reading');
   for (const node of others.filter((id) => isClusterMember(members, id))) {
     const { log, currentTerm } = getState(node).stable;
     const last = getLastLogIndex(log);
@@ -62,7 +63,8 @@ export function describeClusterStatus(world: WorldView, leader: NodeId): Phrase 
     if (world.node(node).up && hasLostEntries) return createPhrase('wiped', { node });
     const count = getLastLogIndex(stable.log) - last;
     const isCompacted = (stable.snapshot?.index ?? 0) > last;
-    if (count >= LAG_THRESHOLD) return createPhrase(isCompacted ? 'snapshot' : 'behind', { node, count });
+    if (count >= LAG_THRESHOLD)
+      return createPhrase(isCompacted ? 'snapshot' : 'behind', { node, count });
   }
   const [learner] = members.learners.filter((id) => id !== leader);
   if (learner !== undefined) return createPhrase('learner', { node: learner });

@@ -203,7 +203,8 @@ const votingRules = {
     source: FIGURE_2,
     if: 'message.term < currentTerm',
     do: 'reject; reply with currentTerm',
-    caption: "{{node}} rejects {{from}}'s vote request for term {{asked}} because it is already in term {{term}}.",
+    caption:
+      "{{node}} rejects {{from}}'s vote request for term {{asked}} because it is already in term {{term}}.",
   },
   RV2: {
     ...onVote,
@@ -232,7 +233,9 @@ const votingRules = {
       other:
         "{{node}} rejects {{from}}'s vote request because it has already voted for {{votedFor}} in term {{term}}.",
     },
-    getValues: ({ step, values }) => ({ whom: values['votedFor'] === step.node ? 'self' : 'other' }),
+    getValues: ({ step, values }) => ({
+      whom: values['votedFor'] === step.node ? 'self' : 'other',
+    }),
   },
   RV4: {
     ...onVote,
@@ -332,7 +335,12 @@ const voteCountingRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const electionRules = { ...startupRules, ...candidacyRules, ...votingRules, ...voteCountingRules };
+export const electionRules = {
+  ...startupRules,
+  ...candidacyRules,
+  ...votingRules,
+  ...voteCountingRules,
+};
 
 export const electionMessageStyles: Presentation['messages'] = {
   RequestVote: () => ({ word: 'word.requestVote', initial: 'RV', shape: 'request', color: 'ask' }),

@@ -31,16 +31,23 @@ function describeMembershipChange({ before, after }: RaftRuleStep): ConditionVal
   if (current.old !== null) return { what: 'joint' };
   const difference = (ids: readonly string[], excluded: readonly string[]): readonly string[] =>
     ids.filter((id) => !excluded.includes(id));
-  const [addedVoters, removedVoters] = [difference(current.voters, previous.voters), difference(previous.voters, current.voters)];
+  const [addedVoters, removedVoters] = [
+    difference(current.voters, previous.voters),
+    difference(previous.voters, current.voters),
+  ];
   const [addedLearners, removedLearners] = [
     difference(current.learners, previous.learners),
     difference(previous.learners, current.learners).filter((id) => !current.voters.includes(id)),
   ];
-  const affected = [...new Set([...addedVoters, ...removedVoters, ...addedLearners, ...removedLearners])];
+  const affected = [
+    ...new Set([...addedVoters, ...removedVoters, ...addedLearners, ...removedLearners]),
+  ];
   const [who = ''] = affected;
   if (affected.length !== 1) return { what: 'several' };
-  if (addedVoters.length === 1) return { who, what: previous.learners.includes(who) ? 'promoted' : 'added' };
-  if (removedVoters.length === 1) return { who, what: addedLearners.length === 1 ? 'demoted' : 'removed' };
+  if (addedVoters.length === 1)
+    return { who, what: previous.learners.includes(who) ? 'promoted' : 'added' };
+  if (removedVoters.length === 1)
+    return { who, what: addedLearners.length === 1 ? 'demoted' : 'removed' };
   return { who, what: addedLearners.length === 1 ? 'learner' : 'dropped' };
 }
 
@@ -90,7 +97,8 @@ export const membershipRules = {
       'make the change once that entry is committed',
     ],
     priority: 2,
-    caption: '{{node}} must commit an entry from its current term ({{term}}) before it can change the membership.',
+    caption:
+      '{{node}} must commit an entry from its current term ({{term}}) before it can change the membership.',
   },
   MC5: {
     ...onChange,
@@ -124,7 +132,10 @@ export const membershipRules = {
       other:
         '{{node}} makes several membership changes at once. The voters are now {{members}}, and a majority is {{majority}}.',
     },
-    getValues: (ruleStep) => ({ ...getVoterValues(ruleStep), ...describeMembershipChange(ruleStep) }),
+    getValues: (ruleStep) => ({
+      ...getVoterValues(ruleStep),
+      ...describeMembershipChange(ruleStep),
+    }),
   },
   MC6: {
     ...onCommit,
@@ -134,7 +145,8 @@ export const membershipRules = {
       '  append the new configuration on its own',
     ],
     priority: 3,
-    caption: 'The joint configuration is committed, so {{node}} switches to the new configuration ({{members}}).',
+    caption:
+      'The joint configuration is committed, so {{node}} switches to the new configuration ({{members}}).',
     getValues: getVoterValues,
   },
   MC7: {
@@ -142,7 +154,8 @@ export const membershipRules = {
     source: 'Raft thesis §4.2.2',
     do: 'if the leader is not a voter in that configuration: step down',
     priority: 4,
-    caption: 'The new configuration is committed and {{node}} is no longer a voter, so it steps down.',
+    caption:
+      'The new configuration is committed and {{node}} is no longer a voter, so it steps down.',
   },
   MC8: {
     group: 'When the log changes',
@@ -158,7 +171,12 @@ export const membershipRules = {
     },
     getValues: (ruleStep) => ({
       ...getVoterValues(ruleStep),
-      how: ruleStep.values['isCut'] === true ? 'cut' : ruleStep.after.members.old !== null ? 'joint' : '',
+      how:
+        ruleStep.values['isCut'] === true
+          ? 'cut'
+          : ruleStep.after.members.old !== null
+            ? 'joint'
+            : '',
     }),
   },
   MC9: {
@@ -166,7 +184,8 @@ export const membershipRules = {
     source: 'etcd-io/raft; Raft thesis §4.2.2',
     if: 'not a voter in the latest configuration, and not needed to commit it',
     do: 'wait for a message from a leader',
-    caption: '{{node}} is not a voter, so it does not start an election. It waits for a leader to contact it.',
+    caption:
+      '{{node}} is not a voter, so it does not start an election. It waits for a leader to contact it.',
   },
   MC10: {
     group: 'On becoming leader during a membership change',

@@ -20,7 +20,8 @@ export const preVoteRules = {
       '  reset the election timer to a random timeout in [min, max]',
       '  send PreVote(currentTerm + 1, lastLogIndex, lastLogTerm) to all other servers',
     ],
-    caption: '{{node}} times out. Before starting term {{next}}, it sends PreVote to find out whether it could win.',
+    caption:
+      '{{node}} times out. Before starting term {{next}}, it sends PreVote to find out whether it could win.',
     getValues: ({ after }) => ({ next: after.stable.currentTerm + 1 }),
   },
   PV2: {
@@ -28,7 +29,8 @@ export const preVoteRules = {
     source: ETCD,
     if: 'message.term < currentTerm',
     do: 'reject; reply with currentTerm',
-    caption: "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
+    caption:
+      "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
   },
   PV6: {
     ...onPreVote,
@@ -52,7 +54,8 @@ export const preVoteRules = {
     ...onPreVote,
     if: "the candidate's log is less up-to-date than the voter's",
     do: 'reject',
-    caption: "{{node}} rejects {{from}}'s PreVote because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
+    caption:
+      "{{node}} rejects {{from}}'s PreVote because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
   },
   PV4: {
     ...onPreVote,
@@ -73,14 +76,16 @@ export const preVoteRules = {
   PV5: {
     ...onPreVote,
     do: 'else: grant the pre-vote, without persisting anything or resetting the timer',
-    caption: "{{node}} grants {{from}}'s PreVote for term {{asked}}. It writes nothing to disk and stays in term {{term}}.",
+    caption:
+      "{{node}} grants {{from}}'s PreVote for term {{asked}}. It writes nothing to disk and stays in term {{term}}.",
   },
   PVR1: {
     ...onReply,
     source: ETCD,
     if: 'not pre-candidate, or the pre-vote was granted for a different term',
     do: 'ignore',
-    caption: '{{node}} ignores the reply from {{from}} because it belongs to an earlier pre-vote round.',
+    caption:
+      '{{node}} ignores the reply from {{from}} because it belongs to an earlier pre-vote round.',
   },
   PVR2: {
     ...onReply,

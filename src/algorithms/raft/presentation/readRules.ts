@@ -51,7 +51,8 @@ export const readRules = {
     ...onRead,
     do: 'else if reads = lease or readIndex: send a round of heartbeats and wait for the replies',
     priority: 1,
-    caption: 'Before serving the read of {{key}}, {{node}} sends heartbeats to confirm that it is still the leader.',
+    caption:
+      'Before serving the read of {{key}}, {{node}} sends heartbeats to confirm that it is still the leader.',
   },
   RD4: {
     ...onRead,

@@ -55,7 +55,8 @@ const followerRules = {
       'if message.term < currentTerm: reject; reply with currentTerm',
       '  (the stale leader adopts that term, which lets a server stuck in a higher term rejoin)',
     ],
-    caption: '{{node}} rejects AppendEntries from {{from}}, the stale leader of term {{asked}}, because it is already in term {{term}}.',
+    caption:
+      '{{node}} rejects AppendEntries from {{from}}, the stale leader of term {{asked}}, because it is already in term {{term}}.',
   },
   AE2: {
     ...onEntries,
@@ -97,7 +98,8 @@ const followerRules = {
     if: 'an existing entry conflicts with a new one',
     do: 'delete the existing entry and all that follow it',
     priority: 2,
-    caption: "{{node}} deletes its conflicting entries from index {{first}} onward and stores {{from}}'s entries up to index {{last}}.",
+    caption:
+      "{{node}} deletes its conflicting entries from index {{first}} onward and stores {{from}}'s entries up to index {{last}}.",
   },
   AE6: {
     ...onEntries,
@@ -236,7 +238,8 @@ const clientRequestRules = {
       '  send AppendEntries to all other servers immediately',
     ],
     priority: 1,
-    caption: '{{node}} appends the request to its log at index {{index}} in term {{term}} and starts replicating it.',
+    caption:
+      '{{node}} appends the request to its log at index {{index}} in term {{term}} and starts replicating it.',
   },
   CR2: {
     ...onRequest,
@@ -263,7 +266,12 @@ const clientRequestRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const replicationRules = { ...leaderRules, ...followerRules, ...replyRules, ...clientRequestRules };
+export const replicationRules = {
+  ...leaderRules,
+  ...followerRules,
+  ...replyRules,
+  ...clientRequestRules,
+};
 
 // Messages
 

@@ -21,7 +21,8 @@ export const snapshotRules = {
     source: THESIS,
     do: 'if the follower needs entries that have been compacted: send InstallSnapshot instead',
     priority: 2,
-    caption: '{{from}} needs entries that {{node}} has already compacted, so {{node}} sends a snapshot up to index {{index}} instead.',
+    caption:
+      '{{from}} needs entries that {{node}} has already compacted, so {{node}} sends a snapshot up to index {{index}} instead.',
   },
   SN3: {
     ...onInstall,

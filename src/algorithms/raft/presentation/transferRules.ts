@@ -42,12 +42,14 @@ export const transferRules = {
     ...onTransfer,
     do: "when the target's log is up-to-date, including any accepted change: send it TimeoutNow",
     priority: 3,
-    caption: "{{from}}'s log is now up-to-date, so {{node}} sends it TimeoutNow to make it start an election.",
+    caption:
+      "{{from}}'s log is now up-to-date, so {{node}} sends it TimeoutNow to make it start an election.",
   },
   TL4: {
     ...onTransfer,
     do: 'when the transfer times out: abort it and accept requests again',
-    caption: '{{target}} has not taken over in time, so {{node}} aborts the transfer and accepts requests again.',
+    caption:
+      '{{target}} has not taken over in time, so {{node}} aborts the transfer and accepts requests again.',
   },
   TN1: {
     ...onTimeoutNow,
@@ -71,7 +73,8 @@ export const transferRules = {
     source: 'Raft thesis §3.10',
     do: 'else: start an election (E1) immediately, skipping PreVote, and mark it as a transfer',
     priority: 1,
-    caption: '{{node}} receives TimeoutNow from {{from}} and immediately starts an election for term {{term}}.',
+    caption:
+      '{{node}} receives TimeoutNow from {{from}} and immediately starts an election for term {{term}}.',
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 

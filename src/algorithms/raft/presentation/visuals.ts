@@ -95,8 +95,11 @@ function getMembershipDecorations(
 ): readonly Decoration[] {
   const { leader } = world.node(node).belief;
   const followsLeader = leader !== null && world.node(leader).belief.leader === leader;
-  const clusterMembers = followsLeader ? (world.node(leader).state as RaftState).members : getCurrentMembers(world);
-  const members = clusterMembers === null || own.index > clusterMembers.index ? own : clusterMembers;
+  const clusterMembers = followsLeader
+    ? (world.node(leader).state as RaftState).members
+    : getCurrentMembers(world);
+  const members =
+    clusterMembers === null || own.index > clusterMembers.index ? own : clusterMembers;
   if (isVoter(members, node)) return [];
   if (!members.learners.includes(node))
     return [{ kind: 'token', value: 'out', label: 'mark.outside' }];
@@ -135,7 +138,11 @@ function getLeaseDecoration(s: RaftState, node: NodeId): Decoration {
 /** Shows the most recent log entries. */
 function getLogDecoration(s: RaftState): Decoration {
   const { log } = s.stable;
-  const from = Math.max(0, getLastLogIndex(log) - MAX_LOG_CELLS, (s.stable.snapshot?.index ?? 0) - 1);
+  const from = Math.max(
+    0,
+    getLastLogIndex(log) - MAX_LOG_CELLS,
+    (s.stable.snapshot?.index ?? 0) - 1,
+  );
   const shown: number[] = [];
   for (let i = from; i < getLastLogIndex(log); i++) shown.push(getItem(log, i)?.term ?? 0);
   return { kind: 'log', first: from + 1, cells: shown, committed: s.commitIndex };
@@ -144,7 +151,8 @@ function getLogDecoration(s: RaftState): Decoration {
 function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
   const s = state as RaftState;
   const decorations: Decoration[] = [];
-  if (s.role === 'candidate' || s.role === 'precandidate') decorations.push(...getVoteDecorations(s));
+  if (s.role === 'candidate' || s.role === 'precandidate')
+    decorations.push(...getVoteDecorations(s));
   if (s.role === 'leader' && s.leaseUntilUs > 0) decorations.push(getLeaseDecoration(s, node));
   const { votedFor, snapshot } = s.stable;
   if (s.role === 'follower' && s.leaderHint === null && votedFor !== null) {
@@ -215,7 +223,9 @@ function getVariables(state: LayerState): ReturnType<Presentation['variables']> 
     createVariable('currentTerm', s.stable.currentTerm, true),
     createVariable('votedFor', s.stable.votedFor, true),
     createVariable('log', formatLog(s.stable.log), true),
-    ...(s.stable.snapshot === null ? [] : [createVariable('snapshot', s.stable.snapshot.index, true)]),
+    ...(s.stable.snapshot === null
+      ? []
+      : [createVariable('snapshot', s.stable.snapshot.index, true)]),
     createVariable('role', s.role),
     createVariable('leaderHint', s.leaderHint),
     createVariable('members', formatMembers(s.members)),
@@ -223,11 +233,13 @@ function getVariables(state: LayerState): ReturnType<Presentation['variables']> 
     createVariable('lastApplied', s.lastApplied),
     createVariable('machine', s.machine),
   ];
-  if (s.role === 'candidate' || s.role === 'precandidate') all.push(createVariable('votes', s.votes));
+  if (s.role === 'candidate' || s.role === 'precandidate')
+    all.push(createVariable('votes', s.votes));
   if (s.role === 'leader') {
     all.push(createVariable('nextIndex', s.nextIndex), createVariable('matchIndex', s.matchIndex));
     if (Object.keys(s.active).length > 0) all.push(createVariable('active', s.active));
-    if (s.round > 0) all.push(createVariable('round', s.round), createVariable('answeredRound', s.answeredRound));
+    if (s.round > 0)
+      all.push(createVariable('round', s.round), createVariable('answeredRound', s.answeredRound));
     if (s.leaseUntilUs > 0) all.push(createVariable('leaseUntil', toMilliseconds(s.leaseUntilUs)));
     if (s.transferee !== null) all.push(createVariable('transferee', s.transferee));
   }

@@ -1,7 +1,13 @@
 /** Raft properties about committed entries: R4, R5, R7, R8 and R9. */
 import type { NodeId, Step } from '../../../engine/protocol';
 import type { LogEntry, RaftLog, RaftState } from '../protocol/types';
-import { createViolation, createRewindableMap, createRewindableList, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createRewindableList,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import { isAfterCommit } from '../../../properties/leaderCompleteness';
 import type { Commit, Leadership } from '../../../properties/leaderCompleteness';
 import type { Violation, Property } from '../../../properties/types';
@@ -69,7 +75,11 @@ export const leaderCompletenessProperty: Property = {
      */
     const greatest = createRewindableMap<'term' | 'commit', number>();
 
-    const checkHasEntry = (step: Step, leadership: LeadershipWithLog, committed: CommittedEntry): Violation | null => {
+    const checkHasEntry = (
+      step: Step,
+      leadership: LeadershipWithLog,
+      committed: CommittedEntry,
+    ): Violation | null => {
       if (hasEntry(leadership.log, committed.index, committed.entry)) return null;
       const what = `entry ${committed.index} from term ${committed.entry.term}`;
       const why = `${leadership.node} became the leader of term ${leadership.term} without ${what}, which was committed in term ${committed.by.term}`;
@@ -86,9 +96,12 @@ export const leaderCompletenessProperty: Property = {
       if (leadership.term > (greatest.get('term') ?? 0)) greatest.set('term', leadership.term);
       const highestCommit = commits.items[greatest.get('commit') ?? 0];
       if (highestCommit === undefined) return null;
-      if (isAfterCommit(leadership, highestCommit, true)) return checkHasEntry(step, leadership, highestCommit);
+      if (isAfterCommit(leadership, highestCommit, true))
+        return checkHasEntry(step, leadership, highestCommit);
       for (const committed of commits.items) {
-        const violation = isAfterCommit(leadership, committed, true) ? checkHasEntry(step, leadership, committed) : null;
+        const violation = isAfterCommit(leadership, committed, true)
+          ? checkHasEntry(step, leadership, committed)
+          : null;
         if (violation !== null) return violation;
       }
       return null;
@@ -102,10 +115,12 @@ export const leaderCompletenessProperty: Property = {
       const committed: CommittedEntry = { index, entry, by, event: step.event.number };
       const highestCommit = commits.items[greatest.get('commit') ?? 0];
       commits.push(committed);
-      if (highestCommit === undefined || index > highestCommit.index) greatest.set('commit', commits.items.length - 1);
+      if (highestCommit === undefined || index > highestCommit.index)
+        greatest.set('commit', commits.items.length - 1);
       if (by.term >= (greatest.get('term') ?? 0)) return null;
       for (const leadership of leaders.items) {
-        const isStillLeading = latest.get(leadership.node) === leadership && isLeading(step, leadership.node);
+        const isStillLeading =
+          latest.get(leadership.node) === leadership && isLeading(step, leadership.node);
         const violation = isAfterCommit(leadership, committed, isStillLeading)
           ? checkHasEntry(step, leadership, committed)
           : null;
@@ -118,7 +133,8 @@ export const leaderCompletenessProperty: Property = {
       see: (step) => {
         const transition = getRaftTransition(step);
         if (transition === null) return null;
-        const isNewTerm = transition.after.stable.currentTerm !== transition.before.stable.currentTerm;
+        const isNewTerm =
+          transition.after.stable.currentTerm !== transition.before.stable.currentTerm;
         if (isNewTerm) campaigns.set(transition.node, step.event.number);
         const leader = getNewLeader(step);
         const violation = leader === null ? null : checkElection(step, leader);
@@ -157,7 +173,10 @@ export const stateMachineSafetyProperty: Property = {
   source: 'Raft, Figure 3: State Machine Safety',
   subscribesTo: isEventful,
   start: () => {
-    const applied = createRewindableMap<number, { readonly entry: LogEntry; readonly node: NodeId }>();
+    const applied = createRewindableMap<
+      number,
+      { readonly entry: LogEntry; readonly node: NodeId }
+    >();
     return createStatefulChecker([applied], {
       see: (step) => {
         const transition = getRaftTransition(step);
@@ -254,7 +273,8 @@ export const durableCommitProperty: Property = {
       const quorum = countQuorum(transition.after.members, holders);
       // The commit may have let the leader append the next configuration in the same step, so
       // accept either configuration.
-      if (isMajority(quorum) || isMajority(countQuorum(transition.before.members, holders))) return null;
+      if (isMajority(quorum) || isMajority(countQuorum(transition.before.members, holders)))
+        return null;
       const why = `${transition.node} committed entry ${index}, which is on only ${quorum.have} of ${quorum.voters} disks`;
       return createViolation(step, why, [transition.node]);
     }),

@@ -1,10 +1,22 @@
 /** Raft properties about elections and votes: R1, R6 and R10. */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
 import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isEventful } from './subscription';
-import { getHandledMessage, isMajority, getNewLeader, getDurableState, getSentMessages, countQuorum, getRaftTransition } from './stateAccessors';
+import {
+  getHandledMessage,
+  isMajority,
+  getNewLeader,
+  getDurableState,
+  getSentMessages,
+  countQuorum,
+  getRaftTransition,
+} from './stateAccessors';
 import type { RaftTransition } from './stateAccessors';
 
 export const electionSafetyProperty: Property = {
@@ -56,12 +68,18 @@ export const oneVotePerTermProperty: Property = {
         return createViolation(step, `${node}'s term decreased from ${minTerm} to ${term}`, [node]);
       // A crash may roll back a term that was neither persisted nor used in a reply.
       let now = Math.max(durableTerm, getDurableState(step, node).currentTerm);
-      for (const reply of getSentMessages(step, 'RequestVoteReply')) now = Math.max(now, reply.message.term);
+      for (const reply of getSentMessages(step, 'RequestVoteReply'))
+        now = Math.max(now, reply.message.term);
       if (now > durableTerm) durableTerms.set(node, now);
       return null;
     };
 
-    const recordVote = (step: Step, voter: NodeId, term: number, candidate: NodeId): Violation | null => {
+    const recordVote = (
+      step: Step,
+      voter: NodeId,
+      term: number,
+      candidate: NodeId,
+    ): Violation | null => {
       const key = `${term} ${voter}`;
       const first = votes.get(key);
       if (first === undefined) votes.set(key, candidate);
@@ -77,7 +95,9 @@ export const oneVotePerTermProperty: Property = {
         const termViolation = checkTerm(step, transition);
         if (termViolation !== null) return termViolation;
         for (const { to, message } of getSentMessages(step, 'RequestVoteReply')) {
-          const violation = message.granted ? recordVote(step, transition.node, message.term, to) : null;
+          const violation = message.granted
+            ? recordVote(step, transition.node, message.term, to)
+            : null;
           if (violation !== null) return violation;
         }
         const disk = getDurableState(step, transition.node);

@@ -10,7 +10,11 @@ import {
   stateMachineSafetyProperty,
 } from './commits';
 import { messageCountProperty } from './messageCounts';
-import { electionRestrictionProperty, electionSafetyProperty, oneVotePerTermProperty } from './elections';
+import {
+  electionRestrictionProperty,
+  electionSafetyProperty,
+  oneVotePerTermProperty,
+} from './elections';
 import { livenessProperty } from './liveness';
 import { leaderAppendOnlyProperty, logMatchingProperty } from './logs';
 import { safeMembershipChangeProperty, latestConfigurationProperty } from './membership';

@@ -5,7 +5,12 @@
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { RaftParams, RaftState } from '../protocol/types';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { RewindableMap } from '../../../properties/rewindable';
 import type { AssumptionStatus, Violation, FaultStats, Property } from '../../../properties/types';
 import { getOwn } from '../../../lib/getOwn';
@@ -46,7 +51,11 @@ function findLargestLiveGroup(world: WorldView): readonly NodeId[] {
  * Returns the reason why this group cannot be expected to keep a leader, or an empty string if it
  * can.
  */
-function explainUnstableGroup(world: WorldView, core: readonly NodeId[], voters: readonly NodeId[]): string {
+function explainUnstableGroup(
+  world: WorldView,
+  core: readonly NodeId[],
+  voters: readonly NodeId[],
+): string {
   if (core.length < getMajoritySize(voters))
     return 'no majority of nodes is up and connected in both directions';
   for (const id of voters) {
@@ -57,7 +66,8 @@ function explainUnstableGroup(world: WorldView, core: readonly NodeId[], voters:
       const hasInboundLink = world.linked(other, id);
       if (isInside && id !== other && !(hasOutboundLink && hasInboundLink))
         return 'the nodes in the majority are not fully connected';
-      if (!isInside && (hasOutboundLink || hasInboundLink)) return 'a server outside the majority can still disrupt it';
+      if (!isInside && (hasOutboundLink || hasInboundLink))
+        return 'a server outside the majority can still disrupt it';
     }
   }
   return '';
@@ -161,7 +171,8 @@ function explainBrokenTimingAssumption(params: RaftParams, faultStats: FaultStat
   if (params.tickUs !== null && mostUs - leastUs < 3 * params.tickUs) {
     return 'the election timeout range spans too few ticks to prevent repeated split votes';
   }
-  if (faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11) return 'clocks ran at different rates';
+  if (faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11)
+    return 'clocks ran at different rates';
   return '';
 }
 
@@ -221,11 +232,17 @@ function trackPendingRequest({ pending }: CheckerState, step: Step): void {
 /**
  * Returns a violation if an established leader should have committed the pending request by now.
  */
-function findOverdueRequest({ pending }: CheckerState, world: WorldView, since: Micros): Violation | null {
+function findOverdueRequest(
+  { pending }: CheckerState,
+  world: WorldView,
+  since: Micros,
+): Violation | null {
   const open = pending.get('request');
   if (open === undefined) return null;
   const { node, term, index, us } = open;
-  const isEstablished = world.leaderships.some((leadership) => leadership.node === node && leadership.attempt === term);
+  const isEstablished = world.leaderships.some(
+    (leadership) => leadership.node === node && leadership.attempt === term,
+  );
   const isDone = (world.node(node).state as RaftState).commitIndex >= index;
   const waitedUs = world.us - Math.max(us, since);
   const { electionTimeoutUsMax } = world.params as RaftParams;
@@ -281,7 +298,8 @@ export const livenessProperty: Property = {
     /** Every parameter set used so far, since parameters can change during a run. */
     const paramHistory = createRewindableValue<readonly RaftParams[]>([run.params as RaftParams]);
     const noteParams = (params: object): void => {
-      if (paramHistory.now.at(-1) !== params) paramHistory.now = [...paramHistory.now, params as RaftParams];
+      if (paramHistory.now.at(-1) !== params)
+        paramHistory.now = [...paramHistory.now, params as RaftParams];
     };
     const checkerState: CheckerState = {
       quietSince: createRewindableMap(),
@@ -290,13 +308,20 @@ export const livenessProperty: Property = {
       deposed: createRewindableMap(),
     };
     const explainUnstableCluster = (world: WorldView): string =>
-      explainUnstableMembership(world, world.candidates) ?? explainUnstableGroup(world, findLargestLiveGroup(world), run.candidates);
+      explainUnstableMembership(world, world.candidates) ??
+      explainUnstableGroup(world, findLargestLiveGroup(world), run.candidates);
     const { quietSince, establishedAt, pending, deposed } = checkerState;
     return createStatefulChecker([quietSince, establishedAt, pending, deposed, paramHistory], {
       see: (step, facts) => {
         noteParams(step.params);
         if (isDisturbed(step, facts)) quietSince.set('us', step.event.us);
-        if (facts.length > 0) trackLeaderships(checkerState, step, facts, (world) => explainUnstableCluster(world) === '');
+        if (facts.length > 0)
+          trackLeaderships(
+            checkerState,
+            step,
+            facts,
+            (world) => explainUnstableCluster(world) === '',
+          );
         trackPendingRequest(checkerState, step);
         return null;
       },
@@ -307,7 +332,9 @@ export const livenessProperty: Property = {
         const since = Math.max(faultStats.lastFaultUs ?? 0, quietSince.get('us') ?? 0);
         const waitedUs = world.us - since;
         const longest = Math.max(
-          ...paramHistory.now.map((one) => Math.max(one.electionTimeoutUsMax, getEffectiveTimeouts(one).mostUs)),
+          ...paramHistory.now.map((one) =>
+            Math.max(one.electionTimeoutUsMax, getEffectiveTimeouts(one).mostUs),
+          ),
         );
         const timeLimitUs = TIMEOUTS_TO_ELECT * longest;
         if (world.leaderships.length === 0 && waitedUs > timeLimitUs) {

@@ -3,11 +3,21 @@
  * log.
  */
 import type { RaftLog } from '../protocol/types';
-import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
 import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isEventful } from './subscription';
-import { getLogEntry, isCompacted, getCommonPrefixLength, getRaftTransition } from './stateAccessors';
+import {
+  getLogEntry,
+  isCompacted,
+  getCommonPrefixLength,
+  getRaftTransition,
+} from './stateAccessors';
 
 export const leaderAppendOnlyProperty: Property = {
   id: 'R2',

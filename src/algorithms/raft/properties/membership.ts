@@ -3,12 +3,27 @@
  * the majorities of consecutive configurations overlap (R18).
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import type { ClusterConfiguration, RaftLog, ActiveConfiguration, RaftParams } from '../protocol/types';
-import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import type {
+  ClusterConfiguration,
+  RaftLog,
+  ActiveConfiguration,
+  RaftParams,
+} from '../protocol/types';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
 import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isEventful } from './subscription';
-import { getLogEntry, isCompacted, getCommonPrefixLength, getRaftTransition } from './stateAccessors';
+import {
+  getLogEntry,
+  isCompacted,
+  getCommonPrefixLength,
+  getRaftTransition,
+} from './stateAccessors';
 
 const CONFIGURATION_PREFIX = '{"members":';
 
@@ -30,10 +45,22 @@ const serializeConfiguration = ({ voters, old, learners }: ClusterConfiguration)
  * Returns the serialized configuration that a server must use if its last configuration entry is at
  * `index`.
  */
-function getExpectedMembers(log: RaftLog, index: number, all: readonly NodeId[], first: number | null): string {
+function getExpectedMembers(
+  log: RaftLog,
+  index: number,
+  all: readonly NodeId[],
+  first: number | null,
+): string {
   const command = getLogEntry(log, index)?.command ?? null;
-  if (command !== null) return serializeConfiguration((JSON.parse(command) as { members: ClusterConfiguration }).members);
-  return serializeConfiguration({ voters: all.slice(0, first ?? all.length), old: null, learners: [] });
+  if (command !== null)
+    return serializeConfiguration(
+      (JSON.parse(command) as { members: ClusterConfiguration }).members,
+    );
+  return serializeConfiguration({
+    voters: all.slice(0, first ?? all.length),
+    old: null,
+    learners: [],
+  });
 }
 
 export const latestConfigurationProperty: Property = {
@@ -53,13 +80,15 @@ export const latestConfigurationProperty: Property = {
         const { node, before, after } = transition;
         const { log } = after.stable;
         const isStartOrRestart = step.event.kind === 'start' || step.event.kind === 'restart';
-        if (!isStartOrRestart && log === before.stable.log && after.members === before.members) return null;
+        if (!isStartOrRestart && log === before.stable.log && after.members === before.members)
+          return null;
         const same = isStartOrRestart ? 0 : getCommonPrefixLength(before.stable.log, log);
         const noted = last.get(node) ?? 0;
         // A leader's snapshot may have replaced a configuration entry that was never committed.
         const known = isCompacted(log, noted) ? 0 : noted;
         const index =
-          findLastConfigurationIndex(log, log.length, same + 1) || (known > same ? findLastConfigurationIndex(log, same, 1) : known);
+          findLastConfigurationIndex(log, log.length, same + 1) ||
+          (known > same ? findLastConfigurationIndex(log, same, 1) : known);
         if (index !== noted) last.set(node, index);
         // The configuration entry was compacted into a snapshot, which R19 checks.
         if (
@@ -73,7 +102,8 @@ export const latestConfigurationProperty: Property = {
         const all = step.world.candidates;
         const { members } = step.params as RaftParams;
         const expected = getExpectedMembers(log, index, all, members ?? null);
-        if (after.members.index === index && serializeConfiguration(after.members) === expected) return null;
+        if (after.members.index === index && serializeConfiguration(after.members) === expected)
+          return null;
         const why = `${node} is not using the latest configuration in its log (entry ${index})`;
         return createViolation(step, why, [node]);
       },
@@ -95,14 +125,18 @@ function hasOverlappingMajorities(a: readonly string[], b: readonly string[]): b
 function explainUnsafeChange(from: ActiveConfiguration, to: ActiveConfiguration): string {
   if (to.old !== null) {
     const extendsPrevious = from.old === null && to.old.join() === from.voters.join();
-    return extendsPrevious ? '' : 'to a joint configuration that does not extend the previous configuration';
+    return extendsPrevious
+      ? ''
+      : 'to a joint configuration that does not extend the previous configuration';
   }
   if (from.old !== null) {
     return to.voters.join() === from.voters.join()
       ? ''
       : 'to a set of voters other than the new voters of the joint configuration';
   }
-  return hasOverlappingMajorities(from.voters, to.voters) ? '' : 'by more than one voter without joint consensus';
+  return hasOverlappingMajorities(from.voters, to.voters)
+    ? ''
+    : 'by more than one voter without joint consensus';
 }
 
 export const safeMembershipChangeProperty: Property = {
@@ -135,6 +169,8 @@ export const safeMembershipChangeProperty: Property = {
         return createViolation(step, why, [node]);
       }
       const how = explainUnsafeChange(before.members, members);
-      return how === '' ? null : createViolation(step, `${node} changed the membership ${how}`, [node]);
+      return how === ''
+        ? null
+        : createViolation(step, `${node} changed the membership ${how}`, [node]);
     }),
 };

@@ -1,7 +1,11 @@
 /** Raft's message complexity (R13), which is checked until the first fault of a run. */
 import type { Fact, NodeId, Step } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { RewindableMap } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
 import { getHandledMessage, getSentMessages, getRaftTransition } from './stateAccessors';
@@ -32,7 +36,8 @@ function recordElectionMessages(
   const candidate = more.requests > 0 ? (step.node ?? '') : (previous?.candidate ?? '');
   const updated: ElectionTraffic = {
     candidate,
-    disputed: previous?.disputed === true || (previous !== undefined && previous.candidate !== candidate),
+    disputed:
+      previous?.disputed === true || (previous !== undefined && previous.candidate !== candidate),
     requests: (previous?.requests ?? 0) + more.requests,
     replies: (previous?.replies ?? 0) + more.replies,
   };
@@ -53,7 +58,11 @@ function mayIgnoreVoteRequests(step: Step): boolean {
   return (checkQuorum || leaderLease) && before !== undefined && before.leaderHint !== null;
 }
 
-function checkElectionMessages(checkerState: CheckerState, step: Step, others: number): Violation | null {
+function checkElectionMessages(
+  checkerState: CheckerState,
+  step: Step,
+  others: number,
+): Violation | null {
   const voteRequests = getSentMessages(step, 'RequestVote');
   const first = voteRequests[0];
   if (first !== undefined) {
@@ -64,7 +73,11 @@ function checkElectionMessages(checkerState: CheckerState, step: Step, others: n
         [],
       );
     }
-    return recordElectionMessages(checkerState, step, first.message.term, { requests: others, replies: 0, others });
+    return recordElectionMessages(checkerState, step, first.message.term, {
+      requests: others,
+      replies: 0,
+      others,
+    });
   }
   const request = getHandledMessage(step, 'RequestVote');
   if (request === null) return null;
@@ -74,10 +87,18 @@ function checkElectionMessages(checkerState: CheckerState, step: Step, others: n
   if (replies !== 1 && !isWriting) {
     return createViolation(step, `${step.node} replied ${replies} times to one RequestVote`, []);
   }
-  return recordElectionMessages(checkerState, step, request.term, { requests: 0, replies: 1, others });
+  return recordElectionMessages(checkerState, step, request.term, {
+    requests: 0,
+    replies: 1,
+    others,
+  });
 }
 
-function checkHeartbeatRound({ counted }: CheckerState, step: Step, others: number): Violation | null {
+function checkHeartbeatRound(
+  { counted }: CheckerState,
+  step: Step,
+  others: number,
+): Violation | null {
   if (step.event.kind !== 'timer' || step.event.timer?.name !== 'heartbeat') return null;
   const round = getSentMessages(step, 'AppendEntries').length;
   if (round === 0) return null; // The timer was fired manually on a server that is not the leader.
@@ -111,7 +132,10 @@ export const messageCountProperty: Property = {
   start: (run) => {
     const { members } = run.params as RaftParams;
     const others = (members ?? run.candidates.length) - 1;
-    const checkerState: CheckerState = { ballots: createRewindableMap(), counted: createRewindableMap() };
+    const checkerState: CheckerState = {
+      ballots: createRewindableMap(),
+      counted: createRewindableMap(),
+    };
     const faulty = createRewindableMap<'since', number>();
     return createStatefulChecker([checkerState.ballots, checkerState.counted, faulty], {
       see: (step, facts) => {
@@ -129,7 +153,8 @@ export const messageCountProperty: Property = {
         return { held, why: held ? '' : 'faults occurred during the run' };
       },
       occurred: () =>
-        checkerState.counted.get('elections') === true && checkerState.counted.get('rounds') === true,
+        checkerState.counted.get('elections') === true &&
+        checkerState.counted.get('rounds') === true,
     });
   },
 };

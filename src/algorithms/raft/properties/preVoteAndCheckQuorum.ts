@@ -1,10 +1,23 @@
 /** Raft properties of the optional election features: PreVote (R15) and CheckQuorum (R16). */
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { AssumptionStatus, Violation, Property } from '../../../properties/types';
 import { isEventful } from './subscription';
-import { getHandledMessage, isMajority, listMembers, getNewLeader, getSentMessages, countQuorum, getRaftTransition } from './stateAccessors';
+import {
+  getHandledMessage,
+  isMajority,
+  listMembers,
+  getNewLeader,
+  getSentMessages,
+  countQuorum,
+  getRaftTransition,
+} from './stateAccessors';
 import type { RaftTransition } from './stateAccessors';
 
 export const preVoteProperty: Property = {
@@ -18,7 +31,10 @@ export const preVoteProperty: Property = {
     /** Granted pre-votes, keyed by proposed term, voter and candidate. */
     const grantedPreVotes = createRewindableMap<string, true>();
 
-    const checkVoterUnchanged = (step: Step, { node, before, after }: RaftTransition): Violation | null => {
+    const checkVoterUnchanged = (
+      step: Step,
+      { node, before, after }: RaftTransition,
+    ): Violation | null => {
       if (getHandledMessage(step, 'PreVote') === null) return null;
       const isSame =
         before.stable.currentTerm === after.stable.currentTerm &&
@@ -49,7 +65,8 @@ export const preVoteProperty: Property = {
         const transition = getRaftTransition(step);
         if (transition === null) return null;
         for (const { to, message } of getSentMessages(step, 'PreVoteReply')) {
-          if (message.granted) grantedPreVotes.set(`${message.term} ${transition.node} ${to}`, true);
+          if (message.granted)
+            grantedPreVotes.set(`${message.term} ${transition.node} ${to}`, true);
         }
         return checkVoterUnchanged(step, transition) ?? checkWonPreVote(step, transition);
       },

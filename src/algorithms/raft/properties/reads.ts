@@ -4,7 +4,12 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import { explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { getRaftTransition } from './stateAccessors';
@@ -22,13 +27,16 @@ function explainPossibleStaleRead(params: RaftParams, faultStats: FaultStats): s
   const { reads, leaderLease, electionTimeoutUsMin } = params;
   if (reads === 'local' || reads === 'leader')
     return 'reads are served from local state without confirming leadership';
-  if (explainBrokenSafetyAssumption(faultStats) !== '') return explainBrokenSafetyAssumption(faultStats);
+  if (explainBrokenSafetyAssumption(faultStats) !== '')
+    return explainBrokenSafetyAssumption(faultStats);
   if (reads !== 'lease' || !leaderLease) return '';
   if (faultStats.fastestPpm * MAX_CLOCK_RATIO.to > faultStats.slowestPpm * MAX_CLOCK_RATIO.of) {
     return 'clock rates differed by more than 10%';
   }
-  if (faultStats.restarts > 0) return 'a server restarted and forgot that it had heard from a leader';
-  if (faultStats.timersForced + faultStats.byHand > 0) return 'a timer or message was controlled manually';
+  if (faultStats.restarts > 0)
+    return 'a server restarted and forgot that it had heard from a leader';
+  if (faultStats.timersForced + faultStats.byHand > 0)
+    return 'a timer or message was controlled manually';
   if (faultStats.pauseUsMax > 0) return 'a server was paused';
   if (faultStats.delayUsMax * TIMEOUT_MARGIN > electionTimeoutUsMin) {
     return 'a message took longer than a tenth of the minimum election timeout';
@@ -73,7 +81,9 @@ export const noStaleReadsProperty: Property = {
         return null;
       },
       assumed: (faultStats): AssumptionStatus => {
-        const why = paramHistory.now.map((one) => explainPossibleStaleRead(one, faultStats)).find((one) => one !== '');
+        const why = paramHistory.now
+          .map((one) => explainPossibleStaleRead(one, faultStats))
+          .find((one) => one !== '');
         return { held: why === undefined, why: why ?? '' };
       },
     });

@@ -3,7 +3,11 @@
  * with the snapshot.
  */
 import type { KeyValueStore, ActiveConfiguration } from '../protocol/types';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
 import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isEventful } from './subscription';

@@ -116,7 +116,10 @@ export interface QuorumCount {
 }
 
 /** Counts how many of the given nodes are voters in this configuration. */
-export function countQuorum({ voters, old }: ClusterConfiguration, nodes: readonly string[]): QuorumCount {
+export function countQuorum(
+  { voters, old }: ClusterConfiguration,
+  nodes: readonly string[],
+): QuorumCount {
   const [first, second] = [voters, old ?? voters].map((group): QuorumCount => {
     const have = group.filter((id) => nodes.includes(id)).length;
     return { have, needed: getMajoritySize(group), voters: group.length };

@@ -76,7 +76,12 @@ export function shouldIgnoreVoteRequest(
 // Leader lease
 
 /** A reply shows that the follower still accepts this server as the leader of its term. */
-export function recordFollowerReply(s: RaftState, from: NodeId, round: number, ctx: RaftContext): void {
+export function recordFollowerReply(
+  s: RaftState,
+  from: NodeId,
+  round: number,
+  ctx: RaftContext,
+): void {
   if (ctx.params.checkQuorum && getOwn(s.active, from) !== true)
     s.active = { ...s.active, [from]: true };
   if (round === 0 || round <= (getOwn(s.answeredRound, from) ?? 0)) return;

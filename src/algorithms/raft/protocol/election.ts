@@ -64,7 +64,8 @@ export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageCont
   }
 
   const hasVotedForOther = votedFor !== null && votedFor !== m.candidate;
-  const granted = !ctx.when('RV3', hasVotedForOther, { votedFor }) && !shouldRejectStaleLog('RV2', s, m, ctx);
+  const granted =
+    !ctx.when('RV3', hasVotedForOther, { votedFor }) && !shouldRejectStaleLog('RV2', s, m, ctx);
   if (granted) {
     ctx.rule('RV4');
     s.stable.votedFor = m.candidate;

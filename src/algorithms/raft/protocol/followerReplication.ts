@@ -6,7 +6,11 @@ import { compactLog, dropCompactedEntries } from './snapshots';
 import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
 import type { AppendEntries, AppendEntriesReply, RaftMessageContext, RaftState } from './types';
 
-export function onAppendEntries(s: RaftState, received: AppendEntries, ctx: RaftMessageContext): void {
+export function onAppendEntries(
+  s: RaftState,
+  received: AppendEntries,
+  ctx: RaftMessageContext,
+): void {
   const m = dropCompactedEntries(s, received);
   const termIsNew = updateTerm(s, m.term, m.leader, ctx);
   const { currentTerm, log } = s.stable;

@@ -52,7 +52,9 @@ function computeInitialTerm(initialState: InitialState, ctx: RaftContext): numbe
   if (initialState.leader === null) return highest;
   const own = getOwn(initialState.logs, initialState.leader) ?? [];
   const hasAllLatestEntries = ctx.all.every((node) =>
-    (getOwn(initialState.logs, node) ?? []).every((term, i) => term !== highest || own[i] === highest),
+    (getOwn(initialState.logs, node) ?? []).every(
+      (term, i) => term !== highest || own[i] === highest,
+    ),
   );
   return Math.max(1, hasAllLatestEntries ? highest : highest + 1);
 }

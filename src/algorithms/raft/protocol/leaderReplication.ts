@@ -12,7 +12,12 @@ import { getLastLogIndex } from './log';
 import { isClusterMember, getOtherMembers } from './membership';
 import { mayPredateRemoval, recordAppend } from './peerProgress';
 import { serveReadyReads, onRead, canReadBypassLog, enqueueRead } from './reads';
-import { MAX_ENTRIES_PER_MESSAGE, isPeerMissingEntries, sendEntries, broadcastAppendEntries } from './sendAppendEntries';
+import {
+  MAX_ENTRIES_PER_MESSAGE,
+  isPeerMissingEntries,
+  sendEntries,
+  broadcastAppendEntries,
+} from './sendAppendEntries';
 import { needsSnapshot, sendSnapshot } from './snapshots';
 import { NO_FLAGS, NO_PEERS, NO_READS, NO_ROUNDS, NO_VOTES } from './state';
 import { setKnownLeader, updateTerm } from './terms';
@@ -38,7 +43,8 @@ export function becomeLeader(s: RaftState, why: string, ctx: RaftContext): void 
   s.electionTimeoutUs = 0;
   initLeaderState(s, ctx);
 
-  const needsEntry = ctx.when('L2', ctx.params.noop) || ctx.when('MC10', isMembershipChangePending(s));
+  const needsEntry =
+    ctx.when('L2', ctx.params.noop) || ctx.when('MC10', isMembershipChangePending(s));
   if (needsEntry) {
     s.stable.log = append(s.stable.log, { term: s.stable.currentTerm, command: null });
   }
@@ -84,7 +90,8 @@ export function onHeartbeat(s: RaftState, ctx: RaftContext): void {
   broadcastAppendEntries(s, 0, ctx);
 
   const overdue: { [peer: string]: boolean } = {};
-  for (const peer of getOtherMembers(s, ctx)) if (isPeerMissingEntries(s, peer)) overdue[peer] = true;
+  for (const peer of getOtherMembers(s, ctx))
+    if (isPeerMissingEntries(s, peer)) overdue[peer] = true;
   s.overdue = overdue;
   continueMembershipChange(s, ctx);
 }
@@ -100,7 +107,8 @@ export function onAppendEntriesReply(
   }
   const { role } = s;
   const { currentTerm } = s.stable;
-  const isIgnored = role !== 'leader' || m.term < currentTerm || !isClusterMember(s.members, ctx.from);
+  const isIgnored =
+    role !== 'leader' || m.term < currentTerm || !isClusterMember(s.members, ctx.from);
   if (ctx.when('AER1', isIgnored, { role, asked: m.term, currentTerm })) return;
   recordFollowerReply(s, ctx.from, m.round ?? 0, ctx);
   if (ctx.when('AER2', m.success)) onAppendSuccess(s, m.matchIndex, ctx);
@@ -126,7 +134,8 @@ function onAppendSuccess(s: RaftState, stored: number, ctx: RaftMessageContext):
   if (!isPeerMissingEntries(s, ctx.from)) return;
   // The missing entries are already in flight, unless they did not fit in the last message or were
   // lost.
-  const wasLeftBehind = stored >= next && getLastLogIndex(s.stable.log) >= next + MAX_ENTRIES_PER_MESSAGE;
+  const wasLeftBehind =
+    stored >= next && getLastLogIndex(s.stable.log) >= next + MAX_ENTRIES_PER_MESSAGE;
   if (!wasLeftBehind && getOwn(s.overdue, ctx.from) !== true) return;
   s.overdue = { ...s.overdue, [ctx.from]: false };
   sendEntries(s, ctx.from, ctx);

@@ -19,14 +19,20 @@ function explainRefusal(s: RaftState, args: Json, ctx: RaftContext): SkipReason 
   const requested = readTarget(args);
   if (requested !== null && !ctx.all.some((id) => id === requested)) return 'unknownNode';
   if (s.role !== 'leader') return 'notLeader';
-  return chooseTransferTarget(s, args, findEligibleTargets(s, ctx)) === null ? 'noTransferee' : 'transferPending';
+  return chooseTransferTarget(s, args, findEligibleTargets(s, ctx)) === null
+    ? 'noTransferee'
+    : 'transferPending';
 }
 
 /**
  * Returns the requested follower or, if none is named, the one with the highest `matchIndex` (the
  * first on a tie).
  */
-export function chooseTransferTarget(s: RaftState, args: Json, peers: readonly NodeId[]): NodeId | null {
+export function chooseTransferTarget(
+  s: RaftState,
+  args: Json,
+  peers: readonly NodeId[],
+): NodeId | null {
   const requested = readTarget(args);
   if (requested !== null) return peers.find((peer) => peer === requested) ?? null;
   let best: NodeId | null = null;

@@ -37,7 +37,11 @@ export interface LogDifference {
 }
 
 /** Compares the entries that follow `prevIndex` with the log, up to the first that differs. */
-export function compareEntries(log: RaftLog, prevIndex: number, entries: readonly LogEntry[]): LogDifference {
+export function compareEntries(
+  log: RaftLog,
+  prevIndex: number,
+  entries: readonly LogEntry[],
+): LogDifference {
   for (let i = 0; i < entries.length; i++) {
     const index = prevIndex + 1 + i;
     const term = getTermAt(log, index);
@@ -48,7 +52,11 @@ export function compareEntries(log: RaftLog, prevIndex: number, entries: readonl
 }
 
 /** Returns the log with conflicting entries removed and missing entries appended. */
-export function repairLog(log: RaftLog, entries: readonly LogEntry[], difference: LogDifference): RaftLog {
+export function repairLog(
+  log: RaftLog,
+  entries: readonly LogEntry[],
+  difference: LogDifference,
+): RaftLog {
   const kept = difference.conflictIndex === 0 ? log : truncate(log, difference.conflictIndex - 1);
   return append(kept, ...entries.slice(difference.missingFrom));
 }

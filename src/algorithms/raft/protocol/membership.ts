@@ -27,7 +27,10 @@ export function getInitialMembers({ all, params }: ClusterEnv): ActiveConfigurat
 /** No client request starts with this prefix. */
 const CONFIGURATION_PREFIX = '{"members":';
 
-export function createConfigurationEntry({ voters, old, learners }: ClusterConfiguration, term: number): LogEntry {
+export function createConfigurationEntry(
+  { voters, old, learners }: ClusterConfiguration,
+  term: number,
+): LogEntry {
   return { term, command: JSON.stringify({ members: { voters, old, learners } }) };
 }
 
@@ -39,12 +42,18 @@ export function isConfigurationEntry({ command }: LogEntry): boolean {
  * Returns the last configuration among the first `end` entries, falling back to the snapshot's and
  * then to the initial configuration.
  */
-export function findLatestConfiguration({ log, snapshot }: RaftPersistentState, end: number, env: ClusterEnv): ActiveConfiguration {
+export function findLatestConfiguration(
+  { log, snapshot }: RaftPersistentState,
+  end: number,
+  env: ClusterEnv,
+): ActiveConfiguration {
   const first = snapshot?.index ?? 0;
   for (let index = end; index > first; index--) {
     const entry = getItem(log, index - 1);
     if (entry === undefined || !isConfigurationEntry(entry)) continue;
-    const { members } = JSON.parse(entry.command ?? '') as { readonly members: ClusterConfiguration };
+    const { members } = JSON.parse(entry.command ?? '') as {
+      readonly members: ClusterConfiguration;
+    };
     return { index, ...members };
   }
   return snapshot?.members ?? getInitialMembers(env);
@@ -105,7 +114,10 @@ export function getOtherVoters({ members }: RaftState, ctx: RaftContext): readon
  * A voter can start elections. So can a voter removed by the last change, until it knows that the
  * change is committed, because the others may still need it (Raft thesis 4.2.2).
  */
-export function canStartElection({ members, commitIndex, stable }: RaftState, ctx: RaftContext): boolean {
+export function canStartElection(
+  { members, commitIndex, stable }: RaftState,
+  ctx: RaftContext,
+): boolean {
   if (members.voters === ctx.all || isVoter(members, ctx.self)) return true;
   if (members.index <= commitIndex) return false;
   return isVoter(findLatestConfiguration(stable, members.index - 1, ctx), ctx.self);

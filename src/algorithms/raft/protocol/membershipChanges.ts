@@ -24,7 +24,13 @@ const STATUS_AFTER_ACTION = {
 type MembershipAction = keyof typeof STATUS_AFTER_ACTION;
 type MemberStatus = (typeof STATUS_AFTER_ACTION)[MembershipAction];
 
-const MEMBERSHIP_ACTIONS: readonly MembershipAction[] = ['add', 'addLearner', 'promote', 'demote', 'remove'];
+const MEMBERSHIP_ACTIONS: readonly MembershipAction[] = [
+  'add',
+  'addLearner',
+  'promote',
+  'demote',
+  'remove',
+];
 
 interface MembershipChange {
   readonly to: ReadonlyMap<NodeId, MemberStatus>;
@@ -60,12 +66,15 @@ function toIdList(named: Json | undefined): readonly Json[] {
 
 /** Parses arguments such as `{"add": ["n4", "n5"], "remove": "n1"}`. */
 function parseChange(args: Json, { members }: RaftState, all: readonly NodeId[]): MembershipChange {
-  const requested = (typeof args === 'object' && args !== null ? args : {}) as { [action: string]: Json };
+  const requested = (typeof args === 'object' && args !== null ? args : {}) as {
+    [action: string]: Json;
+  };
   const to = new Map<NodeId, MemberStatus>();
   for (const action of MEMBERSHIP_ACTIONS) {
     const named = toIdList(requested[action]);
     for (const id of all) {
-      if (named.includes(id) && isApplicable(action, getMemberStatus(members, id))) to.set(id, STATUS_AFTER_ACTION[action]);
+      if (named.includes(id) && isApplicable(action, getMemberStatus(members, id)))
+        to.set(id, STATUS_AFTER_ACTION[action]);
     }
   }
   const named = MEMBERSHIP_ACTIONS.flatMap((action) => toIdList(requested[action]));
@@ -74,7 +83,11 @@ function parseChange(args: Json, { members }: RaftState, all: readonly NodeId[])
 }
 
 /** Returns the configuration after a change, with servers in node list order. */
-function applyChange(members: ClusterConfiguration, { to }: MembershipChange, all: readonly NodeId[]): ClusterConfiguration {
+function applyChange(
+  members: ClusterConfiguration,
+  { to }: MembershipChange,
+  all: readonly NodeId[],
+): ClusterConfiguration {
   const nodesWithStatus = (wanted: MemberStatus): readonly NodeId[] =>
     all.filter((id) => (to.get(id) ?? getMemberStatus(members, id)) === wanted);
   return { voters: nodesWithStatus('voter'), old: null, learners: nodesWithStatus('learner') };
@@ -105,7 +118,11 @@ export function isMembershipChangePending({ members, wanted, commitIndex }: Raft
 }
 
 /** Returns the reason why a change is invalid, or null if it is valid. */
-function validateChange(s: RaftState, change: MembershipChange, next: ClusterConfiguration): SkipReason | null {
+function validateChange(
+  s: RaftState,
+  change: MembershipChange,
+  next: ClusterConfiguration,
+): SkipReason | null {
   if (change.hasUnknownNode) return 'unknownNode';
   if (s.role !== 'leader') return 'notLeader';
   if (next.voters.length === 0) return 'noVotersLeft';
@@ -146,7 +163,12 @@ function appendNoop(s: RaftState, ctx: RaftContext): void {
   advanceCommit(s, ctx);
 }
 
-function startChange(s: RaftState, next: ClusterConfiguration, isCareless: boolean, ctx: RaftContext): void {
+function startChange(
+  s: RaftState,
+  next: ClusterConfiguration,
+  isCareless: boolean,
+  ctx: RaftContext,
+): void {
   s.wanted = null;
   const { voters } = s.members;
   const isJoint = !isCareless && needsJointConsensus(s.members, next);

@@ -3,7 +3,12 @@ import type { ElectionMessages } from '../../../engine/protocol';
 import { intOrNull, textOrNull } from '../../../lib/nullableFields';
 
 /** A candidate and the index and term of its last log entry. Both are 0 for an empty log. */
-const CANDIDATE_FIELDS = { term: 'int', candidate: 'id', lastLogIndex: 'int', lastLogTerm: 'int' } as const;
+const CANDIDATE_FIELDS = {
+  term: 'int',
+  candidate: 'id',
+  lastLogIndex: 'int',
+  lastLogTerm: 'int',
+} as const;
 
 export const RAFT_MESSAGES = {
   /**

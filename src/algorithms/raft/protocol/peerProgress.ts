@@ -10,7 +10,11 @@ import { isWithinElectionTimeout } from './timing';
 import type { AppendRecord, ActiveConfiguration, RaftContext, RaftState } from './types';
 
 /** Updates the leader's per-peer state for the servers that join or leave with the configuration `next`. */
-export function updatePeerProgress(s: RaftState, next: ActiveConfiguration, ctx: RaftContext): void {
+export function updatePeerProgress(
+  s: RaftState,
+  next: ActiveConfiguration,
+  ctx: RaftContext,
+): void {
   for (const peer of ctx.peers) {
     const wasMember = isClusterMember(s.members, peer);
     if (wasMember === isClusterMember(next, peer)) continue;
@@ -43,7 +47,10 @@ function findRecentAppends(s: RaftState, ctx: RaftContext): readonly AppendRecor
 /** Records when the last entry of the log was appended. Only promoting a learner needs this. */
 export function recordAppend(s: RaftState, ctx: RaftContext): void {
   if (s.members.learners.length === 0) return;
-  s.recentAppends = [...findRecentAppends(s, ctx), { index: getLastLogIndex(s.stable.log), us: ctx.now }];
+  s.recentAppends = [
+    ...findRecentAppends(s, ctx),
+    { index: getLastLogIndex(s.stable.log), us: ctx.now },
+  ];
 }
 
 /**

@@ -47,7 +47,10 @@ export function onPreVote(s: RaftState, m: PreVote, ctx: RaftMessageContext): vo
       ctx.when('PV6', backsOther, { votedFor, leader })) ||
     shouldRejectStaleLog('PV3', s, m, ctx) ||
     (ctx.given('PV4', ctx.params.preVoteReading === 'thesis') &&
-      ctx.when('PV4', hasActiveLeader(s, ctx.now, ctx.params), { role: s.role, leader: s.leaderHint }));
+      ctx.when('PV4', hasActiveLeader(s, ctx.now, ctx.params), {
+        role: s.role,
+        leader: s.leaderHint,
+      }));
   if (!isRejected) ctx.rule('PV5');
   const term = isRejected ? currentTerm : m.term;
   ctx.reply({ type: 'PreVoteReply', term, granted: !isRejected });

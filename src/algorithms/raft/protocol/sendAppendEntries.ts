@@ -20,7 +20,10 @@ type AppendEntriesMessage = { readonly type: 'AppendEntries' } & RaftMessages['A
 
 /** True if the peer is a member and its `nextIndex` is within the leader's log. */
 export function isPeerMissingEntries(s: RaftState, peer: NodeId): boolean {
-  return (getOwn(s.nextIndex, peer) ?? 1) <= getLastLogIndex(s.stable.log) && isClusterMember(s.members, peer);
+  return (
+    (getOwn(s.nextIndex, peer) ?? 1) <= getLastLogIndex(s.stable.log) &&
+    isClusterMember(s.members, peer)
+  );
 }
 
 /**

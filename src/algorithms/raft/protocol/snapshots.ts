@@ -102,7 +102,10 @@ export function dropCompactedEntries({ stable }: RaftState, m: AppendEntries): A
  */
 function getLogAfterSnapshot(log: RaftLog, index: number, last: LogEntry): RaftLog {
   if (getTermAt(log, index) === last.term) return discardPrefix(log, index - 1);
-  const placeholderLog: RaftLog = append(emptyList<LogEntry>(), ...Array.from({ length: index }, () => last));
+  const placeholderLog: RaftLog = append(
+    emptyList<LogEntry>(),
+    ...Array.from({ length: index }, () => last),
+  );
   return discardPrefix(placeholderLog, index - 1);
 }
 
@@ -138,7 +141,12 @@ export function onInstallSnapshot(s: RaftState, m: InstallSnapshot, ctx: RaftMes
   ctx.reply({ ...reply, success: true, matchIndex: index });
 }
 
-function installSnapshot(s: RaftState, snapshot: RaftSnapshot, last: LogEntry, ctx: RaftContext): void {
+function installSnapshot(
+  s: RaftState,
+  snapshot: RaftSnapshot,
+  last: LogEntry,
+  ctx: RaftContext,
+): void {
   s.stable.log = getLogAfterSnapshot(s.stable.log, snapshot.index, last);
   s.stable.snapshot = snapshot;
   restoreFromSnapshot(s);

@@ -61,11 +61,19 @@ export function setRaftTimer(
   ctx: Context<RaftMessages, RaftTimer, RaftParams>,
 ): void {
   const { tickUs } = ctx.params;
-  ctx.setTimer(name, tickUs === null ? us : getTimeUntilTick(s, toTickCount(us, tickUs), tickUs, ctx.now));
+  ctx.setTimer(
+    name,
+    tickUs === null ? us : getTimeUntilTick(s, toTickCount(us, tickUs), tickUs, ctx.now),
+  );
 }
 
 /** True if less than the minimum election timeout has passed since the local time `sinceUs`. */
-export function isWithinElectionTimeout(s: RaftState, sinceUs: Micros, now: Micros, params: RaftParams): boolean {
+export function isWithinElectionTimeout(
+  s: RaftState,
+  sinceUs: Micros,
+  now: Micros,
+  params: RaftParams,
+): boolean {
   const { electionTimeoutUsMin, tickUs } = params;
   if (tickUs === null) return now - sinceUs < electionTimeoutUsMin;
   const tickAt = (us: Micros): number => Math.floor((us - s.tickedUs) / tickUs);
@@ -79,7 +87,11 @@ export function isWithinElectionTimeout(s: RaftState, sinceUs: Micros, now: Micr
 export function hasActiveLeader(s: RaftState, now: Micros, params: RaftParams): boolean {
   if (s.role === 'leader') return true;
   const { leaderHint, heardLeaderUs } = s;
-  return leaderHint !== null && heardLeaderUs !== null && isWithinElectionTimeout(s, heardLeaderUs, now, params);
+  return (
+    leaderHint !== null &&
+    heardLeaderUs !== null &&
+    isWithinElectionTimeout(s, heardLeaderUs, now, params)
+  );
 }
 
 /**
@@ -90,7 +102,9 @@ export function hasActiveLeader(s: RaftState, now: Micros, params: RaftParams): 
 export function getLeaseDurationUs({ electionTimeoutUsMin, tickUs }: RaftParams): Micros {
   // The first tick of a timeout may occur immediately, so it does not count.
   const guaranteedUs =
-    tickUs === null ? electionTimeoutUsMin : (toTickCount(electionTimeoutUsMin, tickUs) - 1) * tickUs;
+    tickUs === null
+      ? electionTimeoutUsMin
+      : (toTickCount(electionTimeoutUsMin, tickUs) - 1) * tickUs;
   return Math.floor((guaranteedUs * CLOCK_DRIFT_BOUND.to) / CLOCK_DRIFT_BOUND.of);
 }
 

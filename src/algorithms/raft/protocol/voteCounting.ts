@@ -18,7 +18,11 @@ export interface VoteTally {
 }
 
 /** Records the sender's reply and returns the updated tally. */
-export function recordVoteReply(s: RaftState, granted: boolean, ctx: RaftMessageContext): VoteTally {
+export function recordVoteReply(
+  s: RaftState,
+  granted: boolean,
+  ctx: RaftMessageContext,
+): VoteTally {
   if (getOwn(s.votes, ctx.from) === undefined) s.votes = { ...s.votes, [ctx.from]: granted };
   const { members, votes } = s;
   return {

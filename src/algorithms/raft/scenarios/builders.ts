@@ -6,11 +6,18 @@ type Params = { readonly [name: string]: Json };
 export type ScenarioCommands = readonly { readonly [field: string]: Json }[];
 
 /** n1 is the initial leader. */
-export function createFiveNodeScenario(params: Params, commands: ScenarioCommands): PresetDefinition['scenario'] {
+export function createFiveNodeScenario(
+  params: Params,
+  commands: ScenarioCommands,
+): PresetDefinition['scenario'] {
   return { algorithm: 'raft', nodes: 5, seed: '1', params, initial: { leader: 'n1' }, commands };
 }
 
-export function createPutCommand(atMs: number, node: string, value: string): ScenarioCommands[number] {
+export function createPutCommand(
+  atMs: number,
+  node: string,
+  value: string,
+): ScenarioCommands[number] {
   return { atMs, do: 'request', node, op: { put: ['x', value] } };
 }
 

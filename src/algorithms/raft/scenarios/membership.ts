@@ -4,7 +4,12 @@ import type { PresetTable } from '../../../sdk/presetTable';
 import { createPutCommand } from './builders';
 import type { ScenarioCommands } from './builders';
 
-const createAction = (atMs: number, node: string, action: string, args: Json): ScenarioCommands[number] => ({
+const createAction = (
+  atMs: number,
+  node: string,
+  action: string,
+  args: Json,
+): ScenarioCommands[number] => ({
   atMs,
   do: 'act',
   node,
@@ -125,7 +130,9 @@ export const membershipScenarios: PresetTable = {
       ...createCluster(5, 5, { snapshotAfter: 10 }),
       commands: [
         { atMs: 100, do: 'crash', node: 'n5' },
-        ...Array.from({ length: 44 }, (_, at) => createPutCommand(200 + 20 * at, 'n1', `${at + 1}`)),
+        ...Array.from({ length: 44 }, (_, at) =>
+          createPutCommand(200 + 20 * at, 'n1', `${at + 1}`),
+        ),
         { atMs: 1500, do: 'restart', node: 'n5' },
       ],
     },

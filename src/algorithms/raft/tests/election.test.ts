@@ -7,7 +7,12 @@ import type { RequestVote } from '../protocol/types';
 import { createTestServer } from './testServer';
 import type { TestServerOptions, TestServer } from './testServer';
 
-const createVoteRequest = (term: number, lastLogIndex = 0, lastLogTerm = 0, candidate = 'n2'): RequestVote => ({
+const createVoteRequest = (
+  term: number,
+  lastLogIndex = 0,
+  lastLogTerm = 0,
+  candidate = 'n2',
+): RequestVote => ({
   term,
   candidate,
   lastLogIndex,
@@ -27,8 +32,8 @@ const createHeartbeat = (term: number, leader = 'n2') => ({
   leaderCommit: 0,
 });
 
-describe("E: election timeout", () => {
-  it("E1 starts a new term, votes for itself, resets the timer and requests votes from all peers (Raft §5.2)", () => {
+describe('E: election timeout', () => {
+  it('E1 starts a new term, votes for itself, resets the timer and requests votes from all peers (Raft §5.2)', () => {
     const node = createTestServer({ term: 3, votedFor: 'n2', log: [1, 3] });
 
     node.fireTimer('election');
@@ -48,7 +53,7 @@ describe("E: election timeout", () => {
     expect(node.last).toMatchObject({ term: 4, candidate: 'n1', lastLogIndex: 2, lastLogTerm: 3 });
   });
 
-  it("E3 ignores an election timeout on the leader", () => {
+  it('E3 ignores an election timeout on the leader', () => {
     const node = createTestServer({ term: 2, role: 'leader', votedFor: 'n1' });
 
     node.fireTimer('election');
@@ -59,29 +64,37 @@ describe("E: election timeout", () => {
 });
 
 describe('RV: RequestVote', () => {
-  it("RV1 rejects a stale term and replies with the current term (Raft Figure 2)", () => {
+  it('RV1 rejects a stale term and replies with the current term (Raft Figure 2)', () => {
     const node = createTestServer({ term: 5 }).receive('n2', 'RequestVote', createVoteRequest(4));
 
     expect(node.did).toEqual(['RV1', 'send n2 RequestVoteReply']);
     expect(node.last).toMatchObject({ term: 5, granted: false });
   });
 
-  it("RV3 rejects a second vote in the same term without resetting the timer (Raft §5.2)", () => {
-    const node = createTestServer({ term: 1, votedFor: 'n3' }).receive('n2', 'RequestVote', createVoteRequest(1));
+  it('RV3 rejects a second vote in the same term without resetting the timer (Raft §5.2)', () => {
+    const node = createTestServer({ term: 1, votedFor: 'n3' }).receive(
+      'n2',
+      'RequestVote',
+      createVoteRequest(1),
+    );
 
     expect(node.did).toEqual(['RV3', 'send n2 RequestVoteReply']);
     expect(node.s.stable.votedFor).toBe('n3');
   });
 
-  it("RV4 resets the timer and persists the vote before granting it (Raft §5.2)", () => {
+  it('RV4 resets the timer and persists the vote before granting it (Raft §5.2)', () => {
     const node = createTestServer({ term: 1 }).receive('n2', 'RequestVote', createVoteRequest(1));
 
     expect(node.did).toEqual(['RV4', 'set election', 'persist', 'send n2 RequestVoteReply']);
     expect(node.s.stable.votedFor).toBe('n2');
   });
 
-  it("T1 persists a higher term even when it rejects the vote", () => {
-    const node = createTestServer({ term: 1, log: [1, 1] }).receive('n2', 'RequestVote', createVoteRequest(2, 1, 1));
+  it('T1 persists a higher term even when it rejects the vote', () => {
+    const node = createTestServer({ term: 1, log: [1, 1] }).receive(
+      'n2',
+      'RequestVote',
+      createVoteRequest(2, 1, 1),
+    );
 
     expect(node.did).toEqual(['T1', 'RV2', 'persist', 'send n2 RequestVoteReply']);
     expect(node.s.stable).toMatchObject({ currentTerm: 2, votedFor: null });
@@ -100,21 +113,24 @@ describe('C-E3 one-round outcomes', () => {
     [5, 'nn', 'candidate'],
     [5, 'ynnn', 'follower'],
     [5, 'nnnn', 'follower'],
-  ])("a candidate among %i servers that receives replies \"%s\" ends as %s in term 1", (nodes, replies, role) => {
-    const node = candidate(nodes);
+  ])(
+    'a candidate among %i servers that receives replies "%s" ends as %s in term 1',
+    (nodes, replies, role) => {
+      const node = candidate(nodes);
 
-    [...replies].forEach((answer, i) => {
-      const reply = { term: 1, granted: answer === 'y' };
-      node.receive(`n${i + 2}`, 'RequestVoteReply', reply);
-    });
+      [...replies].forEach((answer, i) => {
+        const reply = { term: 1, granted: answer === 'y' };
+        node.receive(`n${i + 2}`, 'RequestVoteReply', reply);
+      });
 
-    expect(node.s.role).toBe(role);
-    expect(node.s.stable.currentTerm).toBe(1);
-    expect(node.did.includes('RVR3')).toBe(role === 'leader');
-    expect(node.did.includes('RVR4')).toBe(role === 'follower');
-  });
+      expect(node.s.role).toBe(role);
+      expect(node.s.stable.currentTerm).toBe(1);
+      expect(node.did.includes('RVR3')).toBe(role === 'leader');
+      expect(node.did.includes('RVR4')).toBe(role === 'follower');
+    },
+  );
 
-  it("elects a single server once its own vote is persisted", () => {
+  it('elects a single server once its own vote is persisted', () => {
     const node = candidate(1);
     expect(node.s.role).toBe('candidate');
     expect(node.did.slice(-2)).toEqual(['persist', 'send n1 RequestVoteReply']);
@@ -124,7 +140,7 @@ describe('C-E3 one-round outcomes', () => {
     expect(node.s.role).toBe('leader');
   });
 
-  it("counts duplicate replies from a voter only once", () => {
+  it('counts duplicate replies from a voter only once', () => {
     const node = candidate(5);
     const yes = { term: 1, granted: true };
 
@@ -134,7 +150,7 @@ describe('C-E3 one-round outcomes', () => {
     expect(node.s.votes).toEqual({ n1: true, n2: true });
   });
 
-  it("ignores a vote from an earlier term", () => {
+  it('ignores a vote from an earlier term', () => {
     const node = candidate(3);
     node.fireTimer('election');
 
@@ -153,7 +169,7 @@ describe('C-E4 one vote per term', () => {
     ['n3', 'n3', true],
     ['n2', 'n3', false],
     ['n3', 'n2', false],
-  ])("after voting for %s, replies to %s with granted = %s", (votedFor, requester, granted) => {
+  ])('after voting for %s, replies to %s with granted = %s', (votedFor, requester, granted) => {
     const node = createTestServer({ term: 1, votedFor });
 
     node.receive(requester, 'RequestVote', createVoteRequest(1, 0, 0, requester));
@@ -174,22 +190,28 @@ describe('C-E5 up-to-date check', () => {
     [[2, 2], 1, 1, false],
     [[], 0, 0, true],
     [[1], 0, 0, false],
-  ])("a voter with log %j replies to a candidate ending in (term %i, index %i) with granted = %s", (log, term, index, granted) => {
-    const node = createTestServer({ term: 3, log });
+  ])(
+    'a voter with log %j replies to a candidate ending in (term %i, index %i) with granted = %s',
+    (log, term, index, granted) => {
+      const node = createTestServer({ term: 3, log });
 
-    node.receive('n2', 'RequestVote', createVoteRequest(3, index, term));
+      node.receive('n2', 'RequestVote', createVoteRequest(3, index, term));
 
-    expect(node.last).toMatchObject({ granted });
-  });
+      expect(node.last).toMatchObject({ granted });
+    },
+  );
 
-  it.each(['candidate', 'leader'] as const)("a %s rejects a vote request for its own term", (role) => {
-    const node = createTestServer({ term: 3, votedFor: 'n1', role });
+  it.each(['candidate', 'leader'] as const)(
+    'a %s rejects a vote request for its own term',
+    (role) => {
+      const node = createTestServer({ term: 3, votedFor: 'n1', role });
 
-    node.receive('n2', 'RequestVote', createVoteRequest(3, 9, 3));
+      node.receive('n2', 'RequestVote', createVoteRequest(3, 9, 3));
 
-    expect(node.last).toMatchObject({ granted: false });
-    expect(node.s.role).toBe(role);
-  });
+      expect(node.last).toMatchObject({ granted: false });
+      expect(node.s.role).toBe(role);
+    },
+  );
 });
 
 describe('C-E6 term rules', () => {
@@ -200,16 +222,21 @@ describe('C-E6 term rules', () => {
   ];
 
   it.each(roles)(
-    "a %s that receives a vote request for term 3 becomes a follower with no known leader",
+    'a %s that receives a vote request for term 3 becomes a follower with no known leader',
     (_, given) => {
       const node = createTestServer(given).receive('n2', 'RequestVote', createVoteRequest(3));
 
-      expect(node.s).toMatchObject({ role: 'follower', leaderHint: null, votes: {}, nextIndex: {} });
+      expect(node.s).toMatchObject({
+        role: 'follower',
+        leaderHint: null,
+        votes: {},
+        nextIndex: {},
+      });
       expect(node.s.stable.currentTerm).toBe(3);
     },
   );
 
-  it.each(roles)("a %s that receives AppendEntries for term 3 follows the sender", (_, given) => {
+  it.each(roles)('a %s that receives AppendEntries for term 3 follows the sender', (_, given) => {
     const node = createTestServer(given).receive('n2', 'AppendEntries', createHeartbeat(3));
 
     expect(node.s).toMatchObject({ role: 'follower', leaderHint: 'n2' });
@@ -218,10 +245,15 @@ describe('C-E6 term rules', () => {
     expect(node.last).toMatchObject({ term: 3, success: true });
   });
 
-  it("a leader that steps down starts a new election timer", () => {
+  it('a leader that steps down starts a new election timer', () => {
     const node = createTestServer({ term: 2, role: 'leader' });
 
-    node.receive('n2', 'AppendEntriesReply', { term: 3, success: false, matchIndex: 0, hint: null });
+    node.receive('n2', 'AppendEntriesReply', {
+      term: 3,
+      success: false,
+      matchIndex: 0,
+      hint: null,
+    });
 
     expect(node.did).toEqual([
       'T1',
@@ -232,7 +264,7 @@ describe('C-E6 term rules', () => {
     ]);
   });
 
-  it("a candidate becomes a follower when it hears from the leader of its term (AE2)", () => {
+  it('a candidate becomes a follower when it hears from the leader of its term (AE2)', () => {
     const node = candidate(3).receive('n2', 'AppendEntries', createHeartbeat(1));
 
     expect(node.s).toMatchObject({ role: 'follower', leaderHint: 'n2', votes: {} });
@@ -240,8 +272,12 @@ describe('C-E6 term rules', () => {
     expect(node.did).toContain('becomes follower concedes');
   });
 
-  it("a leader ignores a second leader of the same term instead of throwing", () => {
-    const node = createTestServer({ term: 2, role: 'leader' }).receive('n2', 'AppendEntries', createHeartbeat(2));
+  it('a leader ignores a second leader of the same term instead of throwing', () => {
+    const node = createTestServer({ term: 2, role: 'leader' }).receive(
+      'n2',
+      'AppendEntries',
+      createHeartbeat(2),
+    );
 
     expect(node.s.role).toBe('leader');
     expect(node.sent).toEqual([]);

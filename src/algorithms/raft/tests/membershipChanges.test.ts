@@ -4,7 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
-import { CHANGE_IN_TRANSFER, LATE_TIMEOUT_NOW, createActionCommand, createMembershipTestScenario } from './membershipFixtures';
+import {
+  CHANGE_IN_TRANSFER,
+  LATE_TIMEOUT_NOW,
+  createActionCommand,
+  createMembershipTestScenario,
+} from './membershipFixtures';
 import { runRaftScenario } from './runScenario';
 import type { RaftTestRun } from './runScenario';
 import { describeClusterStatus } from '../presentation/clusterStatus';
@@ -59,16 +64,21 @@ describe('a server that is wiped, removed and added again', () => {
     expect(run.state('n3').machine).toEqual({ x: '1' });
   });
 
-  it("is not promoted based on acknowledgments from before the wipe", () => {
-    const commands = [...replace('addLearner').slice(0, 3), createActionCommand(300, 'promote', 'n3')];
+  it('is not promoted based on acknowledgments from before the wipe', () => {
+    const commands = [
+      ...replace('addLearner').slice(0, 3),
+      createActionCommand(300, 'promote', 'n3'),
+    ];
     const run = runAndCheck(createMembershipTestScenario(3, 3, commands));
     expect(run.state('n1').matchIndex['n3']).toBe(0);
     expect(run.state('n1').members.learners).toEqual(['n3']);
   });
 
-  it("is the remedy that the status caption recommends for a wiped server", () => {
+  it('is the remedy that the status caption recommends for a wiped server', () => {
     const commands = replace('add').filter((command) => command.do !== 'act');
-    expect(findCaption(runAndCheck(createMembershipTestScenario(3, 3, commands)))).toBe('under.wiped');
+    expect(findCaption(runAndCheck(createMembershipTestScenario(3, 3, commands)))).toBe(
+      'under.wiped',
+    );
   });
 });
 
@@ -78,14 +88,19 @@ describe('CheckQuorum', () => {
   it.each([
     ['one voter', 'n2'],
     ['several voters', ['n2', 'n3']],
-  ])("keeps a leader that adds %s just before the quorum check", (_, added) => {
-    const run = runAndCheck(createMembershipTestScenario(3, 1, [createActionCommand(295, 'add', added)], { params }));
+  ])('keeps a leader that adds %s just before the quorum check', (_, added) => {
+    const run = runAndCheck(
+      createMembershipTestScenario(3, 1, [createActionCommand(295, 'add', added)], { params }),
+    );
     expect(findNodesApplying(run, 'CQ2')).toEqual([]);
     expect(run.state('n2').commitIndex).toBe(run.state('n1').stable.log.length);
   });
 
   it('counts an unreachable new voter as active for one check only', () => {
-    const commands: Command[] = [{ atMs: 1, do: 'crash', node: 'n2' }, createActionCommand(160, 'add', 'n2')];
+    const commands: Command[] = [
+      { atMs: 1, do: 'crash', node: 'n2' },
+      createActionCommand(160, 'add', 'n2'),
+    ];
     const run = runAndCheck(createMembershipTestScenario(2, 1, commands, { params }), 449);
     expect(run.in('leader')).toEqual(['n1']);
     expect(run.to(451).in('leader')).toEqual([]);
@@ -98,18 +113,20 @@ describe('promoting a learner under steady writes', () => {
   const promote = (delayMs: number, ...extra: readonly Command[]): readonly string[] => {
     const commands = [createActionCommand(50, 'addLearner', 'n4'), ...writes, ...extra];
     commands.push(createActionCommand(1015, 'promote', 'n4'));
-    return runAndCheck(createMembershipTestScenario(4, 3, commands, delayLinksTo('n4', delayMs))).state('n1').members.voters;
+    return runAndCheck(
+      createMembershipTestScenario(4, 3, commands, delayLinksTo('n4', delayMs)),
+    ).state('n1').members.voters;
   };
 
   it.each([35, 70])('succeeds for a learner %i ms away', (delayMs) => {
     expect(promote(delayMs)).toContain('n4');
   });
 
-  it("is rejected if a catch-up round takes longer than an election timeout", () => {
+  it('is rejected if a catch-up round takes longer than an election timeout', () => {
     expect(promote(100)).not.toContain('n4');
   });
 
-  it("is rejected for a learner that has stopped replying", () => {
+  it('is rejected for a learner that has stopped replying', () => {
     expect(promote(35, { atMs: 800, do: 'crash', node: 'n4' })).not.toContain('n4');
   });
 });
@@ -117,7 +134,7 @@ describe('promoting a learner under steady writes', () => {
 describe('leadership transfer', () => {
   const JOINT = { add: ['n4', 'n5'], demote: 'n3' };
 
-  it("rejects a membership change while the transfer is in progress", () => {
+  it('rejects a membership change while the transfer is in progress', () => {
     const run = runAndCheck(CHANGE_IN_TRANSFER);
     expect(findNodesApplying(run, 'MC2')).toEqual(['n1']);
     expect(run.facts).toContainEqual(expect.objectContaining({ why: 'transferPending' }));
@@ -125,31 +142,48 @@ describe('leadership transfer', () => {
     expect(run.state('n2').members.voters).toEqual(['n1', 'n2', 'n3']);
   });
 
-  it("does not start an election on a server that is no longer a voter", () => {
+  it('does not start an election on a server that is no longer a voter', () => {
     const run = runAndCheck(LATE_TIMEOUT_NOW);
     expect(findNodesApplying(run, 'TN1')).toEqual(['n2']);
     expect(findNodesApplying(run, 'E1')).toEqual([]);
   });
 
-  it("is rejected if a joint change demotes the target", () => {
-    const run = runAndCheck(createMembershipTestScenario(5, 3, [createActionCommand(100, 'change', JOINT), createActionCommand(101, 'transfer', 'n3')]));
+  it('is rejected if a joint change demotes the target', () => {
+    const run = runAndCheck(
+      createMembershipTestScenario(5, 3, [
+        createActionCommand(100, 'change', JOINT),
+        createActionCommand(101, 'transfer', 'n3'),
+      ]),
+    );
     expect(findNodesApplying(run, 'TL1')).toEqual(['n1']);
     expect(run.in('leader')).toEqual(['n1']);
   });
 
-  it.each([101, 115, 125, 135, 145])("lets a joint change complete when requested at %i ms", (atMs) => {
-    const run = runAndCheck(createMembershipTestScenario(5, 3, [createActionCommand(100, 'change', JOINT), createActionCommand(atMs, 'transfer', 'n2')]));
-    expect(findNodesApplying(run, 'E1')).toEqual(['n2']);
-    const { role, members, commitIndex } = run.state('n2');
-    expect(role).toBe('leader');
-    expect(members).toMatchObject({ voters: ['n1', 'n2', 'n4', 'n5'], old: null });
-    expect(commitIndex).toBeGreaterThanOrEqual(members.index);
-  });
+  it.each([101, 115, 125, 135, 145])(
+    'lets a joint change complete when requested at %i ms',
+    (atMs) => {
+      const run = runAndCheck(
+        createMembershipTestScenario(5, 3, [
+          createActionCommand(100, 'change', JOINT),
+          createActionCommand(atMs, 'transfer', 'n2'),
+        ]),
+      );
+      expect(findNodesApplying(run, 'E1')).toEqual(['n2']);
+      const { role, members, commitIndex } = run.state('n2');
+      expect(role).toBe('leader');
+      expect(members).toMatchObject({ voters: ['n1', 'n2', 'n4', 'n5'], old: null });
+      expect(commitIndex).toBeGreaterThanOrEqual(members.index);
+    },
+  );
 
-  it("lets the old leader complete the joint change if the transfer times out", () => {
+  it('lets the old leader complete the joint change if the transfer times out', () => {
     const crash: Command = { atMs: 90, do: 'crash', node: 'n2' };
     const run = runAndCheck(
-      createMembershipTestScenario(5, 3, [crash, createActionCommand(100, 'change', JOINT), createActionCommand(101, 'transfer', 'n2')]),
+      createMembershipTestScenario(5, 3, [
+        crash,
+        createActionCommand(100, 'change', JOINT),
+        createActionCommand(101, 'transfer', 'n2'),
+      ]),
     );
     expect(run.state('n1')).toMatchObject({ role: 'leader', members: { old: null } });
   });
@@ -175,22 +209,33 @@ describe('a new leader with an uncommitted configuration', () => {
     { atMs: 230, do: 'heal' },
   ];
 
-  it.each(['remove', 'demote'])("commits its own \"%s\" change and steps down without a client write", (action) => {
-    const run = runAndCheck(createMembershipTestScenario(2, 2, interrupt(createActionCommand(201, action, 'n1'))), 210);
-    expect(findCaption(run)).toBe('under.leaving');
-    run.to(3000);
-    expect(findNodesApplying(run, 'MC7')).toEqual(['n1']);
-    expect(run.in('leader')).toEqual(['n2']);
-    expect(run.found).toEqual([]);
-  });
+  it.each(['remove', 'demote'])(
+    'commits its own "%s" change and steps down without a client write',
+    (action) => {
+      const run = runAndCheck(
+        createMembershipTestScenario(2, 2, interrupt(createActionCommand(201, action, 'n1'))),
+        210,
+      );
+      expect(findCaption(run)).toBe('under.leaving');
+      run.to(3000);
+      expect(findNodesApplying(run, 'MC7')).toEqual(['n1']);
+      expect(run.in('leader')).toEqual(['n2']);
+      expect(run.found).toEqual([]);
+    },
+  );
 
-  it("accepts the next change without a client write", () => {
-    const commands = [...interrupt(createActionCommand(201, 'addLearner', 'n3')), createActionCommand(2000, 'promote', 'n3')];
-    expect(runAndCheck(createMembershipTestScenario(3, 2, commands), 2200).state('n3').members.voters).toContain('n3');
+  it('accepts the next change without a client write', () => {
+    const commands = [
+      ...interrupt(createActionCommand(201, 'addLearner', 'n3')),
+      createActionCommand(2000, 'promote', 'n3'),
+    ];
+    expect(
+      runAndCheck(createMembershipTestScenario(3, 2, commands), 2200).state('n3').members.voters,
+    ).toContain('n3');
   });
 });
 
-it("explains that reads wait for a write when the leader has no entry from its term", () => {
+it('explains that reads wait for a write when the leader has no entry from its term', () => {
   const scenario = createMembershipTestScenario(3, 3, [], {
     params: { reads: 'readIndex' },
     initial: { leader: 'n1', logs: { n1: [1], n2: [1], n3: [2] } },

@@ -2,7 +2,12 @@
 import type { Json } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
 
-export const createActionCommand = (atMs: number, action: string, args: Json, node = 'n1'): Command => ({
+export const createActionCommand = (
+  atMs: number,
+  action: string,
+  args: Json,
+  node = 'n1',
+): Command => ({
   atMs,
   do: 'act',
   node,
@@ -32,11 +37,18 @@ export function createMembershipTestScenario(
 
 const JOINT = { add: ['n4', 'n5'], remove: ['n2', 'n3'] };
 /** The leader crashes before it can complete the joint configuration. */
-const crashDuringJointConsensus = (overrides: Partial<Scenario>, ...commands: readonly Command[]): Scenario =>
+const crashDuringJointConsensus = (
+  overrides: Partial<Scenario>,
+  ...commands: readonly Command[]
+): Scenario =>
   createMembershipTestScenario(
     5,
     3,
-    [createActionCommand(100, 'change', JOINT), { atMs: 115, do: 'crash', node: 'n1' }, ...commands],
+    [
+      createActionCommand(100, 'change', JOINT),
+      { atMs: 115, do: 'crash', node: 'n1' },
+      ...commands,
+    ],
     overrides,
   );
 
@@ -73,7 +85,11 @@ export const MEMBERSHIP_TEST_SCENARIOS: readonly Scenario[] = [
   CHANGE_IN_TRANSFER,
   LATE_TIMEOUT_NOW,
   // A reply from n3 is in flight when n3 is removed.
-  createMembershipTestScenario(3, 3, [createActionCommand(80, 'add', 'n9'), createActionCommand(90, 'add', 'n3'), createActionCommand(105, 'remove', 'n3')]),
+  createMembershipTestScenario(3, 3, [
+    createActionCommand(80, 'add', 'n9'),
+    createActionCommand(90, 'add', 'n3'),
+    createActionCommand(105, 'remove', 'n3'),
+  ]),
   // Changes the membership one server at a time, ending with a single voter that commits alone.
   createMembershipTestScenario(4, 1, [
     createActionCommand(100, 'add', 'n2'),
@@ -87,7 +103,9 @@ export const MEMBERSHIP_TEST_SCENARIOS: readonly Scenario[] = [
     createActionCommand(900, 'remove', 'n1'),
     createActionCommand(950, 'add', 'n1'),
   ]),
-  createMembershipTestScenario(5, 3, [createActionCommand(100, 'change', { add: ['n4', 'n5'], careless: true })]),
+  createMembershipTestScenario(5, 3, [
+    createActionCommand(100, 'change', { add: ['n4', 'n5'], careless: true }),
+  ]),
   // A request from before the change is committed by both majorities.
   createMembershipTestScenario(5, 3, [
     createActionCommand(100, 'addLearner', ['n4', 'n5']),

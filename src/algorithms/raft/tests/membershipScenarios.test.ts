@@ -15,19 +15,24 @@ function runPreset(id: string): RaftTestRun {
 }
 
 /** Returns the node and the time in ms of each application of a rule. */
-function findRuleApplications(run: RaftTestRun, rule: string): readonly (readonly [string | null, number])[] {
+function findRuleApplications(
+  run: RaftTestRun,
+  rule: string,
+): readonly (readonly [string | null, number])[] {
   return run.steps
     .filter((step) => step.effects.some((effect) => effect.do === 'rule' && effect.id === rule))
     .map((step) => [step.node, Math.floor(step.event.us / 1000)]);
 }
 
-const getViolatedIds = (run: RaftTestRun): readonly string[] => [...new Set(run.found.map(({ id }) => id))];
+const getViolatedIds = (run: RaftTestRun): readonly string[] => [
+  ...new Set(run.found.map(({ id }) => id)),
+];
 
 const listLeaderships = (run: RaftTestRun): readonly string[] =>
   run.facts.flatMap((fact) => (fact.fact === 'seated' ? [`${fact.node} in ${fact.attempt}`] : []));
 
-describe("membership presets", () => {
-  it("learner-joins: the learner does not count toward a majority and is promoted only after catching up", () => {
+describe('membership presets', () => {
+  it('learner-joins: the learner does not count toward a majority and is promoted only after catching up', () => {
     const run = runPreset('learner-joins').to(590);
     expect(findRuleApplications(run, 'MC3')).toEqual([['n1', 500]]);
     // All three voters have the change, and n4's log is empty.
@@ -39,7 +44,7 @@ describe("membership presets", () => {
     expect(getViolatedIds(run)).toEqual([]);
   });
 
-  it("leader-removed: n1 leads until its removal is committed and is never elected again", () => {
+  it('leader-removed: n1 leads until its removal is committed and is never elected again', () => {
     const run = runPreset('leader-removed').to(390);
     expect(findRuleApplications(run, 'MC1')).toEqual([['n2', 300]]);
     run.to(430);
@@ -57,7 +62,7 @@ describe("membership presets", () => {
     expect(getViolatedIds(run)).toEqual([]);
   });
 
-  it("both-majorities: joint consensus blocks a second change, and the removed voters are then not needed", () => {
+  it('both-majorities: joint consensus blocks a second change, and the removed voters are then not needed', () => {
     const run = runPreset('both-majorities').to(410);
     expect(run.state('n1').members).toMatchObject({
       old: ['n1', 'n2', 'n3'],
@@ -71,7 +76,7 @@ describe("membership presets", () => {
     expect(getViolatedIds(run)).toEqual([]);
   });
 
-  it("removed-returns: n5 deposes one leader after another", () => {
+  it('removed-returns: n5 deposes one leader after another', () => {
     const run = runPreset('removed-returns').to(1500);
     expect(run.state('n5').members.voters).toContain('n5');
     expect(listLeaderships(run)).toEqual(['n1 in 1']);
@@ -81,7 +86,7 @@ describe("membership presets", () => {
     expect(getViolatedIds(run)).toEqual([]);
   });
 
-  it("removed-ignored: n5 is ignored, and n1 remains the leader", () => {
+  it('removed-ignored: n5 is ignored, and n1 remains the leader', () => {
     const run = runPreset('removed-ignored').to(4000);
     expect(run.state('n5').role).toBe('precandidate');
     expect(findRuleApplications(run, 'CQ3').length).toBeGreaterThan(10);
@@ -89,7 +94,7 @@ describe("membership presets", () => {
     expect(getViolatedIds(run)).toEqual([]);
   });
 
-  it("added-empty: nothing is committed while the new voter is unreachable and another voter is down", () => {
+  it('added-empty: nothing is committed while the new voter is unreachable and another voter is down', () => {
     const run = runPreset('added-empty').to(2500);
     expect(run.state('n1')).toMatchObject({
       role: 'leader',
@@ -102,14 +107,14 @@ describe("membership presets", () => {
     expect(getViolatedIds(run)).toEqual([]);
   });
 
-  it("two-at-once: two disjoint majorities elect two leaders in one term", () => {
+  it('two-at-once: two disjoint majorities elect two leaders in one term', () => {
     const run = runPreset('two-at-once').to(400);
     expect(run.in('leader')).toEqual(['n1', 'n4']);
     expect(run.state('n1').stable.currentTerm).toBe(run.state('n4').stable.currentTerm);
     expect(getViolatedIds(run)).toEqual(['R18', 'R4', 'R1']);
   });
 
-  it("changed-too-early: an entry committed by two of three voters is lost", () => {
+  it('changed-too-early: an entry committed by two of three voters is lost', () => {
     const run = runPreset('changed-too-early').to(440);
     expect(run.state('n2').machine).toEqual({ x: 'paid' });
     expect(run.state('n3').machine).toEqual({ x: 'paid' });
@@ -130,7 +135,7 @@ describe("membership presets", () => {
   });
 });
 
-it("snapshot-sent: one snapshot replaces forty entries, and only the remaining entries are sent", () => {
+it('snapshot-sent: one snapshot replaces forty entries, and only the remaining entries are sent', () => {
   const run = runPreset('snapshot-sent').to(1499);
   const { snapshot, log } = run.state('n1').stable;
   expect(log.length).toBe(44);

@@ -25,7 +25,10 @@ function countStepDowns(run: RaftTestRun): number {
 }
 
 /** Returns the node and the time in ms of each application of a rule. */
-function findRuleApplications(run: RaftTestRun, rule: string): readonly (readonly [string | null, number])[] {
+function findRuleApplications(
+  run: RaftTestRun,
+  rule: string,
+): readonly (readonly [string | null, number])[] {
   return run.steps
     .filter((step) => step.effects.some((effect) => effect.do === 'rule' && effect.id === rule))
     .map((step) => [step.node, Math.floor(step.event.us / 1000)]);
@@ -39,7 +42,7 @@ function getNotes(run: RaftTestRun, node: string): readonly string[] {
   );
 }
 
-describe("optional feature presets", () => {
+describe('optional feature presets', () => {
   it("returning-server: n5's term rises, and on rejoining it deposes the leader but cannot win", () => {
     const run = runPreset('returning-server').to(1500);
     const raisedTerm = run.state('n5').stable.currentTerm;
@@ -62,7 +65,7 @@ describe("optional feature presets", () => {
     expect(run.state('n5')).toMatchObject({ role: 'follower', commitIndex: 1 });
   });
 
-  it("one-way-link: one leader after another is deposed until the links are restored", () => {
+  it('one-way-link: one leader after another is deposed until the links are restored', () => {
     const run = runPreset('one-way-link').to(3000);
     expect(countStepDowns(run)).toBeGreaterThan(4);
     const before = listLeaderships(run).length;
@@ -71,7 +74,7 @@ describe("optional feature presets", () => {
     expect(run.in('leader')).toHaveLength(1);
   });
 
-  it("one-way-link-checked: n1 remains the leader, and restoring the links causes one election", () => {
+  it('one-way-link-checked: n1 remains the leader, and restoring the links causes one election', () => {
     const run = runPreset('one-way-link-checked').to(3000);
     expect(listLeaderships(run)).toEqual(['n1 in 1']);
     expect(findRuleApplications(run, 'CQ3').length).toBeGreaterThan(10);
@@ -80,7 +83,7 @@ describe("optional feature presets", () => {
     expect(run.in('leader')).toHaveLength(1);
   });
 
-  it("deaf-leader: n1 steps down in the same term, and the others elect a new leader", () => {
+  it('deaf-leader: n1 steps down in the same term, and the others elect a new leader', () => {
     const run = runPreset('deaf-leader').to(2000);
     const [stepDown] = findRuleApplications(run, 'CQ2');
     expect(stepDown?.[0]).toBe('n1');
@@ -93,14 +96,14 @@ describe("optional feature presets", () => {
     expect(getNotes(run, 'n1')).toContain('leadership lost: outcome unknown for 1 pending request');
   });
 
-  it("stale-read: n1 returns the old value after the new one is committed", () => {
+  it('stale-read: n1 returns the old value after the new one is committed', () => {
     const run = runPreset('stale-read').to(1999);
     expect(getNotes(run, 'n1')).toContain('read served: x = old');
     const next = run.in('leader').find((node) => node !== 'n1') as string;
     expect(run.state(next).machine).toEqual({ x: 'new' });
   });
 
-  it("read-index: the old leader never replies, and the new leader returns the new value", () => {
+  it('read-index: the old leader never replies, and the new leader returns the new value', () => {
     const run = runPreset('read-index').to(4000);
     expect(getNotes(run, 'n1')).toContain('leadership lost: outcome unknown for 1 pending request');
     expect(getNotes(run, 'n1').some((note) => note.startsWith('read served'))).toBe(false);
@@ -108,7 +111,7 @@ describe("optional feature presets", () => {
     expect(answers).toContain('read served: x = new');
   });
 
-  it("lease-read: n1 serves reads immediately under its lease and steps down before another server can win", () => {
+  it('lease-read: n1 serves reads immediately under its lease and steps down before another server can win', () => {
     const run = runPreset('lease-read').to(1999);
     expect(findRuleApplications(run, 'RD2')[0]).toEqual(['n1', 300]);
     expect(getNotes(run, 'n1')).toContain('read served: x = old');
@@ -122,7 +125,7 @@ describe("optional feature presets", () => {
     expect(answers).toContain('read served: x = new');
   });
 
-  it("hand-over: n3 catches up and wins an immediate election, then transfers leadership back", () => {
+  it('hand-over: n3 catches up and wins an immediate election, then transfers leadership back', () => {
     const run = runPreset('hand-over').to(900);
     expect(getNotes(run, 'n1')).toContain('rejected: transferring leadership to n3');
     expect(findRuleApplications(run, 'TL1')).toEqual([['n2', 305]]);
@@ -134,14 +137,14 @@ describe("optional feature presets", () => {
     expect(listLeaderships(run)).toEqual(['n1 in 1', 'n3 in 2', 'n1 in 3']);
   });
 
-  it("hand-over-fails: requests are rejected for one minimum election timeout and then accepted again", () => {
+  it('hand-over-fails: requests are rejected for one minimum election timeout and then accepted again', () => {
     const run = runPreset('hand-over-fails').to(2000);
     expect(findRuleApplications(run, 'TL4')).toEqual([['n1', 550]]);
     expect(getNotes(run, 'n1')).toContain('rejected: transferring leadership to n3');
     expect(run.state('n1').machine).toEqual({ x: 'kept' });
   });
 
-  it("ticks: two timers fire close together and split the vote", () => {
+  it('ticks: two timers fire close together and split the vote', () => {
     const run = runPreset('ticks').to(4000);
     const attempts = run.facts.filter((fact) => fact.fact === 'attempt' && fact.key === 2);
     expect(attempts.length).toBeGreaterThan(1);

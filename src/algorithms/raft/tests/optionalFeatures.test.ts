@@ -12,14 +12,14 @@ const MS = 1000;
 /** PreVote as in etcd: a voter considers its current leader only if CheckQuorum is on. */
 const ETCD_PRE_VOTE = { preVote: true, preVoteReading: 'etcd' } as const;
 
-describe("C-E2 election with unreachable servers, with PreVote", () => {
+describe('C-E2 election with unreachable servers, with PreVote', () => {
   it.each([
     [3, 0, 'leader', 1],
     [3, 1, 'leader', 1],
     [3, 2, 'precandidate', 0],
     [4, 2, 'precandidate', 0],
     [5, 2, 'leader', 1],
-  ])("with %i nodes and %i crashed, n1 is %s in term %i", (nodes, dead, role, term) => {
+  ])('with %i nodes and %i crashed, n1 is %s in term %i', (nodes, dead, role, term) => {
     const c = createTestCluster({ nodes, params: { preVote: true } });
     for (let i = 0; i < dead; i++) c.crash(`n${i + 2}`);
     c.hup('n1').settle();
@@ -27,8 +27,8 @@ describe("C-E2 election with unreachable servers, with PreVote", () => {
   });
 });
 
-describe("C-E9 dueling candidates, with PreVote", () => {
-  it("n3, whose log is short, does not disrupt n1, which remains the leader of term 1", () => {
+describe('C-E9 dueling candidates, with PreVote', () => {
+  it('n3, whose log is short, does not disrupt n1, which remains the leader of term 1', () => {
     const c = createTestCluster({ nodes: 3, params: { ...ETCD_PRE_VOTE, noop: true } });
     c.cut('n1', 'n3');
     c.hup('n1').settle().hup('n3').settle();
@@ -54,7 +54,7 @@ describe("a pre-vote for the voter's current term", () => {
     return c.do({ do: 'join', from: 'n5', to: voter }).hup('n5').settle();
   };
 
-  it("is rejected by a voter that has voted or follows a leader in that term", () => {
+  it('is rejected by a voter that has voted or follows a leader in that term', () => {
     for (const voter of ['n2', 'n4']) {
       const c = runPreVoteWith(voter);
       const rules = c.steps.flatMap(({ node, effects }) =>
@@ -64,7 +64,7 @@ describe("a pre-vote for the voter's current term", () => {
     }
   });
 
-  it("is granted by a voter that has not voted in that term and knows no leader", () => {
+  it('is granted by a voter that has not voted in that term and knows no leader', () => {
     const c = createTestCluster({ nodes: 3, params: ETCD_PRE_VOTE });
     c.raft('n2').stable.currentTerm = 1;
     c.hup('n3').settle();
@@ -83,7 +83,7 @@ describe('C-E12 PreVote and CheckQuorum together', () => {
     noop: true,
   };
 
-  it("replaces a healthy leader once a majority are pre-candidates with no known leader", () => {
+  it('replaces a healthy leader once a majority are pre-candidates with no known leader', () => {
     const c = createTestCluster({ nodes: 3, params });
     c.hup('n1').settle();
     expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 1]);
@@ -105,30 +105,33 @@ describe('C-E12 PreVote and CheckQuorum together', () => {
   });
 });
 
-describe("C-E15 a candidate stuck in a higher term rejoins", () => {
-  it.each([[{ checkQuorum: true, preVote: false }], [{ ...ETCD_PRE_VOTE }]])('with %j', (params) => {
-    const c = createTestCluster({ nodes: 3, params });
-    c.hup('n1').settle();
-    c.isolate('n1');
-    if (params.preVote) {
-      // With PreVote, n3 fails its pre-votes and stays in term 1, so it never gets stuck.
-      c.cut('n2', 'n3').hup('n3').hup('n3').settle();
-      expect([c.role('n3'), c.term('n3')]).toEqual(['precandidate', 1]);
-      c.heal().heartbeat('n1').settle();
-      expect([c.role('n3'), c.role('n1'), c.term('n1')]).toEqual(['follower', 'leader', 1]);
-      return;
-    }
-    // n2 has just heard from n1, so it ignores n3.
-    c.hup('n3').settle();
-    c.hup('n3').settle();
-    expect([c.role('n2'), c.term('n2')]).toEqual(['follower', 1]);
-    expect([c.role('n3'), c.term('n3')]).toEqual(['candidate', 3]);
+describe('C-E15 a candidate stuck in a higher term rejoins', () => {
+  it.each([[{ checkQuorum: true, preVote: false }], [{ ...ETCD_PRE_VOTE }]])(
+    'with %j',
+    (params) => {
+      const c = createTestCluster({ nodes: 3, params });
+      c.hup('n1').settle();
+      c.isolate('n1');
+      if (params.preVote) {
+        // With PreVote, n3 fails its pre-votes and stays in term 1, so it never gets stuck.
+        c.cut('n2', 'n3').hup('n3').hup('n3').settle();
+        expect([c.role('n3'), c.term('n3')]).toEqual(['precandidate', 1]);
+        c.heal().heartbeat('n1').settle();
+        expect([c.role('n3'), c.role('n1'), c.term('n1')]).toEqual(['follower', 'leader', 1]);
+        return;
+      }
+      // n2 has just heard from n1, so it ignores n3.
+      c.hup('n3').settle();
+      c.hup('n3').settle();
+      expect([c.role('n2'), c.term('n2')]).toEqual(['follower', 1]);
+      expect([c.role('n3'), c.term('n3')]).toEqual(['candidate', 3]);
 
-    c.heal().heartbeat('n1').settle();
-    expect([c.role('n1'), c.term('n1')]).toEqual(['follower', 3]);
-    c.hup('n3').settle();
-    expect(c.role('n3')).toBe('leader');
-  });
+      c.heal().heartbeat('n1').settle();
+      expect([c.role('n1'), c.term('n1')]).toEqual(['follower', 3]);
+      c.hup('n3').settle();
+      expect(c.role('n3')).toBe('leader');
+    },
+  );
 });
 
 describe('C-E17 leadership transfer', () => {
@@ -137,20 +140,22 @@ describe('C-E17 leadership transfer', () => {
     return c.hup('n1').settle();
   };
 
-  it.each([[{}], [{ checkQuorum: true }], [{ leaderLease: true, reads: 'lease' }], [ETCD_PRE_VOTE]])(
-    "succeeds for an up-to-date follower, with %j",
-    (params) => {
-      const c = createClusterWithLeader(params).transfer('n1', 'n2').settle();
-      expect([c.role('n2'), c.term('n2')]).toEqual(['leader', 2]);
-      expect(c.raft('n1')).toMatchObject({
-        role: 'follower',
-        leaderHint: 'n2',
-        transferee: null,
-      });
-    },
-  );
+  it.each([
+    [{}],
+    [{ checkQuorum: true }],
+    [{ leaderLease: true, reads: 'lease' }],
+    [ETCD_PRE_VOTE],
+  ])('succeeds for an up-to-date follower, with %j', (params) => {
+    const c = createClusterWithLeader(params).transfer('n1', 'n2').settle();
+    expect([c.role('n2'), c.term('n2')]).toEqual(['leader', 2]);
+    expect(c.raft('n1')).toMatchObject({
+      role: 'follower',
+      leaderHint: 'n2',
+      transferee: null,
+    });
+  });
 
-  it("brings a lagging follower up to date before it takes over", () => {
+  it('brings a lagging follower up to date before it takes over', () => {
     const c = createClusterWithLeader().isolate('n3').put('n1').put('n1').settle();
     c.heal().transfer('n1', 'n3');
     expect(c.raft('n1')).toMatchObject({ role: 'leader', transferee: 'n3' });
@@ -159,13 +164,13 @@ describe('C-E17 leadership transfer', () => {
     expect(c.log('n3')).toEqual([1, 1, 1, 2]);
   });
 
-  it("does nothing if the target is the leader itself or an unknown node", () => {
+  it('does nothing if the target is the leader itself or an unknown node', () => {
     const c = createClusterWithLeader().transfer('n1', 'n1').transfer('n1', 'n9').settle();
     expect(c.raft('n1')).toMatchObject({ role: 'leader', transferee: null });
     expect(c.term('n1')).toBe(1);
   });
 
-  it("rejects requests while the target is unreachable, and aborts after one election timeout", () => {
+  it('rejects requests while the target is unreachable, and aborts after one election timeout', () => {
     const c = createTestCluster({ nodes: 3, leader: 'n1', timers: true, params: { noop: true } });
     c.advance(100 * MS)
       .isolate('n3')
@@ -185,7 +190,7 @@ describe('C-E17 leadership transfer', () => {
     expect(c.log('n1')).toEqual([1]);
   });
 
-  it("sends TimeoutNow only once, so the transfer fails if that message is lost", () => {
+  it('sends TimeoutNow only once, so the transfer fails if that message is lost', () => {
     const c = createTestCluster({ nodes: 3, leader: 'n1', timers: true }).advance(100 * MS);
     c.do({ do: 'block', types: ['TimeoutNow'] }).transfer('n1', 'n2');
     c.advance(10 * MS)
@@ -196,21 +201,21 @@ describe('C-E17 leadership transfer', () => {
     expect(c.raft('n1')).toMatchObject({ role: 'leader', transferee: null });
   });
 
-  it("replaces a pending transfer with a request for a different target", () => {
+  it('replaces a pending transfer with a request for a different target', () => {
     const c = createClusterWithLeader().isolate('n3').put('n1').settle();
     c.transfer('n1', 'n3').transfer('n1', 'n2').settle();
     expect([c.role('n2'), c.term('n2')]).toEqual(['leader', 2]);
   });
 
-  it("picks the most up-to-date follower if no target is named", () => {
+  it('picks the most up-to-date follower if no target is named', () => {
     const c = createClusterWithLeader().isolate('n2').put('n1').settle().heal();
     c.do({ do: 'act', node: 'n1', action: 'transfer' }).settle();
     expect(c.role('n3')).toBe('leader');
   });
 });
 
-describe("C-E18 leader lease expiry", () => {
-  it("a partitioned leader of two servers steps down within two lease durations, leaving no leader", () => {
+describe('C-E18 leader lease expiry', () => {
+  it('a partitioned leader of two servers steps down within two lease durations, leaving no leader', () => {
     const params = { leaderLease: true };
     const c = createTestCluster({ nodes: 2, leader: 'n1', timers: true, params, seed: 'lease' });
     c.advance(500 * MS);
@@ -229,33 +234,43 @@ describe("C-E18 leader lease expiry", () => {
   });
 });
 
-describe("C-E20, O-E19 PreVote with a partitioned follower", () => {
-  it.each([['thesis'], ['etcd']])("a long partition changes neither the term nor the leader (preVoteReading: %s)", (preVoteReading) => {
-    const params = { preVote: true, preVoteReading };
-    const options = { nodes: 5, leader: 'n1', timers: true, params, delayUs: 10 * MS };
-    const c = createTestCluster({ ...options, seed: 'away' }).advance(300 * MS);
-    c.isolate('n5').advance(60_000 * MS);
-    expect([c.role('n5'), c.term('n5')]).toEqual(['precandidate', 1]);
-    expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 1]);
-    c.heal().advance(5000 * MS);
-    expect(c.nodes.map((node) => c.role(node))).toEqual([
-      'leader',
-      'follower',
-      'follower',
-      'follower',
-      'follower',
-    ]);
-    expect(c.nodes.map((node) => c.term(node))).toEqual([1, 1, 1, 1, 1]);
-    expect(c.facts.filter((fact) => fact.fact === 'unseated' && fact.event > 10)).toHaveLength(0);
-  });
+describe('C-E20, O-E19 PreVote with a partitioned follower', () => {
+  it.each([['thesis'], ['etcd']])(
+    'a long partition changes neither the term nor the leader (preVoteReading: %s)',
+    (preVoteReading) => {
+      const params = { preVote: true, preVoteReading };
+      const options = { nodes: 5, leader: 'n1', timers: true, params, delayUs: 10 * MS };
+      const c = createTestCluster({ ...options, seed: 'away' }).advance(300 * MS);
+      c.isolate('n5').advance(60_000 * MS);
+      expect([c.role('n5'), c.term('n5')]).toEqual(['precandidate', 1]);
+      expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 1]);
+      c.heal().advance(5000 * MS);
+      expect(c.nodes.map((node) => c.role(node))).toEqual([
+        'leader',
+        'follower',
+        'follower',
+        'follower',
+        'follower',
+      ]);
+      expect(c.nodes.map((node) => c.term(node))).toEqual([1, 1, 1, 1, 1]);
+      expect(c.facts.filter((fact) => fact.fact === 'unseated' && fact.event > 10)).toHaveLength(0);
+    },
+  );
 });
 
 describe('O-E18 leaders under loss of quorum, with CheckQuorum', () => {
   it.each(['1', '2', '3', '4', '5'])(
-    "an isolated leader steps down between E and 2E after the last reply (seed %s)",
+    'an isolated leader steps down between E and 2E after the last reply (seed %s)',
     (seed) => {
       const params = { checkQuorum: true };
-      const c = createTestCluster({ nodes: 5, leader: 'n1', timers: true, params, seed, delayUs: 5 * MS });
+      const c = createTestCluster({
+        nodes: 5,
+        leader: 'n1',
+        timers: true,
+        params,
+        seed,
+        delayUs: 5 * MS,
+      });
       c.advance(400 * MS + Number(seed) * 17 * MS);
       const replies = c.steps.filter(
         ({ node, message }) => node === 'n1' && message?.type === 'AppendEntriesReply',

@@ -124,10 +124,10 @@ const OPTIONAL_FEATURE_SCENARIOS: readonly Scenario[] = [
     { atMs: 80, do: 'timeout', node: 'n1', timer: 'lease' },
   ]),
   createScenario({ ...initialLeaderN1, params: { reads: 'readIndex' } }, [createRead(50, 'n1')]),
-  createScenario({ initial: { leader: 'n1', logs: { n1: [1, 1] } }, params: { reads: 'readIndex' } }, [
-    createRead(5, 'n1'),
-    createRead(6, 'n1'),
-  ]),
+  createScenario(
+    { initial: { leader: 'n1', logs: { n1: [1, 1] } }, params: { reads: 'readIndex' } },
+    [createRead(5, 'n1'), createRead(6, 'n1')],
+  ),
   // Transfers to the leader itself, twice to the same target, and a duplicate TimeoutNow that
   // reaches a candidate or leader.
   createScenario({ ...initialLeaderN1, network: { delayMs: 10, links: FAST_LINKS } }, [
@@ -136,11 +136,18 @@ const OPTIONAL_FEATURE_SCENARIOS: readonly Scenario[] = [
     createTransfer(106, 'n2'),
   ]),
   ...['1', '2', '3', '4'].map((seed) =>
-    createScenario({ ...initialLeaderN1, seed, network: { delayMs: 2, duplicate: 1, links: VARIABLE_DELAY_LINK } }, [
-      createTransfer(105, 'n2'),
-    ]),
+    createScenario(
+      {
+        ...initialLeaderN1,
+        seed,
+        network: { delayMs: 2, duplicate: 1, links: VARIABLE_DELAY_LINK },
+      },
+      [createTransfer(105, 'n2')],
+    ),
   ),
-  createScenario({ ...initialLeaderN1, seed: '1', network: { delayMs: [5, 60], duplicate: 1 } }, [createTransfer(105, 'n2')]),
+  createScenario({ ...initialLeaderN1, seed: '1', network: { delayMs: [5, 60], duplicate: 1 } }, [
+    createTransfer(105, 'n2'),
+  ]),
   // Pre-votes sent to voters that hear from a leader, are the leader, or are already in the
   // proposed term.
   createScenario({ ...initialLeaderN1, params: { preVote: true } }, [
@@ -203,8 +210,8 @@ function renderCaption(phrase: Phrase): string {
 /** A shared run of `MIXED_SCENARIO`, with every step recorded. */
 const mixedRun = runRaftScenario(MIXED_SCENARIO).to(8000);
 
-describe("captions", () => {
-  it("gives each step that applied a rule exactly one caption, with all placeholders filled", () => {
+describe('captions', () => {
+  it('gives each step that applied a rule exactly one caption, with all placeholders filled', () => {
     let count = 0;
     for (const step of mixedRun.steps) {
       if (!step.effects.some((effect) => effect.do === 'rule')) continue;
@@ -217,7 +224,7 @@ describe("captions", () => {
     expect(mixedRun.found.filter((one) => one.id !== 'R13')).toEqual([]);
   });
 
-  it("reports how long a follower waited, using only the step", () => {
+  it('reports how long a follower waited, using only the step', () => {
     const first = mixedRun.steps.find((step) =>
       step.effects.some((effect) => effect.do === 'rule' && effect.id === 'E1'),
     ) as Step;
@@ -228,7 +235,7 @@ describe("captions", () => {
     );
   });
 
-  it("does not describe a manually fired timer as a full timeout", () => {
+  it('does not describe a manually fired timer as a full timeout', () => {
     const keys = mixedRun.steps
       .filter((step) => step.event.us === 5_000_000 && step.event.kind === 'timer')
       .map((step) => getCaptions(step)[0]?.key);
@@ -237,7 +244,7 @@ describe("captions", () => {
     for (const key of keys) expect(['say.E1.early', 'say.E3']).toContain(key);
   });
 
-  it("uses every caption in at least one run", () => {
+  it('uses every caption in at least one run', () => {
     const put = (atMs: number, node: string) =>
       ({ atMs, do: 'request', node, op: { put: ['x', '1'] } }) as const;
     const long = Array.from({ length: 100 }, () => 1);
@@ -271,27 +278,31 @@ describe("captions", () => {
 });
 
 describe('texts', () => {
-  it("include every message, role, timer, parameter, variable and reason", () => {
+  it('include every message, role, timer, parameter, variable and reason', () => {
     const keys = [
       ...Object.values(presentation.roles).map((role) => role.word),
       ...Object.values(presentation.waits).map((wait) => wait.word),
       ...algorithm.params.map((param) => param.help),
       ...mixedRun.facts.flatMap((fact) => (fact.fact === 'role' ? [`why.${fact.why}`] : [])),
       ...mixedRun.steps.flatMap((step) =>
-        step.message === null ? [] : [presentation.messages[step.message.type]?.(step.message).word ?? ''],
+        step.message === null
+          ? []
+          : [presentation.messages[step.message.type]?.(step.message).word ?? ''],
       ),
       presentation.badge(mixedRun.state('n1'))?.word ?? '',
-      ...presentation.variables(mixedRun.state(mixedRun.in('leader')[0] as string)).map((one) => one.help ?? ''),
+      ...presentation
+        .variables(mixedRun.state(mixedRun.in('leader')[0] as string))
+        .map((one) => one.help ?? ''),
     ];
     for (const key of new Set(keys)) expect(texts[key], key).toBeTypeOf('string');
   });
 
-  it("contain no exclamation marks", () => {
+  it('contain no exclamation marks', () => {
     for (const text of Object.values(texts)) expect(text).not.toContain('!');
   });
 });
 
-describe("decorations", () => {
+describe('decorations', () => {
   const world = mixedRun.kernel.view;
 
   it("shows a candidate's quorum ring with a notch at the majority", () => {
@@ -318,7 +329,7 @@ describe("decorations", () => {
     ]);
   });
 
-  it("shows the last eight log entries and the commit index", () => {
+  it('shows the last eight log entries and the commit index', () => {
     const state: RaftState = {
       ...mixedRun.state('n1'),
       role: 'follower',
@@ -338,7 +349,7 @@ describe("decorations", () => {
     expect(presentation.decorations(empty, world, 'n1')).toEqual([]);
   });
 
-  it("lists log entries in readable form", () => {
+  it('lists log entries in readable form', () => {
     const log = presentation.variables(mixedRun.state('n1')).find((one) => one.name === 'log');
 
     expect(log).toMatchObject({ durable: true });
@@ -346,7 +357,7 @@ describe("decorations", () => {
   });
 });
 
-describe("authoritative leader", () => {
+describe('authoritative leader', () => {
   const cut: Scenario = {
     v: 2,
     algorithm: 'raft',
@@ -356,7 +367,7 @@ describe("authoritative leader", () => {
     commands: [{ atMs: 400, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
   };
 
-  it("is the leader with a majority, then null during the failover, then the new leader", () => {
+  it('is the leader with a majority, then null during the failover, then the new leader', () => {
     const run = runRaftScenario(cut);
     expect(findAuthoritativeLeader(run.to(399).kernel.view)).toEqual({ leader: 'n1', token: 1 });
     expect(findAuthoritativeLeader(run.to(400).kernel.view)).toBeNull();
@@ -368,7 +379,7 @@ describe("authoritative leader", () => {
     expect(findAuthoritativeLeader(run.kernel.view)).toEqual({ leader: next, token: term });
   });
 
-  it("is null once a majority is in a higher term, even before the leader learns of it", () => {
+  it('is null once a majority is in a higher term, even before the leader learns of it', () => {
     const run = runRaftScenario({
       ...cut,
       network: { delayMs: 10 },

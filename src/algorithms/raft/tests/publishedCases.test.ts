@@ -9,8 +9,8 @@ import { createTestCluster } from './testCluster';
 import type { RaftTestCluster } from './testCluster';
 import type { RaftPersistentState } from '../protocol/types';
 
-describe("C-E1 basic election", () => {
-  it("elects n1, whose no-op entry is then stored and committed on all servers", () => {
+describe('C-E1 basic election', () => {
+  it('elects n1, whose no-op entry is then stored and committed on all servers', () => {
     const logs = { n1: [1, 1], n2: [1, 1], n3: [1, 1] };
     const c = createTestCluster({ nodes: 3, logs, params: { noop: true } });
 
@@ -27,7 +27,7 @@ describe("C-E1 basic election", () => {
     }
   });
 
-  it("n2 and n3 persist their term and vote before replying", () => {
+  it('n2 and n3 persist their term and vote before replying', () => {
     const c = createTestCluster({ nodes: 3, writeUs: 5000 });
 
     c.hup('n1').settle();
@@ -45,7 +45,7 @@ describe("C-E1 basic election", () => {
     }
   });
 
-  it("n1 becomes the leader after the first granted vote", () => {
+  it('n1 becomes the leader after the first granted vote', () => {
     const c = createTestCluster({ nodes: 3 });
 
     c.hup('n1').settle();
@@ -58,7 +58,7 @@ describe("C-E1 basic election", () => {
   });
 });
 
-describe("C-E2 election with unreachable servers", () => {
+describe('C-E2 election with unreachable servers', () => {
   it.each<[string, number, NodeId[], string]>([
     ['(a)', 3, [], 'leader'],
     ['(b)', 3, ['n3'], 'leader'],
@@ -75,7 +75,7 @@ describe("C-E2 election with unreachable servers", () => {
     expect(c.term('n1')).toBe(1);
   });
 
-  it("(f) n1 reverts to follower in the same term when a majority rejects it", () => {
+  it('(f) n1 reverts to follower in the same term when a majority rejects it', () => {
     const c = createTestCluster({ nodes: 5, logs: { n2: [1], n3: [1], n4: [1, 1] } });
 
     c.hup('n1').settle();
@@ -86,7 +86,7 @@ describe("C-E2 election with unreachable servers", () => {
   });
 });
 
-describe("C-E7 overwriting an entry from a newer term", () => {
+describe('C-E7 overwriting an entry from a newer term', () => {
   /**
    * n1 and n2 have an entry from term 1, and n3 has one from term 2. n4 and n5 have empty logs and
    * voted for n3 in term 2.
@@ -101,7 +101,7 @@ describe("C-E7 overwriting an entry from a newer term", () => {
     return c.do({ do: 'unblock', types: ['AppendEntries'] });
   }
 
-  it("n1 loses, then wins, and its log replaces all the others", () => {
+  it('n1 loses, then wins, and its log replaces all the others', () => {
     const c = setUpCluster();
     expect(c.nodes.map((node) => c.log(node))).toEqual([[1], [1], [2], [], []]);
     expect(c.raft('n4').stable).toMatchObject({ currentTerm: 2, votedFor: 'n3' });
@@ -116,7 +116,7 @@ describe("C-E7 overwriting an entry from a newer term", () => {
   });
 });
 
-describe("C-E8 a leader commits only entries from its own term (Raft Figure 8)", () => {
+describe('C-E8 a leader commits only entries from its own term (Raft Figure 8)', () => {
   /**
    * Two entries from the leader n1 reach only n2. Then n2 is elected while AppendEntries is
    * blocked.
@@ -136,7 +136,7 @@ describe("C-E8 a leader commits only entries from its own term (Raft Figure 8)",
     return c.do({ do: 'unblock', types: ['AppendEntries'] });
   }
 
-  it("n2 commits the old entries only together with an entry from its own term", () => {
+  it('n2 commits the old entries only together with an entry from its own term', () => {
     const c = setUpCluster(false);
 
     c.heartbeat('n2').settle();
@@ -147,7 +147,7 @@ describe("C-E8 a leader commits only entries from its own term (Raft Figure 8)",
     expect(c.raft('n2').commitIndex).toBe(4);
   });
 
-  it("with noop, one heartbeat commits all entries and the next request is entry 5", () => {
+  it('with noop, one heartbeat commits all entries and the next request is entry 5', () => {
     const c = setUpCluster(true);
 
     c.heartbeat('n2').settle();
@@ -158,7 +158,7 @@ describe("C-E8 a leader commits only entries from its own term (Raft Figure 8)",
   });
 });
 
-describe("C-E9 dueling candidates", () => {
+describe('C-E9 dueling candidates', () => {
   it("leaves all servers in term 2 without a leader, because n3's log is too short", () => {
     const c = createTestCluster({ nodes: 3, params: { noop: true } });
     c.cut('n1', 'n3');
@@ -175,7 +175,7 @@ describe("C-E9 dueling candidates", () => {
 });
 
 describe('C-E10 candidate concedes', () => {
-  it("n1 follows n3 in the same term and receives its log", () => {
+  it('n1 follows n3 in the same term and receives its log', () => {
     const c = createTestCluster({ nodes: 3 });
     c.isolate('n1');
     c.hup('n1').hup('n3').settle();
@@ -242,7 +242,7 @@ describe('C-E24 Figure 8 with five servers', () => {
     expect(c.log('n3')).toEqual([1, 3, 5]);
   });
 
-  it("(e) n5 can no longer win once an entry from term 4 is on a majority", () => {
+  it('(e) n5 can no longer win once an entry from term 4 is on a majority', () => {
     const c = runToFigure8c();
     c.put('n1', 'c').settle();
     expect(c.raft('n1').commitIndex).toBe(3);
@@ -255,24 +255,33 @@ describe('C-E24 Figure 8 with five servers', () => {
   });
 });
 
-describe("O-E16 message count of an uncontested election", () => {
-  it.each([3, 5, 7])("%i servers exchange one round each for votes, the no-op entry and the commit index", (nodes) => {
-    const c = createTestCluster({ nodes, params: { noop: true } });
+describe('O-E16 message count of an uncontested election', () => {
+  it.each([3, 5, 7])(
+    '%i servers exchange one round each for votes, the no-op entry and the commit index',
+    (nodes) => {
+      const c = createTestCluster({ nodes, params: { noop: true } });
 
-    c.hup('n1').settle();
+      c.hup('n1').settle();
 
-    expect(c.counts()).toEqual({
-      RequestVote: nodes - 1,
-      RequestVoteReply: nodes - 1,
-      AppendEntries: 2 * (nodes - 1),
-      AppendEntriesReply: 2 * (nodes - 1),
-    });
-  });
+      expect(c.counts()).toEqual({
+        RequestVote: nodes - 1,
+        RequestVoteReply: nodes - 1,
+        AppendEntries: 2 * (nodes - 1),
+        AppendEntriesReply: 2 * (nodes - 1),
+      });
+    },
+  );
 });
 
 describe('O-E18 leaders under loss of quorum (without CheckQuorum)', () => {
-  it("elects no leader without a majority, and an isolated leader does not step down", () => {
-    const c = createTestCluster({ nodes: 5, leader: 'n1', timers: true, seed: 'quorum', delayUs: 10_000 });
+  it('elects no leader without a majority, and an isolated leader does not step down', () => {
+    const c = createTestCluster({
+      nodes: 5,
+      leader: 'n1',
+      timers: true,
+      seed: 'quorum',
+      delayUs: 10_000,
+    });
     c.advance(300_000);
 
     c.do({ do: 'partition', groups: [['n1'], ['n2', 'n3'], ['n4', 'n5']] });
@@ -288,8 +297,14 @@ describe('O-E18 leaders under loss of quorum (without CheckQuorum)', () => {
 });
 
 describe('O-E20 an isolated follower (without PreVote)', () => {
-  it("increments its term every 1.5 E on average and deposes the leader once on rejoining", () => {
-    const c = createTestCluster({ nodes: 5, leader: 'n1', timers: true, seed: 'alone', delayUs: 10_000 });
+  it('increments its term every 1.5 E on average and deposes the leader once on rejoining', () => {
+    const c = createTestCluster({
+      nodes: 5,
+      leader: 'n1',
+      timers: true,
+      seed: 'alone',
+      delayUs: 10_000,
+    });
     c.advance(300_000);
     c.isolate('n5');
     const spanUs = 60_000_000;

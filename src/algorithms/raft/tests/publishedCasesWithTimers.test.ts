@@ -30,7 +30,7 @@ const nodesExcept = (c: RaftTestCluster, ...isolated: readonly string[]): readon
   c.nodes.filter((node) => !isolated.includes(node));
 
 describe('C-E19 a write on the old leader', () => {
-  it("fails with \"leadership lost\", while a write on the new leader succeeds and the logs converge", () => {
+  it('fails with "leadership lost", while a write on the new leader succeeds and the logs converge', () => {
     const c = startCluster(3, 'old', { noop: true });
     const old = c.leaders[0] as string;
     c.put(old, 'a').advance(SECOND);
@@ -50,27 +50,30 @@ describe('C-E19 a write on the old leader', () => {
 });
 
 describe('C-E21 MIT ReElection3A', () => {
-  it.each(['1', '2', '3'])("reelects a leader among three servers as they disconnect and reconnect (seed %s)", (seed) => {
-    const c = startCluster(3, seed);
-    const first = c.leaders[0] as string;
-    isolateEach(c, first).advance(2 * SECOND);
-    expect(findLeadersAmong(c, nodesExcept(c, first))).toHaveLength(1);
-    c.heal().advance(2 * SECOND);
-    expect(c.leaders).toHaveLength(1);
+  it.each(['1', '2', '3'])(
+    'reelects a leader among three servers as they disconnect and reconnect (seed %s)',
+    (seed) => {
+      const c = startCluster(3, seed);
+      const first = c.leaders[0] as string;
+      isolateEach(c, first).advance(2 * SECOND);
+      expect(findLeadersAmong(c, nodesExcept(c, first))).toHaveLength(1);
+      c.heal().advance(2 * SECOND);
+      expect(c.leaders).toHaveLength(1);
 
-    const second = c.leaders[0] as string;
-    const more = nodesExcept(c, second)[0] as string;
-    isolateEach(c, second, more).advance(2 * SECOND);
-    expect(findLeadersAmong(c, nodesExcept(c, second, more))).toEqual([]);
-    isolateEach(c, second).advance(2 * SECOND);
-    expect(findLeadersAmong(c, nodesExcept(c, second))).toHaveLength(1);
-    c.heal().advance(2 * SECOND);
-    expect(c.leaders).toHaveLength(1);
-  });
+      const second = c.leaders[0] as string;
+      const more = nodesExcept(c, second)[0] as string;
+      isolateEach(c, second, more).advance(2 * SECOND);
+      expect(findLeadersAmong(c, nodesExcept(c, second, more))).toEqual([]);
+      isolateEach(c, second).advance(2 * SECOND);
+      expect(findLeadersAmong(c, nodesExcept(c, second))).toHaveLength(1);
+      c.heal().advance(2 * SECOND);
+      expect(c.leaders).toHaveLength(1);
+    },
+  );
 });
 
 describe('C-E22 MIT ManyElections3A', () => {
-  it("elects a leader among seven servers in nine rounds with up to three disconnected", () => {
+  it('elects a leader among seven servers in nine rounds with up to three disconnected', () => {
     const c = startCluster(7, 'many');
     const random = new RandomStream('many');
     for (let round = 0; round < 9; round++) {
@@ -84,7 +87,7 @@ describe('C-E22 MIT ManyElections3A', () => {
 });
 
 describe('C-E23 MIT FailNoAgree3B and LeaderFailure3B', () => {
-  it("commits nothing without a majority, and uses index 2 or 3 for the next entry after healing", () => {
+  it('commits nothing without a majority, and uses index 2 or 3 for the next entry after healing', () => {
     const c = startCluster(5, 'agree');
     const leader = c.leaders[0] as string;
     c.put(leader, 'a').advance(SECOND);
@@ -102,7 +105,7 @@ describe('C-E23 MIT FailNoAgree3B and LeaderFailure3B', () => {
     expect(c.raft(now).machine).toEqual({ x: 'c' });
   });
 
-  it("commits no request after two leaders are disconnected in turn", () => {
+  it('commits no request after two leaders are disconnected in turn', () => {
     const c = startCluster(3, 'turn');
     const first = c.leaders[0] as string;
     c.put(first, 'a').advance(SECOND);
@@ -116,15 +119,16 @@ describe('C-E23 MIT FailNoAgree3B and LeaderFailure3B', () => {
   });
 });
 
-describe("C-E24 randomized Figure 8", () => {
-  it("committed entries never conflict when leaders repeatedly crash just after a request", () => {
+describe('C-E24 randomized Figure 8', () => {
+  it('committed entries never conflict when leaders repeatedly crash just after a request', () => {
     const random = new RandomStream('figure 8');
     const commands: Command[] = [];
     for (let atMs = 500; atMs < 60_000; atMs += random.between(20, 160)) {
       commands.push({ atMs, do: 'request', node: 'leader', op: { put: ['x', `${atMs}`] } });
       const crashMs = atMs + random.between(1, 13);
       if (random.between(1, 3) === 1) commands.push({ atMs: crashMs, do: 'crash', node: 'leader' });
-      if (random.between(1, 3) === 1) commands.push({ atMs: crashMs, do: 'restart', node: 'crashed' });
+      if (random.between(1, 3) === 1)
+        commands.push({ atMs: crashMs, do: 'restart', node: 'crashed' });
     }
     const scenario: Scenario = {
       v: 2,
@@ -143,8 +147,8 @@ describe("C-E24 randomized Figure 8", () => {
   }, 30_000);
 });
 
-describe("C-E25 a non-invariant: a vote does not constrain what the voter commits later", () => {
-  it("n3 can commit an entry that is missing from the log of the candidate it voted for", () => {
+describe('C-E25 a non-invariant: a vote does not constrain what the voter commits later', () => {
+  it('n3 can commit an entry that is missing from the log of the candidate it voted for', () => {
     const c = createTestCluster({ nodes: 5 });
     c.cut('n1', 'n4').cut('n1', 'n5').cut('n1', 'n2').cut('n2', 'n3');
     c.hup('n1').hup('n2').settle();
@@ -158,14 +162,14 @@ describe("C-E25 a non-invariant: a vote does not constrain what the voter commit
   });
 });
 
-describe("O-E17 MIT Count3B: RPC counts", () => {
+describe('O-E17 MIT Count3B: RPC counts', () => {
   /** Counts the requests sent so far, excluding replies. */
   const countRpcs = (c: RaftTestCluster): number => {
     const counts = c.counts();
     return (counts['RequestVote'] ?? 0) + (counts['AppendEntries'] ?? 0);
   };
 
-  it("stays within the RPC budget for the first election, ten requests and an idle second", () => {
+  it('stays within the RPC budget for the first election, ten requests and an idle second', () => {
     const c = createTestCluster({ nodes: 3, timers: true, seed: 'count', delayUs: 5 * MS });
     while (c.leaders.length === 0) c.advance(MS);
     expect(countRpcs(c)).toBeGreaterThanOrEqual(1);

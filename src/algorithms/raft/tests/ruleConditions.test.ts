@@ -10,7 +10,8 @@ import { algorithm } from '../index';
 import { ruleTable } from '../presentation/rules';
 
 const ruleConditions = buildGuards(ruleTable);
-const STALE_LOG_CONDITION = "candidate's (lastLogTerm, lastLogIndex) < voter's (lastLogTerm, lastLogIndex)";
+const STALE_LOG_CONDITION =
+  "candidate's (lastLogTerm, lastLogIndex) < voter's (lastLogTerm, lastLogIndex)";
 
 function findDelivery(driver: ClusterDriver, type: string, from: string, to: string): Step {
   const step = driver.steps.find(
@@ -30,13 +31,13 @@ function formatConditions(step: Step, rule: string): readonly string[] | null {
   return found && found.map(({ text, value, holds }) => `${holds ? '+' : '-'} ${text} | ${value}`);
 }
 
-describe("rule conditions during an election", () => {
+describe('rule conditions during an election', () => {
   const driver = new ClusterDriver(algorithm, { nodes: 3 });
   driver.hup('n1');
   driver.hup('n2');
   driver.settle();
 
-  it("show a higher term and no earlier vote for a first vote", () => {
+  it('show a higher term and no earlier vote for a first vote', () => {
     const step = findDelivery(driver, 'RequestVote', 'n1', 'n3');
     expect(formatConditions(step, 'T1')).toEqual(['+ message.term > currentTerm | 1 > 0']);
     expect(formatConditions(step, 'RV1')).toEqual(['- message.term < currentTerm | 1 = 1']);
@@ -45,7 +46,7 @@ describe("rule conditions during an election", () => {
     expect(formatConditions(step, 'RV4')).toEqual([]);
   });
 
-  it("show the earlier vote for a rejected request", () => {
+  it('show the earlier vote for a rejected request', () => {
     const step = findDelivery(driver, 'RequestVote', 'n2', 'n3');
     expect(formatConditions(step, 'T1')).toEqual(['- message.term > currentTerm | 1 = 1']);
     expect(formatConditions(step, 'RV3')).toEqual(['+ votedFor is another server | n1']);
@@ -53,21 +54,28 @@ describe("rule conditions during an election", () => {
     expect([formatConditions(step, 'RV2'), formatConditions(step, 'RV4')]).toEqual([null, null]);
   });
 
-  it("include the current reply in the vote count", () => {
+  it('include the current reply in the vote count', () => {
     const step = findDelivery(driver, 'RequestVoteReply', 'n3', 'n1');
     expect(formatConditions(step, 'RVR3')).toContain('+ votes granted >= majority | 2 = 2');
     expect(formatConditions(step, 'L1')).toEqual([]);
     expect(formatConditions(step, 'L2')).toEqual(['- noop | ']);
   });
 
-  it("are null for the rules of other handlers", () => {
+  it('are null for the rules of other handlers', () => {
     const step = findDelivery(driver, 'RequestVote', 'n1', 'n3');
-    expect([formatConditions(step, 'AE1'), formatConditions(step, 'E1'), formatConditions(step, 'C1')]).toEqual([null, null, null]);
+    expect([
+      formatConditions(step, 'AE1'),
+      formatConditions(step, 'E1'),
+      formatConditions(step, 'C1'),
+    ]).toEqual([null, null, null]);
   });
 });
 
 it("shows the last entry of both logs when the candidate's log is out of date", () => {
-  const driver = new ClusterDriver(algorithm, { nodes: 3, logs: { n1: [1], n2: [1, 2], n3: [1, 2] } });
+  const driver = new ClusterDriver(algorithm, {
+    nodes: 3,
+    logs: { n1: [1], n2: [1, 2], n3: [1, 2] },
+  });
   driver.hup('n1');
   driver.settle();
   const step = findDelivery(driver, 'RequestVote', 'n1', 'n2');

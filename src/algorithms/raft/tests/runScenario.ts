@@ -57,7 +57,10 @@ export function startCheckers(spec: RunSpec): PropertyCheckers {
 }
 
 /** Starts a run from its specification, with the checkers watching every step. */
-export function runWithCheckers(spec: RunSpec, initialCheckers: PropertyCheckers = startCheckers(spec)): RaftTestRun {
+export function runWithCheckers(
+  spec: RunSpec,
+  initialCheckers: PropertyCheckers = startCheckers(spec),
+): RaftTestRun {
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
   const facts: Fact[] = [];

@@ -41,16 +41,19 @@ const EXPECTED_VIOLATIONS: { readonly [id: string]: readonly string[] } = {
 };
 
 describe('presets', () => {
-  it.each(getAlgorithmPresets(algorithm).map((preset) => preset.id))("%s violates only the expected properties", (id) => {
-    const run = runPreset(id).to(8000);
+  it.each(getAlgorithmPresets(algorithm).map((preset) => preset.id))(
+    '%s violates only the expected properties',
+    (id) => {
+      const run = runPreset(id).to(8000);
 
-    expect([...new Set(run.found.map((one) => one.id))]).toEqual(EXPECTED_VIOLATIONS[id] ?? []);
-    expect(findSkippedCommands(run)).toEqual([]);
-    // Two leaders of the same term both remain leaders, because neither sees a higher term.
-    expect(run.in('leader')).toHaveLength(id === 'two-at-once' ? 2 : 1);
-  });
+      expect([...new Set(run.found.map((one) => one.id))]).toEqual(EXPECTED_VIOLATIONS[id] ?? []);
+      expect(findSkippedCommands(run)).toEqual([]);
+      // Two leaders of the same term both remain leaders, because neither sees a higher term.
+      expect(run.in('leader')).toHaveLength(id === 'two-at-once' ? 2 : 1);
+    },
+  );
 
-  it("leader-crashes: the first server to time out wins the next term, and the old leader rejoins as a follower", () => {
+  it('leader-crashes: the first server to time out wins the next term, and the old leader rejoins as a follower', () => {
     const run = runPreset('leader-crashes').to(999);
     const [old] = run.in('leader');
     const term = run.state(old as string).stable.currentTerm;
@@ -67,10 +70,11 @@ describe('presets', () => {
     expect(listLeaderships(run)).toHaveLength(2);
   });
 
-  it("forgotten-terms: a committed entry is overwritten", () => {
+  it('forgotten-terms: a committed entry is overwritten', () => {
     const run = runPreset('forgotten-terms').to(1100);
     expect(run.state('n1')).toMatchObject({ role: 'leader', commitIndex: 4 });
-    const lastTerms = () => ['n1', 'n2', 'n3'].map((id) => getLastLogTerm(run.state(id).stable.log));
+    const lastTerms = () =>
+      ['n1', 'n2', 'n3'].map((id) => getLastLogTerm(run.state(id).stable.log));
     expect(lastTerms()).toEqual([1, 5, 1]);
     run.to(3000);
     expect(run.state('n2').role).toBe('leader');
@@ -97,7 +101,7 @@ describe('presets', () => {
     }
   });
 
-  it("split-vote: each candidate gets two of the three votes it needs, and the next election succeeds", () => {
+  it('split-vote: each candidate gets two of the three votes it needs, and the next election succeeds', () => {
     const run = runPreset('split-vote').to(480);
     expect(run.in('candidate')).toEqual(['n1', 'n2']);
     expect(run.state('n1').votes).toEqual({ n1: true, n2: false, n3: true, n4: false });
@@ -109,7 +113,7 @@ describe('presets', () => {
     expect(run.state(leader as string).stable.currentTerm).toBe(3);
   });
 
-  it("majority-lost: the term keeps rising without a leader until a third server restarts", () => {
+  it('majority-lost: the term keeps rising without a leader until a third server restarts', () => {
     const run = runPreset('majority-lost').to(2399);
     expect(run.in('leader')).toEqual([]);
     const raisedTerm = run.state('n4').stable.currentTerm;
@@ -121,7 +125,7 @@ describe('presets', () => {
     expect(listLeaderships(run)).toHaveLength(2);
   });
 
-  it("restart-all: term, vote and log are restored, but the leader and commit index are not", () => {
+  it('restart-all: term, vote and log are restored, but the leader and commit index are not', () => {
     const run = runPreset('restart-all').to(799);
     const before = allNodes.map((node) => run.state(node).stable);
     expect(run.state('n1').commitIndex).toBe(2);
@@ -141,7 +145,7 @@ describe('presets', () => {
     for (const node of allNodes) expect(run.state(node).commitIndex).toBe(3);
   });
 
-  it("log-repair: n1 wins term 8 despite rejections from n4 and n5, and its log replaces all others", () => {
+  it('log-repair: n1 wins term 8 despite rejections from n4 and n5, and its log replaces all others', () => {
     const run = runPreset('log-repair').to(3000);
 
     expect(listLeaderships(run)).toEqual(['n1 in 8']);
@@ -156,7 +160,7 @@ describe('presets', () => {
     );
   });
 
-  it("published-downtime: the first election has no winner, and n2 wins the second", () => {
+  it('published-downtime: the first election has no winner, and n2 wins the second', () => {
     const run = runPreset('published-downtime').to(3000);
     const crash = run.facts.find((fact) => fact.fact === 'crashed');
     expect(crash).toMatchObject({ node: 'n1' });
@@ -168,7 +172,7 @@ describe('presets', () => {
     expect((elected?.us ?? 0) - (crash?.us ?? 0)).toBe(285_717);
   });
 
-  it("first-timeout: the first server to time out wins immediately", () => {
+  it('first-timeout: the first server to time out wins immediately', () => {
     const run = runPreset('first-timeout').to(1000);
     expect(listLeaderships(run)).toHaveLength(2);
     const attempts = run.facts.filter((fact) => fact.fact === 'attempt');

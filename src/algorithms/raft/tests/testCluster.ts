@@ -56,4 +56,5 @@ export class RaftTestCluster extends ClusterDriver {
   }
 }
 
-export const createTestCluster = (options: ClusterDriverOptions): RaftTestCluster => new RaftTestCluster(options);
+export const createTestCluster = (options: ClusterDriverOptions): RaftTestCluster =>
+  new RaftTestCluster(options);

@@ -62,7 +62,11 @@ export function createTestServer(options: TestServerOptions = {}): TestServer {
     rank: () => 0,
     params: { ...resolveParams(defaults), ...options.params },
   };
-  const s: RaftState = { ...raftLayer.init(env), role: options.role ?? 'follower', ...options.state };
+  const s: RaftState = {
+    ...raftLayer.init(env),
+    role: options.role ?? 'follower',
+    ...options.state,
+  };
   s.stable = {
     currentTerm: options.term ?? 0,
     votedFor: options.votedFor ?? null,

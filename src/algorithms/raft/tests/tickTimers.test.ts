@@ -12,7 +12,11 @@ import { pickRandomElectionTimeout, getElectionTickRange } from '../protocol/tim
 import type { RaftContext, RaftParams } from '../protocol/types';
 
 /** etcd's defaults: 100 ms ticks, ten ticks for the election timeout and one for the heartbeat. */
-const ETCD_PARAMS = resolveParams({ electionTimeoutMs: [1000, 2000], heartbeatMs: 100, tickMs: 100 });
+const ETCD_PARAMS = resolveParams({
+  electionTimeoutMs: [1000, 2000],
+  heartbeatMs: 100,
+  tickMs: 100,
+});
 const TICK_US = 100_000;
 const ELECTION_TICKS = 10;
 
@@ -28,7 +32,10 @@ function createTimeoutSampler(seed: string, params: RaftParams = ETCD_PARAMS): (
 
 describe('O-E10, O-E15 election timeouts in ticks', () => {
   it("are integers distributed uniformly from E to 2E - 1 with etcd's defaults", () => {
-    expect(getElectionTickRange(ETCD_PARAMS, TICK_US)).toEqual({ least: ELECTION_TICKS, most: 2 * ELECTION_TICKS - 1 });
+    expect(getElectionTickRange(ETCD_PARAMS, TICK_US)).toEqual({
+      least: ELECTION_TICKS,
+      most: 2 * ELECTION_TICKS - 1,
+    });
     const next = createTimeoutSampler('even');
     const counts = new Map<number, number>();
     for (let i = 0; i < 10_000; i++) {
@@ -43,7 +50,7 @@ describe('O-E10, O-E15 election timeouts in ticks', () => {
   });
 });
 
-describe("O-E11 fraction of timers expired by a given tick", () => {
+describe('O-E11 fraction of timers expired by a given tick', () => {
   it.each([
     [5, 0],
     [10, 0.1],
@@ -51,7 +58,7 @@ describe("O-E11 fraction of timers expired by a given tick", () => {
     [15, 0.6],
     [18, 0.9],
     [20, 1],
-  ])("by tick %i, the fraction is %d", (tick, fraction) => {
+  ])('by tick %i, the fraction is %d', (tick, fraction) => {
     const next = createTimeoutSampler(`by ${tick}`);
     let passed = 0;
     for (let i = 0; i < 10_000; i++) if (next() <= tick) passed += 1;
@@ -59,8 +66,8 @@ describe("O-E11 fraction of timers expired by a given tick", () => {
   });
 });
 
-describe("O-E12 range of election timeouts", () => {
-  it("every value occurs within 50 E rounds", () => {
+describe('O-E12 range of election timeouts', () => {
+  it('every value occurs within 50 E rounds', () => {
     const next = createTimeoutSampler('every');
     const seen = new Set(Array.from({ length: 50 * ELECTION_TICKS }, () => next()));
     expect(seen.size).toBe(ELECTION_TICKS);
@@ -80,7 +87,7 @@ function measureTieRate(servers: number, rounds: number, seed: string): number {
 }
 
 describe('O-E13, O-E14 ties', () => {
-  it("occur in at most 30 percent of 1000 rounds with five servers", () => {
+  it('occur in at most 30 percent of 1000 rounds with five servers', () => {
     expect(measureTieRate(5, 1000, 'conflict')).toBeLessThanOrEqual(0.3);
   });
 
@@ -89,10 +96,12 @@ describe('O-E13, O-E14 ties', () => {
     [3, 0.145],
     [4, 0.19],
     [5, 0.23335],
-  ])("occur among %i servers with probability %d", (servers, fraction) => {
+  ])('occur among %i servers with probability %d', (servers, fraction) => {
     const rounds = 20_000;
     const deviation = Math.sqrt((fraction * (1 - fraction)) / rounds);
-    expect(Math.abs(measureTieRate(servers, rounds, 'exact') - fraction)).toBeLessThan(4 * deviation);
+    expect(Math.abs(measureTieRate(servers, rounds, 'exact') - fraction)).toBeLessThan(
+      4 * deviation,
+    );
   });
 });
 

@@ -4,7 +4,11 @@
  * covered: clock faults (clocks play no role) and disk loss (nothing is stored).
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { isLeaderless, getSelfDeclaredLeaders, hadSplitBrain } from '../../../fuzz/coverage/runQueries';
+import {
+  isLeaderless,
+  getSelfDeclaredLeaders,
+  hadSplitBrain,
+} from '../../../fuzz/coverage/runQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** IDs of the properties that must hold under any fault. */
@@ -31,7 +35,9 @@ function createFiveNodeScenario(
   };
 }
 
-function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+function createExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
   return { algorithm: 'ring', properties: INVARIANTS, unbroken: INVARIANTS, ...rest };
 }
 
@@ -47,7 +53,8 @@ const brokenRing = createExperiment({
   id: 'ring/broken',
   what: 'The election stalls forever, and no node believes it is the coordinator.',
   fault: 'the crashed coordinator cannot be skipped (control: acknowledgments are enabled)',
-  scenario: (seed, isFaulty) => createFiveNodeScenario(seed, 4000, isFaulty ? {} : RECOVERY_PARAMS, LEADER_FAILURE),
+  scenario: (seed, isFaulty) =>
+    createFiveNodeScenario(seed, 4000, isFaulty ? {} : RECOVERY_PARAMS, LEADER_FAILURE),
   isSeen: (run) => isLeaderless(run) && !hadSplitBrain(run),
 });
 
@@ -125,4 +132,10 @@ export function createLatePingScenario(seed: string): Scenario {
   };
 }
 
-export const faultExperiments: readonly FaultExperiment[] = [brokenRing, messageLoss, partition, winnerCrash, slowAcknowledgment];
+export const faultExperiments: readonly FaultExperiment[] = [
+  brokenRing,
+  messageLoss,
+  partition,
+  winnerCrash,
+  slowAcknowledgment,
+];

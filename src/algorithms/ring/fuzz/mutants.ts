@@ -68,7 +68,10 @@ const announcesItself = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) =
     overrideContext<MessageContext>(ctx, {
       send: (to, message) => {
         const isAnnouncement = message.type === 'COORDINATOR';
-        ctx.send(to, isAnnouncement ? Object.assign({ ...message }, { leader: ctx.self }) : message);
+        ctx.send(
+          to,
+          isAnnouncement ? Object.assign({ ...message }, { leader: ctx.self }) : message,
+        );
       },
     }),
   );
@@ -92,16 +95,36 @@ const invertsComparison = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx)
 });
 
 export const mutants: readonly Mutant[] = [
-  createMutant('passes-all', 'A node forwards an ID that its own ID outranks.', ['G5'], forwardsEveryId),
+  createMutant(
+    'passes-all',
+    'A node forwards an ID that its own ID outranks.',
+    ['G5'],
+    forwardsEveryId,
+  ),
   createMutant(
     'swallows-better',
     'A node discards an ID that outranks its own.',
     ['G2', 'G3'],
     discardsBetterId,
   ),
-  createMutant('wins-at-once', 'A node treats every ID it receives as its own.', ['G1'], winsOnAnyId),
-  createMutant('wins-in-silence', 'The winner does not send ELECTED.', ['G2', 'G3'], skipsAnnouncement),
-  createMutant('keeps-the-news', 'A node does not forward ELECTED.', ['G2', 'G3'], dropsAnnouncement),
+  createMutant(
+    'wins-at-once',
+    'A node treats every ID it receives as its own.',
+    ['G1'],
+    winsOnAnyId,
+  ),
+  createMutant(
+    'wins-in-silence',
+    'The winner does not send ELECTED.',
+    ['G2', 'G3'],
+    skipsAnnouncement,
+  ),
+  createMutant(
+    'keeps-the-news',
+    'A node does not forward ELECTED.',
+    ['G2', 'G3'],
+    dropsAnnouncement,
+  ),
   createMutant('doubles', 'A node forwards every ELECTION message twice.', ['G5'], forwardsTwice),
   createMutant(
     'names-itself',
@@ -117,9 +140,13 @@ export const mutants: readonly Mutant[] = [
     ignoresList,
     ['list'],
   ),
-  createMutant('lets-worse-go-on', 'A node forwards a PROBE that it should discard.', ['G5'], forwardsEveryProbe, [
-    'hirschberg-sinclair',
-  ]),
+  createMutant(
+    'lets-worse-go-on',
+    'A node forwards a PROBE that it should discard.',
+    ['G5'],
+    forwardsEveryProbe,
+    ['hirschberg-sinclair'],
+  ),
   createMutant(
     'compares-wrongly',
     'A node keeps the lower ID when the higher ID should win.',

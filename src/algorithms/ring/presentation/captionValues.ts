@@ -41,7 +41,8 @@ export function describeSuspicion({ step, before }: RingStep): ConditionValues {
 /** Names the message that an ACK acknowledges. */
 export function describeAcknowledgedMessage({ message, before }: RingStep): ConditionValues {
   const token = before.unacked.find(
-    (pending) => pending.token.origin === message['origin'] && pending.token.number === message['number'],
+    (pending) =>
+      pending.token.origin === message['origin'] && pending.token.number === message['number'],
   )?.token;
   if (token?.type !== 'ELECTION') return { what: 'the election result' };
   return {

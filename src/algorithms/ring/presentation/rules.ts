@@ -14,7 +14,12 @@ import {
 import { appliesRule } from '../../shared/stepPredicates';
 import { createPingRules } from '../../shared/pingRules';
 import type { RingParams, RingState } from '../protocol/types';
-import { describeAcknowledgedMessage, describeSuspicion, findFirstRingSend, formatNodeList } from './captionValues';
+import {
+  describeAcknowledgedMessage,
+  describeSuspicion,
+  findFirstRingSend,
+  formatNodeList,
+} from './captionValues';
 
 type RingRules = TypedRuleTable<RingState, RingParams>;
 
@@ -36,7 +41,8 @@ const ON_ELECTED = 'On ELECTED';
 const withIds = (text: string, name = 'own'): RuleCondition =>
   createRuleCondition(
     text,
-    ({ id, [name]: other }) => `${formatPseudocodeValue(id)} ${id === other ? '=' : '≠'} ${formatPseudocodeValue(other)}`,
+    ({ id, [name]: other }) =>
+      `${formatPseudocodeValue(id)} ${id === other ? '=' : '≠'} ${formatPseudocodeValue(other)}`,
   );
 
 const IS_OWN = withIds('x = id');
@@ -145,7 +151,8 @@ function createStartRules(action: string): RingRules {
 
 const pingRules = createPingRules({
   lines: ['every pingEvery ms, if i is a follower: send PING to leader'],
-  caption: '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives, it will start an election.',
+  caption:
+    '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives, it will start an election.',
 });
 
 const FORWARDING = { group: 'Forwarding and acknowledgments', source: LIST };
@@ -160,14 +167,16 @@ const forwardingRules: RingRules = {
     ...FORWARDING,
     if: withUnacked('i is waiting for this ACK'),
     lines: ['on the expected ACK: cancel ackWait'],
-    caption: '{{node}} receives an ACK from {{from}} for {{what}}. Without the ACK, it would have skipped {{from}}.',
+    caption:
+      '{{node}} receives an ACK from {{from}} for {{what}}. Without the ACK, it would have skipped {{from}}.',
     getValues: describeAcknowledgedMessage,
   },
   PA3: {
     ...FORWARDING,
     else: { of: 'PA5', if: 'the skipped node’s successor is not i' },
     lines: ['when ackWait expires: skip that node and resend to its successor'],
-    caption: '{{node}} gets no ACK from {{silent}} within {{ackMs}} ms and suspects a crash. It skips {{silent}} and sends the message to {{next}}.',
+    caption:
+      '{{node}} gets no ACK from {{silent}} within {{ackMs}} ms and suspects a crash. It skips {{silent}} and sends the message to {{next}}.',
     getValues: ({ params }) => ({ ackMs: (params.ackWaitUs ?? 0) / 1000 }),
   },
   PA4: {
@@ -180,7 +189,8 @@ const forwardingRules: RingRules = {
     ...FORWARDING,
     source: CONCLAVE_SOURCE,
     if: createRuleCondition('the message is a duplicate', ({ origin }) =>
-      origin === null ? '' : `created by ${formatPseudocodeValue(origin)}`),
+      origin === null ? '' : `created by ${formatPseudocodeValue(origin)}`,
+    ),
     lines: ['on a duplicate message: discard it'],
     caption: '{{node}} discards a duplicate message from {{from}}.',
   },
@@ -188,7 +198,8 @@ const forwardingRules: RingRules = {
     ...FORWARDING,
     if: 'the skipped node’s successor is i',
     lines: ['  if every other node has been skipped: leader := i'],
-    caption: '{{node}} gets no ACK from any other node. It assumes that it is alone on the ring and becomes the coordinator.',
+    caption:
+      '{{node}} gets no ACK from any other node. It assumes that it is alone on the ring and becomes the coordinator.',
   },
 };
 
@@ -218,7 +229,8 @@ const { CR2, CR4, CR5, CR7, CR8 } = {
     else: { of: 'CR5', if: IS_NOT_OWN },
     if: OUTRANKS,
     lines: ['if x outranks id: become a relay; forward ELECTION(x)'],
-    caption: '{{node}} forwards ELECTION({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
+    caption:
+      '{{node}} forwards ELECTION({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
   },
   CR4: {
     group: ELECTION,
@@ -263,7 +275,8 @@ export const changRobertsRules = addRecoveryRules(SENDS_ID, {
     source: CHANG,
     else: { of: 'CR4', if: 'i is not a participant' },
     lines: ['if id outranks x and i is not a participant: send ELECTION(id)'],
-    caption: '{{node}} is not yet a participant, and its own ID is {{better}}. It replaces ELECTION({{id}}) with ELECTION({{own}}) and sends it to {{next}}.',
+    caption:
+      '{{node}} is not yet a participant, and its own ID is {{better}}. It replaces ELECTION({{id}}) with ELECTION({{own}}) and sends it to {{next}}.',
   },
   CR4,
   CR5,
@@ -292,7 +305,8 @@ export const passiveRules = addRecoveryRules(SENDS_ID, {
       }),
     },
     lines: ['if id outranks x and i is the leader: discard x; send ELECTED(id)'],
-    caption: '{{node}} discards ELECTION({{id}}), because its own ID, {{own}}, is {{better}}. It is already the coordinator, so it resends ELECTED.',
+    caption:
+      '{{node}} discards ELECTION({{id}}), because its own ID, {{own}}, is {{better}}. It is already the coordinator, so it resends ELECTED.',
   },
   CR6: {
     group: ELECTION,
@@ -323,7 +337,9 @@ export const listRules = addRecoveryRules(
         false:
           '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}. It does not yet know that {{next}} is down.',
       },
-      getValues: (ruleStep) => ({ isNextUp: ruleStep.step.world.node(findFirstRingSend(ruleStep)?.to ?? '').up }),
+      getValues: (ruleStep) => ({
+        isNextUp: ruleStep.step.world.node(findFirstRingSend(ruleStep)?.to ?? '').up,
+      }),
     },
     LI3: {
       group: ELECTION,
@@ -333,7 +349,8 @@ export const listRules = addRecoveryRules(
         'if i is the initiator: leader := top-ranked node on the list',
         '  send COORDINATOR(i, leader, list) to successor',
       ],
-      caption: 'The list ({{list}}) returns to {{node}}, and {{leader}} has the {{best}} ID on it. Now {{node}} sends COORDINATOR to {{next}}.',
+      caption:
+        'The list ({{list}}) returns to {{node}}, and {{leader}} has the {{best}} ID on it. Now {{node}} sends COORDINATOR to {{next}}.',
       getValues: (ruleStep) => ({ list: formatNodeList(ruleStep), leader: ruleStep.after.leader }),
     },
     LI4: {
@@ -341,14 +358,16 @@ export const listRules = addRecoveryRules(
       source: CONCLAVE_SOURCE,
       if: [withInitiator('i is not the initiator'), 'i is on the list'],
       lines: ['if i is on the list but is not the initiator: discard the message'],
-      caption: '{{node}} is already on the list, so the message must have skipped its initiator, {{initiator}}. The message is discarded.',
+      caption:
+        '{{node}} is already on the list, so the message must have skipped its initiator, {{initiator}}. The message is discarded.',
     },
     LI5: {
       group: 'On COORDINATOR',
       source: LIST,
       else: { of: 'LI6', if: withInitiator('i is not the initiator') },
       lines: ['leader := announced leader; members := list; forward the message'],
-      caption: '{{node}} learns that {{leader}} is the coordinator and forwards COORDINATOR to {{next}}.',
+      caption:
+        '{{node}} learns that {{leader}} is the coordinator and forwards COORDINATOR to {{next}}.',
       getValues: ({ after }) => ({ leader: after.leader }),
     },
     LI6: {
@@ -378,13 +397,15 @@ export const hirschbergSinclairRules: RingRules = {
     else: { of: 'HS4', if: OUTRANKS },
     if: 'hops > 1',
     lines: ['if x outranks id and hops > 1: forward the PROBE with hops - 1'],
-    caption: '{{node}} forwards PROBE({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
+    caption:
+      '{{node}} forwards PROBE({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
   },
   HS3: {
     ...ON_PROBE,
     else: { of: 'HS2', if: 'hops <= 1' },
     lines: ['if x outranks id and hops = 1: send REPLY back'],
-    caption: 'PROBE({{id}}) reaches its hop limit at {{node}}. Since {{id}} is {{better}} than {{own}}, a REPLY is sent back toward {{holder}}.',
+    caption:
+      'PROBE({{id}}) reaches its hop limit at {{node}}. Since {{id}} is {{better}} than {{own}}, a REPLY is sent back toward {{holder}}.',
   },
   HS4: {
     ...ON_PROBE,
@@ -460,7 +481,8 @@ export const petersonRules: RingRules = {
     ...ON_ELECTION,
     else: { of: 'PD6', if: withIds('x ≠ tid', 'tid') },
     lines: ['on ELECTION(x, first), x ≠ tid: ntid := x; send ELECTION(x, second)'],
-    caption: '{{node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next}}.',
+    caption:
+      '{{node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next}}.',
   },
   PD3: {
     ...ON_ELECTION,
@@ -470,13 +492,15 @@ export const petersonRules: RingRules = {
       'on ELECTION(x, second), if ntid outranks both tid and x:',
       '  tid := ntid; send ELECTION(tid, first)',
     ],
-    caption: 'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next}}.',
+    caption:
+      'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next}}.',
   },
   PD4: {
     ...ON_ELECTION,
     else: { of: 'PD3', if: 'ntid does not outrank both tid and x' },
     lines: ['  else: become a relay'],
-    caption: 'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node}} drops out. From now on, it only relays messages.',
+    caption:
+      'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node}} drops out. From now on, it only relays messages.',
   },
   PD5: {
     ...ON_ELECTION,
@@ -488,14 +512,19 @@ export const petersonRules: RingRules = {
     ...ON_ELECTION,
     if: withIds('x = tid', 'tid'),
     lines: ['on ELECTION(x, first), x = tid: x has won; send ELECTED(x)'],
-    caption: '{{node}} receives its temporary ID back in ELECTION({{id}}), so {{holder}} has won. It sends ELECTED({{id}}) to {{next}}.',
+    caption:
+      '{{node}} receives its temporary ID back in ELECTION({{id}}), so {{holder}} has won. It sends ELECTED({{id}}) to {{next}}.',
   },
   PD8: {
     ...ON_ELECTION,
     if: 'the first message of this phase has not arrived',
     lines: ['on ELECTION(x, second) with no preceding first: ignore it'],
     // Even an unexpected message makes a non-participant join the election.
-    caption: { by: 'joins', true: `{{node}} initiates an election. It ${SENDS_ID}`, false: UNEXPECTED },
+    caption: {
+      by: 'joins',
+      true: `{{node}} initiates an election. It ${SENDS_ID}`,
+      false: UNEXPECTED,
+    },
     getValues: ({ step }) => ({ joins: appliesRule(step, 'PD1') }),
   },
   PD7: {

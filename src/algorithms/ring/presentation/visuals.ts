@@ -101,7 +101,11 @@ function getDecorations(state: LayerState, world: WorldView, node: NodeId): read
  * In Peterson's algorithm IDs move between nodes, so a relay shows no token. Otherwise one ID would
  * appear on two nodes.
  */
-function getPetersonDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getPetersonDecorations(
+  state: LayerState,
+  world: WorldView,
+  node: NodeId,
+): readonly Decoration[] {
   return (state as RingState).status === 'outbid' ? [] : getDecorations(state, world, node);
 }
 
@@ -184,7 +188,10 @@ function createPresentation(
     },
     badge: () => null,
     sentences: buildCaptionFunctions(table, commonValues),
-    variables: (state) => [...getSharedVariables(state as RingState), ...getVariantVariables(state as RingState)],
+    variables: (state) => [
+      ...getSharedVariables(state as RingState),
+      ...getVariantVariables(state as RingState),
+    ],
     decorations: getDecorations,
     about: {
       assumes: ['about.assumes.1', 'about.assumes.2'],
@@ -198,13 +205,21 @@ function createPresentation(
   };
 }
 
-export const changRobertsPresentation = createPresentation(changRobertsRules, changRobertsStyles, () => [], [
-  'about.differs.restart',
+export const changRobertsPresentation = createPresentation(
+  changRobertsRules,
+  changRobertsStyles,
+  () => [],
+  ['about.differs.restart'],
+);
+export const passivePresentation = createPresentation(passiveRules, changRobertsStyles, () => [], [
+  'about.differs.passive',
 ]);
-export const passivePresentation = createPresentation(passiveRules, changRobertsStyles, () => [], ['about.differs.passive']);
-export const listPresentation = createPresentation(listRules, listStyles, (s) => [createVariable('members', [...s.members])], [
-  'about.differs.list',
-]);
+export const listPresentation = createPresentation(
+  listRules,
+  listStyles,
+  (s) => [createVariable('members', [...s.members])],
+  ['about.differs.list'],
+);
 export const hirschbergSinclairPresentation = createPresentation(
   hirschbergSinclairRules,
   hirschbergSinclairStyles,
@@ -213,9 +228,12 @@ export const hirschbergSinclairPresentation = createPresentation(
   true,
 );
 export const petersonPresentation: Presentation = {
-  ...createPresentation(petersonRules, petersonStyles, (s) => [createVariable('tid', s.tid), createVariable('ntid', s.ntid)], [
-    'about.differs.peterson',
-  ]),
+  ...createPresentation(
+    petersonRules,
+    petersonStyles,
+    (s) => [createVariable('tid', s.tid), createVariable('ntid', s.ntid)],
+    ['about.differs.peterson'],
+  ),
   decorations: getPetersonDecorations,
   // A new election does not help, because a waiting node treats the first ID it receives as part of
   // its stalled phase.

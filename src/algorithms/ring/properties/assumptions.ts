@@ -8,7 +8,14 @@ import type { NodeId, NodeView, Step, Micros, WorldView } from '../../../engine/
 import { createRewindableValue, createRewindableMap } from '../../../properties/rewindable';
 import type { Rewindable } from '../../../properties/rewindable';
 import type { AssumptionStatus, FaultStats, RunInfo } from '../../../properties/types';
-import { hasStartedElection, getReceivedRingMessage, isRingMessage, getSentRingMessages, getNodeTransition, isParticipant } from './stateAccessors';
+import {
+  hasStartedElection,
+  getReceivedRingMessage,
+  isRingMessage,
+  getSentRingMessages,
+  getNodeTransition,
+  isParticipant,
+} from './stateAccessors';
 
 export const ASSUMPTIONS_TEXT =
   'No node crashes or pauses, and no message is lost, duplicated or late. Overlapping elections require FIFO channels.';
@@ -73,7 +80,9 @@ export function createElectionTracker(candidates: readonly NodeId[]): ElectionTr
       return state !== null && id !== step.node && isParticipant(state);
     });
     unfinishedElection.now =
-      participant === undefined ? '' : `${participant} was still a participant in an earlier election`;
+      participant === undefined
+        ? ''
+        : `${participant} was still a participant in an earlier election`;
   };
   return {
     memory: [inFlight, initiators, lastStart, counted, unfinishedElection, lateStart, overlap],
@@ -85,7 +94,8 @@ export function createElectionTracker(candidates: readonly NodeId[]): ElectionTr
       const sentCount = step.effects.filter(
         (effect) => effect.do === 'send' && effect.sent >= 0 && isRingMessage(effect.message),
       ).length;
-      if (isEnd || sentCount > 0) inFlight.set('n', (inFlight.get('n') ?? 0) + sentCount - (isEnd ? 1 : 0));
+      if (isEnd || sentCount > 0)
+        inFlight.set('n', (inFlight.get('n') ?? 0) + sentCount - (isEnd ? 1 : 0));
       const transition = getNodeTransition(step);
       if (transition !== null && hasStartedElection(step)) {
         lastStart.set('us', step.event.us);
@@ -160,6 +170,8 @@ export function checkAssumptions(
     // account for a later candidate.
     (params.variant === 'passive' ? lateStart() : '') ||
     // An election message that overtakes the announcement is discarded as part of the previous election.
-    (faultStats.reordered > 0 && lateStart() !== '' ? `${lateStart()}, and messages were reordered` : '');
+    (faultStats.reordered > 0 && lateStart() !== ''
+      ? `${lateStart()}, and messages were reordered`
+      : '');
   return { held: why === '', why };
 }

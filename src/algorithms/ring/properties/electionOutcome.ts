@@ -1,7 +1,11 @@
 /** Properties G2 and G3: a fault-free ring election has the right winner and finishes in time. */
 import type { RingParams, RingState } from '../protocol/types';
 import type { Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Violation, Property, RunInfo } from '../../../properties/types';
 import { ASSUMPTIONS_TEXT, checkAssumptions, createElectionTracker } from './assumptions';
 import { isParticipant } from './stateAccessors';
@@ -52,14 +56,19 @@ export const singleWinnerProperty: Property = {
       see: (step): Violation | null => {
         tracker.see(step);
         if (previousLeaders.now === null && tracker.initiators().length > 0) {
-          previousLeaders.now = run.candidates.filter((id) => step.world.node(id).belief.leader === id);
+          previousLeaders.now = run.candidates.filter(
+            (id) => step.world.node(id).belief.leader === id,
+          );
         }
         // A single node sends only to itself, and those messages are not tracked.
         const isAlone = run.candidates.length === 1;
-        if (isAlone || tracker.initiators().length === 0 || !tracker.isOver(step.world)) return null;
+        if (isAlone || tracker.initiators().length === 0 || !tracker.isOver(step.world))
+          return null;
         // In the passive variant only the initiators and the previous leader compete.
         const isPassive = (run.params as RingParams).variant === 'passive';
-        const contenders = isPassive ? [...(previousLeaders.now ?? []), ...tracker.initiators()] : run.candidates;
+        const contenders = isPassive
+          ? [...(previousLeaders.now ?? []), ...tracker.initiators()]
+          : run.candidates;
         const why = describeViolation(step.world, run, contenders);
         tracker.reset();
         previousLeaders.now = null;

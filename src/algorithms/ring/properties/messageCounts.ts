@@ -1,7 +1,11 @@
 /** Property G4: the number of messages in a fault-free Chang-Roberts election. */
 import type { RingParams } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
 import { ASSUMPTIONS_TEXT, checkAssumptions, createElectionTracker } from './assumptions';
 import type { ElectionTracker } from './assumptions';
@@ -9,13 +13,23 @@ import type { ElectionTracker } from './assumptions';
 /** Inclusive bounds on a message count. */
 type Bounds = readonly [least: number, most: number];
 
-function checkBounds(step: Step, what: string, count: number, [min, max]: Bounds): Violation | null {
+function checkBounds(
+  step: Step,
+  what: string,
+  count: number,
+  [min, max]: Bounds,
+): Violation | null {
   if (count >= min && count <= max) return null;
   const expected = min === max ? `${min}` : `${min} to ${max}`;
   return createViolation(step, `the election took ${count} ${what} instead of ${expected}`, []);
 }
 
-function checkCounts(step: Step, n: number, initiators: readonly NodeId[], tracker: ElectionTracker): Violation | null {
+function checkCounts(
+  step: Step,
+  n: number,
+  initiators: readonly NodeId[],
+  tracker: ElectionTracker,
+): Violation | null {
   const { election, announced } = tracker.counts();
   if (initiators.length === n) {
     const bounds: Bounds = [2 * n - 1, (n * (n + 1)) / 2];

@@ -5,7 +5,14 @@
 import type { NodeId, Step } from '../../../engine/protocol';
 import { createViolation, createStatelessChecker } from '../../../properties/rewindable';
 import type { Violation, Property, RunInfo } from '../../../properties/types';
-import { hasStartedElection, getReceivedRingMessage, isAnnouncement, getRingParams, getSentRingMessages, getNodeTransition } from './stateAccessors';
+import {
+  hasStartedElection,
+  getReceivedRingMessage,
+  isAnnouncement,
+  getRingParams,
+  getSentRingMessages,
+  getNodeTransition,
+} from './stateAccessors';
 import type { NodeTransition } from './stateAccessors';
 
 type Rank = RunInfo['rank'];
@@ -42,11 +49,15 @@ function checkAnnouncement(step: Step, transition: NodeTransition, rank: Rank): 
   if (step.event.kind === 'timer' && step.event.timer?.name === 'ackWait') return null;
   const announced = getSentRingMessages(step).find(isAnnouncement);
   // The current leader may repeat its announcement.
-  const isAlreadyLeader = transition.before.leader === transition.node && transition.after.leader === transition.node;
-  if (announced === undefined || isAlreadyLeader || hasOwnMessageReturned(step, transition, rank)) return null;
-  return createViolation(step, `${transition.node} announced a coordinator before its own message had returned`, [
-    transition.node,
-  ]);
+  const isAlreadyLeader =
+    transition.before.leader === transition.node && transition.after.leader === transition.node;
+  if (announced === undefined || isAlreadyLeader || hasOwnMessageReturned(step, transition, rank))
+    return null;
+  return createViolation(
+    step,
+    `${transition.node} announced a coordinator before its own message had returned`,
+    [transition.node],
+  );
 }
 
 /** In the list variant, the announced leader must be the top-ranked node on the list. */
@@ -98,13 +109,19 @@ export const winRequiresFullLapProperty: Property = {
       const transition = getNodeTransition(step);
       if (transition === null) return null;
       return (
-        checkAnnouncement(step, transition, rank) ?? checkListWinner(step, transition, rank) ?? checkBecomesLeader(step, transition, rank)
+        checkAnnouncement(step, transition, rank) ??
+        checkListWinner(step, transition, rank) ??
+        checkBecomesLeader(step, transition, rank)
       );
     }),
 };
 
 /** A competing node must not forward an ID that is worse than its own. */
-function checkDiscardsWorseId(step: Step, { node, before }: NodeTransition, rank: Rank): Violation | null {
+function checkDiscardsWorseId(
+  step: Step,
+  { node, before }: NodeTransition,
+  rank: Rank,
+): Violation | null {
   const { variant, winner } = getRingParams(step);
   const type = variant === 'hirschberg-sinclair' ? 'PROBE' : 'ELECTION';
   const mayForwardAll = variant === 'list' || variant === 'peterson';
@@ -115,9 +132,11 @@ function checkDiscardsWorseId(step: Step, { node, before }: NodeTransition, rank
     const id = Number(message['id']);
     const isWorse = winner === 'max' ? id < own : id > own;
     if (message.type !== type || !isWorse) continue;
-    return createViolation(step, `${node} forwarded ID ${id} even though its own ID, ${own}, outranks it`, [
-      node,
-    ]);
+    return createViolation(
+      step,
+      `${node} forwarded ID ${id} even though its own ID, ${own}, outranks it`,
+      [node],
+    );
   }
   return null;
 }
@@ -126,15 +145,20 @@ function checkDiscardsWorseId(step: Step, { node, before }: NodeTransition, rank
  * A node forwards at most one message per message received, unless it starts an election or a new
  * phase.
  */
-function checkNoExtraMessages(step: Step, { node, before, after }: NodeTransition): Violation | null {
+function checkNoExtraMessages(
+  step: Step,
+  { node, before, after }: NodeTransition,
+): Violation | null {
   if (hasStartedElection(step) || after.phase > before.phase) return null;
   const isResend = step.event.kind === 'timer' || step.event.kind === 'command';
   const receivedCount = getReceivedRingMessage(step) !== null || isResend ? 1 : 0;
   const sentCount = getSentRingMessages(step).length;
   if (sentCount <= receivedCount) return null;
-  return createViolation(step, `${node} sent more ring messages (${sentCount}) than it received (${receivedCount})`, [
-    node,
-  ]);
+  return createViolation(
+    step,
+    `${node} sent more ring messages (${sentCount}) than it received (${receivedCount})`,
+    [node],
+  );
 }
 
 export const forwardingRulesProperty: Property = {

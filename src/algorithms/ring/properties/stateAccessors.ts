@@ -17,7 +17,13 @@ export function getRingParams(step: Step): RingParams {
   return step.params as RingParams;
 }
 
-const RING_MESSAGE_TYPES: readonly string[] = ['ELECTION', 'ELECTED', 'COORDINATOR', 'PROBE', 'REPLY'];
+const RING_MESSAGE_TYPES: readonly string[] = [
+  'ELECTION',
+  'ELECTED',
+  'COORDINATOR',
+  'PROBE',
+  'REPLY',
+];
 
 /** True for messages that travel around the ring, and false for ACK, PING and PONG. */
 export function isRingMessage(message: AnyMessage | null): boolean {

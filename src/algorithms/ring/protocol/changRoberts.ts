@@ -8,7 +8,13 @@
 import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './roleTransitions';
 import { outranks, getOwnId } from './topology';
 import { forwardMessage, acknowledgeAndDeduplicate, sendNewMessage } from './forwarding';
-import type { ElectedMessage, ElectionMessage, RingContext, RingMessageContext, RingState } from './types';
+import type {
+  ElectedMessage,
+  ElectionMessage,
+  RingContext,
+  RingMessageContext,
+  RingState,
+} from './types';
 
 /** Becomes a candidate and sends the node's own ID to its successor. */
 export function startElection(s: RingState, why: string, ctx: RingContext): void {

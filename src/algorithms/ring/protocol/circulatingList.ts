@@ -5,7 +5,13 @@
  */
 import { becomeRelay, becomeCandidate, adoptLeader } from './roleTransitions';
 import { findTopRankedNode } from './topology';
-import { sendAck, recordIfUnseen, forwardMessage, acknowledgeAndDeduplicate, sendNewMessage } from './forwarding';
+import {
+  sendAck,
+  recordIfUnseen,
+  forwardMessage,
+  acknowledgeAndDeduplicate,
+  sendNewMessage,
+} from './forwarding';
 import type {
   ListCoordinatorMessage,
   ListElectionMessage,
@@ -44,7 +50,11 @@ export function onElection(s: RingState, m: ListElectionMessage, ctx: RingMessag
   forwardMessage(s, { type: 'ELECTION', initiator, list: [...list, ctx.self] }, m, 'right', ctx);
 }
 
-export function onCoordinator(s: RingState, m: ListCoordinatorMessage, ctx: RingMessageContext): void {
+export function onCoordinator(
+  s: RingState,
+  m: ListCoordinatorMessage,
+  ctx: RingMessageContext,
+): void {
   if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
   const { initiator, leader, list } = m;
   if (ctx.when('LI6', initiator === ctx.self, { initiator })) return;

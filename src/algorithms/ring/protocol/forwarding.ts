@@ -41,18 +41,37 @@ function formatTag({ origin, number }: MessageTag): string {
 }
 
 /** Sends a message without expecting an ACK, for protocols that assume an intact ring. */
-export function sendToNeighbor(token: PlainRingMessage, direction: RingDirection, ctx: RingContext): void {
+export function sendToNeighbor(
+  token: PlainRingMessage,
+  direction: RingDirection,
+  ctx: RingContext,
+): void {
   ctx.send(getNeighbor(ctx.all, ctx.self, direction), token);
 }
 
 /** Sends a new message around the ring, with a new tag if acknowledgments are on. */
-export function sendNewMessage(s: RingState, token: UntaggedRingMessage, direction: RingDirection, ctx: RingContext): void {
+export function sendNewMessage(
+  s: RingState,
+  token: UntaggedRingMessage,
+  direction: RingDirection,
+  ctx: RingContext,
+): void {
   if (ctx.params.ackWaitUs === null) {
-    sendAndAwaitAck(s, { ...token, origin: null, number: null } as TaggedRingMessage, direction, ctx);
+    sendAndAwaitAck(
+      s,
+      { ...token, origin: null, number: null } as TaggedRingMessage,
+      direction,
+      ctx,
+    );
     return;
   }
   s.serial = s.serial === 0 ? ctx.random.between(1, MAX_INITIAL_SERIAL) : s.serial + 1;
-  sendAndAwaitAck(s, { ...token, origin: ctx.self, number: s.serial } as TaggedRingMessage, direction, ctx);
+  sendAndAwaitAck(
+    s,
+    { ...token, origin: ctx.self, number: s.serial } as TaggedRingMessage,
+    direction,
+    ctx,
+  );
 }
 
 /** Forwards a received message. It keeps its tag even if its contents have changed. */
@@ -66,7 +85,12 @@ export function forwardMessage(
   sendAndAwaitAck(s, { ...token, origin, number } as TaggedRingMessage, direction, ctx);
 }
 
-function sendAndAwaitAck(s: RingState, token: TaggedRingMessage, direction: RingDirection, ctx: RingContext): void {
+function sendAndAwaitAck(
+  s: RingState,
+  token: TaggedRingMessage,
+  direction: RingDirection,
+  ctx: RingContext,
+): void {
   const to = getNeighbor(ctx.all, ctx.self, direction);
   ctx.send(to, token);
   const { ackWaitUs } = ctx.params;
@@ -76,7 +100,11 @@ function sendAndAwaitAck(s: RingState, token: TaggedRingMessage, direction: Ring
 }
 
 /** Acknowledges a message. Returns false if it is a duplicate and must be discarded. */
-export function acknowledgeAndDeduplicate(s: RingState, m: MessageTag, ctx: RingMessageContext): boolean {
+export function acknowledgeAndDeduplicate(
+  s: RingState,
+  m: MessageTag,
+  ctx: RingMessageContext,
+): boolean {
   sendAck(m, ctx);
   return recordIfUnseen(s, m, ctx);
 }
@@ -91,7 +119,11 @@ export function sendAck({ origin, number }: MessageTag, ctx: RingMessageContext)
 /**
  * Remembers the message's tag. Returns false if the message is a duplicate and must be discarded.
  */
-export function recordIfUnseen(s: RingState, { origin, number }: MessageTag, ctx: RingMessageContext): boolean {
+export function recordIfUnseen(
+  s: RingState,
+  { origin, number }: MessageTag,
+  ctx: RingMessageContext,
+): boolean {
   const tag = origin === null || number === null ? null : formatTag({ origin, number });
   if (ctx.when('PA6', tag !== null && s.seen.includes(tag), { origin })) return false;
   if (tag !== null) s.seen = [...s.seen, tag].slice(-MAX_SEEN_TAGS);
@@ -101,7 +133,9 @@ export function recordIfUnseen(s: RingState, { origin, number }: MessageTag, ctx
 /** Cancels the ACK timeout once the successor has confirmed receipt. */
 export function onAck(s: RingState, m: AckMessage, ctx: RingMessageContext): void {
   const tag = formatTag(m);
-  const isAwaited = s.unacked.some((pending) => formatTag(pending.token) === tag && pending.to === ctx.from);
+  const isAwaited = s.unacked.some(
+    (pending) => formatTag(pending.token) === tag && pending.to === ctx.from,
+  );
   if (!ctx.when('PA2', isAwaited)) {
     ctx.rule('PA4');
     return;

@@ -36,7 +36,11 @@ function sendProbes(s: RingState, ctx: RingContext): void {
   for (let phase = 0; phase < s.phase; phase++) hopsLeft *= 2;
   for (const direction of ['right', 'left'] as const) {
     const right = direction === 'right';
-    sendToNeighbor({ type: 'PROBE', id: getOwnId(ctx), phase: s.phase, hopsLeft, right }, direction, ctx);
+    sendToNeighbor(
+      { type: 'PROBE', id: getOwnId(ctx), phase: s.phase, hopsLeft, right },
+      direction,
+      ctx,
+    );
   }
 }
 
@@ -55,8 +59,14 @@ export function onProbe(s: RingState, m: ProbeMessage, ctx: RingMessageContext):
   // One of the winner's two probes can arrive after the winner has been announced.
   if (s.leader !== findNodeById(id, ctx)) becomeRelay(s, 'better', ctx);
   const direction = getDirection(m);
-  if (shouldForward) sendToNeighbor({ type: 'PROBE', id, phase, hopsLeft: hopsLeft - 1, right }, direction, ctx);
-  else sendToNeighbor({ type: 'REPLY', id, phase, right: !right }, getOppositeDirection(direction), ctx);
+  if (shouldForward)
+    sendToNeighbor({ type: 'PROBE', id, phase, hopsLeft: hopsLeft - 1, right }, direction, ctx);
+  else
+    sendToNeighbor(
+      { type: 'REPLY', id, phase, right: !right },
+      getOppositeDirection(direction),
+      ctx,
+    );
 }
 
 /** The node's own PROBE has circled the ring, so no node has a better ID. */
@@ -89,7 +99,11 @@ export function onReply(s: RingState, m: ProbeReplyMessage, ctx: RingMessageCont
   sendProbes(s, ctx);
 }
 
-export function onElected(s: RingState, { id }: HirschbergSinclairElectedMessage, ctx: RingMessageContext): void {
+export function onElected(
+  s: RingState,
+  { id }: HirschbergSinclairElectedMessage,
+  ctx: RingMessageContext,
+): void {
   const own = getOwnId(ctx);
   if (ctx.when('HS10', id === own, { id, own })) return;
   ctx.rule('HS9');

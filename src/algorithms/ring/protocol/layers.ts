@@ -7,7 +7,12 @@ import { onPing, onPingDue, onPong } from '../../shared/pingFailureDetector';
 import * as changRoberts from './changRoberts';
 import * as hirschbergSinclair from './hirschbergSinclair';
 import * as list from './circulatingList';
-import { CHANG_ROBERTS_SCHEMAS, HIRSCHBERG_SINCLAIR_SCHEMAS, LIST_SCHEMAS, PETERSON_SCHEMAS } from './messages';
+import {
+  CHANG_ROBERTS_SCHEMAS,
+  HIRSCHBERG_SINCLAIR_SCHEMAS,
+  LIST_SCHEMAS,
+  PETERSON_SCHEMAS,
+} from './messages';
 import { onAck, onAckWait } from './forwarding';
 import * as peterson from './peterson';
 import { createStartHandlers } from './startup';

@@ -50,7 +50,9 @@ export const PETERSON_SCHEMAS = {
 
 /** The message types that count as election messages, across all variants. */
 export const ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof CHANG_ROBERTS_SCHEMAS | keyof typeof LIST_SCHEMAS | keyof typeof HIRSCHBERG_SINCLAIR_SCHEMAS
+  | keyof typeof CHANG_ROBERTS_SCHEMAS
+  | keyof typeof LIST_SCHEMAS
+  | keyof typeof HIRSCHBERG_SINCLAIR_SCHEMAS
 > = {
   ELECTION: 'always',
   ELECTED: 'always',

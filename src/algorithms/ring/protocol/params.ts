@@ -9,7 +9,12 @@ import type { RingParams } from './types';
 const MAX_DURATION_MS = 14_400_000;
 const CONCLAVE_SOURCE = 'Conclave’s default. The algorithms do not specify a failure detector';
 
-function createDurationParam(name: string, ms: number | null, source: string, typical?: number): ParamSpec {
+function createDurationParam(
+  name: string,
+  ms: number | null,
+  source: string,
+  typical?: number,
+): ParamSpec {
   return {
     name,
     unit: 'ms',
@@ -56,7 +61,9 @@ function createRecoveryParams(isOnByDefault: boolean): readonly ParamSpec[] {
  * a slow node would deliver a message to two nodes, and each would keep generating new messages
  * forever.
  */
-export function createParamSpecs(skipsCrashedNodes: 'always' | 'can' | 'never'): readonly ParamSpec[] {
+export function createParamSpecs(
+  skipsCrashedNodes: 'always' | 'can' | 'never',
+): readonly ParamSpec[] {
   return [
     {
       name: 'winner',

@@ -30,7 +30,11 @@ function startPhase(s: RingState, tid: number, ctx: RingContext): void {
   sendToNeighbor({ type: 'ELECTION', id: tid, second: false }, 'right', ctx);
 }
 
-export function onElection(s: RingState, m: PetersonElectionMessage, ctx: RingMessageContext): void {
+export function onElection(
+  s: RingState,
+  m: PetersonElectionMessage,
+  ctx: RingMessageContext,
+): void {
   // A non-participant joins the election before it handles its first message.
   if (!isParticipant(s)) startElection(s, 'asked', ctx);
   const { id, second } = m;

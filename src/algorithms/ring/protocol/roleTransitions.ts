@@ -32,7 +32,12 @@ export function becomeRelay(s: RingState, why: string, ctx: RingContext): void {
 }
 
 /** Ends the node's part in the election and makes it the leader or a follower. */
-export function adoptLeader(s: RingState, leader: NodeId | null, why: string, ctx: RingContext): void {
+export function adoptLeader(
+  s: RingState,
+  leader: NodeId | null,
+  why: string,
+  ctx: RingContext,
+): void {
   stopPinging(s, ctx);
   if (ctx.params.restartUs !== null) ctx.cancelTimer('restart');
   s.status = 'settled';

@@ -58,7 +58,8 @@ export function createStartHandlers(startElection: ElectionStarter): StartHandle
       startElection(s, 'suspects', ctx);
     },
     onNoResult: (s, ctx) => {
-      if (ctx.when('SU3', isParticipant(s), { status: s.status })) startElection(s, 'noResult', ctx);
+      if (ctx.when('SU3', isParticipant(s), { status: s.status }))
+        startElection(s, 'noResult', ctx);
     },
   };
 }

@@ -8,7 +8,11 @@ import type { RingParams, RingDirection } from './types';
 type RingEnv = Pick<NodeEnv<RingParams>, 'self' | 'all' | 'rank' | 'params'>;
 
 /** Returns the node after or before `node` on the ring, or `node` itself if it is the only one. */
-export function getNeighbor(all: readonly NodeId[], node: NodeId, direction: RingDirection): NodeId {
+export function getNeighbor(
+  all: readonly NodeId[],
+  node: NodeId,
+  direction: RingDirection,
+): NodeId {
   const step = direction === 'right' ? 1 : all.length - 1;
   return all[(all.indexOf(node) + step) % all.length] as NodeId;
 }
@@ -33,5 +37,7 @@ export function findNodeById(id: number, env: RingEnv): NodeId | null {
 }
 
 export function findTopRankedNode(nodes: readonly NodeId[], env: RingEnv): NodeId {
-  return nodes.reduce((found, node) => (outranks(env.rank(node), env.rank(found), env) ? node : found));
+  return nodes.reduce((found, node) =>
+    outranks(env.rank(node), env.rank(found), env) ? node : found,
+  );
 }

@@ -11,7 +11,13 @@ import type {
   Micros,
   NodeId,
 } from '../../../engine/protocol';
-import type { CHANG_ROBERTS_SCHEMAS, HIRSCHBERG_SINCLAIR_SCHEMAS, LIST_SCHEMAS, MESSAGE_TAG_FIELDS, PETERSON_SCHEMAS } from './messages';
+import type {
+  CHANG_ROBERTS_SCHEMAS,
+  HIRSCHBERG_SINCLAIR_SCHEMAS,
+  LIST_SCHEMAS,
+  MESSAGE_TAG_FIELDS,
+  PETERSON_SCHEMAS,
+} from './messages';
 import type { PingParams, PingState } from '../../shared/pingFailureDetector';
 
 /**

@@ -5,10 +5,12 @@
 import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 /** IDs from 10 to 70, in neither ascending nor descending order around the ring. */
-const UNSORTED_NODES: GoldenScenarioTemplate['nodes'] = [40, 10, 70, 30, 60, 20, 50].map((priority, index) => ({
-  id: `n${index + 1}`,
-  priority,
-}));
+const UNSORTED_NODES: GoldenScenarioTemplate['nodes'] = [40, 10, 70, 30, 60, 20, 50].map(
+  (priority, index) => ({
+    id: `n${index + 1}`,
+    priority,
+  }),
+);
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {

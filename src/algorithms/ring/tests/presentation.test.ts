@@ -22,29 +22,35 @@ function listSuccessors({ kernel }: TestRun): readonly string[] {
 function getDisplayedId(variant: string, { kernel }: TestRun, node: NodeId): unknown {
   const definition = algorithm.variants?.[variant];
   const { state } = kernel.view.node(node);
-  const [token] = definition?.presentation?.decorations(state as LayerState, kernel.view, node) ?? [];
+  const [token] =
+    definition?.presentation?.decorations(state as LayerState, kernel.view, node) ?? [];
   return token?.kind === 'token' ? token.value : null;
 }
 
 const crash = { atMs: 50, do: 'crash', node: 'n3' } as const;
 const suspect = { atMs: 100, do: 'timeout', node: 'n1' } as const;
 
-describe("the displayed successor", () => {
-  it("is the next node, even a crashed one, when acknowledgments are off", () => {
+describe('the displayed successor', () => {
+  it('is the next node, even a crashed one, when acknowledgments are off', () => {
     const run = startRing({ ids: getAscendingIds(4), leader: 'n4', commands: [crash] }).to(60);
     expect(listSuccessors(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
   });
 
-  it("is the crashed node until it is skipped, and then the node after it", () => {
-    const options = { variant: 'list', ids: getAscendingIds(4), leader: 'n4', commands: [crash, suspect] };
+  it('is the crashed node until it is skipped, and then the node after it', () => {
+    const options = {
+      variant: 'list',
+      ids: getAscendingIds(4),
+      leader: 'n4',
+      commands: [crash, suspect],
+    };
     const run = startRing(options).to(115);
     expect(listSuccessors(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
     expect(listSuccessors(run.to(165))).toEqual(['n1>n2', 'n2>n4', 'n4>n1']);
   });
 });
 
-describe("the ID shown on a node", () => {
-  it("is the temporary ID in Peterson, and is hidden on relays", () => {
+describe('the ID shown on a node', () => {
+  it('is the temporary ID in Peterson, and is hidden on relays', () => {
     const run = startRing({ variant: 'peterson', ids: [3, 8, 1, 5, 2, 7, 4, 6] }).to(35);
     const ids = run.kernel.view.candidates.map((id) => getDisplayedId('peterson', run, id));
     const displayedIds = ids.filter((id) => id !== null);
@@ -53,7 +59,7 @@ describe("the ID shown on a node", () => {
   });
 });
 
-it("every variant labels its messages with the ID that they carry", () => {
+it('every variant labels its messages with the ID that they carry', () => {
   const carried = listVariants(algorithm).map(({ presentation }) =>
     Object.entries(presentation.messages).map(
       ([type, getStyle]) =>

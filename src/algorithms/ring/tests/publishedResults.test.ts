@@ -48,66 +48,80 @@ describe('O-R2: Chang-Roberts, worst case', () => {
   });
 });
 
-describe("O-R1, O-R2, O-R8: every permutation of up to six IDs", () => {
-  it.each([2, 3, 4, 5, 6])("n = %i: message counts match the hop count, regardless of delays", (n) => {
-    let fewest = Infinity;
-    let most = 0;
-    for (const [index, ids] of getPermutations(n).entries()) {
-      const delayMs = index % 2 === 0 ? ([1, 40] as const) : 10;
-      const run = startRing({ ids, delayMs, seed: String(index) }).to(900);
-      const { ELECTION = 0, ELECTED } = run.counts();
-      expect(ELECTION).toBe(countElectionMessages(ids));
-      expect(ELECTED).toBe(n);
-      fewest = Math.min(fewest, ELECTION);
-      most = Math.max(most, ELECTION);
-    }
-    expect([fewest, most]).toEqual([2 * n - 1, (n * (n + 1)) / 2]);
-  });
+describe('O-R1, O-R2, O-R8: every permutation of up to six IDs', () => {
+  it.each([2, 3, 4, 5, 6])(
+    'n = %i: message counts match the hop count, regardless of delays',
+    (n) => {
+      let fewest = Infinity;
+      let most = 0;
+      for (const [index, ids] of getPermutations(n).entries()) {
+        const delayMs = index % 2 === 0 ? ([1, 40] as const) : 10;
+        const run = startRing({ ids, delayMs, seed: String(index) }).to(900);
+        const { ELECTION = 0, ELECTED } = run.counts();
+        expect(ELECTION).toBe(countElectionMessages(ids));
+        expect(ELECTED).toBe(n);
+        fewest = Math.min(fewest, ELECTION);
+        most = Math.max(most, ELECTION);
+      }
+      expect([fewest, most]).toEqual([2 * n - 1, (n * (n + 1)) / 2]);
+    },
+  );
 });
 
-describe("O-R5, O-R6: one initiator, with ID substitution", () => {
+describe('O-R5, O-R6: one initiator, with ID substitution', () => {
   const cases = [3, 5, 8].flatMap((n) => Array.from({ length: n }, (_, x) => [n, x] as const));
-  it.each(cases)("n = %i, initiator at index %i: n ELECTION messages plus the distance to the highest ID, and n ELECTED", (n, x) => {
-    const ids = getAscendingIds(n);
-    const run = startRing({ ids, params: { initiators: [`n${x + 1}`] } }).to(900);
-    const toBest = (n - 1 - x + n) % n;
-    expect(run.counts()).toEqual({ ELECTION: n + toBest, ELECTED: n });
-    // O-R6: the worst case is 3n - 1 messages, when the highest node is the initiator's
-    // predecessor.
-    if (x === 0) expect(n + toBest + n).toBe(3 * n - 1);
-  });
+  it.each(cases)(
+    'n = %i, initiator at index %i: n ELECTION messages plus the distance to the highest ID, and n ELECTED',
+    (n, x) => {
+      const ids = getAscendingIds(n);
+      const run = startRing({ ids, params: { initiators: [`n${x + 1}`] } }).to(900);
+      const toBest = (n - 1 - x + n) % n;
+      expect(run.counts()).toEqual({ ELECTION: n + toBest, ELECTED: n });
+      // O-R6: the worst case is 3n - 1 messages, when the highest node is the initiator's
+      // predecessor.
+      if (x === 0) expect(n + toBest + n).toBe(3 * n - 1);
+    },
+  );
 });
 
-describe("O-R7: election time with a constant delay d", () => {
-  it.each(SIZES.slice(1))("n = %i: the winner knows after nd, all nodes after (2n - 1)d, and the announcement returns after 2nd", (n) => {
-    const d = 10;
-    const run = startRing({ ids: getAscendingIds(n), delayMs: d }).to(2 * n * d);
-    const best: NodeId = `n${n}`;
-    const learnedAt = run.learnedAt(best);
-    expect(learnedAt.get(best)).toBe(n * d);
-    expect(Math.max(...learnedAt.values())).toBe((2 * n - 1) * d);
-    const lastAnnouncement = run.steps.findLast(({ message }) => message?.type === 'ELECTED');
-    expect([lastAnnouncement?.node, (lastAnnouncement?.event.us ?? 0) / 1000]).toEqual([best, 2 * n * d]);
-  });
+describe('O-R7: election time with a constant delay d', () => {
+  it.each(SIZES.slice(1))(
+    'n = %i: the winner knows after nd, all nodes after (2n - 1)d, and the announcement returns after 2nd',
+    (n) => {
+      const d = 10;
+      const run = startRing({ ids: getAscendingIds(n), delayMs: d }).to(2 * n * d);
+      const best: NodeId = `n${n}`;
+      const learnedAt = run.learnedAt(best);
+      expect(learnedAt.get(best)).toBe(n * d);
+      expect(Math.max(...learnedAt.values())).toBe((2 * n - 1) * d);
+      const lastAnnouncement = run.steps.findLast(({ message }) => message?.type === 'ELECTED');
+      expect([lastAnnouncement?.node, (lastAnnouncement?.event.us ?? 0) / 1000]).toEqual([
+        best,
+        2 * n * d,
+      ]);
+    },
+  );
 });
 
-describe("O-R9: circulating list", () => {
+describe('O-R9: circulating list', () => {
   const cases = [
     [5, ['n1']],
     [5, ['n2', 'n4']],
     [8, ['n1', 'n3', 'n6']],
     [4, ['n1', 'n2', 'n3', 'n4']],
   ] as const;
-  it.each(cases)("a = %i live nodes and r initiators %j send 2ar messages", (a, initiators) => {
-    const run = startRing({ variant: 'list', ids: getAscendingIds(a), params: { initiators } }).to(900);
+  it.each(cases)('a = %i live nodes and r initiators %j send 2ar messages', (a, initiators) => {
+    const run = startRing({ variant: 'list', ids: getAscendingIds(a), params: { initiators } }).to(
+      900,
+    );
     const each = a * initiators.length;
     expect(run.counts()).toEqual({ ELECTION: each, COORDINATOR: each });
     expect(new Set(run.beliefs())).toEqual(new Set([`n${a}`]));
   });
 });
 
-describe("O-R10: k consecutive crashed nodes", () => {
-  it.each([0, 1, 2, 3])("k = %i: each lap takes k more messages and k more ACK timeouts", (k) => {
+describe('O-R10: k consecutive crashed nodes', () => {
+  it.each([0, 1, 2, 3])('k = %i: each lap takes k more messages and k more ACK timeouts', (k) => {
     const n = 7;
     const T = 50;
     const dead = Array.from({ length: k }, (_, i) => `n${4 + i}`);
@@ -123,7 +137,10 @@ describe("O-R10: k consecutive crashed nodes", () => {
     }).to(4000);
     const crashedCount = Math.max(k, 1);
     const alive = n - crashedCount;
-    expect(run.counts()).toEqual({ ELECTION: alive + crashedCount, COORDINATOR: alive + crashedCount });
+    expect(run.counts()).toEqual({
+      ELECTION: alive + crashedCount,
+      COORDINATOR: alive + crashedCount,
+    });
     const sent = run.steps.find(({ effects }) =>
       effects.some((effect) => effect.do === 'send' && effect.message.type === 'COORDINATOR'),
     );
@@ -132,7 +149,7 @@ describe("O-R10: k consecutive crashed nodes", () => {
 });
 
 describe('O-R11: Hirschberg-Sinclair', () => {
-  it.each([1, 2, 3, 4, 5, 8, 13, 16, 25])("n = %i: at most 8n(1 + ceil(log2 n)) messages", (n) => {
+  it.each([1, 2, 3, 4, 5, 8, 13, 16, 25])('n = %i: at most 8n(1 + ceil(log2 n)) messages', (n) => {
     let phases = 0;
     for (let reach = 1; reach < n; reach *= 2) phases += 1;
     for (const ids of [getAscendingIds(n), getDescendingIds(n), getShuffledIds(n)]) {
@@ -146,22 +163,25 @@ describe('O-R11: Hirschberg-Sinclair', () => {
 });
 
 describe('Peterson', () => {
-  it.each([1, 2, 3, 4, 5, 8, 13, 16, 25])("n = %i: the highest ID wins with O(n log n) messages", (n) => {
-    let phases = 0;
-    for (let reach = 1; reach < n; reach *= 2) phases += 1;
-    for (const ids of [getAscendingIds(n), getDescendingIds(n), getShuffledIds(n)]) {
-      const run = startRing({ variant: 'peterson', ids, delayMs: [1, 40] }).to(9000);
-      const { ELECTION = 0, ELECTED = 0 } = run.counts();
-      // Peterson 1982: two messages per node and phase, at most log2 n phases, and one more round
-      // to detect the winner.
-      expect(ELECTION).toBeLessThanOrEqual(2 * n * phases + 2 * n);
-      expect(ELECTED).toBe(n === 1 ? 0 : n);
-      expect(new Set(run.beliefs())).toEqual(new Set([`n${ids.indexOf(n) + 1}`]));
-    }
-  });
+  it.each([1, 2, 3, 4, 5, 8, 13, 16, 25])(
+    'n = %i: the highest ID wins with O(n log n) messages',
+    (n) => {
+      let phases = 0;
+      for (let reach = 1; reach < n; reach *= 2) phases += 1;
+      for (const ids of [getAscendingIds(n), getDescendingIds(n), getShuffledIds(n)]) {
+        const run = startRing({ variant: 'peterson', ids, delayMs: [1, 40] }).to(9000);
+        const { ELECTION = 0, ELECTED = 0 } = run.counts();
+        // Peterson 1982: two messages per node and phase, at most log2 n phases, and one more round
+        // to detect the winner.
+        expect(ELECTION).toBeLessThanOrEqual(2 * n * phases + 2 * n);
+        expect(ELECTED).toBe(n === 1 ? 0 : n);
+        expect(new Set(run.beliefs())).toEqual(new Set([`n${ids.indexOf(n) + 1}`]));
+      }
+    },
+  );
 });
 
-describe("the lowest ID wins if winner is \"min\"", () => {
+describe('the lowest ID wins if winner is "min"', () => {
   const VARIANTS = ['chang-roberts', 'passive', 'list', 'hirschberg-sinclair', 'peterson'];
   it.each(VARIANTS)('%s', (variant) => {
     const ids = getShuffledIds(7);

@@ -6,7 +6,9 @@ import { validateAndStartScenario } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 function startPreset(id: string): TestRun {
-  return validateAndStartScenario(getAlgorithmPresets(algorithm).find((example) => example.id === id)?.scenario);
+  return validateAndStartScenario(
+    getAlgorithmPresets(algorithm).find((example) => example.id === id)?.scenario,
+  );
 }
 
 function getLeaders(run: TestRun): readonly string[] {
@@ -18,26 +20,26 @@ function countFirstElection(run: TestRun): Readonly<Record<string, number>> {
   return run.to(190).counts();
 }
 
-describe("ring presets", () => {
-  it("typical: only ID 5 returns to its sender", () => {
+describe('ring presets', () => {
+  it('typical: only ID 5 returns to its sender', () => {
     const run = startPreset('typical');
     expect(countFirstElection(run)['ELECTED']).toBe(5);
     expect(getLeaders(run)).toEqual(['n5']);
   });
 
-  it("best and worst: 9 and 15 ELECTION messages, plus 5 ELECTED", () => {
+  it('best and worst: 9 and 15 ELECTION messages, plus 5 ELECTED', () => {
     expect(countFirstElection(startPreset('best'))).toEqual({ ELECTION: 9, ELECTED: 5 });
     expect(countFirstElection(startPreset('worst'))).toEqual({ ELECTION: 15, ELECTED: 5 });
   });
 
-  it("lost-token: no node ever becomes the leader again", () => {
+  it('lost-token: no node ever becomes the leader again', () => {
     const run = startPreset('lost-token').to(20_000);
     expect(getLeaders(run)).toEqual([]);
     expect(run.kernel.view.leaderships).toEqual([]);
     expect(run.kernel.view.candidates.filter((id) => run.state(id)?.leader === 'n5')).toEqual([]);
   });
 
-  it("orphan: no node wins until n1 retries", () => {
+  it('orphan: no node wins until n1 retries', () => {
     const run = startPreset('orphan').to(1900);
     expect(getLeaders(run)).toEqual([]);
     run.to(4000);
@@ -45,12 +47,12 @@ describe("ring presets", () => {
     expect(new Set(run.beliefs())).toEqual(new Set(['n4']));
   });
 
-  it("passive: the higher of the two initiators wins", () => {
+  it('passive: the higher of the two initiators wins', () => {
     const run = startPreset('passive').to(400);
     expect(new Set(run.beliefs())).toEqual(new Set(['n4']));
   });
 
-  it("list: n3 skips n4 and n5 and becomes the leader of the three live nodes", () => {
+  it('list: n3 skips n4 and n5 and becomes the leader of the three live nodes', () => {
     const run = startPreset('list').to(1000);
     expect(run.beliefs()).toEqual(['n3', 'n3', 'n3']);
     const skipped = run.steps.filter(({ effects }) =>
@@ -59,19 +61,19 @@ describe("ring presets", () => {
     expect(skipped.map(({ node }) => node)).toEqual(['n3', 'n3', 'n3', 'n3']);
   });
 
-  it("two-lists: concurrent elections double the messages but elect one leader", () => {
+  it('two-lists: concurrent elections double the messages but elect one leader', () => {
     const run = startPreset('two-lists').to(900);
     // There are two lists. Each lap sends to the four live nodes and once to the crashed n5.
     expect(run.counts()).toEqual({ ELECTION: 10, COORDINATOR: 10 });
     expect(new Set(run.beliefs())).toEqual(new Set(['n4']));
   });
 
-  it("two-rings: each side elects its highest node", () => {
+  it('two-rings: each side elects its highest node', () => {
     const run = startPreset('two-rings').to(4000);
     expect(getLeaders(run)).toEqual(['n3', 'n5']);
   });
 
-  it("hirschberg-sinclair: the highest of eight nodes wins as the probe distance doubles", () => {
+  it('hirschberg-sinclair: the highest of eight nodes wins as the probe distance doubles', () => {
     const run = startPreset('hirschberg-sinclair').to(900);
     expect(new Set(run.beliefs())).toEqual(new Set(['n2']));
     const hopCounts = run.steps.flatMap(({ effects }) =>
@@ -82,7 +84,7 @@ describe("ring presets", () => {
     expect(new Set(hopCounts)).toEqual(new Set([1, 2, 3, 4, 5, 6, 7, 8]));
   });
 
-  it("peterson: a node other than the winner announces the result", () => {
+  it('peterson: a node other than the winner announces the result', () => {
     const run = startPreset('peterson').to(900);
     expect(new Set(run.beliefs())).toEqual(new Set(['n2']));
     const announcement = run.steps.find(({ effects }) =>

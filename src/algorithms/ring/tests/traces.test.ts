@@ -26,10 +26,17 @@ function createRingScenario(variant: string, rest: Partial<Scenario> = {}): Scen
 }
 
 const TRACES: readonly (readonly [string, Scenario, number])[] = [
-  ['chang-roberts', createRingScenario('chang-roberts', { nodes: createRingNodes([3, 1, 4, 2]) }), 400],
+  [
+    'chang-roberts',
+    createRingScenario('chang-roberts', { nodes: createRingNodes([3, 1, 4, 2]) }),
+    400,
+  ],
   [
     'passive-two-candidates',
-    createRingScenario('passive', { nodes: createRingNodes([3, 1, 4, 2]), params: { initiators: ['n1', 'n4'] } }),
+    createRingScenario('passive', {
+      nodes: createRingNodes([3, 1, 4, 2]),
+      params: { initiators: ['n1', 'n4'] },
+    }),
     400,
   ],
   [
@@ -53,10 +60,17 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
     }),
     600,
   ],
-  ['hirschberg-sinclair', createRingScenario('hirschberg-sinclair', { nodes: createRingNodes([3, 1, 4, 2]) }), 400],
+  [
+    'hirschberg-sinclair',
+    createRingScenario('hirschberg-sinclair', { nodes: createRingNodes([3, 1, 4, 2]) }),
+    400,
+  ],
   [
     'peterson',
-    createRingScenario('peterson', { nodes: createRingNodes([3, 1, 4, 2]), network: { delayMs: 10, fifo: true } }),
+    createRingScenario('peterson', {
+      nodes: createRingNodes([3, 1, 4, 2]),
+      network: { delayMs: 10, fifo: true },
+    }),
     400,
   ],
 ];

@@ -9,9 +9,13 @@ import { createPrematureElectionScenario, createSlowLeaderClockScenario } from '
 export const coverageGoals: AlgorithmCoverage = {
   lookouts: [observeTwoLeaders],
   own: [
-    createCoverageGoal('two-leaders', 'Two simultaneous leaders in different epochs, caused by a slow clock', {
-      where: createSlowLeaderClockScenario,
-    }),
+    createCoverageGoal(
+      'two-leaders',
+      'Two simultaneous leaders in different epochs, caused by a slow clock',
+      {
+        where: createSlowLeaderClockScenario,
+      },
+    ),
   ],
   elsewhere: { 'rule:AE2': createPrematureElectionScenario },
 };

@@ -20,7 +20,9 @@ type FleState = StateTransition['after'];
 
 const SAFETY_PROPERTIES = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F8', 'F9', 'F10', 'F11'];
 
-type ScenarioOverrides = Partial<Pick<Scenario, 'params' | 'network' | 'initial' | 'nodes' | 'clocks'>>;
+type ScenarioOverrides = Partial<
+  Pick<Scenario, 'params' | 'network' | 'initial' | 'nodes' | 'clocks'>
+>;
 
 /** Creates a scenario in which five servers start without a leader. */
 function createScenario(
@@ -42,8 +44,15 @@ function createScenarioWithLeader(
   return createScenario(seed, untilMs, commands, { initial: { leader: 'n5' }, ...overrides });
 }
 
-function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
-  return { algorithm: 'zookeeper-fle', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
+function createExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+): FaultExperiment {
+  return {
+    algorithm: 'zookeeper-fle',
+    properties: SAFETY_PROPERTIES,
+    unbroken: SAFETY_PROPERTIES,
+    ...rest,
+  };
 }
 
 /**
@@ -102,7 +111,10 @@ const twoElected = createExperiment({
   what: 'Two servers are elected at the same time, but only one can gather a quorum for its epoch.',
   fault: 'servers wait 1 ms for better votes (control: 200 ms)',
   scenario: (seed, isFaulty) =>
-    createScenario(seed, 1500, [], { params: { finalizeWaitMs: isFaulty ? 1 : 200 }, network: UNEVEN_NETWORK }),
+    createScenario(seed, 1500, [], {
+      params: { finalizeWaitMs: isFaulty ? 1 : 200 },
+      network: UNEVEN_NETWORK,
+    }),
   isSeen: hadTwoElectedServers,
 });
 
@@ -205,7 +217,11 @@ const pausedLeader = createExperiment({
   what: 'The paused leader resumes and still believes it is the leader, although it has been replaced.',
   fault: 'the leader pauses for two seconds',
   scenario: (seed, isFaulty) =>
-    createScenarioWithLeader(seed, 3000, isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n5', forMs: 2000 }] : []),
+    createScenarioWithLeader(
+      seed,
+      3000,
+      isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n5', forMs: 2000 }] : [],
+    ),
   isSeen: (run) => hadSplitBrain(run) && getSelfDeclaredLeaders(run).length === 1,
 });
 

@@ -5,7 +5,12 @@
 import type { Context, MessageContext } from '../../../engine/protocol';
 import type { StateTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, wrapHandlerContexts, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  castState,
+  overrideContext,
+  wrapHandlerContexts,
+  wrapMessageHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type FleState = StateTransition['after'];
@@ -31,7 +36,11 @@ const noCheckLeader = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, 
   const s = castState<FleState>(state);
   const leader = String(getField(m, 'leader'));
   const round = Number(getField(m, 'round'));
-  if (s.state === 'LOOKING' && getField(m, 'state') !== 'LOOKING' && s.recvset[leader] === undefined) {
+  if (
+    s.state === 'LOOKING' &&
+    getField(m, 'state') !== 'LOOKING' &&
+    s.recvset[leader] === undefined
+  ) {
     const peerEpoch = Number(getField(m, 'peerEpoch'));
     const forgedVote: ReceivedVote = { leader, zxid: 0, peerEpoch, round, state: 'LEADING' };
     s.recvset = { ...s.recvset, [leader]: forgedVote };
@@ -131,7 +140,12 @@ export const mutants: readonly Mutant[] = [
     ['F5'],
     keepsOldVotes,
   ),
-  createMutant('ignores-zxid', 'A server ignores the zxid when comparing votes.', ['F5'], ignoresZxid),
+  createMutant(
+    'ignores-zxid',
+    'A server ignores the zxid when comparing votes.',
+    ['F5'],
+    ignoresZxid,
+  ),
   createMutant(
     'acknowledges-twice',
     'A server acknowledges an epoch to a second leader.',

@@ -19,7 +19,8 @@ const connecting = {
     source: LEARNER,
     if: 'not LEADING',
     do: 'refuse the connection with CLOSE',
-    caption: '{{from}} sends FOLLOWERINFO, but {{node}} has not been elected and closes the connection.',
+    caption:
+      '{{from}} sends FOLLOWERINFO, but {{node}} has not been elected and closes the connection.',
   },
   FI2: {
     ...onInfo,
@@ -46,14 +47,16 @@ const connecting = {
       '    acceptedEpoch := epoch; persist; send LEADERINFO(epoch) to all learners',
       '    restart the initLimit timer',
     ],
-    caption: 'With {{majority}} of {{voters}} servers connected, {{node}} proposes epoch {{epoch}}, one higher than any of them has accepted.',
+    caption:
+      'With {{majority}} of {{voters}} servers connected, {{node}} proposes epoch {{epoch}}, one higher than any of them has accepted.',
   },
   LI2: {
     ...onLeaderInfo,
     source: LEARNER,
     if: 'epoch = acceptedEpoch',
     do: 'reply with an ACKEPOCH that does not count toward the quorum',
-    caption: '{{node}} has already accepted epoch {{epoch}}, so its ACKEPOCH to {{from}} does not count toward the quorum.',
+    caption:
+      '{{node}} has already accepted epoch {{epoch}}, so its ACKEPOCH to {{from}} does not count toward the quorum.',
   },
   LI1: {
     ...onLeaderInfo,
@@ -62,7 +65,8 @@ const connecting = {
       'if epoch > acceptedEpoch: acceptedEpoch := epoch; persist',
       '  reply ACKEPOCH(currentEpoch, last zxid); restart the initLimit timer',
     ],
-    caption: '{{node}} accepts epoch {{epoch}} from {{from}} and will not accept that epoch from any other server.',
+    caption:
+      '{{node}} accepts epoch {{epoch}} from {{from}} and will not accept that epoch from any other server.',
   },
 } satisfies TypedRuleTable<FleState, FleParams>;
 
@@ -78,7 +82,8 @@ const agreeing = {
       'sender’s log > my log (epoch, last zxid)',
     ],
     do: 'reply CLOSE',
-    caption: '{{from}}’s log is ahead of {{node}}’s, so {{node}} should not have been elected. It closes the connection.',
+    caption:
+      '{{from}}’s log is ahead of {{node}}’s, so {{node}} should not have been elected. It closes the connection.',
   },
   AE1: {
     ...onAckEpoch,
@@ -104,7 +109,8 @@ const agreeing = {
       'currentEpoch := epoch; persist',
       'send each follower NEWLEADER with its missing transactions; restart the initLimit timer',
     ],
-    caption: '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}, so {{node}} sends NEWLEADER to synchronize their logs.',
+    caption:
+      '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}, so {{node}} sends NEWLEADER to synchronize their logs.',
   },
 } satisfies TypedRuleTable<FleState, FleParams>;
 
@@ -149,7 +155,8 @@ const synchronizing = {
     source: INTERNALS,
     if: 'ACKs for NEWLEADER >= quorum',
     do: 'start serving; send UPTODATE to those followers',
-    caption: '{{majority}} of {{voters}} servers have synchronized, so {{node}} becomes the leader in epoch {{epoch}} and starts serving.',
+    caption:
+      '{{majority}} of {{voters}} servers have synchronized, so {{node}} becomes the leader in epoch {{epoch}} and starts serving.',
   },
   AK3: {
     ...onAck,

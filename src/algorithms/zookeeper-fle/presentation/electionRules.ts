@@ -52,7 +52,8 @@ const starting = {
     group: 'On restart',
     source: RUN,
     do: ['load acceptedEpoch, currentEpoch and log from disk', 'become LOOKING'],
-    caption: '{{node}} restarts in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
+    caption:
+      '{{node}} restarts in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
   },
   LK1: {
     group: 'On becoming LOOKING',
@@ -72,7 +73,8 @@ const starting = {
       '  notTimeout := min(2 x notTimeout, 60 s)',
       '  send NOTIFICATION to all servers, including self',
     ],
-    caption: '{{node}} times out waiting for notifications and resends its vote for {{leader}}. The next timeout is {{silenceMs}} ms.',
+    caption:
+      '{{node}} times out waiting for notifications and resends its vote for {{leader}}. The next timeout is {{silenceMs}} ms.',
   },
   LK3: {
     group: 'On a new connection',
@@ -147,7 +149,8 @@ const reading = {
       'round := n.round; recvset := empty',
       'vote := the better of n.vote and my initial vote; broadcast vote',
     ],
-    caption: '{{from}} is already in round {{round}}, so {{node}} discards the votes from its older round and votes for {{leader}}.',
+    caption:
+      '{{from}} is already in round {{round}}, so {{node}} discards the votes from its older round and votes for {{leader}}.',
   },
   NO2: {
     ...onLooking,
@@ -156,7 +159,8 @@ const reading = {
       'if n.round = round and n.vote > vote (epoch, zxid, ID):',
       '  vote := n.vote; broadcast vote',
     ],
-    caption: '{{from}} sends a better vote, so {{node}} now votes for {{leader}}. Votes are ranked by epoch, then zxid, then server ID.',
+    caption:
+      '{{from}} sends a better vote, so {{node}} now votes for {{leader}}. Votes are ranked by epoch, then zxid, then server ID.',
   },
   NO4: {
     ...onLooking,
@@ -175,7 +179,8 @@ const reading = {
     ...onLooking,
     if: 'matching votes in recvset >= quorum',
     do: 'start the finalizeWait timer',
-    caption: '{{count}} of {{voters}} servers vote for {{leader}}, forming a quorum. Before deciding, {{node}} waits {{finalizeMs}} ms for a better vote.',
+    caption:
+      '{{count}} of {{voters}} servers vote for {{leader}}, forming a quorum. Before deciding, {{node}} waits {{finalizeMs}} ms for a better vote.',
   },
 } satisfies TypedRuleTable<FleState, FleParams>;
 

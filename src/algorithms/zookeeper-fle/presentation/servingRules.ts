@@ -42,7 +42,8 @@ const broadcasting = {
     source: MESSAGING,
     if: 'zxid stored by a quorum > committed',
     do: 'commit up to that zxid; send COMMIT',
-    caption: '{{majority}} of {{voters}} servers have stored transaction {{committed}}, so {{node}} commits it.',
+    caption:
+      '{{majority}} of {{voters}} servers have stored transaction {{committed}}, so {{node}} commits it.',
   },
   CM1: {
     group: 'On COMMIT from the leader',
@@ -57,7 +58,8 @@ const broadcasting = {
       'responsive = heard from within syncLimit (initLimit until it acknowledges NEWLEADER)',
       'if responsive servers < quorum: become LOOKING',
     ],
-    caption: '{{node}} has lost contact with a quorum ({{majority}} of {{voters}} servers), so it steps down and returns to LOOKING in round {{round}}.',
+    caption:
+      '{{node}} has lost contact with a quorum ({{majority}} of {{voters}} servers), so it steps down and returns to LOOKING in round {{round}}.',
   },
   PI1: {
     ...onPingDue,
@@ -73,13 +75,15 @@ const contact = {
     group: 'On PING from the leader',
     source: LEARNER,
     do: 'reply PING; restart the syncLimit timer',
-    caption: '{{node}} receives PING from {{from}} and replies to confirm that it is still following.',
+    caption:
+      '{{node}} receives PING from {{from}} and replies to confirm that it is still following.',
   },
   PO1: {
     group: 'On PING from a follower',
     source: LEADER,
     do: 'mark the follower as responsive; record the last zxid it has stored',
-    caption: '{{node}} receives a reply to its PING, which confirms that {{from}} is still following.',
+    caption:
+      '{{node}} receives a reply to its PING, which confirms that {{from}} is still following.',
   },
   BR1: {
     group: 'On any message from the leader',
@@ -142,7 +146,8 @@ const contact = {
   CL3: {
     ...onClose,
     do: 'if the leader sent it at any other time: become LOOKING',
-    caption: '{{from}} has closed the connection, so {{node}} returns to LOOKING in round {{round}}.',
+    caption:
+      '{{from}} has closed the connection, so {{node}} returns to LOOKING in round {{round}}.',
   },
   CN1: {
     group: 'When the connection retry timer fires',

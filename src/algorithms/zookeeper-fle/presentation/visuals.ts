@@ -74,7 +74,10 @@ function createVotesDecoration(s: FleState, world: WorldView): Decoration {
     label: 'fle.votes',
     voters: world.candidates.map((node) => {
       const received = getOwn(s.recvset, node);
-      return { node, vote: received === undefined ? 'pending' : isSameVote(received, wanted) ? 'yes' : 'no' };
+      return {
+        node,
+        vote: received === undefined ? 'pending' : isSameVote(received, wanted) ? 'yes' : 'no',
+      };
     }),
   };
 }
@@ -114,9 +117,11 @@ function getDecorations(state: LayerState, world: WorldView): readonly Decoratio
   const s = state as FleState;
   const decorations: Decoration[] = [];
   // Once a quorum agrees, the finalize timer replaces the votes on the ring around the node.
-  if (s.finalizing) decorations.push({ kind: 'window', timer: 'finalize', label: 'until.finalize' });
+  if (s.finalizing)
+    decorations.push({ kind: 'window', timer: 'finalize', label: 'until.finalize' });
   else if (s.state === 'LOOKING') decorations.push(createVotesDecoration(s, world));
-  if (s.state === 'LEADING' && s.zab !== 'BROADCAST') decorations.push(createJoinedDecoration(s, world));
+  if (s.state === 'LEADING' && s.zab !== 'BROADCAST')
+    decorations.push(createJoinedDecoration(s, world));
   if (s.stable.log.length > 0) decorations.push(createLogDecoration(s));
   return decorations;
 }
@@ -133,7 +138,8 @@ function formatLog(log: Log): Json {
   const lines: string[] = from > 0 ? [`... ${from} more`] : [];
   for (let i = from; i < log.length; i++) {
     const entry = getItem(log, i);
-    if (entry !== undefined) lines.push(`${formatZxid(entry.zxid)}: ${formatRequest(entry.command)}`);
+    if (entry !== undefined)
+      lines.push(`${formatZxid(entry.zxid)}: ${formatRequest(entry.command)}`);
   }
   return lines;
 }
@@ -168,7 +174,9 @@ function getVariables(state: LayerState): ReturnType<Presentation['variables']> 
   if (s.state === 'LOOKING') {
     // The keys are in arrival order, which affects only the display.
     all.push(createVariable('recvset', formatVotes(s.recvset, Object.keys(s.recvset))));
-    all.push(createVariable('outofelection', formatVotes(s.outofelection, Object.keys(s.outofelection))));
+    all.push(
+      createVariable('outofelection', formatVotes(s.outofelection, Object.keys(s.outofelection))),
+    );
   }
   if (s.state === 'LEADING') {
     all.push(createVariable('epoch', s.epoch), createVariable('learners', Object.keys(s.learners)));
@@ -198,7 +206,8 @@ export const presentation: Presentation = {
     NOTIFICATION: vote,
     FOLLOWERINFO: () => JOIN,
     LEADERINFO: withEpoch(EPOCH),
-    ACKEPOCH: (m) => ((m as AnyMessage & AckEpoch).currentEpoch === null ? ALREADY_ACCEPTED : AGREED),
+    ACKEPOCH: (m) =>
+      (m as AnyMessage & AckEpoch).currentEpoch === null ? ALREADY_ACCEPTED : AGREED,
     NEWLEADER: withEpoch(NEW_LEADER),
     ACK: () => STORED,
     UPTODATE: withEpoch(UP_TO_DATE),

@@ -1,11 +1,23 @@
 /** Properties F5 to F7: the conditions under which a LOOKING server may decide on a leader. */
 import type { NodeId, Step } from '../../../engine/protocol';
 import type { Notification, Vote } from '../protocol/types';
-import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import type { Violation, Property, RunInfo } from '../../../properties/types';
 import { getOwn } from '../../../lib/getOwn';
 import type { StateTransition } from './stateAccessors';
-import { isBetterVote, getElectionDecision, getLastEntry, getLookingVotes, getParams, getTransition } from './stateAccessors';
+import {
+  isBetterVote,
+  getElectionDecision,
+  getLastEntry,
+  getLookingVotes,
+  getParams,
+  getTransition,
+} from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 
 type Rank = RunInfo['rank'];
@@ -32,7 +44,12 @@ function getInitialVote({ node, before }: StateTransition): Vote {
 /**
  * Checks a decision that a server reached by counting votes. Returns null if the decision is valid.
  */
-function checkDecision(step: Step, transition: StateTransition, all: readonly NodeId[], rank: Rank): Violation | null {
+function checkDecision(
+  step: Step,
+  transition: StateTransition,
+  all: readonly NodeId[],
+  rank: Rank,
+): Violation | null {
   const { node, before, after } = transition;
   const { vote, round, recvset } = before;
   const known = getLookingVotes(recvset, all);
@@ -43,15 +60,19 @@ function checkDecision(step: Step, transition: StateTransition, all: readonly No
     return one.zxid === vote.zxid && one.peerEpoch === vote.peerEpoch;
   }).length;
   if (after.vote.leader !== vote.leader) {
-    return createViolation(step, `${node} voted for ${vote.leader} but decided on ${after.vote.leader}`, [
-      node,
-    ]);
+    return createViolation(
+      step,
+      `${node} voted for ${vote.leader} but decided on ${after.vote.leader}`,
+      [node],
+    );
   }
   if (count < getMajoritySize(all)) {
     const why = `${node} decided on ${vote.leader} with only ${count} of ${all.length} votes`;
     return createViolation(step, why, [node]);
   }
-  const better = [...known, getInitialVote(transition)].find((one) => isBetterVote(one, vote, rank));
+  const better = [...known, getInitialVote(transition)].find((one) =>
+    isBetterVote(one, vote, rank),
+  );
   if (better === undefined) return null;
   const why = `${node} decided on ${vote.leader} despite knowing of a better vote for ${better.leader}`;
   return createViolation(step, why, [node]);
@@ -69,7 +90,9 @@ export const bestVoteWithQuorum: Property = {
       if (transition === null) return null;
       const { node, after } = transition;
       if (after.state === 'LOOKING') {
-        const old = getLookingVotes(after.recvset, candidates).find(({ round }) => round !== after.round);
+        const old = getLookingVotes(after.recvset, candidates).find(
+          ({ round }) => round !== after.round,
+        );
         if (old === undefined) return null;
         const why = `${node} counted a vote from round ${old.round} in round ${after.round}`;
         return createViolation(step, why, [node]);
@@ -95,7 +118,8 @@ export const joinsOnlyConfirmedLeader: Property = {
     const electionCounts = createRewindableMap<NodeId, number>();
     /** The votes and LEADING confirmations each server has received, keyed by election. */
     const received = createRewindableMap<string, true>();
-    const key = (node: NodeId, what: string): string => `${node} ${electionCounts.get(node) ?? 0} ${what}`;
+    const key = (node: NodeId, what: string): string =>
+      `${node} ${electionCounts.get(node) ?? 0} ${what}`;
     const checkJoin = (step: Step, { node, before, after }: StateTransition): Violation | null => {
       const { leader } = after.vote;
       if (leader === node) {
@@ -108,7 +132,9 @@ export const joinsOnlyConfirmedLeader: Property = {
         const why = `${node} follows ${leader}, which has not confirmed that it is the leader`;
         return createViolation(step, why, [node]);
       }
-      const named = candidates.filter((id) => received.get(key(node, `${id} for ${leader}`))).length;
+      const named = candidates.filter((id) =>
+        received.get(key(node, `${id} for ${leader}`)),
+      ).length;
       if (named >= getMajoritySize(candidates)) return null;
       return createViolation(
         step,
@@ -130,7 +156,9 @@ export const joinsOnlyConfirmedLeader: Property = {
           if (vote.state === 'LEADING') received.set(key(node, `${step.from} leads`), true);
         }
         const decided = getElectionDecision(step);
-        return decided !== null && !isDecidedByOwnCount(step, decided) ? checkJoin(step, decided) : null;
+        return decided !== null && !isDecidedByOwnCount(step, decided)
+          ? checkJoin(step, decided)
+          : null;
       },
     });
   },
@@ -154,11 +182,14 @@ export const waitsForBetterVotes: Property = {
           (effect) => effect.do === 'setTimer' && effect.name === 'finalize' && effect.us >= waits,
         );
         if (isSet) return null;
-        return createViolation(step, `${node} did not wait ${waits / 1000} ms for better votes`, [node]);
+        return createViolation(step, `${node} did not wait ${waits / 1000} ms for better votes`, [
+          node,
+        ]);
       }
       if (getElectionDecision(step) === null || !isDecidedByOwnCount(step, transition)) return null;
       const hasTimerFired = step.event.kind === 'timer' && step.event.timer?.name === 'finalize';
-      if (before.finalizing && (hasTimerFired || step.byHand || step.event.kind === 'command')) return null;
+      if (before.finalizing && (hasTimerFired || step.byHand || step.event.kind === 'command'))
+        return null;
       return createViolation(step, `${node} decided without waiting for better votes`, [node]);
     }),
 };

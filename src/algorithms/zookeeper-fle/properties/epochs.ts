@@ -1,8 +1,19 @@
 /** Properties F1 to F4: epochs and their leaders, checked over the whole run history. */
 import type { NodeId } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { DURABLE_DISK_ASSUMPTION, getLeaderActivation, describeDiskWipe, getDurableState, getTransition } from './stateAccessors';
+import {
+  DURABLE_DISK_ASSUMPTION,
+  getLeaderActivation,
+  describeDiskWipe,
+  getDurableState,
+  getTransition,
+} from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 
 export const oneLeaderPerEpoch: Property = {
@@ -37,11 +48,17 @@ export const epochsNeverDecrease: Property = {
   unless: describeDiskWipe,
   source: 'QuorumPeer.java, acceptedEpoch and currentEpoch',
   start: () => {
-    const kept = createRewindableMap<NodeId, { readonly accepted: number; readonly current: number }>();
+    const kept = createRewindableMap<
+      NodeId,
+      { readonly accepted: number; readonly current: number }
+    >();
     return createStatefulChecker([kept], {
       see: (step) => {
         if (step.node === null || step.after === null) return null;
-        const { acceptedEpoch: accepted, currentEpoch: current } = getDurableState(step.world, step.node);
+        const { acceptedEpoch: accepted, currentEpoch: current } = getDurableState(
+          step.world,
+          step.node,
+        );
         const before = kept.get(step.node);
         if (before?.accepted === accepted && before.current === current) return null;
         kept.set(step.node, { accepted, current });

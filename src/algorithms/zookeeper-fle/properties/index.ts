@@ -2,10 +2,20 @@
  * The safety and liveness properties of ZooKeeper FLE, loaded by algorithm ID. The checkers read
  * only states and messages and do not depend on the handlers.
  */
-import { activatedByQuorum, oneAckPerEpoch, oneLeaderPerEpoch, epochsNeverDecrease } from './epochs';
+import {
+  activatedByQuorum,
+  oneAckPerEpoch,
+  oneLeaderPerEpoch,
+  epochsNeverDecrease,
+} from './epochs';
 import { bestVoteWithQuorum, joinsOnlyConfirmedLeader, waitsForBetterVotes } from './elections';
 import { eventualStableLeader } from './liveness';
-import { leaderCompleteness, totalOrder, commitsNeverRolledBack, commitRequiresQuorum } from './logs';
+import {
+  leaderCompleteness,
+  totalOrder,
+  commitsNeverRolledBack,
+  commitRequiresQuorum,
+} from './logs';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

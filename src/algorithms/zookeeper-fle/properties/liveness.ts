@@ -4,7 +4,12 @@
  */
 import type { FleParams, FleState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Violation, FaultStats, Property } from '../../../properties/types';
 import { getMajoritySize } from '../../../properties/steps';
 
@@ -50,7 +55,10 @@ function findConnectivityProblem(world: WorldView, voters: readonly NodeId[]): s
 }
 
 /** Returns the violated timing assumption, or an empty string if all hold. */
-function findTimingProblem({ finalizeWaitUs, syncLimitUs, initLimitUs }: FleParams, faultStats: FaultStats): string {
+function findTimingProblem(
+  { finalizeWaitUs, syncLimitUs, initLimitUs }: FleParams,
+  faultStats: FaultStats,
+): string {
   const shortest = Math.min(finalizeWaitUs, syncLimitUs, initLimitUs);
   if (faultStats.delayUsMax * TIMEOUT_MARGIN > shortest) {
     return 'a message took longer than one tenth of the shortest timeout';
@@ -58,7 +66,8 @@ function findTimingProblem({ finalizeWaitUs, syncLimitUs, initLimitUs }: FlePara
   if (faultStats.writeUsMax * TIMEOUT_MARGIN > shortest) {
     return 'a disk write took longer than one tenth of the shortest timeout';
   }
-  if (faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11) return 'clocks ran at different rates';
+  if (faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11)
+    return 'clocks ran at different rates';
   return '';
 }
 
@@ -77,7 +86,11 @@ function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
  * Returns how long the cluster may be leaderless, allowing for failed elections and the longest
  * resend timeout.
  */
-function computeElectionDeadline(params: FleParams, world: WorldView, voters: readonly NodeId[]): Micros {
+function computeElectionDeadline(
+  params: FleParams,
+  world: WorldView,
+  voters: readonly NodeId[],
+): Micros {
   const { finalizeWaitUs, initLimitUs, syncLimitUs } = params;
   let silence = 0;
   for (const id of voters) {
@@ -111,7 +124,11 @@ export const eventualStableLeader: Property = {
           if (fact.fact !== 'unseated' || fact.why !== 'steppedDown') continue;
           const from = leaderSince.get(fact.node) ?? us;
           const isQuiet = quietSince.now < from && us > from;
-          if (stepDownViolation.now !== null || !isQuiet || findConnectivityProblem(step.world, run.candidates) !== '')
+          if (
+            stepDownViolation.now !== null ||
+            !isQuiet ||
+            findConnectivityProblem(step.world, run.candidates) !== ''
+          )
             continue;
           const why = `${fact.node} stepped down in epoch ${fact.attempt} after ${(us - from) / 1000} ms without any fault`;
           stepDownViolation.now = createViolation(step, why, [fact.node]);
@@ -120,7 +137,8 @@ export const eventualStableLeader: Property = {
       },
       judge: (world, faultStats) => {
         if (stepDownViolation.now !== null) return stepDownViolation.now;
-        if (findConnectivityProblem(world, run.candidates) !== '' || world.leaderships.length > 0) return null;
+        if (findConnectivityProblem(world, run.candidates) !== '' || world.leaderships.length > 0)
+          return null;
         const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, quietSince.now);
         const longest = Math.max(
           ...versions.now.map((params) => computeElectionDeadline(params, world, run.candidates)),

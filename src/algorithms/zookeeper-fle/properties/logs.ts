@@ -2,7 +2,13 @@
 import type { LogEntry, FleState, Log, Zxid } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
 import { getItem } from '../../../lib/persistentList';
-import { createViolation, createRewindableMap, createRewindableList, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createRewindableList,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import { isAfterCommit } from '../../../properties/leaderCompleteness';
 import type { Commit, Leadership } from '../../../properties/leaderCompleteness';
 import type { Violation, Property } from '../../../properties/types';
@@ -30,9 +36,18 @@ interface LeadershipWithLog extends Leadership {
   readonly log: Log;
 }
 
-function checkLeaderHasCommit(step: Step, leadership: LeadershipWithLog, committed: CommittedTransaction, isStillLeading: boolean): Violation | null {
+function checkLeaderHasCommit(
+  step: Step,
+  leadership: LeadershipWithLog,
+  committed: CommittedTransaction,
+  isStillLeading: boolean,
+): Violation | null {
   const { zxid, by } = committed;
-  if (!isAfterCommit(leadership, committed, isStillLeading) || getPrefixLength(leadership.log, zxid) >= 0) return null;
+  if (
+    !isAfterCommit(leadership, committed, isStillLeading) ||
+    getPrefixLength(leadership.log, zxid) >= 0
+  )
+    return null;
   const why = `${leadership.node} became the leader in epoch ${leadership.term} without transaction ${formatZxid(zxid)}, which was committed in epoch ${by.term}`;
   return createViolation(step, why, [leadership.node]);
 }
@@ -63,7 +78,12 @@ export const leaderCompleteness: Property = {
       latest.set(node, leadership);
       leaders.push(leadership);
       for (let i = commits.items.length - 1; i >= 0; i--) {
-        const violation = checkLeaderHasCommit(step, leadership, commits.items[i] as CommittedTransaction, true);
+        const violation = checkLeaderHasCommit(
+          step,
+          leadership,
+          commits.items[i] as CommittedTransaction,
+          true,
+        );
         if (violation !== null) return violation;
       }
       return null;
@@ -71,11 +91,16 @@ export const leaderCompleteness: Property = {
     const checkCommit = (step: Step, { node, after }: StateTransition): Violation | null => {
       const by = latest.get(node);
       if (by === undefined) return null;
-      const committed: CommittedTransaction = { zxid: after.committed, by, event: step.event.number };
+      const committed: CommittedTransaction = {
+        zxid: after.committed,
+        by,
+        event: step.event.number,
+      };
       commits.push(committed);
       for (const leadership of leaders.items) {
         const { up, state } = step.world.node(leadership.node);
-        const isStillLeading = latest.get(leadership.node) === leadership && up && isActiveLeader(state as FleState);
+        const isStillLeading =
+          latest.get(leadership.node) === leadership && up && isActiveLeader(state as FleState);
         const violation = checkLeaderHasCommit(step, leadership, committed, isStillLeading);
         if (violation !== null) return violation;
       }
@@ -88,8 +113,11 @@ export const leaderCompleteness: Property = {
         const leader = getLeaderActivation(step);
         const violation = leader === null ? null : checkActivation(step, leader);
         const transition = getTransition(step);
-        if (violation !== null || transition === null || !isActiveLeader(transition.after)) return violation;
-        return transition.after.committed > transition.before.committed ? checkCommit(step, transition) : null;
+        if (violation !== null || transition === null || !isActiveLeader(transition.after))
+          return violation;
+        return transition.after.committed > transition.before.committed
+          ? checkCommit(step, transition)
+          : null;
       },
     });
   },
@@ -191,7 +219,8 @@ export const commitRequiresQuorum: Property = {
     createStatelessChecker((step) => {
       const transition = getTransition(step);
       // Entries from the scenario's initial state are assumed to be validly committed.
-      if (transition === null || step.event.kind === 'start' || !isActiveLeader(transition.after)) return null;
+      if (transition === null || step.event.kind === 'start' || !isActiveLeader(transition.after))
+        return null;
       const { node, before, after } = transition;
       if (after.committed <= before.committed) return null;
       const have = candidates.filter(

@@ -39,13 +39,16 @@ export function getParams(step: Step): FleParams {
   return step.params as FleParams;
 }
 
-const isServingAsLeader = ({ state, zab }: FleState): boolean => state === 'LEADING' && zab === 'BROADCAST';
+const isServingAsLeader = ({ state, zab }: FleState): boolean =>
+  state === 'LEADING' && zab === 'BROADCAST';
 
 /** Returns the transition if a server starts serving as leader in this step, otherwise null. */
 export function getLeaderActivation(step: Step): StateTransition | null {
   const transition = getTransition(step);
   if (transition === null || !isServingAsLeader(transition.after)) return null;
-  return isServingAsLeader(transition.before) && transition.before.epoch === transition.after.epoch ? null : transition;
+  return isServingAsLeader(transition.before) && transition.before.epoch === transition.after.epoch
+    ? null
+    : transition;
 }
 
 export function isActiveLeader(state: FleState): boolean {
@@ -56,7 +59,9 @@ export function isActiveLeader(state: FleState): boolean {
 export function getElectionDecision(step: Step): StateTransition | null {
   const transition = getTransition(step);
   if (transition === null || step.event.kind === 'start') return null;
-  return transition.before.state === 'LOOKING' && transition.after.state !== 'LOOKING' ? transition : null;
+  return transition.before.state === 'LOOKING' && transition.after.state !== 'LOOKING'
+    ? transition
+    : null;
 }
 
 export function getDurableState(world: WorldView, id: NodeId): FleStable {

@@ -1,4 +1,4 @@
-/** Determines which active leader can still commit, and in which epoch. See `authorityByNumber`. */
+/** Determines which active leader can still commit, and in which epoch. See `createQuorumLeaderFinder`. */
 import { createQuorumLeaderFinder } from '../../shared/quorum';
 import type { FleState } from './types';
 

@@ -11,8 +11,23 @@ import { startLeading } from './leader';
 import { broadcastVote } from './startElection';
 import { RESEND_MAX_US } from './params';
 import { NO_VOTES } from './state';
-import { toReceivedVote, isBetterVote, isLeaderConfirmed, createSelfVote, getVoteComparisonValues, countMatchingVotes, getOutgoingVote } from './votes';
-import type { FleContext, FleMessageContext, FleState, ReceivedVote, Notification, Votes } from './types';
+import {
+  toReceivedVote,
+  isBetterVote,
+  isLeaderConfirmed,
+  createSelfVote,
+  getVoteComparisonValues,
+  countMatchingVotes,
+  getOutgoingVote,
+} from './votes';
+import type {
+  FleContext,
+  FleMessageContext,
+  FleState,
+  ReceivedVote,
+  Notification,
+  Votes,
+} from './types';
 
 export function onNotification(s: FleState, m: Notification, ctx: FleMessageContext): void {
   const isLooking = m.state === 'LOOKING';
@@ -26,7 +41,13 @@ export function onNotification(s: FleState, m: Notification, ctx: FleMessageCont
     ctx.reply({ type: 'NOTIFICATION', ...getOutgoingVote(s) });
   }
   if (s.finalizing) {
-    if (ctx.when('FW1', !isBetterVote(m, s.vote, ctx.rank), getVoteComparisonValues(m, s.vote, ctx.rank))) {
+    if (
+      ctx.when(
+        'FW1',
+        !isBetterVote(m, s.vote, ctx.rank),
+        getVoteComparisonValues(m, s.vote, ctx.rank),
+      )
+    ) {
       ctx.setTimer('finalize', ctx.params.finalizeWaitUs);
       return;
     }
@@ -39,7 +60,10 @@ export function onNotification(s: FleState, m: Notification, ctx: FleMessageCont
   if (s.state === 'LOOKING' && !s.finalizing) ctx.setTimer('resend', s.notTimeoutUs);
 }
 
-const getRoundValues = (s: FleState, m: Notification): ConditionValues => ({ its: m.round, own: s.round });
+const getRoundValues = (s: FleState, m: Notification): ConditionValues => ({
+  its: m.round,
+  own: s.round,
+});
 
 /** Handles a vote from a server that is also LOOKING. */
 function onLookingVote(s: FleState, m: Notification, ctx: FleMessageContext): void {
@@ -51,7 +75,9 @@ function onLookingVote(s: FleState, m: Notification, ctx: FleMessageContext): vo
     s.vote = createSelfVote(s, ctx.self);
   }
   const isBetterThanOwn = isBetterVote(m, s.vote, ctx.rank);
-  const isAdopted = isNewer ? isBetterThanOwn : ctx.when('NO2', isBetterThanOwn, getVoteComparisonValues(m, s.vote, ctx.rank));
+  const isAdopted = isNewer
+    ? isBetterThanOwn
+    : ctx.when('NO2', isBetterThanOwn, getVoteComparisonValues(m, s.vote, ctx.rank));
   if (isAdopted) s.vote = { leader: m.leader, zxid: m.zxid, peerEpoch: m.peerEpoch };
   ctx.rule('NO4');
   s.recvset = { ...s.recvset, [ctx.from]: toReceivedVote(m) };

@@ -94,7 +94,8 @@ function isOutdated(log: Log, m: NewLeader): boolean {
 }
 
 export function onNewLeader(s: FleState, m: NewLeader, ctx: FleMessageContext): void {
-  if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || m.epoch !== s.stable.acceptedEpoch) return;
+  if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || m.epoch !== s.stable.acceptedEpoch)
+    return;
   if (isOutdated(s.stable.log, m)) return;
   const log = computeSyncedLog(s.stable.log, m);
   if (ctx.when('BR1', log === null, { after: m.after }) || log === null) {

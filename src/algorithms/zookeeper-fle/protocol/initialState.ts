@@ -77,7 +77,12 @@ export function onInitialState(s: FleState, { leader, logs }: InitialState, ctx:
  * Returns the commit point of a synchronized server: its last zxid if a quorum has the leader's
  * log, otherwise 0.
  */
-function computeCommittedZxid(s: FleState, logs: Logs, leader: NodeId, all: readonly NodeId[]): number {
+function computeCommittedZxid(
+  s: FleState,
+  logs: Logs,
+  leader: NodeId,
+  all: readonly NodeId[],
+): number {
   const upToDateCount = all.filter((node) => hasLeaderLog(logs, leader, node)).length;
   return upToDateCount >= getMajoritySize(all.length) ? getLastZxid(s.stable.log) : 0;
 }

@@ -6,7 +6,15 @@
 import type { NodeId } from '../../../engine/protocol';
 import { getMajoritySize } from '../../shared/quorum';
 import { getOwn } from '../../../lib/getOwn';
-import { countLearners, isLogAhead, getMissingEntries, computeNextEpoch, setLearner, getQuorumZxid, removeLearner } from './learners';
+import {
+  countLearners,
+  isLogAhead,
+  getMissingEntries,
+  computeNextEpoch,
+  setLearner,
+  getQuorumZxid,
+  removeLearner,
+} from './learners';
 import { NO_LEARNERS } from './state';
 import { getLastZxid } from './zxid';
 import type { FleRule } from '../presentation/rules';

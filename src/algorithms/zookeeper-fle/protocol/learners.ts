@@ -11,7 +11,11 @@ import { slice } from '../../../lib/persistentList';
 
 type ServerIds = readonly NodeId[];
 
-export function countLearners(learners: Learners, all: ServerIds, predicate: (one: Learner) => boolean): number {
+export function countLearners(
+  learners: Learners,
+  all: ServerIds,
+  predicate: (one: Learner) => boolean,
+): number {
   let count = 0;
   for (const id of all) {
     const learner = getOwn(learners, id);
@@ -55,7 +59,11 @@ export function getMissingEntries(log: Log, zxid: Zxid): Pick<NewLeader, 'after'
  * not synchronized yet receives no pings, so initLimit applies instead. Source:
  * LearnerHandler.synced and its socket timeout.
  */
-export function isLearnerResponsive({ heardAt, acked }: Learner, pings: number, params: FleParams): boolean {
+export function isLearnerResponsive(
+  { heardAt, acked }: Learner,
+  pings: number,
+  params: FleParams,
+): boolean {
   const limitUs = acked === null ? params.initLimitUs : params.syncLimitUs;
   return pings - heardAt <= Math.ceil(limitUs / params.pingEveryUs);
 }

@@ -30,7 +30,11 @@ function createDurationParam(name: string, ms: number, source: string): ParamSpe
 
 export const paramSpecs: readonly ParamSpec[] = [
   createDurationParam('finalizeWaitMs', 200, 'FastLeaderElection.java, finalizeWait'),
-  createDurationParam('resendMs', 200, 'FastLeaderElection.java, minNotificationInterval; doubled up to 60 s'),
+  createDurationParam(
+    'resendMs',
+    200,
+    'FastLeaderElection.java, minNotificationInterval; doubled up to 60 s',
+  ),
   createDurationParam('connectMs', 100, 'zookeeper.leaderConnectDelayDuringRetryMs'),
   createDurationParam(
     'pingEveryMs',

@@ -6,7 +6,12 @@ import type { ClientOperation } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
 import { append } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
-import { MAX_CONNECT_ATTEMPTS, commitUpTo, resetSyncLimitTimer, isSyncedWithLeader } from './follower';
+import {
+  MAX_CONNECT_ATTEMPTS,
+  commitUpTo,
+  resetSyncLimitTimer,
+  isSyncedWithLeader,
+} from './follower';
 import { countLearners, isLearnerResponsive, setLearner, removeLearner } from './learners';
 import { advanceCommit, sendBacklogs } from './leader';
 import { startElection } from './startElection';
@@ -28,7 +33,11 @@ export function onRequest(s: FleState, op: ClientOperation, ctx: FleContext): vo
 /**
  * RQ1: appends the commands to the log and proposes them to every follower that was sent NEWLEADER.
  */
-export function proposeTransactions(s: FleState, commands: readonly string[], ctx: FleContext): void {
+export function proposeTransactions(
+  s: FleState,
+  commands: readonly string[],
+  ctx: FleContext,
+): void {
   ctx.rule('RQ1');
   sendBacklogs(s, ctx);
   let zxid = getLastZxid(s.stable.log);
@@ -51,8 +60,11 @@ export function onPingDue(s: FleState, ctx: FleContext): void {
   if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return; // The check above ignores a timer that was fired manually in the wrong state.
   s.pings += 1;
   const self = getOwn(s.learners, ctx.self);
-  if (self !== undefined) s.learners = setLearner(s.learners, ctx.self, { ...self, heardAt: s.pings });
-  const count = countLearners(s.learners, ctx.all, (one) => isLearnerResponsive(one, s.pings, ctx.params));
+  if (self !== undefined)
+    s.learners = setLearner(s.learners, ctx.self, { ...self, heardAt: s.pings });
+  const count = countLearners(s.learners, ctx.all, (one) =>
+    isLearnerResponsive(one, s.pings, ctx.params),
+  );
   const quorum = getMajoritySize(ctx.all.length);
   if (ctx.when('PI2', count < quorum, { count, quorum })) {
     startElection(s, 'noQuorum', ctx);
@@ -75,7 +87,8 @@ export function onPingDue(s: FleState, ctx: FleContext): void {
 
 export function onPing(s: FleState, m: Ping, ctx: FleMessageContext): void {
   if (s.state === 'LEADING') onPingFromFollower(s, m, ctx);
-  else if (isSyncedWithLeader(s, ctx.from, m.epoch) && s.zab === 'BROADCAST') onPingFromLeader(s, m, ctx);
+  else if (isSyncedWithLeader(s, ctx.from, m.epoch) && s.zab === 'BROADCAST')
+    onPingFromLeader(s, m, ctx);
 }
 
 /** A follower replies to a ping, unless the ping reveals that a proposal was lost. */
@@ -110,7 +123,10 @@ export function onClose(s: FleState, _m: object, ctx: FleMessageContext): void {
   }
   if (s.state !== 'FOLLOWING' || s.vote.leader !== ctx.from) return;
   const isRefused = ctx.given('CL2', s.zab === 'DISCOVERY', { zab: s.zab });
-  if (isRefused && ctx.when('CL2', s.tries < MAX_CONNECT_ATTEMPTS, { tries: s.tries, most: MAX_CONNECT_ATTEMPTS })) {
+  if (
+    isRefused &&
+    ctx.when('CL2', s.tries < MAX_CONNECT_ATTEMPTS, { tries: s.tries, most: MAX_CONNECT_ATTEMPTS })
+  ) {
     ctx.setTimer('connect', ctx.params.connectUs);
     return;
   }

@@ -49,7 +49,11 @@ export function getOutgoingVote(s: Pick<FleState, 'vote' | 'round' | 'state'>): 
   return { leader, zxid, peerEpoch, round: s.round, state: s.state };
 }
 
-export function countMatchingVotes(votes: Votes, wanted: ReceivedVote, all: readonly NodeId[]): number {
+export function countMatchingVotes(
+  votes: Votes,
+  wanted: ReceivedVote,
+  all: readonly NodeId[],
+): number {
   let count = 0;
   for (const id of all) {
     const vote = getOwn(votes, id);
@@ -63,11 +67,22 @@ export function countMatchingVotes(votes: Votes, wanted: ReceivedVote, all: read
  * and this server only if the vote is from its current round. Otherwise followers of a crashed
  * leader would keep reelecting it.
  */
-export function isLeaderConfirmed(votes: Votes, n: ReceivedVote, self: NodeId, round: number): boolean {
+export function isLeaderConfirmed(
+  votes: Votes,
+  n: ReceivedVote,
+  self: NodeId,
+  round: number,
+): boolean {
   if (n.leader === self) return n.round === round;
   return getOwn(votes, n.leader)?.state === 'LEADING';
 }
 
-export function toReceivedVote({ leader, zxid, peerEpoch, round, state }: Notification): ReceivedVote {
+export function toReceivedVote({
+  leader,
+  zxid,
+  peerEpoch,
+  round,
+  state,
+}: Notification): ReceivedVote {
   return { leader, zxid, peerEpoch, round, state };
 }

@@ -32,7 +32,9 @@ export function formatZxid(zxid: Zxid): string {
  * `epoch.counter`.
  */
 export function formatRuleValue(value: Json | undefined): string {
-  return typeof value === 'number' && value >= ZXIDS_PER_EPOCH ? formatZxid(value) : formatPseudocodeValue(value);
+  return typeof value === 'number' && value >= ZXIDS_PER_EPOCH
+    ? formatZxid(value)
+    : formatPseudocodeValue(value);
 }
 
 /** Returns 0 for an empty log. */

@@ -10,15 +10,22 @@ import { algorithm } from '../index';
 import { fleLayer } from '../protocol/layer';
 import { startFleRun, startRunFromDocument } from './runScenario';
 import type { TestRun } from './runScenario';
-import { createEntriesFromEpochs, getPrefixLength, getNextZxid, replaceLogSuffix, formatZxid, createZxid } from '../protocol/zxid';
+import {
+  createEntriesFromEpochs,
+  getPrefixLength,
+  getNextZxid,
+  replaceLogSuffix,
+  formatZxid,
+  createZxid,
+} from '../protocol/zxid';
 import { append, emptyList } from '../../../lib/persistentList';
 import type { FleState } from '../protocol/types';
 
 const put = (atMs: number, node = 'n3', value = '1') =>
   ({ atMs, do: 'request', node, op: { put: ['x', value] } }) as const;
 
-describe("zxids", () => {
-  it("restart their counter in each epoch", () => {
+describe('zxids', () => {
+  it('restart their counter in each epoch', () => {
     const entries = createEntriesFromEpochs([1, 1, 2, 2, 2, 4]);
     expect(entries.map(({ zxid }) => formatZxid(zxid))).toEqual([
       '1.1',
@@ -40,7 +47,7 @@ describe("zxids", () => {
 });
 
 describe('a broken connection', () => {
-  it("BR1: a follower detects a lost proposal on the next ping and rejoins", () => {
+  it('BR1: a follower detects a lost proposal on the next ping and rejoins', () => {
     const run = startFleRun({
       nodes: 3,
       initial: { leader: 'n3' },
@@ -55,7 +62,7 @@ describe('a broken connection', () => {
     expect([run.rules('n2'), run.rules('n3')].flat()).not.toContain('LK1');
   });
 
-  it("a ping reply makes up for a lost ACK", () => {
+  it('a ping reply makes up for a lost ACK', () => {
     const run = startFleRun({
       nodes: 3,
       initial: { leader: 'n3' },
@@ -71,7 +78,7 @@ describe('a broken connection', () => {
     expect(run.rules('n3')).toContain('PO1');
   });
 
-  it("CL1: the leader removes a follower that closes its connection", () => {
+  it('CL1: the leader removes a follower that closes its connection', () => {
     const run = startFleRun({
       nodes: 3,
       initial: { leader: 'n3' },
@@ -85,7 +92,7 @@ describe('a broken connection', () => {
     expect(Object.keys(run.state('n3').learners)).toEqual(['n2', 'n3']);
   });
 
-  it("PI1, PI2: a joining follower counts as responsive until it has been silent for initLimit", () => {
+  it('PI1, PI2: a joining follower counts as responsive until it has been silent for initLimit', () => {
     const joining = {
       nodes: 2,
       params: { pingEveryMs: 35 },
@@ -104,7 +111,7 @@ describe('a broken connection', () => {
     expect(silent.to(2200).rules('n2')).toContain('PI2');
   });
 
-  it("FI1, CL2, CN1, CL3: a follower starts a new election after five refused connection attempts", () => {
+  it('FI1, CL2, CN1, CL3: a follower starts a new election after five refused connection attempts', () => {
     const driver = new ClusterDriver(algorithm, { nodes: 3 });
     driver.settle();
     // Only n1 decides on n3, which is still LOOKING.
@@ -118,7 +125,7 @@ describe('a broken connection', () => {
   });
 });
 
-describe("a server crash", () => {
+describe('a server crash', () => {
   const crash = (how?: 'power') =>
     startRunFromDocument({
       v: 2,
@@ -133,7 +140,7 @@ describe("a server crash", () => {
   const getLeaderlessMs = ({ facts }: TestRun): number =>
     (facts.findLast(({ fact }) => fact === 'seated')?.us ?? 0) / 1000 - 300;
 
-  it("CL3: followers notice after one message delay and start an election immediately", () => {
+  it('CL3: followers notice after one message delay and start an election immediately', () => {
     const run = crash();
     for (const id of ['n1', 'n2', 'n3', 'n4']) {
       expect(run.roles(id).find(([, role]) => role === 'looking')?.[0]).toBe(310);
@@ -142,11 +149,11 @@ describe("a server crash", () => {
     expect(getLeaderlessMs(run)).toBe(10 + 20 + 200 + 50);
   });
 
-  it("SL1: followers detect a power loss only after syncLimit", () => {
+  it('SL1: followers detect a power loss only after syncLimit', () => {
     expect(getLeaderlessMs(crash('power'))).toBeGreaterThan(1000);
   });
 
-  it("CL1, PI2: a leader removes crashed followers and steps down at the next ping", () => {
+  it('CL1, PI2: a leader removes crashed followers and steps down at the next ping', () => {
     const run = startFleRun({
       initial: { leader: 'n5' },
       commands: [{ atMs: 310, do: 'crash', node: ['n1', 'n2', 'n3'] }],
@@ -231,7 +238,7 @@ describe('a new connection', () => {
     return count;
   };
 
-  it("LK3: resends the latest vote, so votes lost in a partition do not change the result", () => {
+  it('LK3: resends the latest vote, so votes lost in a partition do not change the result', () => {
     expect(countWinsByOthers()).toBe(0);
     const { onConnect: _, ...layerWithoutResend } = fleLayer;
     const parts = { fle: layerWithoutResend as ProtocolLayer };
@@ -248,11 +255,11 @@ describe('slow links', () => {
     return { leaders: kernel.view.leaderships.map(({ node }) => node), times };
   };
 
-  it("elects a leader at a 450 ms delay, because initLimit applies to each activation phase separately", () => {
+  it('elects a leader at a 450 ms delay, because initLimit applies to each activation phase separately', () => {
     expect(summarizeLeadership(450)).toEqual({ leaders: ['n5'], times: 1 });
   });
 
-  it("IL1: a server gives up initLimit after the start of an unanswered phase", () => {
+  it('IL1: a server gives up initLimit after the start of an unanswered phase', () => {
     const run = startFleRun({
       nodes: 3,
       commands: [{ atMs: 0, do: 'block', types: ['NEWLEADER'] }],
@@ -265,8 +272,8 @@ describe('slow links', () => {
   });
 });
 
-describe("stale messages", () => {
-  it("WR2, NO3, NO1: a server in an older round receives a reply and catches up", () => {
+describe('stale messages', () => {
+  it('WR2, NO3, NO1: a server in an older round receives a reply and catches up', () => {
     const run = startFleRun({
       nodes: 3,
       initial: { leader: 'n3' },
@@ -283,7 +290,7 @@ describe("stale messages", () => {
     expect(run.state('n1').round).toBe(run.state('n2').round);
   });
 
-  it("a leader lists a restarted follower among its learners after it reconnects", () => {
+  it('a leader lists a restarted follower among its learners after it reconnects', () => {
     const driver = new ClusterDriver(algorithm, { nodes: 3, leader: 'n3' });
     driver.do({ do: 'crash', node: 'n1' });
     driver.do({ do: 'restart', node: 'n1' }).settle();
@@ -293,7 +300,7 @@ describe("stale messages", () => {
 });
 
 describe('requests', () => {
-  it("RQ1, PR1, CO1, CM1: all servers commit a request once a quorum has stored it", () => {
+  it('RQ1, PR1, CO1, CM1: all servers commit a request once a quorum has stored it', () => {
     const run = startFleRun({
       nodes: 3,
       initial: { leader: 'n3' },
@@ -309,8 +316,10 @@ describe('requests', () => {
     ]);
   });
 
-  it("RQ2: a follower rejects a request and names its leader", () => {
-    const run = startFleRun({ nodes: 3, initial: { leader: 'n3' }, commands: [put(50, 'n1')] }).to(90);
+  it('RQ2: a follower rejects a request and names its leader', () => {
+    const run = startFleRun({ nodes: 3, initial: { leader: 'n3' }, commands: [put(50, 'n1')] }).to(
+      90,
+    );
     expect(run.rules('n1')).toContain('RQ2');
     const notes = run.steps.flatMap(({ effects }) =>
       effects.flatMap((effect) => (effect.do === 'note' ? [effect.text] : [])),
@@ -320,8 +329,8 @@ describe('requests', () => {
   });
 });
 
-describe("write ordering", () => {
-  it("persists the epoch before sending ACKEPOCH and the log before sending ACK", () => {
+describe('write ordering', () => {
+  it('persists the epoch before sending ACKEPOCH and the log before sending ACK', () => {
     const run = startFleRun({ nodes: 3, disk: { writeMs: 5 } }).to(600);
     for (const { effects, node, world, event } of run.steps) {
       for (const effect of effects) {

@@ -22,11 +22,11 @@ function formatVoterRing(run: TestRun, node: NodeId): string {
   return found.voters.map((one) => `${one.node} ${one.vote}`).join(', ');
 }
 
-describe("the voter ring", () => {
+describe('the voter ring', () => {
   const logs = { n1: [1], n2: [1], n3: [1] };
   const run = startFleRun({ nodes: 3, initial: { logs } });
 
-  it("shows matching votes, then the finalize wait, then the followers that have joined", () => {
+  it('shows matching votes, then the finalize wait, then the followers that have joined', () => {
     run.to(5);
     expect(formatVoterRing(run, 'n3')).toBe('n1 pending, n2 pending, n3 yes');
     run.to(10);
@@ -40,13 +40,21 @@ describe("the voter ring", () => {
     run.to(235);
     expect(formatVoterRing(run, 'n3')).toContain('n3 yes');
     run.to(400);
-    expect(getDecorations(run, 'n3')).toEqual([{ kind: 'log', first: 1, cells: [1], committed: 1 }]);
+    expect(getDecorations(run, 'n3')).toEqual([
+      { kind: 'log', first: 1, cells: [1], committed: 1 },
+    ]);
   });
 });
 
-describe("message styles", () => {
-  const vote = { type: 'NOTIFICATION', zxid: createZxid(1, 1), peerEpoch: 1, round: 1, leader: 'n2' };
-  it("shows a vote’s candidate and uses a different shape for each sender state", () => {
+describe('message styles', () => {
+  const vote = {
+    type: 'NOTIFICATION',
+    zxid: createZxid(1, 1),
+    peerEpoch: 1,
+    round: 1,
+    leader: 'n2',
+  };
+  it('shows a vote’s candidate and uses a different shape for each sender state', () => {
     const styles = ['LOOKING', 'FOLLOWING', 'LEADING'].map((state) =>
       presentation.messages['NOTIFICATION']?.({ ...vote, state }),
     );
@@ -54,7 +62,7 @@ describe("message styles", () => {
     expect(new Set(styles.map((style) => style?.shape)).size).toBe(3);
   });
 
-  it("distinguishes an ACKEPOCH that counts toward the quorum from one that does not", () => {
+  it('distinguishes an ACKEPOCH that counts toward the quorum from one that does not', () => {
     const shapes = [1, null].map(
       (currentEpoch) =>
         presentation.messages['ACKEPOCH']?.({ type: 'ACKEPOCH', currentEpoch, zxid: 0 }).shape,
@@ -64,8 +72,11 @@ describe("message styles", () => {
 });
 
 describe('the Node panel', () => {
-  it("marks persistent variables and formats zxids as epoch.counter", () => {
-    const run = startFleRun({ nodes: 3, initial: { leader: 'n3', logs: { n1: [2], n2: [2], n3: [2] } } });
+  it('marks persistent variables and formats zxids as epoch.counter', () => {
+    const run = startFleRun({
+      nodes: 3,
+      initial: { leader: 'n3', logs: { n1: [2], n2: [2], n3: [2] } },
+    });
     run.to(50);
     const variables = presentation.variables(run.state('n3'));
     const durable = variables.filter((one) => one.durable).map(({ name }) => name);

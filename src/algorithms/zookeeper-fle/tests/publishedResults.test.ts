@@ -24,7 +24,7 @@ const createNodeIds = (count: number): readonly NodeId[] =>
   Array.from({ length: count }, (_, i) => `n${i + 1}`);
 const rank = (id: NodeId): number => Number(id.slice(1));
 
-describe("C-Z1: vote ordering (FLEPredicateTest)", () => {
+describe('C-Z1: vote ordering (FLEPredicateTest)', () => {
   const vote = (epoch: number, zxid: number, id: number) => {
     return { peerEpoch: epoch, zxid, leader: `n${id}` };
   };
@@ -33,7 +33,7 @@ describe("C-Z1: vote ordering (FLEPredicateTest)", () => {
     [vote(1, 0, 0), vote(0, 0, 1), true],
     [vote(0, 1, 0), vote(0, 0, 1), true],
     [vote(0, 1, 1), vote(0, 1, 0), true],
-  ])("%j is better than %j: %s", (fresh, current, expected) => {
+  ])('%j is better than %j: %s', (fresh, current, expected) => {
     expect(isBetterVote(fresh, current, rank)).toBe(expected);
     expect(isBetterVote(current, fresh, rank)).toBe(!expected);
   });
@@ -100,11 +100,12 @@ function createIsolatedServer(self: NodeId, count: number) {
   return { state, ctx, hear: receive, sent, armed };
 }
 
-describe("C-Z2: votes from servers that have left the election (FLEOutOfElectionTest)", () => {
+describe('C-Z2: votes from servers that have left the election (FLEOutOfElectionTest)', () => {
   const all = createNodeIds(5);
-  const votes = (...received: (readonly [NodeId, ReceivedVote])[]): Votes => Object.fromEntries(received);
+  const votes = (...received: (readonly [NodeId, ReceivedVote])[]): Votes =>
+    Object.fromEntries(received);
 
-  it("counts four votes for the same leader and epoch as a quorum, regardless of zxid and round", () => {
+  it('counts four votes for the same leader and epoch as a quorum, regardless of zxid and round', () => {
     const known = votes(
       ['n1', createVote('n5', { zxid: 1, round: 1 })],
       ['n2', createVote('n5', { zxid: 1, round: 2 })],
@@ -116,7 +117,7 @@ describe("C-Z2: votes from servers that have left the election (FLEOutOfElection
     expect(isLeaderConfirmed(known, asked, 'n3', 1)).toBe(true);
   });
 
-  it("requires all fields to match in votes from LOOKING servers", () => {
+  it('requires all fields to match in votes from LOOKING servers', () => {
     const looking = { state: 'LOOKING', zxid: 1, round: 3 } as const;
     const same = votes(
       ...(['n1', 'n2', 'n4'] as const).map((id) => [id, createVote('n5', looking)] as const),
@@ -125,10 +126,12 @@ describe("C-Z2: votes from servers that have left the election (FLEOutOfElection
     const rounds = [1, 2, 3, 3].map((round, i) => {
       return [`n${i + 1}`, createVote('n5', { ...looking, round })] as const;
     });
-    expect(countMatchingVotes(votes(...rounds), createVote('n5', { ...looking, round: 2 }), all)).toBe(1);
+    expect(
+      countMatchingVotes(votes(...rounds), createVote('n5', { ...looking, round: 2 }), all),
+    ).toBe(1);
   });
 
-  it("a late joiner in round 1 follows the leader of round 10 once that leader confirms", () => {
+  it('a late joiner in round 1 follows the leader of round 10 once that leader confirms', () => {
     const { state, ctx, hear: receive } = createIsolatedServer('n1', 5);
     fleLayer.onStart(state, ctx);
     const received = { zxid: 0, peerEpoch: 2, round: 10, leader: 'n5' };
@@ -142,8 +145,8 @@ describe("C-Z2: votes from servers that have left the election (FLEOutOfElection
   });
 });
 
-describe("C-Z3: the round never decreases (FLEBackwardElectionRoundTest)", () => {
-  it("stale votes from round 1 do not elect a server in round 2", () => {
+describe('C-Z3: the round never decreases (FLEBackwardElectionRoundTest)', () => {
+  it('stale votes from round 1 do not elect a server in round 2', () => {
     const { state, ctx, hear: receive } = createIsolatedServer('n1', 3);
     const old: Notification = { leader: 'n1', zxid: 0, peerEpoch: 0, round: 1, state: 'FOLLOWING' };
     fleLayer.onStart(state, ctx);
@@ -158,7 +161,7 @@ describe("C-Z3: the round never decreases (FLEBackwardElectionRoundTest)", () =>
 });
 
 describe('C-Z4: a lost message (FLELostMessageTest)', () => {
-  it("n2 becomes the leader of three servers within 5 s although n1’s vote for it is lost", () => {
+  it('n2 becomes the leader of three servers within 5 s although n1’s vote for it is lost', () => {
     const run = startFleRun({
       nodes: 3,
       commands: [
@@ -173,7 +176,7 @@ describe('C-Z4: a lost message (FLELostMessageTest)', () => {
 });
 
 describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
-  it("n1 and n2 agree on a leader within 10 s after the leader n3 stops and n1 starts", () => {
+  it('n1 and n2 agree on a leader within 10 s after the leader n3 stops and n1 starts', () => {
     const run = startFleRun({
       nodes: 3,
       commands: [
@@ -190,7 +193,7 @@ describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
   });
 
   it.each(['n1', 'n2', 'n3'])(
-    "all three servers converge when %s restarts right after the election",
+    'all three servers converge when %s restarts right after the election',
     (node) => {
       const run = startFleRun({
         nodes: 3,
@@ -206,8 +209,8 @@ describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
   );
 });
 
-describe("O-L12: election timing", () => {
-  it("each server decides 200 ms after the last vote it received", () => {
+describe('O-L12: election timing', () => {
+  it('each server decides 200 ms after the last vote it received', () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
       const run = startFleRun({ seed, network: { delayMs: [1, 40] } }).to(1000);
       for (const id of createNodeIds(5)) {
@@ -222,7 +225,7 @@ describe("O-L12: election timing", () => {
     }
   });
 
-  it("LK2: an isolated server resends its vote with exponential backoff from 200 ms to 60 s", () => {
+  it('LK2: an isolated server resends its vote with exponential backoff from 200 ms to 60 s', () => {
     const run = startRunFromDocument({
       v: 2,
       algorithm: 'zookeeper-fle',
@@ -240,7 +243,7 @@ describe("O-L12: election timing", () => {
     expect(run.state('n1').notTimeoutUs).toBe(60_000_000);
   });
 
-  it("a better vote during the finalize wait cancels the pending decision", () => {
+  it('a better vote during the finalize wait cancels the pending decision', () => {
     const { state, ctx, hear: receive, armed } = createIsolatedServer('n2', 3);
     fleLayer.onStart(state, ctx);
     const vote = { zxid: 0, peerEpoch: 0, round: 1, state: 'LOOKING', leader: 'n2' } as const;
@@ -255,8 +258,8 @@ describe("O-L12: election timing", () => {
   });
 });
 
-describe("a follower accepts each epoch only once", () => {
-  it("a second ACKEPOCH for the same epoch does not count toward the quorum", () => {
+describe('a follower accepts each epoch only once', () => {
+  it('a second ACKEPOCH for the same epoch does not count toward the quorum', () => {
     const driver = new ClusterDriver(algorithm, { nodes: 3, leader: 'n3' });
     driver.hup('n1').settle();
     const answers = driver.sent().filter(({ message }) => message.type === 'ACKEPOCH');

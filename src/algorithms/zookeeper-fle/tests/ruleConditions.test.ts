@@ -23,26 +23,28 @@ const didApplyRule = (step: Step, rule: string): boolean =>
 
 const firstElection = startFleRun({ nodes: 3 }).to(500);
 
-it("shows the comparison of two votes by epoch, zxid and ID", () => {
+it('shows the comparison of two votes by epoch, zxid and ID', () => {
   const step = firstElection.steps.find(({ node, from }) => node === 'n1' && from === 'n2');
-  expect(formatConditions(step, 'NO2')).toEqual(['+ n.vote > vote (epoch, zxid, ID) | (0, 0, 2) > (0, 0, 1)']);
+  expect(formatConditions(step, 'NO2')).toEqual([
+    '+ n.vote > vote (epoch, zxid, ID) | (0, 0, 2) > (0, 0, 1)',
+  ]);
   expect(formatConditions(step, 'NO1')).toEqual(['- n.round > round | 1 = 1']);
   expect(formatConditions(step, 'NO5')).toEqual(['- matching votes in recvset >= quorum | 1 < 2']);
 });
 
-it("shows the number of matching votes when a quorum agrees", () => {
+it('shows the number of matching votes when a quorum agrees', () => {
   const step = firstElection.steps.find((one) => one.node === 'n1' && didApplyRule(one, 'NO5'));
   expect(formatConditions(step, 'NO5')).toEqual(['+ matching votes in recvset >= quorum | 2 = 2']);
   expect(formatConditions(step, 'FW3')).toBeNull();
 });
 
-it("shows which server a decision elects", () => {
+it('shows which server a decision elects', () => {
   const step = firstElection.steps.find((one) => one.node === 'n3' && didApplyRule(one, 'FW3'));
   expect(formatConditions(step, 'DE1')).toEqual(['+ the vote is for this server | n3']);
   expect(formatConditions(step, 'DE2')).toBeNull();
 });
 
-it("shows both log positions when a follower is ahead of the elected server", () => {
+it('shows both log positions when a follower is ahead of the elected server', () => {
   const { steps } = startPresetRun('hasty').to(1000);
   const step = steps.find((one) => one.node === 'n3' && didApplyRule(one, 'AE2'));
   expect(formatConditions(step, 'AE2')).toEqual([
@@ -53,7 +55,7 @@ it("shows both log positions when a follower is ahead of the elected server", ()
   expect(formatConditions(step, 'AE1')).toBeNull();
 });
 
-it("shows the responsive server count when a leader steps down", () => {
+it('shows the responsive server count when a leader steps down', () => {
   const { steps } = startPresetRun('cut-off').to(1500);
   const step = steps.find((one) => one.node === 'n5' && didApplyRule(one, 'PI2'));
   expect(formatConditions(step, 'PI2')).toEqual(['+ responsive servers < quorum | 2 < 3']);

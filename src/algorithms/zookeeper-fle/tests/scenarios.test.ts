@@ -22,13 +22,13 @@ function findFirstRoleMs(run: TestRun, node: string, role: string): number {
 }
 
 describe('presets', () => {
-  it.each(getAlgorithmPresets(algorithm).map(({ id }) => id))("%s: no command is skipped", (id) => {
+  it.each(getAlgorithmPresets(algorithm).map(({ id }) => id))('%s: no command is skipped', (id) => {
     const { facts } = startPresetRun(id).to(10_000);
     const missed = facts.filter((fact) => fact.fact === 'command' && fact.effect === 'missed');
     expect(missed).toEqual([]);
   });
 
-  it("typical: n4 leads epoch 2 only after a quorum joins it, and n5 restarts as a follower", () => {
+  it('typical: n4 leads epoch 2 only after a quorum joins it, and n5 restarts as a follower', () => {
     const run = startPresetRun('typical').to(4000);
     expect(listLeaderships(run)).toEqual(['n5 in 1', 'n4 in 2']);
     const elected = findFirstRoleMs(run, 'n4', 'elected');
@@ -37,14 +37,14 @@ describe('presets', () => {
     expect(new Set(run.beliefs())).toEqual(new Set(['n4']));
   });
 
-  it("best: n5 is elected after 20 + 200 ms and becomes the leader five messages later", () => {
+  it('best: n5 is elected after 20 + 200 ms and becomes the leader five messages later', () => {
     const run = startPresetRun('best').to(1000);
     expect(findFirstRoleMs(run, 'n5', 'elected')).toBe(220);
     expect(findFirstRoleMs(run, 'n5', 'leading')).toBe(270);
     expect(listLeaderships(run)).toEqual(['n5 in 1']);
   });
 
-  it("longest-log: n2 wins over higher IDs, and all servers adopt its log", () => {
+  it('longest-log: n2 wins over higher IDs, and all servers adopt its log', () => {
     const run = startPresetRun('longest-log').to(1000);
     expect(listLeaderships(run)).toEqual(['n2 in 4']);
     expect(['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => formatLastZxid(run, id))).toEqual(
@@ -53,7 +53,7 @@ describe('presets', () => {
     expect(run.state('n5').stable.log.length).toBe(3);
   });
 
-  it("late-joiner: only n5 enters an election, and it joins without the finalize wait", () => {
+  it('late-joiner: only n5 enters an election, and it joins without the finalize wait', () => {
     const run = startPresetRun('late-joiner').to(1500);
     expect(listLeaderships(run)).toEqual(['n4 in 1']);
     for (const id of ['n1', 'n2', 'n3', 'n4']) expect(run.rules(id)).not.toContain('LK1');
@@ -62,7 +62,7 @@ describe('presets', () => {
     expect(findFirstRoleMs(run, 'n5', 'joining')).toBeLessThan(650);
   });
 
-  it("elected-dies: the other four servers fail to join the crashed n5, then elect n4", () => {
+  it('elected-dies: the other four servers fail to join the crashed n5, then elect n4', () => {
     const run = startPresetRun('elected-dies').to(700);
     for (const id of ['n1', 'n2', 'n3', 'n4']) {
       expect(run.state(id)).toMatchObject({ state: 'FOLLOWING', vote: { leader: 'n5' } });
@@ -72,7 +72,7 @@ describe('presets', () => {
     expect(run.rules('n1')).toContain('CL3');
   });
 
-  it("hasty: n3 is elected with a shorter log and rejects n1", () => {
+  it('hasty: n3 is elected with a shorter log and rejects n1', () => {
     const run = startPresetRun('hasty').to(900);
     expect(run.rules('n3')).toContain('AE2');
     expect(formatLastZxid(run, 'n1')).toBe('1.3');
@@ -81,7 +81,7 @@ describe('presets', () => {
     expect(formatLastZxid(run, 'n1')).toBe('1.2');
   });
 
-  it("cut-off: the old leader steps down after a second and discards its uncommitted transaction", () => {
+  it('cut-off: the old leader steps down after a second and discards its uncommitted transaction', () => {
     const run = startPresetRun('cut-off').to(2900);
     expect(findFirstRoleMs(run, 'n5', 'looking')).toBeGreaterThan(1250);
     expect(findFirstRoleMs(run, 'n5', 'looking')).toBeLessThan(1450);
@@ -92,7 +92,7 @@ describe('presets', () => {
     expect(['n1', 'n5'].map((id) => formatLastZxid(run, id))).toEqual(['none', 'none']);
   });
 
-  it("forgetful: the transaction that n2 committed is missing from the new quorum’s logs", () => {
+  it('forgetful: the transaction that n2 committed is missing from the new quorum’s logs', () => {
     const run = startPresetRun('forgetful').to(390);
     expect(formatZxid(run.state('n2').committed)).toBe('1.1');
     run.to(2500);
@@ -100,7 +100,7 @@ describe('presets', () => {
     expect([formatLastZxid(run, 'n1'), formatLastZxid(run, 'n3')]).toEqual(['none', 'none']);
   });
 
-  it("majority-lost: two servers back off exponentially until a third restores the quorum", () => {
+  it('majority-lost: two servers back off exponentially until a third restores the quorum', () => {
     const run = startPresetRun('majority-lost').to(4900);
     expect(run.state('n1').notTimeoutUs).toBe(1_600_000);
     expect(listLeaderships(run)).toEqual(['n5 in 1']);

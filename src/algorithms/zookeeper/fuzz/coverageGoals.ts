@@ -3,7 +3,11 @@
  * do reach them.
  */
 import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
-import { createElectionCrashScenario, createUnreliableEnsembleScenario, createDelayedWriteScenario } from './faultExperiments';
+import {
+  createElectionCrashScenario,
+  createUnreliableEnsembleScenario,
+  createDelayedWriteScenario,
+} from './faultExperiments';
 
 export const coverageGoals: AlgorithmCoverage = {
   elsewhere: {

@@ -19,12 +19,23 @@ function createScenario(
   return { v: 2, algorithm: 'zookeeper', nodes: 3, seed, commands, untilMs, params };
 }
 
-function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'>): FaultExperiment {
-  return { algorithm: 'zookeeper', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
+function createExperiment(
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'>,
+): FaultExperiment {
+  return {
+    algorithm: 'zookeeper',
+    properties: SAFETY_PROPERTIES,
+    unbroken: SAFETY_PROPERTIES,
+    ...rest,
+  };
 }
 
 /** Partitions the leader permanently. */
-const PARTITION_LEADER: Command = { atMs: [1000, 1200], do: 'partition', groups: [['leader'], ['rest']] };
+const PARTITION_LEADER: Command = {
+  atMs: [1000, 1200],
+  do: 'partition',
+  groups: [['leader'], ['rest']],
+};
 
 const pausedLeader = createExperiment({
   id: 'zookeeper/pause',
@@ -41,7 +52,8 @@ const partitionedLeader = createExperiment({
   id: 'zookeeper/stubborn',
   what: 'Split brain occurs because the partitioned leader keeps acting until its own session timer expires.',
   fault: 'the leader is partitioned (control: with “careful” on)',
-  scenario: (seed, isFaulty) => createScenario(seed, 4000, [PARTITION_LEADER], { careful: !isFaulty, tickMs: 50 }),
+  scenario: (seed, isFaulty) =>
+    createScenario(seed, 4000, [PARTITION_LEADER], { careful: !isFaulty, tickMs: 50 }),
   isSeen: (run) => hadSplitBrain(run),
 });
 
@@ -150,4 +162,10 @@ export function createElectionCrashScenario(seed: string): Scenario {
   );
 }
 
-export const faultExperiments: readonly FaultExperiment[] = [pausedLeader, partitionedLeader, clockDrift, noMajority, partitionedServer];
+export const faultExperiments: readonly FaultExperiment[] = [
+  pausedLeader,
+  partitionedLeader,
+  clockDrift,
+  noMajority,
+  partitionedServer,
+];

@@ -2,7 +2,12 @@
 import type { Algorithm, MessageContext } from '../../../engine/protocol';
 import type { getClientTransition, getServerTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  castState,
+  overrideContext,
+  wrapMessageHandler,
+  wrapTimerHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
@@ -143,8 +148,18 @@ export const mutants: readonly Mutant[] = [
     ['Z3'],
     ignoresSilence,
   ),
-  createClientMutant('zookeeper-never-stops', 'A leader ignores the “careful” setting', ['Z3'], ignoresCarefulSetting),
-  createClientMutant('zookeeper-herd', 'Every candidate watches the first znode', ['Z4'], watchesFirstZnode),
+  createClientMutant(
+    'zookeeper-never-stops',
+    'A leader ignores the “careful” setting',
+    ['Z3'],
+    ignoresCarefulSetting,
+  ),
+  createClientMutant(
+    'zookeeper-herd',
+    'Every candidate watches the first znode',
+    ['Z4'],
+    watchesFirstZnode,
+  ),
   createServerMutant(
     'zookeeper-expires-early',
     'The server expires an active session',

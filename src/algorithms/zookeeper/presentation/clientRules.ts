@@ -19,7 +19,9 @@ export function findRecipient({ effects }: Step, type: string): NodeId {
   return '';
 }
 
-const getConnectValues = ({ step }: ClientRuleStep): ConditionValues => ({ server: findRecipient(step, 'Connect') });
+const getConnectValues = ({ step }: ClientRuleStep): ConditionValues => ({
+  server: findRecipient(step, 'Connect'),
+});
 
 function getDisconnectReason({ step, params }: ClientRuleStep): ConditionValues {
   const { timer } = step.event;
@@ -72,7 +74,8 @@ const connecting = {
     if: 'the reply contains no session',
     do: ['discard the expired session and its znode', 'connect with a new session'],
     priority: 1,
-    caption: '{{node}} learns that its session has expired and its znode is gone. It requests a new session.',
+    caption:
+      '{{node}} learns that its session has expired and its znode is gone. It requests a new session.',
   },
   CC2: { ...onReply, if: 'this is a new session', do: 'store the session ID; volunteer' },
   CC3: {
@@ -119,7 +122,8 @@ const connecting = {
     source: RECIPE,
     if: ['acting as leader', 'careful'],
     do: 'stop acting as leader',
-    caption: '{{node}} is disconnected and cannot tell whether it is still the leader, so it steps down.',
+    caption:
+      '{{node}} is disconnected and cannot tell whether it is still the leader, so it steps down.',
   },
 } satisfies TypedRuleTable<ClientState, ZooKeeperParams>;
 
@@ -134,7 +138,8 @@ const queueing = {
     if: 'waiting in the queue with no request pending',
     do: 'send GetChildren to poll for the leader',
     priority: -1,
-    caption: '{{node}} sends GetChildren to {{server}} to see who is first in the queue. This also keeps its session alive.',
+    caption:
+      '{{node}} sends GetChildren to {{server}} to see who is first in the queue. This also keeps its session alive.',
     getValues: ({ step }) => ({ server: findRecipient(step, 'GetChildren') }),
   },
   CC7: {
@@ -150,13 +155,15 @@ const queueing = {
     source: CLIENT,
     do: 'reset the read timer',
     priority: -1,
-    caption: '{{node}} receives PingReply from {{from}}, which confirms that it is still connected.',
+    caption:
+      '{{node}} receives PingReply from {{from}}, which confirms that it is still connected.',
   },
   VO1: {
     group: 'To volunteer',
     source: RECIPE,
     do: 'send Create(/election/guid-n_, ephemeral, sequential)',
-    caption: '{{node}} now has a session and sends Create to add an ephemeral sequential znode to the queue.',
+    caption:
+      '{{node}} now has a session and sends Create to add an ephemeral sequential znode to the queue.',
   },
   VO2: {
     group: 'On CreateReply',
@@ -212,7 +219,8 @@ const queueing = {
       'else: send Exists(preceding znode, watch)',
       '  herd variant: send Exists(lowest znode, watch)',
     ],
-    caption: '{{node}} is not first in the queue, so it sets a watch on {{other}}’s znode, which is ahead of its own.',
+    caption:
+      '{{node}} is not first in the queue, so it sets a watch on {{other}}’s znode, which is ahead of its own.',
     getValues: ({ message, after: { target } }) => {
       const { children } = message as unknown as GetChildrenReply;
       return { other: children.find(({ node }) => node === target)?.owner ?? '' };
@@ -227,7 +235,8 @@ const queueing = {
   EL3: {
     ...onExists,
     do: 'else: read the queue again',
-    caption: 'The znode that {{node}} tried to watch is already gone, so {{node}} reads the queue again.',
+    caption:
+      'The znode that {{node}} tried to watch is already gone, so {{node}} reads the queue again.',
   },
   EL4: {
     group: 'On NodeDeleted',
@@ -246,7 +255,8 @@ const queueing = {
     source: RECIPE,
     do: 'forget my znode; volunteer again',
     priority: 1,
-    caption: '{{node}}’s znode has been deleted. It sends Create to rejoin at the back of the queue.',
+    caption:
+      '{{node}}’s znode has been deleted. It sends Create to rejoin at the back of the queue.',
   },
 } satisfies TypedRuleTable<ClientState, ZooKeeperParams>;
 

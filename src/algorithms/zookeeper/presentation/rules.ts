@@ -18,4 +18,7 @@ export type ServerRule = keyof typeof serverRules;
  */
 export const UNREACHABLE_FLE_RULES: readonly string[] = ['ST2', 'RQ2'];
 
-export const rules: readonly PseudocodeRule[] = [...buildPseudocode(ruleTable), ...getEmbeddedRules(UNREACHABLE_FLE_RULES)];
+export const rules: readonly PseudocodeRule[] = [
+  ...buildPseudocode(ruleTable),
+  ...getEmbeddedRules(UNREACHABLE_FLE_RULES),
+];

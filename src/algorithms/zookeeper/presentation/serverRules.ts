@@ -71,7 +71,8 @@ const connections = {
     ...onConnect,
     if: 'not serving',
     do: 'reply Closed',
-    caption: '{{node}} rejects {{from}}’s connection. It cannot serve clients until it has an active ensemble leader.',
+    caption:
+      '{{node}} rejects {{from}}’s connection. It cannot serve clients until it has an active ensemble leader.',
   },
   CN1: {
     ...onConnect,
@@ -112,8 +113,12 @@ const connections = {
     ...onAdmit,
     if: 'the session exists once all pending transactions are applied',
     do: 'send ConnectReply{session}',
-    caption: '{{node}} confirms {{client}}’s session. The session expires if {{client}} is silent for {{timeoutMs}} ms.',
-    getValues: (ruleStep) => ({ ...getTimeoutValues(ruleStep), client: findConnectReplyRecipient(ruleStep.step, true) }),
+    caption:
+      '{{node}} confirms {{client}}’s session. The session expires if {{client}} is silent for {{timeoutMs}} ms.',
+    getValues: (ruleStep) => ({
+      ...getTimeoutValues(ruleStep),
+      client: findConnectReplyRecipient(ruleStep.step, true),
+    }),
   },
   CN5: {
     ...onAdmit,
@@ -132,13 +137,15 @@ const requests = {
     source: SERVER,
     if: 'the connection is unknown or an earlier packet is missing',
     do: 'reply Closed',
-    caption: 'A message from {{from}} was lost or is out of date, so {{node}} closes the connection.',
+    caption:
+      'A message from {{from}} was lost or is out of date, so {{node}} closes the connection.',
   },
   CX2: {
     group: 'On Gone',
     source: SERVER,
     do: 'drop the crashed client’s connection, but keep its session',
-    caption: '{{from}} has crashed, so {{node}} closes the connection. The session stays open until it times out.',
+    caption:
+      '{{from}} has crashed, so {{node}} closes the connection. The session stays open until it times out.',
   },
   PG1: {
     group: 'On Ping',
@@ -161,13 +168,15 @@ const requests = {
     source: SERVER,
     do: 'send GetChildrenReply{local copy of the queue}',
     priority: -1,
-    caption: '{{node}} sends {{from}} the list of znodes in the queue, which shows who the leader is.',
+    caption:
+      '{{node}} sends {{from}} the list of znodes in the queue, which shows who the leader is.',
   },
   RD2: {
     ...onExists,
     if: 'the znode exists',
     do: 'register a one-time watch',
-    caption: '{{node}} registers {{from}}’s watch and will notify {{from}} when the znode is deleted.',
+    caption:
+      '{{node}} registers {{from}}’s watch and will notify {{from}} when the znode is deleted.',
   },
   RD3: {
     ...onExists,
@@ -184,14 +193,18 @@ const requests = {
       Create: '{{node}} forwards {{from}}’s write to the ensemble leader, {{server}}.',
       Delete: '{{node}} forwards {{from}}’s write to the ensemble leader, {{server}}.',
     },
-    getValues: ({ step }) => ({ asked: step.message?.type ?? '', server: findRecipient(step, 'Request') }),
+    getValues: ({ step }) => ({
+      asked: step.message?.type ?? '',
+      server: findRecipient(step, 'Request'),
+    }),
   },
   WR3: {
     ...onWrite,
     source: PREP,
     if: 'the session has moved to another connection or expired',
     do: 'drop the request',
-    caption: '{{node}} drops a stale request, because its session has moved to another connection or expired.',
+    caption:
+      '{{node}} drops a stale request, because its session has moved to another connection or expired.',
   },
   WR2: { ...onWrite, source: PREP, do: 'else: propose the write as a transaction' },
 } satisfies TypedRuleTable<ServerState, ZooKeeperParams>;
@@ -238,7 +251,8 @@ const writing = {
     if: 'number of active sessions on this follower > 0',
     do: 'send Touch{active sessions}',
     priority: -1,
-    caption: '{{node}} sends Touch to the ensemble leader, {{server}}, to keep its clients’ sessions alive.',
+    caption:
+      '{{node}} sends Touch to the ensemble leader, {{server}}, to keep its clients’ sessions alive.',
     getValues: ({ step }) => ({ server: findRecipient(step, 'Touch') }),
   },
   TO2: {
@@ -276,7 +290,8 @@ const writing = {
     source: TRACKER,
     if: 'now the ensemble leader',
     do: 'reset every session timeout',
-    caption: '{{node}} is now the ensemble leader and resets every session timeout to {{timeoutMs}} ms.',
+    caption:
+      '{{node}} is now the ensemble leader and resets every session timeout to {{timeoutMs}} ms.',
     getValues: getTimeoutValues,
   },
   LE2: {

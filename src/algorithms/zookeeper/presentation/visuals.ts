@@ -128,10 +128,21 @@ function findBlockingSession(world: WorldView): BlockingLease | null {
   // The owner is still connected, so it will learn that it is first.
   if (ownsSession && link === 'connected') return null;
   const { sessionTimeoutUs: wholeUs } = world.params as ZooKeeperParams;
-  return { what: 'held.session', of, isOld: up && !ownsSession, until, wholeUs, label: 'mark.held' };
+  return {
+    what: 'held.session',
+    of,
+    isOld: up && !ownsSession,
+    until,
+    wholeUs,
+    label: 'mark.held',
+  };
 }
 
-function getClientDecorations(s: ClientState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getClientDecorations(
+  s: ClientState,
+  world: WorldView,
+  node: NodeId,
+): readonly Decoration[] {
   const { sessionTimeoutUs, careful } = world.params as ZooKeeperParams;
   const decorations: Decoration[] = [];
   if (s.link === 'connected') decorations.push({ kind: 'tie', to: s.server, label: 'mark.tie' });
@@ -170,7 +181,9 @@ function getClientDecorations(s: ClientState, world: WorldView, node: NodeId): r
 function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
   const { kind } = world.node(node);
   if (kind === 'client') return getClientDecorations(state as ClientState, world, node);
-  return kind === 'replica' ? flePresentation.ornaments(world, node).filter((one) => one.kind !== 'log') : [];
+  return kind === 'replica'
+    ? flePresentation.decorations(world, node).filter((one) => one.kind !== 'log')
+    : [];
 }
 
 // -------------------------------------------------------------------------------- variables

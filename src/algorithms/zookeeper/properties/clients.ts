@@ -5,7 +5,11 @@
  */
 import type { ZooKeeperParams } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { createViolation, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import type { FaultStats, Property } from '../../../properties/types';
 import { getClientTransition, getDeliveredMessage, getParams } from './stateAccessors';
 
@@ -86,7 +90,10 @@ function findViolatedAssumption(params: ZooKeeperParams, faultStats: FaultStats)
   if (faultStats.jumpUsMax > 0) return 'a clock jumped';
   if (faultStats.byHand > 0) return 'messages or timers were controlled manually';
   if (wasDiskWiped(faultStats)) return 'a disk was wiped';
-  if (replicas > 1 && faultStats.lost + faultStats.cut + faultStats.blocked + faultStats.crashes > 0) {
+  if (
+    replicas > 1 &&
+    faultStats.lost + faultStats.cut + faultStats.blocked + faultStats.crashes > 0
+  ) {
     return 'a server that cannot reach the ensemble leader may still answer its clients';
   }
   // `slowestPpm` and `fastestPpm` are clock rates in parts per million of the nominal rate.
@@ -112,7 +119,11 @@ export const noSplitBrain: Property = {
         if (!facts.some(({ fact }) => fact === 'belief')) return null;
         const leaders = findSelfDeclaredLeaders(step.world);
         if (leaders.length < 2) return null;
-        return createViolation(step, `${leaders.join(' and ')} both believe they are the leader`, leaders);
+        return createViolation(
+          step,
+          `${leaders.join(' and ')} both believe they are the leader`,
+          leaders,
+        );
       },
       assumed: (faultStats) => {
         const why = findViolatedAssumption(run.params as ZooKeeperParams, faultStats);

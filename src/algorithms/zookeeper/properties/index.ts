@@ -9,7 +9,12 @@ import type { Property } from '../../../properties/types';
 import { properties as ofFle } from '../../zookeeper-fle/properties';
 import { noSplitBrain, readsQueueBeforeLeading, stepsDownOnSessionLoss } from './clients';
 import { eventualLeader } from './liveness';
-import { oneZnodePerSession, serversAgreeOnQueue, notifiesOnlySuccessor, fencingTokensIncrease } from './service';
+import {
+  oneZnodePerSession,
+  serversAgreeOnQueue,
+  notifiesOnlySuccessor,
+  fencingTokensIncrease,
+} from './service';
 
 /** Describes how the FLE layer is embedded in the servers of an ensemble. */
 const FLE_EMBEDDING: LayerEmbedding = {

@@ -26,7 +26,9 @@ function findConnectivityProblem(world: WorldView, candidates: readonly NodeId[]
   const servers = getServerIds(world);
   const live = servers.filter((id) => isLive(world, id));
   if (live.length * 2 <= servers.length) return 'fewer than a majority of the servers are up';
-  const isFullyConnected = live.every((a) => live.every((b) => a === b || canReachEachOther(world, a, b)));
+  const isFullyConnected = live.every((a) =>
+    live.every((b) => a === b || canReachEachOther(world, a, b)),
+  );
   if (!isFullyConnected) return 'some servers cannot reach each other';
   const up = candidates.filter((id) => isLive(world, id));
   if (up.length === 0) return 'no candidate is up';
@@ -43,7 +45,10 @@ function findConnectivityProblem(world: WorldView, candidates: readonly NodeId[]
  * Returns the violated assumption about message, disk or clock speed, or an empty string if all
  * hold.
  */
-function findTimingProblem({ silenceUs, tickUs, idleUs }: ZooKeeperParams, faultStats: FaultStats): string {
+function findTimingProblem(
+  { silenceUs, tickUs, idleUs }: ZooKeeperParams,
+  faultStats: FaultStats,
+): string {
   const tripUs = faultStats.delayUsMax + faultStats.writeUsMax;
   if (12 * tripUs > Math.min(silenceUs, idleUs, tickUs))
     return 'message delays are too long for the session timeout';
@@ -76,7 +81,8 @@ export const eventualLeader: Property = {
         const params = run.params as ZooKeeperParams;
         const { sessionTimeoutUs, tickUs, replicas, syncLimitUs, initLimitUs } = params;
         const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
-        if (world.leaderships.length > 0 || findConnectivityProblem(world, run.candidates) !== '') return null;
+        if (world.leaderships.length > 0 || findConnectivityProblem(world, run.candidates) !== '')
+          return null;
         const electUs = replicas > 1 ? 20 * (syncLimitUs + initLimitUs) : 0;
         if (waitedUs <= MAX_SESSION_TIMEOUTS * (sessionTimeoutUs + tickUs) + electUs) return null;
         const why = `there was no leader for ${waitedUs / 1000} ms although ZooKeeper was available`;

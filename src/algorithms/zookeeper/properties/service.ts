@@ -4,7 +4,12 @@
  */
 import type { DataTree } from '../protocol/types';
 import type { Step } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Violation, FaultStats, Property } from '../../../properties/types';
 import {
   DURABLE_DISK_ASSUMPTION,
@@ -150,7 +155,10 @@ export const notifiesOnlySuccessor: Property = {
         const transition = getServerTransition(step);
         if (transition === null || getServerIds(step.world).length > 1) return null;
         const isHerd = getParams(step).variant === 'herd';
-        for (const { node, owner } of getDeletedZnodes(transition.before.tree, transition.after.tree)) {
+        for (const { node, owner } of getDeletedZnodes(
+          transition.before.tree,
+          transition.after.tree,
+        )) {
           const notified = findNotifiedWatchers(step, node);
           if (isHerd || notified.length <= 1) continue;
           return createViolation(

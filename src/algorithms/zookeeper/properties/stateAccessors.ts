@@ -62,7 +62,8 @@ export function getDeletedZnodes(before: DataTree, after: DataTree): readonly Zn
   return before.nodes.filter(({ node }) => !after.nodes.some((one) => one.node === node));
 }
 
-export const DURABLE_DISK_ASSUMPTION = 'No disk is wiped, so everything ZooKeeper has written survives a crash.';
+export const DURABLE_DISK_ASSUMPTION =
+  'No disk is wiped, so everything ZooKeeper has written survives a crash.';
 
 /**
  * Reports a disk wipe, which voids ZooKeeper's guarantees. Returns an empty string if no disk was

@@ -3,7 +3,13 @@
  * and disconnecting. Source: ClientCnxn.java.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { PendingRequest, ClientContext, ClientMessageContext, ClientState, Packet } from './types';
+import type {
+  PendingRequest,
+  ClientContext,
+  ClientMessageContext,
+  ClientState,
+  Packet,
+} from './types';
 
 /** Returns the ZooKeeper servers in node order. */
 export function getServerIds({ of }: ClientContext): readonly NodeId[] {
@@ -108,7 +114,12 @@ export function sendPacket(s: ClientState, message: PacketBody, ctx: ClientConte
 }
 
 /** Sends a packet that expects a reply, and starts the request timer. */
-export function sendRequest(s: ClientState, request: PendingRequest, message: PacketBody, ctx: ClientContext): void {
+export function sendRequest(
+  s: ClientState,
+  request: PendingRequest,
+  message: PacketBody,
+  ctx: ClientContext,
+): void {
   s.asked = [...s.asked, request];
   ctx.setTimer('reply', ctx.params.silenceUs);
   sendPacket(s, message, ctx);

@@ -5,8 +5,23 @@
  */
 import type { LayerCall } from '../../../engine/protocol';
 import { closeConnection } from './serverConnections';
-import { isEnsembleLeader, findExpiredSessions, moveSessionToConnection, isServingClients, touchSession, resetSessionTimeouts, getTimeUntilNextTick } from './sessionTracker';
-import { acceptWrite, applyCommittedTransactions, isStandalone, countProposedTransactions, submitTransactions, parseForwardedWrite } from './writePipeline';
+import {
+  isEnsembleLeader,
+  findExpiredSessions,
+  moveSessionToConnection,
+  isServingClients,
+  touchSession,
+  resetSessionTimeouts,
+  getTimeUntilNextTick,
+} from './sessionTracker';
+import {
+  acceptWrite,
+  applyCommittedTransactions,
+  isStandalone,
+  countProposedTransactions,
+  submitTransactions,
+  parseForwardedWrite,
+} from './writePipeline';
 import type {
   ForwardedRequest,
   Revalidate,
@@ -89,7 +104,11 @@ function isLeaderOfEpoch(s: ServerState, epoch: number): boolean {
   return s.role === 'leading' && s.epoch === epoch;
 }
 
-export function onForwardedRequest(s: ServerState, m: ForwardedRequest, ctx: ServerMessageContext): void {
+export function onForwardedRequest(
+  s: ServerState,
+  m: ForwardedRequest,
+  ctx: ServerMessageContext,
+): void {
   const txn = parseForwardedWrite(m, ctx.from);
   if (!isLeaderOfEpoch(s, m.epoch) || txn === null || isDuplicateRequest(s, m)) return;
   const { client, conn, at } = m;
@@ -101,7 +120,10 @@ export function onForwardedRequest(s: ServerState, m: ForwardedRequest, ctx: Ser
  * True for an already accepted write that the user duplicated in flight. TCP would deliver it only
  * once.
  */
-function isDuplicateRequest({ taken }: ServerState, { client, conn, at }: ForwardedRequest): boolean {
+function isDuplicateRequest(
+  { taken }: ServerState,
+  { client, conn, at }: ForwardedRequest,
+): boolean {
   return taken.some((one) => one.client === client && one.conn === conn && one.at >= at);
 }
 

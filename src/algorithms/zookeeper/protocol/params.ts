@@ -69,7 +69,9 @@ function getReplicaCount(given: { readonly [name: string]: Json }): number {
 /**
  * Creates the servers s1, s2 and so on. They run their own election only if there is more than one.
  */
-export function createServerNodes(given: { readonly [name: string]: Json }): readonly NonCandidateNode[] {
+export function createServerNodes(given: {
+  readonly [name: string]: Json;
+}): readonly NonCandidateNode[] {
   const count = getReplicaCount(given);
   const kind = count === 1 ? 'server' : 'replica';
   return Array.from({ length: count }, (_, index) => ({
@@ -85,7 +87,11 @@ export function negotiateSessionTimeout(requestedUs: Micros, tickUs: Micros): Mi
 }
 
 /** Timeouts of the embedded election that do not scale with `tickMs`. */
-const FIXED_FLE_TIMEOUTS = { finalizeWaitUs: 200_000, resendUs: 200_000, connectUs: 100_000 } as const;
+const FIXED_FLE_TIMEOUTS = {
+  finalizeWaitUs: 200_000,
+  resendUs: 200_000,
+  connectUs: 100_000,
+} as const;
 const RECONNECT_US = 100_000;
 /**
  * A client pings at least this often, however long its session timeout is. Source:

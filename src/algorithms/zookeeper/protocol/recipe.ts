@@ -69,7 +69,11 @@ function findZnodeToWatch(
   return (variant === 'herd' ? before[0] : before[before.length - 1]) ?? null;
 }
 
-export function onGetChildrenReply(s: ClientState, m: GetChildrenReply, ctx: ClientMessageContext): void {
+export function onGetChildrenReply(
+  s: ClientState,
+  m: GetChildrenReply,
+  ctx: ClientMessageContext,
+): void {
   if (!acceptPacket(s, m, ctx)) return;
   const request = s.asked.find((one) => one === 'list' || one === 'look');
   if (request === undefined) return;

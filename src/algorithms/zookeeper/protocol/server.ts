@@ -2,8 +2,20 @@
  * A server's handlers for client requests. The server accepts connections, answers reads locally,
  * keeps watches, and passes writes to `routeWrite`.
  */
-import { sendToClient, findConnection, removeConnection, hasConnection, admitReconnectedClients, updateConnection } from './serverConnections';
-import { isEnsembleLeader, moveSessionToConnection, isServingClients, touchSession } from './sessionTracker';
+import {
+  sendToClient,
+  findConnection,
+  removeConnection,
+  hasConnection,
+  admitReconnectedClients,
+  updateConnection,
+} from './serverConnections';
+import {
+  isEnsembleLeader,
+  moveSessionToConnection,
+  isServingClients,
+  touchSession,
+} from './sessionTracker';
 import { findZnode } from './dataTree';
 import type {
   Connect,
@@ -72,7 +84,11 @@ export function onGone(s: ServerState, _m: object, ctx: ServerMessageContext): v
  * Validates a packet and returns its connection, or null if the packet is rejected. Every accepted
  * packet keeps the session alive.
  */
-function acceptPacket(s: ServerState, m: Packet, ctx: ServerMessageContext): ClientConnection | null {
+function acceptPacket(
+  s: ServerState,
+  m: Packet,
+  ctx: ServerMessageContext,
+): ClientConnection | null {
   const conn = findConnection(s, ctx.from);
   // A packet from an older connection must not close the current one.
   if (conn !== undefined && (conn.conn !== m.conn || !conn.ready)) return null;

@@ -5,7 +5,10 @@ import type { ClientConnection, ServerContext, ServerState } from './types';
 
 type PacketBody = { readonly type: string; readonly [field: string]: unknown };
 
-export function findConnection({ conns }: ServerState, client: NodeId): ClientConnection | undefined {
+export function findConnection(
+  { conns }: ServerState,
+  client: NodeId,
+): ClientConnection | undefined {
   return conns.find((one) => one.client === client);
 }
 
@@ -25,7 +28,12 @@ export function removeConnection(s: ServerState, client: NodeId): void {
 }
 
 /** Sends a message to a client with the next sequence number. */
-export function sendToClient(s: ServerState, to: ClientConnection, message: PacketBody, ctx: ServerContext): void {
+export function sendToClient(
+  s: ServerState,
+  to: ClientConnection,
+  message: PacketBody,
+  ctx: ServerContext,
+): void {
   const known = findConnection(s, to.client) ?? to;
   const outAt = known.outAt + 1;
   updateConnection(s, { ...known, outAt });
@@ -53,7 +61,12 @@ export function admitReconnectedClients(s: ServerState, ctx: ServerContext): voi
 }
 
 /** A null `session` means that the client's session has expired. */
-function sendConnectReply(client: NodeId, conn: number, session: number | null, ctx: ServerContext): void {
+function sendConnectReply(
+  client: NodeId,
+  conn: number,
+  session: number | null,
+  ctx: ServerContext,
+): void {
   const timeout = Math.round(ctx.params.sessionTimeoutUs / 1000);
   ctx.send(client, { type: 'ConnectReply', conn, session, timeout });
 }
@@ -74,7 +87,11 @@ export function confirmNewSession(
 }
 
 /** Removes a connection and notifies the client. */
-export function closeConnection(s: ServerState, { client, conn }: ClientConnection, ctx: ServerContext): void {
+export function closeConnection(
+  s: ServerState,
+  { client, conn }: ClientConnection,
+  ctx: ServerContext,
+): void {
   removeConnection(s, client);
   ctx.send(client, { type: 'Closed', conn });
 }

@@ -4,7 +4,13 @@
  * Source: SessionTrackerImpl, ExpiryQueue.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
-import type { ServerContext, ServerState, TrackedSession, Transaction, ZooKeeperParams } from './types';
+import type {
+  ServerContext,
+  ServerState,
+  TrackedSession,
+  Transaction,
+  ZooKeeperParams,
+} from './types';
 
 /** True for the ensemble leader or a standalone server. */
 export function isEnsembleLeader({ role }: ServerState): boolean {
@@ -20,7 +26,11 @@ export function isServingClients(s: ServerState): boolean {
  * Returns the expiry time of a session that is active at `nowUs`: the first tick strictly after its
  * timeout.
  */
-export function computeSessionExpiry(nowUs: Micros, bornUs: Micros, params: ZooKeeperParams): Micros {
+export function computeSessionExpiry(
+  nowUs: Micros,
+  bornUs: Micros,
+  params: ZooKeeperParams,
+): Micros {
   const { sessionTimeoutUs, tickUs } = params;
   const ticks = Math.floor((nowUs - bornUs + sessionTimeoutUs) / tickUs) + 1;
   return bornUs + ticks * tickUs;
@@ -94,7 +104,10 @@ export function resetSessionTimeouts(s: ServerState, ctx: ServerContext): void {
 }
 
 /** Returns the sessions that have expired by this server's clock and are not yet being closed. */
-export function findExpiredSessions({ tracked, closing }: ServerState, nowUs: Micros): readonly number[] {
+export function findExpiredSessions(
+  { tracked, closing }: ServerState,
+  nowUs: Micros,
+): readonly number[] {
   return tracked
     .filter(({ session, expireUs }) => expireUs <= nowUs && !closing.includes(session))
     .map(({ session }) => session);

@@ -10,7 +10,11 @@ import type {
   NodeId,
   LayerState,
 } from '../../../engine/protocol';
-import type { SERVER_TO_SERVER_MESSAGES, SERVER_TO_CLIENT_MESSAGES, CLIENT_TO_SERVER_MESSAGES } from './messages';
+import type {
+  SERVER_TO_SERVER_MESSAGES,
+  SERVER_TO_CLIENT_MESSAGES,
+  CLIENT_TO_SERVER_MESSAGES,
+} from './messages';
 import type { ClientRule, ServerRule } from '../presentation/rules';
 import type { FleParams } from '../../zookeeper-fle/embedded';
 

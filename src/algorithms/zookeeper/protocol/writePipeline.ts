@@ -3,10 +3,23 @@
  * a quorum and applied by all servers in the same order. The client's own server sends the reply.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { sendToClient, closeConnection, findConnection, admitReconnectedClients, confirmNewSession } from './serverConnections';
+import {
+  sendToClient,
+  closeConnection,
+  findConnection,
+  admitReconnectedClients,
+  confirmNewSession,
+} from './serverConnections';
 import { isEnsembleLeader, isFromSessionOwner, trackSession } from './sessionTracker';
 import { applyTransaction, getDeletedZnodes } from './dataTree';
-import type { Znode, ForwardedRequest, ServerContext, ServerState, DataTree, Transaction } from './types';
+import type {
+  Znode,
+  ForwardedRequest,
+  ServerContext,
+  ServerState,
+  DataTree,
+  Transaction,
+} from './types';
 
 /** True if this is the only server, which commits by writing to its own disk. */
 export function isStandalone({ all }: ServerContext): boolean {
@@ -71,7 +84,11 @@ export function acceptWrite(s: ServerState, txn: Transaction, ctx: ServerContext
  * Proposes the transactions to the ensemble. A standalone server persists and applies them
  * directly.
  */
-export function submitTransactions(s: ServerState, txns: readonly Transaction[], ctx: ServerContext): void {
+export function submitTransactions(
+  s: ServerState,
+  txns: readonly Transaction[],
+  ctx: ServerContext,
+): void {
   ctx.rule('WR2');
   if (!isStandalone(ctx)) {
     ctx.down({ call: 'propose', commands: txns.map((txn) => JSON.stringify(txn)) });
@@ -86,7 +103,11 @@ export function submitTransactions(s: ServerState, txns: readonly Transaction[],
  * Applies committed transactions in order, replies to clients, fires watches and admits waiting
  * connections.
  */
-export function applyCommittedTransactions(s: ServerState, txns: readonly Transaction[], ctx: ServerContext): void {
+export function applyCommittedTransactions(
+  s: ServerState,
+  txns: readonly Transaction[],
+  ctx: ServerContext,
+): void {
   ctx.rule('TX1');
   for (const txn of txns) {
     const before = s.tree;
@@ -101,7 +122,12 @@ export function applyCommittedTransactions(s: ServerState, txns: readonly Transa
  * Updates session tracking after a transaction, and replies if the client is connected to this
  * server.
  */
-function completeTransaction(s: ServerState, txn: Transaction, before: DataTree, ctx: ServerContext): void {
+function completeTransaction(
+  s: ServerState,
+  txn: Transaction,
+  before: DataTree,
+  ctx: ServerContext,
+): void {
   if (txn.op === 'close') {
     s.tracked = s.tracked.filter(({ session }) => session !== txn.session);
     s.closing = s.closing.filter((session) => session !== txn.session);

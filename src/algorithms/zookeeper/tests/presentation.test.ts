@@ -23,12 +23,15 @@ function startRun(replicas: number, variant = 'successor'): ZooKeeperTestRun {
   });
 }
 
-function getDecorations({ kernel: { view } }: ZooKeeperTestRun, node: string): readonly Decoration[] {
+function getDecorations(
+  { kernel: { view } }: ZooKeeperTestRun,
+  node: string,
+): readonly Decoration[] {
   return presentation.decorations(view.node(node).state, view, node);
 }
 
-describe("presentation", () => {
-  it("has text for every decoration and variable, with one server or several", () => {
+describe('presentation', () => {
+  it('has text for every decoration and variable, with one server or several', () => {
     const texts = presentation.texts.en;
     for (const replicas of [1, 3]) {
       const run = startRun(replicas);
@@ -52,7 +55,7 @@ describe("presentation", () => {
     }
   });
 
-  it("shows the leader’s token, and each waiting candidate’s position and watched predecessor", () => {
+  it('shows the leader’s token, and each waiting candidate’s position and watched predecessor', () => {
     const run = startRun(1).to(1000);
     const order = run.server('s1').tree.nodes.map(({ owner }) => owner);
     for (const [place, id] of order.entries()) {
@@ -71,15 +74,17 @@ describe("presentation", () => {
     });
   });
 
-  it("shows every candidate watching the first znode in the herd variant", () => {
+  it('shows every candidate watching the first znode in the herd variant', () => {
     const run = startRun(1, 'herd').to(1000);
     const [first, ...others] = run.server('s1').tree.nodes.map(({ owner }) => owner);
     for (const id of others) {
-      expect(getDecorations(run, id).find((one) => one.kind === 'sight')).toMatchObject({ to: first });
+      expect(getDecorations(run, id).find((one) => one.kind === 'sight')).toMatchObject({
+        to: first,
+      });
     }
   });
 
-  it("shows both session timeouts and each candidate’s server connection", () => {
+  it('shows both session timeouts and each candidate’s server connection', () => {
     const run = startRun(3).to(1000);
     for (const id of run.kernel.view.candidates) {
       const lease = getDecorations(run, id).find((one) => one.kind === 'lease');
@@ -91,7 +96,7 @@ describe("presentation", () => {
     }
   });
 
-  it("shows a disconnected leader’s session timer only when careful is off", () => {
+  it('shows a disconnected leader’s session timer only when careful is off', () => {
     for (const careful of [true, false]) {
       const cut = { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] } as const;
       const run = startScenarioRun({

@@ -15,9 +15,14 @@ import type { ZooKeeperParams } from '../protocol/types';
 
 type ScenarioParams = NonNullable<Scenario['params']>;
 
-const resolveTestParams = (given: ScenarioParams): ZooKeeperParams => paramsOf(algorithm, given) as ZooKeeperParams;
+const resolveTestParams = (given: ScenarioParams): ZooKeeperParams =>
+  paramsOf(algorithm, given) as ZooKeeperParams;
 
-function startRun(nodes: number, commands: readonly Command[], params: ScenarioParams = {}): ZooKeeperTestRun {
+function startRun(
+  nodes: number,
+  commands: readonly Command[],
+  params: ScenarioParams = {},
+): ZooKeeperTestRun {
   const network = { delayMs: 10 } as const;
   return startScenarioRun({
     v: 2,
@@ -62,7 +67,7 @@ function crashInQueueOrder(order: readonly NodeId[]): readonly Command[] {
 }
 
 describe('sessions', () => {
-  it("O-L5: clamps the session timeout to between 2 and 20 ticks", () => {
+  it('O-L5: clamps the session timeout to between 2 and 20 ticks', () => {
     expect(negotiateSessionTimeout(1, 2_000_000)).toBe(4_000_000);
     expect(negotiateSessionTimeout(10_000_000, 2_000_000)).toBe(10_000_000);
     expect(negotiateSessionTimeout(60_000_000, 2_000_000)).toBe(40_000_000);
@@ -73,12 +78,15 @@ describe('sessions', () => {
     [2000, 10_000],
     [1999, 8000],
     [0, 8000],
-  ])("O-L6: with a 6 s timeout and 2 s ticks, a session last active at %i ms expires at %i ms", (atMs, expiresMs) => {
-    const params = resolveTestParams({ sessionTimeoutMs: 6000, tickMs: 2000 });
-    expect(computeSessionExpiry(atMs * 1000, 0, params)).toBe(expiresMs * 1000);
-  });
+  ])(
+    'O-L6: with a 6 s timeout and 2 s ticks, a session last active at %i ms expires at %i ms',
+    (atMs, expiresMs) => {
+      const params = resolveTestParams({ sessionTimeoutMs: 6000, tickMs: 2000 });
+      expect(computeSessionExpiry(atMs * 1000, 0, params)).toBe(expiresMs * 1000);
+    },
+  );
 
-  it("O-L6: a crashed candidate’s session expires after its timeout and at most one tick later", () => {
+  it('O-L6: a crashed candidate’s session expires after its timeout and at most one tick later', () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
       const played = startScenarioRun({
         v: 2,
@@ -100,7 +108,7 @@ describe('sessions', () => {
     }
   });
 
-  it("O-L7: a client pings after one third of the session timeout and disconnects after two thirds", () => {
+  it('O-L7: a client pings after one third of the session timeout and disconnects after two thirds', () => {
     const params = resolveTestParams({ sessionTimeoutMs: 6000, tickMs: 2000 });
     expect([params.silenceUs, params.idleUs]).toEqual([4_000_000, 2_000_000]);
     const played = startRun(1, [{ atMs: 1000, do: 'crash', node: 's1', how: 'power' }], {
@@ -114,7 +122,7 @@ describe('sessions', () => {
     expect(played.applied('CC5')[0]).toBe((heard.at(-1)?.event.us ?? 0) / 1000 + 4000);
   });
 
-  it("a candidate abandons its session after four thirds of the timeout without a server", () => {
+  it('a candidate abandons its session after four thirds of the timeout without a server', () => {
     const played = startRun(1, [{ atMs: 1000, do: 'cut', from: 'n1', to: 's1' }]).to(3000);
     const heard = played.steps.filter(
       ({ node, from, event }) => node === 'n1' && from === 's1' && event.kind === 'deliver',
@@ -123,12 +131,12 @@ describe('sessions', () => {
     expect(played.client('n1')).toMatchObject({ session: null, node: null, leads: false });
   });
 
-  it("a client pings at least every 10 s, however long its session timeout is", () => {
+  it('a client pings at least every 10 s, however long its session timeout is', () => {
     const { idleUs } = resolveTestParams({ sessionTimeoutMs: 40_000, tickMs: 2000 });
     expect(idleUs).toBe(10_000_000);
   });
 
-  it("a client notices a server crash after one message delay and connects to the next server", () => {
+  it('a client notices a server crash after one message delay and connects to the next server', () => {
     const server = startRun(6, [], { replicas: 3 }).to(1500).client('n1').server;
     const commands = [{ atMs: 1500, do: 'crash', node: server }] as const;
     const played = startRun(6, commands, { replicas: 3 }).to(1500);
@@ -141,7 +149,7 @@ describe('sessions', () => {
   });
 
   it.each([false, true])(
-    "a clock jump expires live sessions only with wallClock on (wallClock %s)",
+    'a clock jump expires live sessions only with wallClock on (wallClock %s)',
     (wallClock) => {
       const commands = [{ atMs: 1500, do: 'clock', node: 's1', jumpMs: 60_000 }] as const;
       const played = startRun(3, commands, { wallClock }).to(1700);
@@ -149,8 +157,10 @@ describe('sessions', () => {
     },
   );
 
-  it("Z7: the successor takes over within the timeout, one tick and one notification", () => {
-    const [played, order] = startRunWithQueueOrder(5, ([first = '']) => [{ atMs: 1000, do: 'crash', node: first }]);
+  it('Z7: the successor takes over within the timeout, one tick and one notification', () => {
+    const [played, order] = startRunWithQueueOrder(5, ([first = '']) => [
+      { atMs: 1000, do: 'crash', node: first },
+    ]);
     played.to(3000);
     const at = played.facts.find((fact) => fact.fact === 'seated' && fact.node === order[1]);
     // Allows for a last ping in flight, then the notification, the read and its reply.
@@ -162,14 +172,17 @@ describe('the queue', () => {
   it.each([
     ['successor', 10, 9],
     ['herd', 10, 45],
-  ])("O-L9: in the %s variant, %i successive crashes cause %i notifications and queue reads", (variant, n, expected) => {
-    const [played] = startRunWithQueueOrder(n, crashInQueueOrder, { variant });
-    played.to(1000 + 2000 * n);
-    expect(countSent(played, 'NodeDeleted')).toBe(expected);
-    expect(played.applied('EL4')).toHaveLength(expected);
-  });
+  ])(
+    'O-L9: in the %s variant, %i successive crashes cause %i notifications and queue reads',
+    (variant, n, expected) => {
+      const [played] = startRunWithQueueOrder(n, crashInQueueOrder, { variant });
+      played.to(1000 + 2000 * n);
+      expect(countSent(played, 'NodeDeleted')).toBe(expected);
+      expect(played.applied('EL4')).toHaveLength(expected);
+    },
+  );
 
-  it("O-L9: a leader crash among ten candidates notifies one, or nine in the herd variant", () => {
+  it('O-L9: a leader crash among ten candidates notifies one, or nine in the herd variant', () => {
     const countNotified = (variant: string): number => {
       const crashLeader = ([first = '']: readonly NodeId[]): readonly Command[] => [
         { atMs: 1000, do: 'crash', node: first },
@@ -180,8 +193,10 @@ describe('the queue', () => {
     expect([countNotified('successor'), countNotified('herd')]).toEqual([1, 9]);
   });
 
-  it("O-L10, C-Z7: a mid-queue crash notifies only the successor and keeps the leader", () => {
-    const [played, order] = startRunWithQueueOrder(10, (all) => [{ atMs: 1000, do: 'crash', node: all[2] ?? '' }]);
+  it('O-L10, C-Z7: a mid-queue crash notifies only the successor and keeps the leader', () => {
+    const [played, order] = startRunWithQueueOrder(10, (all) => [
+      { atMs: 1000, do: 'crash', node: all[2] ?? '' },
+    ]);
     played.to(3000);
     expect(getLeaders(played)).toEqual([order[0]]);
     const notifications = played.steps.filter(({ message }) => message?.type === 'NodeDeleted');
@@ -190,13 +205,13 @@ describe('the queue', () => {
     expect(played.kernel.view.node(order[3] ?? '').role).toBe('queued');
   });
 
-  it("O-L11: candidates become the leader in sequence number order", () => {
+  it('O-L11: candidates become the leader in sequence number order', () => {
     const [played, order] = startRunWithQueueOrder(6, crashInQueueOrder);
     played.to(1000 + 2000 * 6);
     expect(getLeaders(played)).toEqual(order);
   });
 
-  it("C-Z10: no candidate leads while ZooKeeper is down, and one leads after it restarts", () => {
+  it('C-Z10: no candidate leads while ZooKeeper is down, and one leads after it restarts', () => {
     const played = startRun(10, [
       { atMs: 1000, do: 'crash', node: 's1' },
       { atMs: 3000, do: 'restart', node: 's1' },
@@ -210,7 +225,7 @@ describe('the queue', () => {
     expect(played.kernel.view.leaderships).toHaveLength(1);
   });
 
-  it("C-Z11: five candidates that resign in turn each lead once per round", () => {
+  it('C-Z11: five candidates that resign in turn each lead once per round', () => {
     const turns = Array.from({ length: 14 }, (_, index) => ({
       atMs: 1000 + 300 * index,
       do: 'act',
@@ -225,7 +240,7 @@ describe('the queue', () => {
     }
   });
 
-  it("C-Z12: a leader whose session is killed rejoins the queue without split brain", () => {
+  it('C-Z12: a leader whose session is killed rejoins the queue without split brain', () => {
     const createCommands = ([first = '']: readonly NodeId[]): readonly Command[] => [
       { atMs: 1000, do: 'cut', from: first, to: 's1' },
       { atMs: 2500, do: 'join', from: first, to: 's1' },

@@ -16,10 +16,16 @@ export class ZooKeeperTestRun extends ServiceTestRun {
 }
 
 /** Starts a run from a scenario document, validated as strictly as a share link. */
-export function startRunFromDocument(document: unknown, algorithm: Algorithm = zookeeper): ZooKeeperTestRun {
+export function startRunFromDocument(
+  document: unknown,
+  algorithm: Algorithm = zookeeper,
+): ZooKeeperTestRun {
   return new ZooKeeperTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }
 
-export function startScenarioRun(scenario: Scenario, algorithm: Algorithm = zookeeper): ZooKeeperTestRun {
+export function startScenarioRun(
+  scenario: Scenario,
+  algorithm: Algorithm = zookeeper,
+): ZooKeeperTestRun {
   return new ZooKeeperTestRun(scenario, algorithm);
 }

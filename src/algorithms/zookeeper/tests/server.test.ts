@@ -5,7 +5,7 @@ import type { Command } from '../../../scenario/types';
 import { startRunFromDocument } from './runScenario';
 import type { ZooKeeperTestRun } from './runScenario';
 
-describe("a forwarded create that is manually duplicated in flight", () => {
+describe('a forwarded create that is manually duplicated in flight', () => {
   const runWithCommands = (commands: readonly Command[]) =>
     startRunFromDocument({
       v: 2,
@@ -22,7 +22,7 @@ describe("a forwarded create that is manually duplicated in flight", () => {
         event.kind === 'deliver' && message?.type === 'Request' && message['op'] === 'create',
     );
 
-  it("creates only one znode for the session", () => {
+  it('creates only one znode for the session', () => {
     const plain = runWithCommands([]);
     const [{ event, from, node }] = getForwardedCreates(plain) as [Step];
     const onLink = plain.steps.flatMap((step) =>
@@ -39,7 +39,7 @@ describe("a forwarded create that is manually duplicated in flight", () => {
   });
 });
 
-describe("a Connect that is manually duplicated in flight", () => {
+describe('a Connect that is manually duplicated in flight', () => {
   const run = startRunFromDocument({
     v: 2,
     algorithm: 'zookeeper',
@@ -54,7 +54,7 @@ describe("a Connect that is manually duplicated in flight", () => {
     expect(run.delivered('Connect')).toHaveLength(2);
   });
 
-  it("opens only one session, which owns the client’s znode", () => {
+  it('opens only one session, which owns the client’s znode', () => {
     const { tree } = run.server('s1');
     expect(run.applied('CN1')).toHaveLength(1);
     expect(tree.sessions).toHaveLength(1);

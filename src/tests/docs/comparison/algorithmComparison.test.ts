@@ -8,7 +8,11 @@ import { beforeAll, expect, it } from 'vitest';
 import type { Algorithm } from '../../../engine/protocol';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { CompareJob, Comparison } from '../../../lab/clusterComparison';
-import { runComparisonBatch, runComparison, applySharedFaults } from '../../../lab/clusterComparison';
+import {
+  runComparisonBatch,
+  runComparison,
+  applySharedFaults,
+} from '../../../lab/clusterComparison';
 import { COMPARED_CLUSTERS, COMPARED_FAULTS, createComparedScenarios } from './comparedScenarios';
 import type { ComparedFault } from './comparedScenarios';
 import { renderComparisonChart, formatComparisonTable } from './renderComparison';
@@ -64,12 +68,15 @@ function readRanking(page: string, fault: string, metric: string): readonly stri
   return order.map((index) => COMPARED_CLUSTERS[index]?.id ?? '');
 }
 
-it.each(sampleTestCases([1300, 1000, 1700]))("keeps the documented ranking with a crash at %i ms", async (atMs) => {
-  const [crash] = COMPARED_FAULTS as readonly [ComparedFault];
-  const few = formatComparisonTable([await runFaultComparison(crash, atMs, FEWER_RUNS)]);
-  const page = readFileSync(PAGE, 'utf8');
-  for (const metric of ['Election messages', 'Time without a leader']) {
-    const order = readRanking(page, crash.name, metric);
-    expect(readRanking(few, crash.name, metric)).toEqual(order);
-  }
-});
+it.each(sampleTestCases([1300, 1000, 1700]))(
+  'keeps the documented ranking with a crash at %i ms',
+  async (atMs) => {
+    const [crash] = COMPARED_FAULTS as readonly [ComparedFault];
+    const few = formatComparisonTable([await runFaultComparison(crash, atMs, FEWER_RUNS)]);
+    const page = readFileSync(PAGE, 'utf8');
+    for (const metric of ['Election messages', 'Time without a leader']) {
+      const order = readRanking(page, crash.name, metric);
+      expect(readRanking(few, crash.name, metric)).toEqual(order);
+    }
+  },
+);

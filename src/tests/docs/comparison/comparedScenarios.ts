@@ -36,7 +36,10 @@ export const COMPARED_FAULTS: readonly ComparedFault[] = [
 ];
 
 /** Returns one scenario per cluster, with the fault's commands. */
-export function createComparedScenarios({ commands }: ComparedFault, atMs: number): readonly Scenario[] {
+export function createComparedScenarios(
+  { commands }: ComparedFault,
+  atMs: number,
+): readonly Scenario[] {
   return COMPARED_CLUSTERS.map(({ id }) => ({
     v: 2,
     algorithm: id,

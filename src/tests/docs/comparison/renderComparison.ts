@@ -40,13 +40,18 @@ const formatRounded = (value: number | null): string =>
 function formatCell({ of, unit }: ComparisonMetric, cluster: ClusterReport): string {
   const { p5, p50, p95, neverRecovered } = of(cluster);
   if (p50 === null) return neverRecovered > 0 ? NEVER : '–';
-  const span = formatRounded(p5) === formatRounded(p95) ? '' : ` (${formatRounded(p5)}–${formatRounded(p95)})`;
+  const span =
+    formatRounded(p5) === formatRounded(p95) ? '' : ` (${formatRounded(p5)}–${formatRounded(p95)})`;
   return `${formatRounded(p50)}${span}${unit}`;
 }
 
 /** One row per fault and metric, and one column per cluster. */
 export function formatComparisonTable(comparisons: readonly Comparison[]): string {
-  const head = ['Fault', 'Median (5th–95th percentile)', ...COMPARED_CLUSTERS.map(({ name }) => name)];
+  const head = [
+    'Fault',
+    'Median (5th–95th percentile)',
+    ...COMPARED_CLUSTERS.map(({ name }) => name),
+  ];
   const rows = comparisons.flatMap(({ clusters }, index) =>
     COMPARISON_METRICS.map((metric, metricIndex) => [
       metricIndex === 0 ? (COMPARED_FAULTS[index]?.name ?? '') : '',
@@ -82,7 +87,11 @@ const text = (x: number, y: number, anchor: string, label: string): string =>
  * Draws one metric for all clusters and faults: a bar from the 5th to the 95th percentile, with a
  * mark at the median.
  */
-function drawPanel(metric: ComparisonMetric, left: number, comparisons: readonly Comparison[]): string[] {
+function drawPanel(
+  metric: ComparisonMetric,
+  left: number,
+  comparisons: readonly Comparison[],
+): string[] {
   const isEndless = (cluster: ClusterReport): boolean => metric.of(cluster).p50 === null;
   const shown = comparisons.flatMap(({ clusters }) => clusters.filter((one) => !isEndless(one)));
   const longest = roundUp(Math.max(...shown.map((one) => metric.of(one).p95 ?? 0)));

@@ -21,8 +21,15 @@ const SEEDS = 100;
 const TABLE_HEAD = '| Clients |';
 
 /** Returns the mean of `waitMs` that `sim sweep` prints for the same scenario. */
-async function measureMeanWait(readMode: ReadMode, users: number, runs: number): Promise<ResponseTimePoint> {
-  const loaded = await loadScenarioDocument(withSweepValue(createBottleneckScenario(readMode), 'workload.clients', users), 'link');
+async function measureMeanWait(
+  readMode: ReadMode,
+  users: number,
+  runs: number,
+): Promise<ResponseTimePoint> {
+  const loaded = await loadScenarioDocument(
+    withSweepValue(createBottleneckScenario(readMode), 'workload.clients', users),
+    'link',
+  );
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const { scenario } = loaded.value;
   const { report } = await runLab(
@@ -49,14 +56,16 @@ beforeAll(async () => {
   writeFileSync(CHART, renderResponseTimeChart(lines));
 }, 1_200_000);
 
-it("reproduces the documented response times for few and for many clients", async () => {
+it('reproduces the documented response times for few and for many clients', async () => {
   const lines = readFileSync(PAGE, 'utf8').split('\n');
   for (const users of [4, 20]) {
     const cells = lines.find((line) => line.startsWith(`| ${users} |`))?.split('|') ?? [];
     for (const [at, readMode] of READ_MODES.entries()) {
       const { ms } = await measureMeanWait(readMode, users, 2);
       const documented = parseInt(cells[at + 2] ?? '', 10);
-      expect(Math.abs(ms - documented), `${users} users, ${readMode.name}`).toBeLessThan(0.15 * documented);
+      expect(Math.abs(ms - documented), `${users} users, ${readMode.name}`).toBeLessThan(
+        0.15 * documented,
+      );
     }
   }
 });

@@ -9,8 +9,8 @@ export interface ResponseTimePoint {
 
 const [LEFT, TOP, WIDTH, HEIGHT] = [50, 46, 560, 230] as const;
 const LINE_STYLES = [
-  { colour: '#d55e00', dash: '' },
-  { colour: '#0072b2', dash: ' stroke-dasharray="7 4"' },
+  { color: '#d55e00', dash: '' },
+  { color: '#0072b2', dash: ' stroke-dasharray="7 4"' },
 ] as const;
 
 const text = (x: number, y: number, anchor: string, label: string): string =>
@@ -30,11 +30,11 @@ export function renderResponseTimeChart(lines: readonly (readonly ResponseTimePo
     text(x(users), TOP + HEIGHT + 20, 'middle', String(users)),
   );
   const curves = lines.flatMap((line, at) => {
-    const { colour, dash } = LINE_STYLES[at] ?? LINE_STYLES[0];
+    const { color, dash } = LINE_STYLES[at] ?? LINE_STYLES[0];
     const path = line.map(({ users, ms }) => `${x(users)} ${y(ms)}`).join('L');
     const [last] = line.slice(-1);
     return [
-      `<path d="M${path}" fill="none" stroke="${colour}" stroke-width="3"${dash}/>`,
+      `<path d="M${path}" fill="none" stroke="${color}" stroke-width="3"${dash}/>`,
       text(LEFT + WIDTH, y(last?.ms ?? 0) - 10, 'end', READ_MODES[at]?.name ?? ''),
     ];
   });

@@ -56,7 +56,7 @@ describe.each(clusters)('$title', ({ members, preVote, measured, simulated }) =>
   });
 });
 
-it("matches the table and plot in the docs", async () => {
+it('matches the table and plot in the docs', async () => {
   const rows = clusters.map(({ title, measured, simulated }) => {
     const { distance, critical } = compare(measured, simulated);
     const cells = [

@@ -29,13 +29,18 @@ async function measureColumn(service: CoordinationService): Promise<readonly str
   return [service.algorithm, '---', service.documentedBehavior, ...cells];
 }
 
-it("reproduces the service outage table in docs/figures.md", async () => {
+it('reproduces the service outage table in docs/figures.md', async () => {
   const text = readFileSync(PAGE, 'utf8');
   const documented = parseTable(text);
   const services = isFullRun ? COORDINATION_SERVICES : COORDINATION_SERVICES.slice(-1);
   const columns = await Promise.all(services.map(measureColumn));
   if (isUpdate) {
-    const names = ['fault', '---', 'documented behavior', ...SERVICE_FAULTS.map(({ what }) => what)];
+    const names = [
+      'fault',
+      '---',
+      'documented behavior',
+      ...SERVICE_FAULTS.map(({ what }) => what),
+    ];
     const rows = names.map((name, at) => [name, ...columns.map((one) => one[at])].join(' | '));
     const table = rows.map((row) => `| ${row} |`).join('\n');
     const rest = text.slice(text.indexOf(HEAD));

@@ -90,7 +90,11 @@ export const SERVICE_FAULTS: readonly ServiceFault[] = [
 ];
 
 /** With `careful`, the client follows the recommendations of the service's documentation. */
-export function createOutageScenario(service: CoordinationService, outage: ServiceFault, careful: boolean): Scenario {
+export function createOutageScenario(
+  service: CoordinationService,
+  outage: ServiceFault,
+  careful: boolean,
+): Scenario {
   const { algorithm } = service;
   const params = { ...service.params, careful };
   const fault: Command = { atMs: [FROM_MS, TO_MS], ...outage.createCommand(service) };
@@ -104,7 +108,11 @@ export interface OutageImpact {
 }
 
 /** The run's initial election is excluded from the leaderless time. */
-export function measureOutageImpact(scenario: Scenario, algorithm: Algorithm, runs: number): OutageImpact {
+export function measureOutageImpact(
+  scenario: Scenario,
+  algorithm: Algorithm,
+  runs: number,
+): OutageImpact {
   const job = { scenario, firstSeed: 1, runs, election: 'first' } as const;
   const { rows } = runBatch(job, algorithm);
   return {
@@ -124,17 +132,25 @@ const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(ms < 10_000
 
 /** An outage that lasts until the end of the run has no meaningful duration. */
 function formatDuration(ms: number): string {
-  return ms > UNTIL_MS - TO_MS - 2 * FROM_MS ? 'until the fault is repaired' : `for ${formatSeconds(ms)}`;
+  return ms > UNTIL_MS - TO_MS - 2 * FROM_MS
+    ? 'until the fault is repaired'
+    : `for ${formatSeconds(ms)}`;
 }
 
 function formatImpact({ leaderlessMs, splitBrainMs }: OutageImpact): string {
-  const none = leaderlessMs < MIN_NOTICEABLE_MS ? [] : [`no leader ${formatDuration(leaderlessMs)}`];
-  const two = splitBrainMs < MIN_NOTICEABLE_MS ? [] : [`split brain ${formatDuration(splitBrainMs)}`];
+  const none =
+    leaderlessMs < MIN_NOTICEABLE_MS ? [] : [`no leader ${formatDuration(leaderlessMs)}`];
+  const two =
+    splitBrainMs < MIN_NOTICEABLE_MS ? [] : [`split brain ${formatDuration(splitBrainMs)}`];
   return [...none, ...two].join(', ') || 'no effect';
 }
 
 /** Shows the results with and without `careful` if they differ. */
-export function formatOutageCell(service: CoordinationService, outage: ServiceFault, algorithm: Algorithm): string {
+export function formatOutageCell(
+  service: CoordinationService,
+  outage: ServiceFault,
+  algorithm: Algorithm,
+): string {
   const [byDefault = '', careful = ''] = [false, true].map((care) =>
     formatImpact(measureOutageImpact(createOutageScenario(service, outage, care), algorithm, RUNS)),
   );

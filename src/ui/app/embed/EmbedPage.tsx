@@ -131,7 +131,9 @@ function PlaybackButtons({ steps }: { readonly steps: boolean }): ReactNode {
         <>
           <Button label={t('frame.back')} icon={SkipBack} onPress={controls.beatBack} />
           <Button label={t('frame.on')} icon={SkipForward} onPress={controls.beatForward} />
-          <span className="frame__clock mono">{formatTime(session.playhead.us, i18n.language)}</span>
+          <span className="frame__clock mono">
+            {formatTime(session.playhead.us, i18n.language)}
+          </span>
         </>
       )}
     </>

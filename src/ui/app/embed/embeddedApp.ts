@@ -38,7 +38,10 @@ interface PlaybackRange {
 }
 
 /** Returns the time at which playback ends or loops, or null if the run has no end. */
-export function getPlaybackEndUs({ scenario }: Pick<LoadedScenario, 'scenario'>, { toMs }: EmbedOptions): Micros | null {
+export function getPlaybackEndUs(
+  { scenario }: Pick<LoadedScenario, 'scenario'>,
+  { toMs }: EmbedOptions,
+): Micros | null {
   return toMs === null ? getRunEndUs(scenario) : Math.round(toMs * 1000);
 }
 
@@ -80,7 +83,11 @@ const NO_URL_SYNC: UrlSync = {
   cancel: noop,
 };
 
-export function createEmbeddedApp(loaded: LoadedScenario, fragment: string, options: EmbedOptions): EmbeddedApp {
+export function createEmbeddedApp(
+  loaded: LoadedScenario,
+  fragment: string,
+  options: EmbedOptions,
+): EmbeddedApp {
   const { scenario, algorithm, at } = loaded;
   const session = createSession(scenario, algorithm, at?.event ?? scenario.view?.at);
   const stores = createRunStores();
@@ -104,7 +111,9 @@ export function createEmbeddedApp(loaded: LoadedScenario, fragment: string, opti
   const range: PlaybackRange = {
     fromUs: Math.round((options.fromMs ?? 0) * 1000),
     // A run's natural end needs no marker unless playback loops there.
-    toUs: (options.toMs === null && !options.loop ? null : getPlaybackEndUs(loaded, options)) ?? Infinity,
+    toUs:
+      (options.toMs === null && !options.loop ? null : getPlaybackEndUs(loaded, options)) ??
+      Infinity,
     loops: options.loop,
   };
   const controls = limitControlsToRange(baseControls, { session, stores }, range);
@@ -176,7 +185,10 @@ interface PlaybackContext extends Pick<App, 'session' | 'stores' | 'frames' | 'c
  * Moves the playhead back into the range before each frame is drawn. Without looping, playback
  * pauses at the end of the range.
  */
-function keepPlayheadInRange({ fromUs, toUs, loops }: PlaybackRange, context: PlaybackContext): void {
+function keepPlayheadInRange(
+  { fromUs, toUs, loops }: PlaybackRange,
+  context: PlaybackContext,
+): void {
   const { session, stores, frames, controls, player } = context;
   const clampPlayhead = (): void => {
     const { us } = session.playhead;

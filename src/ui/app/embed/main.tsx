@@ -43,7 +43,9 @@ const THEMES: Readonly<Record<EmbedTheme, Theme>> = {
 
 /** Returns the embedded run that the fragment describes, or an error page. */
 async function loadContent(fragment: string): Promise<ReactNode> {
-  const renderError = (problems: readonly Problem[]): ReactNode => <EmbedErrorPage problems={problems} />;
+  const renderError = (problems: readonly Problem[]): ReactNode => (
+    <EmbedErrorPage problems={problems} />
+  );
   const parsed = parseEmbedLink(fragment);
   if (!parsed.ok) return renderError(parsed.problems);
   const { link, look: options } = parsed.value;
@@ -59,7 +61,9 @@ async function loadContent(fragment: string): Promise<ReactNode> {
   const embedded = createEmbeddedApp(loaded.value, link, options);
   bindEmbedShortcuts(embedded.app.controls);
   const isOtherVersion = findVersionWarning(loaded.value) !== null;
-  return <EmbedPage embedded={embedded} controls={options.controls} isOtherVersion={isOtherVersion} />;
+  return (
+    <EmbedPage embedded={embedded} controls={options.controls} isOtherVersion={isOtherVersion} />
+  );
 }
 
 async function boot(): Promise<void> {

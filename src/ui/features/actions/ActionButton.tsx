@@ -19,7 +19,12 @@ interface Props extends Partial<ButtonProps> {
 }
 
 /** Explicit props override the action's defaults. */
-export function ActionButton({ action: id, showLabel, hideShortcut, ...overrides }: Props): ReactNode {
+export function ActionButton({
+  action: id,
+  showLabel,
+  hideShortcut,
+  ...overrides
+}: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const app = useApp();
   useSessionTick();

@@ -8,7 +8,11 @@ import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { PopoverAnchor } from '../../../scene/popoverPlacement';
-import { createLinkAnchor, createNodeAnchor, createPointAnchor } from '../../../scene/popoverPlacement';
+import {
+  createLinkAnchor,
+  createNodeAnchor,
+  createPointAnchor,
+} from '../../../scene/popoverPlacement';
 import type { Point, Scene } from '../../../scene/types';
 import type { ActionTarget } from '../../state/stores/actionMenuStore';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
@@ -59,7 +63,8 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
   const [rendered, setRendered] = useState({ anchorKey: '', contentKey: '' });
   useSessionTick();
   const nodePositions = useStore(app.stores.view, ({ positions }) => positions);
-  const all = subject === null ? [] : getAvailableActions(app.session, nodePositions, subject, true);
+  const all =
+    subject === null ? [] : getAvailableActions(app.session, nodePositions, subject, true);
   const open = all.find((offer) => offer.act.id === act) ?? null;
   const subjectKey = subject === null ? '' : JSON.stringify(subject);
 
@@ -68,7 +73,8 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
     width,
     ...rendered,
     canScroll: true,
-    getAnchor: (now) => (subject === null ? createPointAnchor(now.table) : getAnchor(now, subject, at)),
+    getAnchor: (now) =>
+      subject === null ? createPointAnchor(now.table) : getAnchor(now, subject, at),
   });
 
   if (subject === null) return null;
@@ -79,7 +85,8 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
   const onLayout = (): void => {
     const count = box.current?.querySelectorAll('[role=menuitem]').length ?? 0;
     const inside = `${act} ${count}`;
-    if (count === 0 || (rendered.anchorKey === subjectKey && rendered.contentKey === inside)) return;
+    if (count === 0 || (rendered.anchorKey === subjectKey && rendered.contentKey === inside))
+      return;
     setRendered({ anchorKey: subjectKey, contentKey: inside });
   };
   // React Aria handles the vertical list. This adds the horizontal keys: between levels, and along the row of icons.
@@ -114,7 +121,9 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
           offers={all}
           icons={icons}
           open={open}
-          onOpen={(offer) => openActionMenu(app.stores.acts, subject, usedKeyboard.current, offer.act.id)}
+          onOpen={(offer) =>
+            openActionMenu(app.stores.acts, subject, usedKeyboard.current, offer.act.id)
+          }
           onSelect={choose}
         />
       </Menu>

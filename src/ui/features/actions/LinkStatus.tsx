@@ -5,7 +5,11 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
-import { getBlockedMessageTypes, getEffectiveLinkRules, getCurrentNetworkRules } from '../../../scene/networkRules';
+import {
+  getBlockedMessageTypes,
+  getEffectiveLinkRules,
+  getCurrentNetworkRules,
+} from '../../../scene/networkRules';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { describeLinkRules } from './describeLinkRules';
 
@@ -21,7 +25,9 @@ export function LinkStatus({ link }: LinkStatusProps): ReactNode {
     if (!session.world.linked(from, to)) return t('rules.cut');
     const blocked = getBlockedMessageTypes(getCurrentNetworkRules(session), from, to);
     return [
-      ...describeLinkRules(getEffectiveLinkRules(session, from, to)).map(({ key, values }) => t(key, { ...values })),
+      ...describeLinkRules(getEffectiveLinkRules(session, from, to)).map(({ key, values }) =>
+        t(key, { ...values }),
+      ),
       ...(blocked.length === 0 ? [] : [t('rules.blocked', { types: blocked.join(', ') })]),
     ].join(', ');
   };

@@ -21,14 +21,20 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
   const [typed, setTyped] = useState('50');
   const flight = findFlight(session, sent);
   if (flight === undefined) return <p className="message-card__ended">{t('message.ended')}</p>;
-  const all = getAvailableActions(session, stores.view.getState().positions, { of: 'message', sent }, true);
+  const all = getAvailableActions(
+    session,
+    stores.view.getState().positions,
+    { of: 'message', sent },
+    true,
+  );
   const choose = (choice: ActionChoice): void => {
     if (!('deed' in choice)) return;
     selectMessage(stores.selection, null);
     controls.act(choice.deed);
   };
   const ms = parseDelayMs(typed);
-  const problem = ms === null ? (getAmbiguousNumberError(t, typed) ?? t('rules.refused.delay')) : null;
+  const problem =
+    ms === null ? (getAmbiguousNumberError(t, typed) ?? t('rules.refused.delay')) : null;
   const delay = all.find(({ act }) => act.id === 'delayOne')?.choices[0];
   return (
     <div className="message-acts">

@@ -10,7 +10,12 @@ function describeDelay(delay: NonNullable<LinkRules['delayMs']>): TranslatableTe
 }
 
 /** Omits loss, duplication and FIFO ordering when they are zero or off. */
-export function describeLinkRules({ delayMs, loss, duplicate, fifo }: LinkRules): readonly TranslatableText[] {
+export function describeLinkRules({
+  delayMs,
+  loss,
+  duplicate,
+  fifo,
+}: LinkRules): readonly TranslatableText[] {
   const percent = (fraction: number): number => Math.round(fraction * 1000) / 10;
   return [
     ...(delayMs === undefined ? [] : [describeDelay(delayMs)]),

@@ -4,11 +4,13 @@ import { getChangedLinkRules, parseDelayMs, linkRulesToFields } from './linkRule
 
 const before = linkRulesToFields({ delayMs: [5, 15], loss: 0.2, duplicate: 0, fifo: false });
 
-describe("the link rules form", () => {
-  it("shows rules as percentages and delay ranges", () => {
+describe('the link rules form', () => {
+  it('shows rules as percentages and delay ranges', () => {
     expect(before).toEqual({ loss: '20', duplicate: '0', from: '5', to: '15', fifo: false });
     expect(linkRulesToFields({ delayMs: 7 })).toMatchObject({ from: '7', to: '7' });
-    expect(linkRulesToFields({ delayMs: { dist: 'longTail', p50: 10, p99: 200, min: 5 } })).toMatchObject({
+    expect(
+      linkRulesToFields({ delayMs: { dist: 'longTail', p50: 10, p99: 200, min: 5 } }),
+    ).toMatchObject({
       from: '5',
       to: '200',
     });
@@ -23,7 +25,7 @@ describe("the link rules form", () => {
     });
   });
 
-  it("accepts digit grouping and rejects ambiguous numbers", () => {
+  it('accepts digit grouping and rejects ambiguous numbers', () => {
     expect(getChangedLinkRules(before, { ...before, to: '1,500' })).toEqual({ delayMs: [5, 1500] });
     expect(['1,500', '0,5', '1,5', '0', 'soon'].map(parseDelayMs)).toEqual([
       1500,
@@ -32,13 +34,17 @@ describe("the link rules form", () => {
       null,
       null,
     ]);
-    expect(getChangedLinkRules(before, { ...before, to: '1,5' })).toEqual({ refused: 'rules.refused.delay' });
+    expect(getChangedLinkRules(before, { ...before, to: '1,5' })).toEqual({
+      refused: 'rules.refused.delay',
+    });
   });
 
-  it("rejects non-numbers, out-of-range values and inverted ranges", () => {
+  it('rejects non-numbers, out-of-range values and inverted ranges', () => {
     expect(getChangedLinkRules(before, { ...before, loss: '101' })).toHaveProperty('refused');
     expect(getChangedLinkRules(before, { ...before, duplicate: 'some' })).toHaveProperty('refused');
     expect(getChangedLinkRules(before, { ...before, from: '' })).toHaveProperty('refused');
-    expect(getChangedLinkRules(before, { ...before, from: '16' })).toEqual({ refused: 'rules.refused.order' });
+    expect(getChangedLinkRules(before, { ...before, from: '16' })).toEqual({
+      refused: 'rules.refused.order',
+    });
   });
 });

@@ -42,10 +42,14 @@ function parseNumberInRange(text: string, min: number, max: number): number | nu
 }
 
 /** Returns null if the text is not a valid delay. */
-export const parseDelayMs = (text: string): number | null => parseNumberInRange(text, 0.001, MAX_DELAY_MS);
+export const parseDelayMs = (text: string): number | null =>
+  parseNumberInRange(text, 0.001, MAX_DELAY_MS);
 
 /** Returns only the rules that the user changed, or a validation error. */
-export function getChangedLinkRules(before: LinkRulesFields, after: LinkRulesFields): LinkRules | LinkRulesError {
+export function getChangedLinkRules(
+  before: LinkRulesFields,
+  after: LinkRulesFields,
+): LinkRules | LinkRulesError {
   const loss = parseNumberInRange(after.loss, 0, 100);
   const duplicate = parseNumberInRange(after.duplicate, 0, 100);
   if (loss === null || duplicate === null) return { refused: 'rules.refused.percent' };

@@ -81,7 +81,13 @@ function ActionItem({ offer, onOpen, onSelect }: ActionItemProps): ReactNode {
   const only = choices.length === 1 && first?.words === null ? first : null;
   const label = labels.action(act);
   if (only === null) return <MenuItem label={label} opensMenu onAction={() => onOpen(offer)} />;
-  return <MenuItem label={label} shortcut={formatShortcutSequence(act)} onAction={() => onSelect(only)} />;
+  return (
+    <MenuItem
+      label={label}
+      shortcut={formatShortcutSequence(act)}
+      onAction={() => onSelect(only)}
+    />
+  );
 }
 
 export interface ActionMenuItemsProps {

@@ -19,7 +19,9 @@ export interface ActionLabels {
 
 /** Values that start with `@` are keys into the algorithm's texts, as in narration. */
 function createActionLabels(t: TFunction, session: RunView): ActionLabels {
-  const resolveValues = ({ values = {} }: TranslatableText): { readonly [name: string]: string | number } =>
+  const resolveValues = ({
+    values = {},
+  }: TranslatableText): { readonly [name: string]: string | number } =>
     Object.fromEntries(
       Object.entries(values).map(([name, value]) => [
         name,

@@ -28,7 +28,12 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
   useHighlightCaptionNodes(content);
   return (
     <div className="caption" tabIndex={-1} data-terms>
-      <p dir="auto" className="caption__text" data-caption data-long={text.length > LONG_TEXT_LENGTH}>
+      <p
+        dir="auto"
+        className="caption__text"
+        data-caption
+        data-long={text.length > LONG_TEXT_LENGTH}
+      >
         {when !== '' && (
           <span className="caption__when mono">
             <bdi>{when}</bdi>
@@ -37,7 +42,10 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
         {/* The key remounts the text, so that a new sentence does not count as the old one shifting. */}
         <GlossaryText key={text} text={text} />
       </p>
-      <Announcer text={aloud ? [speaker, text].filter(Boolean).join(': ') : null} playing={playing} />
+      <Announcer
+        text={aloud ? [speaker, text].filter(Boolean).join(': ') : null}
+        playing={playing}
+      />
       <GlossaryCardHost />
     </div>
   );

@@ -48,11 +48,15 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const timeline = useStore(stores.view, (state) => state.timeline);
   const stopped = useBreakpointMessage();
   const isNarratedByLesson = useStore(stores.lesson, isNarratedScene);
-  const isQuestionOpen = useStore(stores.lesson, ({ active }) => active !== null && isAwaitingAnswer(active));
+  const isQuestionOpen = useStore(
+    stores.lesson,
+    ({ active }) => active !== null && isAwaitingAnswer(active),
+  );
   const stuck = isNarratedByLesson ? null : findDeadEnd(session);
   // While the user picks the next event, describe the result of each choice instead of repeating
   // that time is held.
-  const end = isChoicePanelOpen && stuck?.remedy === 'unhold' && session.playhead.event > 0 ? null : stuck;
+  const end =
+    isChoicePanelOpen && stuck?.remedy === 'unhold' && session.playhead.event > 0 ? null : stuck;
   const silent = { when: '', end, node: null, aloud: true };
   // Describing the current state would give away the answer to the lesson's question.
   if (isQuestionOpen) return { ...silent, text: '', end: null };
@@ -64,7 +68,12 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   if (caption === null) return { ...silent, text: t('caption.start') };
   const { us, beat: keyEvent, phrase } = caption;
   const isNarrow = present || isSmallPage();
-  const layoutLimit = timeline && isLandscapePhone() ? MAX_CHARS_BESIDE_TIMELINE : isNarrow ? MAX_CHARS_NARROW : MAX_CHARS;
+  const layoutLimit =
+    timeline && isLandscapePhone()
+      ? MAX_CHARS_BESIDE_TIMELINE
+      : isNarrow
+        ? MAX_CHARS_NARROW
+        : MAX_CHARS;
   const availableChars = Math.min(maxChars, layoutLimit) - stopped.length;
   return {
     text: `${stopped} ${formatCaptionText(session, caption, say, availableChars)}`.trim(),

@@ -20,7 +20,12 @@ import { ParamField } from '../settings/ParamField';
 import { useParamFormatter } from '../settings/useParamFormatter';
 import { useSettingsOptions } from '../settings/useSettingsForm';
 import type { ComparisonChoice } from './comparisonChoices';
-import { getScenarioVariantPresentation, createParamChoice, buildComparisonScenario, getDefaultComparisonChoice } from './comparisonChoices';
+import {
+  getScenarioVariantPresentation,
+  createParamChoice,
+  buildComparisonScenario,
+  getDefaultComparisonChoice,
+} from './comparisonChoices';
 import './compare.css';
 
 export function CompareDialog(): ReactNode {
@@ -45,7 +50,9 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
   const { t } = useTranslation();
   const { algorithms } = own;
   const run = own.session.scenario;
-  const [choices, setChoices] = useState<readonly ComparisonChoice[]>([getDefaultComparisonChoice(run.algorithm)]);
+  const [choices, setChoices] = useState<readonly ComparisonChoice[]>([
+    getDefaultComparisonChoice(run.algorithm),
+  ]);
   const results = choices.map((pick) => buildComparisonScenario(pick, run, whole));
   const scenarios = results.flatMap((result) => (result.ok ? [result.value] : []));
   const isReady = scenarios.length === choices.length;
@@ -80,7 +87,9 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
             {...{ own, whole, pick }}
             problem={result?.ok === false ? (result.problems[0] ?? null) : null}
             onPick={(next) => setChoices(choices.map((one, at) => (at === index ? next : one)))}
-            onRemove={choices.length > 1 ? () => setChoices(choices.filter((_, at) => at !== index)) : null}
+            onRemove={
+              choices.length > 1 ? () => setChoices(choices.filter((_, at) => at !== index)) : null
+            }
           />
         );
       })}
@@ -108,7 +117,10 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
   );
 }
 
-async function startComparison(own: FormProps['own'], scenarios: readonly Scenario[]): Promise<void> {
+async function startComparison(
+  own: FormProps['own'],
+  scenarios: readonly Scenario[],
+): Promise<void> {
   try {
     await (await loadComparisonPage()).startComparison(own, scenarios);
   } catch {
@@ -124,7 +136,14 @@ interface ComparisonChoiceFieldProps extends FormProps {
   readonly onRemove: (() => void) | null;
 }
 
-function ComparisonChoiceField({ own, whole, pick, problem, onPick, onRemove }: ComparisonChoiceFieldProps): ReactNode {
+function ComparisonChoiceField({
+  own,
+  whole,
+  pick,
+  problem,
+  onPick,
+  onRemove,
+}: ComparisonChoiceFieldProps): ReactNode {
   const { t } = useTranslation();
   const { algorithms, session } = own;
   const { scenario } = session;
@@ -132,7 +151,8 @@ function ComparisonChoiceField({ own, whole, pick, problem, onPick, onRemove }: 
   const formatter = useParamFormatter(presentation.texts);
   const variant = scenario.params?.['variant'] ?? whole.variantNames[0];
   const variants = whole.variantNames.filter((one) => one !== variant);
-  const spec = pick.of === 'param' ? presentation.params.find(({ name }) => name === pick.id) : undefined;
+  const spec =
+    pick.of === 'param' ? presentation.params.find(({ name }) => name === pick.id) : undefined;
   const choose = (value: string): void => {
     const [of = '', id = ''] = value.split(' ');
     const param = presentation.params.find(({ name }) => name === id);

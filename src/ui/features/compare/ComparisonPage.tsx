@@ -22,7 +22,12 @@ import { Notices } from '../notices/Notices';
 import { Button } from '../../components/Button';
 import { NodesPicker, SeedField, ThemeToggle, openDialog } from '../settings/RunPickers';
 import { prefersReducedMotion } from '../../state/persistence/theme';
-import { PlaybackClock, SpeedButtons, PlaybackButtons, PlaybackDialog } from '../playback/PlaybackBar';
+import {
+  PlaybackClock,
+  SpeedButtons,
+  PlaybackButtons,
+  PlaybackDialog,
+} from '../playback/PlaybackBar';
 import { compareTexts } from '../../../i18n/en/compare';
 import { addPageTexts } from '../../../i18n/translations';
 import type { QuickAction } from '../../state/player/quickActions';
@@ -65,7 +70,10 @@ interface ComparisonPageProps {
   readonly presentationControls: ReactNode;
 }
 
-export function ComparisonPage({ lessonPanel, presentationControls }: ComparisonPageProps): ReactNode {
+export function ComparisonPage({
+  lessonPanel,
+  presentationControls,
+}: ComparisonPageProps): ReactNode {
   const now = useStore(comparisonStore, (state) => state.now);
   const present = useStore(pageStore, (state) => state.present);
   const { stores } = useApp();
@@ -198,7 +206,10 @@ function Cluster({ index, side, next }: ClusterProps): ReactNode {
         {label}
       </Button>
       <div className="compare__stage">
-        <SectionBoundary name="stage" fallbackContent={<StageTextAlternative visible clusterName={side.name} />}>
+        <SectionBoundary
+          name="stage"
+          fallbackContent={<StageTextAlternative visible clusterName={side.name} />}
+        >
           <Stage />
           <StageTextAlternative clusterName={side.name} />
         </SectionBoundary>
@@ -219,7 +230,9 @@ function ClusterCaption({ who }: { readonly who: string }): ReactNode {
   const playing = useStore(stores.player, (state) => state.playing);
   const present = useStore(pageStore, (state) => state.present);
   const lesson = useStore(stores.lesson, isLessonPanelOpen);
-  const content = useCaption(lesson ? (present ? MAX_CAPTION_CHARS.presented : MAX_CAPTION_CHARS.taught) : Infinity);
+  const content = useCaption(
+    lesson ? (present ? MAX_CAPTION_CHARS.presented : MAX_CAPTION_CHARS.taught) : Infinity,
+  );
   return <Caption content={{ ...content, aloud: content.aloud && !playing }} speaker={who} />;
 }
 
@@ -248,7 +261,9 @@ const FAULT_BUTTONS: readonly (readonly [QuickAction['id'], LucideIcon])[] = [
   ['cutOff', Scissors],
 ];
 
-function getFaultyNodes({ world }: RunView): Readonly<Record<'down' | 'paused', readonly NodeId[]>> {
+function getFaultyNodes({
+  world,
+}: RunView): Readonly<Record<'down' | 'paused', readonly NodeId[]>> {
   const { candidates } = world;
   return {
     down: candidates.filter((id) => !world.node(id).up),

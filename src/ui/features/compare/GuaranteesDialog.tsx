@@ -31,7 +31,9 @@ export function GuaranteesDialog(): ReactNode {
   const sides = useStore(comparisonStore, ({ now }) => now?.sides) ?? [];
   const columns = sides.map(({ app }) => getColumnName(app.session));
   const rows = FAULT_TABLE_ROWS.flatMap(({ id, description }) => {
-    const outcomes = columns.map((column) => FAULT_OUTCOMES.get(getCellKey(column, id)) ?? 'unmeasured');
+    const outcomes = columns.map(
+      (column) => FAULT_OUTCOMES.get(getCellKey(column, id)) ?? 'unmeasured',
+    );
     return outcomes.includes(NOT_APPLICABLE) ? [] : [{ id, deed: description, letters: outcomes }];
   });
   return (
@@ -76,7 +78,10 @@ function PropertyList({ side }: { readonly side: ComparedCluster }): ReactNode {
   const { t } = useTranslation();
   const { session } = side.app;
   const { id: algorithm, workload } = session.algorithm;
-  const groups = groupResultsByCategory(session.findings(), getLoadedProperties(algorithm, workload?.id));
+  const groups = groupResultsByCategory(
+    session.findings(),
+    getLoadedProperties(algorithm, workload?.id),
+  );
   return (
     <section>
       <h3>{t('promises.claims', { name: side.name })}</h3>

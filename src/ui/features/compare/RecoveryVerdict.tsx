@@ -54,7 +54,12 @@ function explainRecovery(
 }
 
 /** Returns null if the cluster never lost its leader and stayed safe. */
-function formatVerdict(recovery: Recovery, isFirst: boolean, t: TFunction, language: string): VerdictText | null {
+function formatVerdict(
+  recovery: Recovery,
+  isFirst: boolean,
+  t: TFunction,
+  language: string,
+): VerdictText | null {
   const { state, outages, totalUs, isUnsafe } = recovery;
   if (state === 'steady' && !isUnsafe) return null;
   const how = isFirst ? 'first' : state === 'steady' ? 'unsafe' : state;
@@ -64,7 +69,10 @@ function formatVerdict(recovery: Recovery, isFirst: boolean, t: TFunction, langu
   return { how, text, why: explainRecovery(recovery, t, language) };
 }
 
-function useVerdicts(): readonly { readonly side: ComparedCluster; readonly said: VerdictText | null }[] {
+function useVerdicts(): readonly {
+  readonly side: ComparedCluster;
+  readonly said: VerdictText | null;
+}[] {
   const { t, i18n } = useTranslation();
   const now = useStore(comparisonStore, (state) => state.now);
   useSessionTick();

@@ -29,7 +29,13 @@ export interface ComparisonSetup {
   readonly leftOut: number;
 }
 
-function stripScheduling({ atMs: _at, after: _after, id: _id, origin: _origin, ...action }: Command): CommandAction {
+function stripScheduling({
+  atMs: _at,
+  after: _after,
+  id: _id,
+  origin: _origin,
+  ...action
+}: Command): CommandAction {
   return action;
 }
 
@@ -46,7 +52,10 @@ interface ReplaySource {
  * Replays the user's commands in the other runs. Returns how many times a command had no
  * equivalent.
  */
-function replayManualCommands({ run, manualCommands, delayUs, wasReopened }: ReplaySource, others: readonly Session[]): number {
+function replayManualCommands(
+  { run, manualCommands, delayUs, wasReopened }: ReplaySource,
+  others: readonly Session[],
+): number {
   let leftOut = 0;
   for (const { command, outcome } of manualCommands) {
     if (outcome === null) continue;
@@ -115,7 +124,10 @@ export function applySameFaults(
     const retargeted = retargetFaults(other, { scenario: first as Scenario, algorithm });
     return createSession(retargeted, other.algorithm);
   });
-  const unmatchedCount = replayManualCommands({ run, manualCommands, delayUs, wasReopened: isNew }, sessions);
+  const unmatchedCount = replayManualCommands(
+    { run, manualCommands, delayUs, wasReopened: isNew },
+    sessions,
+  );
   // Use fresh sessions, so that Undo stops where the comparison began.
   const fresh = sessions.map((session, index) =>
     createSession(session.toScenario(), algorithms[index + 1] as Algorithm),

@@ -49,8 +49,8 @@ const getFirstCrashes = ({ together }: ComparisonSetup) =>
 const hasLeaderAt = (run: Session, us: number): boolean =>
   run.reigns.some(({ fromUs, toUs }) => fromUs < us && (toUs === null || toUs >= us));
 
-describe("scripted faults", () => {
-  it("hit every cluster at the same time, after all have a leader", () => {
+describe('scripted faults', () => {
+  it('hit every cluster at the same time, after all have a leader', () => {
     const all = compare(raft({ commands: [CRASH] }), 'bully', 'zookeeper');
     all.together.seekUs(all.ledUs + 1_000_000);
     const [first, ...others] = getFirstCrashes(all);
@@ -59,7 +59,7 @@ describe("scripted faults", () => {
     for (const run of all.together.runs) expect(hasLeaderAt(run, first?.us ?? 0)).toBe(true);
   });
 
-  it("are shifted only once across repeated comparisons", () => {
+  it('are shifted only once across repeated comparisons', () => {
     const run = raft({ commands: [CRASH] });
     compare(run, 'zookeeper');
     const { shiftMs } = run.scenario;
@@ -68,7 +68,7 @@ describe("scripted faults", () => {
     expect(run.scenario.shiftMs).toBe(shiftMs);
   });
 
-  it("are dropped for an algorithm that does not support them", () => {
+  it('are dropped for an algorithm that does not support them', () => {
     const block: Command = { atMs: 500, do: 'block', types: ['RequestVote'] };
     const all = compare(raft({ commands: [block, CRASH] }), 'bully');
     expect(all.leftOut).toBe(1);
@@ -76,8 +76,8 @@ describe("scripted faults", () => {
   });
 });
 
-describe("a manual command", () => {
-  it("issued before the comparison is replayed in the other clusters without changing the run", () => {
+describe('a manual command', () => {
+  it('issued before the comparison is replayed in the other clusters without changing the run', () => {
     const run = raft();
     run.seekUs(2_000_000);
     const [{ node: leader } = { node: '' }] = run.world.leaderships;
@@ -90,7 +90,7 @@ describe("a manual command", () => {
     expect(all.together.runs.map(({ playhead }) => playhead.us)).toEqual([4_000_000, 4_000_000]);
   });
 
-  it("applies to all clusters, is undone in all, and is reproducible from each share link", () => {
+  it('applies to all clusters, is undone in all, and is reproducible from each share link', () => {
     const all = compare(raft(), 'bully', 'zookeeper');
     const { together, ledUs } = all;
     const [first, second] = together.runs as [Session, Session];
@@ -116,7 +116,7 @@ describe("a manual command", () => {
 });
 
 describe('the playhead', () => {
-  it("steps to the earliest next event of any run, and back", () => {
+  it('steps to the earliest next event of any run, and back', () => {
     const { together } = compare(raft(), 'bully');
     together.seekUs(0);
     const times = [together.playhead.us];
@@ -134,8 +134,8 @@ describe('the playhead', () => {
   });
 });
 
-describe("comparison metrics", () => {
-  it("count from when all clusters had a leader, and mark the lowest", () => {
+describe('comparison metrics', () => {
+  it('count from when all clusters had a leader, and mark the lowest', () => {
     const all = compare(raft({ commands: [CRASH] }), 'bully');
     const { together, ledUs } = all;
     together.seekUs(ledUs);
@@ -150,12 +150,14 @@ describe("comparison metrics", () => {
     expect(at('messages')?.best).toEqual([false, true]);
   });
 
-  it("do not reward a low message count in a leaderless cluster", () => {
+  it('do not reward a low message count in a leaderless cluster', () => {
     const { together, ledUs } = compare(raft({ commands: [CRASH] }), 'bully');
     together.seekUs(ledUs + 4_000_000);
     const [, bully] = together.runs;
     together.seekUs((bully?.reigns.at(-1)?.fromUs ?? NaN) - 1);
-    const messages = computeMetricColumns(together.runs, ledUs).find(({ metric }) => metric === 'messages');
+    const messages = computeMetricColumns(together.runs, ledUs).find(
+      ({ metric }) => metric === 'messages',
+    );
     const [ofRaft, ofBully] = messages?.values ?? [];
     expect(bully?.world.leaderships).toEqual([]);
     expect(ofBully).toBeLessThan(ofRaft ?? 0);
@@ -163,7 +165,7 @@ describe("comparison metrics", () => {
   });
 });
 
-describe("recovery from a fault", () => {
+describe('recovery from a fault', () => {
   const statesAt = ({ together, ledUs }: ComparisonSetup, us: number) => {
     together.seekUs(us);
     const all = computeRecoveries(together.runs, ledUs);
@@ -174,7 +176,7 @@ describe("recovery from a fault", () => {
     };
   };
 
-  it("marks the fastest cluster and ends once all have a leader", () => {
+  it('marks the fastest cluster and ends once all have a leader', () => {
     const all = compare(raft(), 'bully', 'zookeeper');
     const { together, ledUs } = all;
     const crashUs = ledUs + 200_000;
@@ -198,7 +200,7 @@ describe("recovery from a fault", () => {
     expect(ofService).toMatchObject({ soughtUs: null, isServed: true });
   });
 
-  it("does not end while the fault may still be undetected", () => {
+  it('does not end while the fault may still be undetected', () => {
     const all = compare(raft(), 'bully');
     const { together, ledUs } = all;
     together.seekUs(ledUs + 200_000);
@@ -206,7 +208,7 @@ describe("recovery from a fault", () => {
     expect(statesAt(all, ledUs + 210_000).over).toBe(false);
   });
 
-  it("is reported as impossible when too few nodes remain", () => {
+  it('is reported as impossible when too few nodes remain', () => {
     const all = compare(raft(), 'bully');
     const { together, ledUs } = all;
     together.seekUs(ledUs + 200_000);

@@ -5,7 +5,13 @@
 import type { Micros } from '../../../engine/protocol';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import type { CommandAction } from '../../../scenario/types';
-import type { ActionResult, UndoableChange, Playhead, RunEnd, Session } from '../../../session/types';
+import type {
+  ActionResult,
+  UndoableChange,
+  Playhead,
+  RunEnd,
+  Session,
+} from '../../../session/types';
 import { mapCommandToCluster } from './mapCommand';
 
 export class CombinedSession implements Session {
@@ -100,7 +106,9 @@ export class CombinedSession implements Session {
    * returns null.
    */
   applyToAll(run: Session, command: CommandAction): readonly ActionResult[] | null {
-    const commands = this.runs.map((other) => (other === run ? command : mapCommandToCluster(command, run, other)));
+    const commands = this.runs.map((other) =>
+      other === run ? command : mapCommandToCluster(command, run, other),
+    );
     if (!commands.every((one) => one !== null)) return null;
     return this.runs.map((other, index) => other.act(commands[index] as CommandAction));
   }

@@ -59,7 +59,11 @@ interface ShowOptions {
 }
 
 /** Shows the comparison until it is closed or another run is opened. */
-function showComparison(own: App, { together, ledUs }: Omit<ComparisonSetup, 'leftOut'>, options: ShowOptions): void {
+function showComparison(
+  own: App,
+  { together, ledUs }: Omit<ComparisonSetup, 'leftOut'>,
+  options: ShowOptions,
+): void {
   const { playing, others } = options;
   const { frames, algorithms, runAccess, modes } = own;
   const names = getClusterNames(together.runs, algorithms);
@@ -159,7 +163,10 @@ function showComparison(own: App, { together, ledUs }: Omit<ComparisonSetup, 'le
  * Pauses once every cluster has recovered from the last fault or cannot recover. The user can
  * resume playback.
  */
-function pauseWhenSettled({ frames, stores, controls }: App, { runs }: CombinedSession): () => void {
+function pauseWhenSettled(
+  { frames, stores, controls }: App,
+  { runs }: CombinedSession,
+): () => void {
   let wasOver = haveAllClustersSettled(runs);
   return frames.on('after', () => {
     const isNow = haveAllClustersSettled(runs);
@@ -193,7 +200,11 @@ function syncStages(sides: readonly ComparedCluster[]): readonly (() => void)[] 
 }
 
 /** Applies a new seed or node count to all clusters and restarts them. */
-async function editAllScenarios(own: App, { runs }: CombinedSession, change: ScenarioEdit): Promise<void> {
+async function editAllScenarios(
+  own: App,
+  { runs }: CombinedSession,
+  change: ScenarioEdit,
+): Promise<void> {
   const [first, ...others] = runs.map(({ scenario }) => editScenario(scenario, change));
   if (first === undefined) return;
   notifyOfEdit(own.session.scenario, first);

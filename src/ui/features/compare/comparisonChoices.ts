@@ -20,14 +20,20 @@ export type ComparisonChoice =
   | { readonly of: 'param'; readonly id: string; readonly draft: ParamDraft };
 
 /** Prefers Bully and Raft, the pair that most users want to compare. */
-export function getDefaultComparisonChoice(algorithm: string, taken: readonly string[] = []): ComparisonChoice {
+export function getDefaultComparisonChoice(
+  algorithm: string,
+  taken: readonly string[] = [],
+): ComparisonChoice {
   const others = ['bully', 'raft', 'zookeeper'].filter((id) => id !== algorithm);
   const id = others.find((one) => !taken.includes(one)) ?? 'bully';
   return { of: 'algorithm', id };
 }
 
 /** Returns the parameters and texts of the scenario's algorithm variant. */
-export function getScenarioVariantPresentation(baseAlgorithm: Algorithm, { params }: Scenario): VariantFormSpec {
+export function getScenarioVariantPresentation(
+  baseAlgorithm: Algorithm,
+  { params }: Scenario,
+): VariantFormSpec {
   const variant = params?.['variant'];
   return getVariantFormSpec(
     baseAlgorithm,
@@ -46,11 +52,19 @@ function suggestDifferentValue(spec: ParamSpec, value: Json): Json {
     : value;
 }
 
-function getCurrentValue(baseAlgorithm: Algorithm, scenario: Scenario, { name, default: defaultValue }: ParamSpec): Json {
+function getCurrentValue(
+  baseAlgorithm: Algorithm,
+  scenario: Scenario,
+  { name, default: defaultValue }: ParamSpec,
+): Json {
   return getParamsWithDefaults(scenario, baseAlgorithm)[name] ?? defaultValue;
 }
 
-export function createParamChoice(baseAlgorithm: Algorithm, scenario: Scenario, spec: ParamSpec): ComparisonChoice {
+export function createParamChoice(
+  baseAlgorithm: Algorithm,
+  scenario: Scenario,
+  spec: ParamSpec,
+): ComparisonChoice {
   const other = suggestDifferentValue(spec, getCurrentValue(baseAlgorithm, scenario, spec));
   return { of: 'param', id: spec.name, draft: paramValueToDraft(spec, other) };
 }
@@ -76,7 +90,11 @@ function extractSharedSettings(scenario: Scenario): Scenario {
 }
 
 /** Fails if the chosen parameter value is invalid or equals the current one. */
-export function buildComparisonScenario(choice: ComparisonChoice, run: Scenario, baseAlgorithm: Algorithm): Result<Scenario> {
+export function buildComparisonScenario(
+  choice: ComparisonChoice,
+  run: Scenario,
+  baseAlgorithm: Algorithm,
+): Result<Scenario> {
   const { params, ...rest } = extractSharedSettings(run);
   switch (choice.of) {
     case 'algorithm':
@@ -84,7 +102,9 @@ export function buildComparisonScenario(choice: ComparisonChoice, run: Scenario,
     case 'variant':
       return { ok: true, value: { ...rest, params: { variant: choice.id } } };
     case 'param': {
-      const spec = getScenarioVariantPresentation(baseAlgorithm, run).params.find(({ name }) => name === choice.id);
+      const spec = getScenarioVariantPresentation(baseAlgorithm, run).params.find(
+        ({ name }) => name === choice.id,
+      );
       if (spec === undefined) return { ok: false, problems: [UNKNOWN_PARAM_ERROR] };
       const value = paramDraftToValue(spec, choice.draft);
       if (isSameParamValue(spec, value, getCurrentValue(baseAlgorithm, run, spec)))

@@ -49,10 +49,18 @@ function createUrlSync({ controls }: App): UrlSync {
 }
 
 /** Returns a factory that creates the controls for one run's stage. */
-export function createComparisonControls(dependencies: ComparisonControlsDependencies): (run: Session) => Controls {
+export function createComparisonControls(
+  dependencies: ComparisonControlsDependencies,
+): (run: Session) => Controls {
   const { own, together, ledUs, player, stores, leave, edit, drawSeed } = dependencies;
   const urlSync = createUrlSync(own);
-  const time = createPlaybackControls({ session: together, stores, frames: own.frames, player, address: urlSync });
+  const time = createPlaybackControls({
+    session: together,
+    stores,
+    frames: own.frames,
+    player,
+    address: urlSync,
+  });
   const pauseAndMove = (move: () => void): void => {
     player.cancelSeek();
     stores.player.setState({ playing: false });
@@ -85,7 +93,8 @@ export function createComparisonControls(dependencies: ComparisonControlsDepende
     player.cancelSeek();
     reportSkippedCommands(dependencies, results);
     time.changed('edited');
-    if (then === undefined && shouldPlayAfterCommand(stores.lesson.getState(), command)) time.play();
+    if (then === undefined && shouldPlayAfterCommand(stores.lesson.getState(), command))
+      time.play();
     return results[together.runs.indexOf(run)] ?? null;
   };
   const notifySingleRunOnly = (): void => {
@@ -94,7 +103,11 @@ export function createComparisonControls(dependencies: ComparisonControlsDepende
   };
   const shared: SharedControls = {
     ...time,
-    ...createComparisonSteps(together, pauseAndMove, () => stores.view.getState().messages === 'all'),
+    ...createComparisonSteps(
+      together,
+      pauseAndMove,
+      () => stores.view.getState().messages === 'all',
+    ),
     amend: notifySingleRunOnly,
     hold: notifySingleRunOnly,
     unhold: notifySingleRunOnly,
@@ -115,7 +128,10 @@ export function createComparisonControls(dependencies: ComparisonControlsDepende
 }
 
 /** Reports the clusters in which a command had no effect, and why. */
-function reportSkippedCommands({ together, names }: ComparisonControlsDependencies, results: readonly ActionResult[]): void {
+function reportSkippedCommands(
+  { together, names }: ComparisonControlsDependencies,
+  results: readonly ActionResult[],
+): void {
   for (const [index, run] of together.runs.entries()) {
     const outcome = run.commands[results[index]?.index ?? -1]?.outcome;
     if (outcome?.effect !== 'missed') continue;

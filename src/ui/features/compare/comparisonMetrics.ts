@@ -54,10 +54,15 @@ function isOngoing(run: RunView, metric: string): boolean {
   return believers.length > 1;
 }
 
-export function computeMetricColumns(runs: readonly RunView[], ledUs: Micros): readonly MetricColumn[] {
+export function computeMetricColumns(
+  runs: readonly RunView[],
+  ledUs: Micros,
+): readonly MetricColumn[] {
   const metrics = [
     ...COMMON_METRICS,
-    ...WORKLOAD_ERROR_METRICS.filter((name) => runs.some((run) => listMetricNames(run).includes(name))),
+    ...WORKLOAD_ERROR_METRICS.filter((name) =>
+      runs.some((run) => listMetricNames(run).includes(name)),
+    ),
   ];
   const unsafe = runs.map(hasViolatedSafety);
   return metrics.map((metric) => {

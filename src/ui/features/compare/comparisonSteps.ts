@@ -27,7 +27,10 @@ interface RunPosition {
 const getTimeAfterEvents = ({ trace }: Session, events: number): Micros =>
   events === 0 ? 0 : trace.timeUs(events - 1);
 
-function findPositions(runs: readonly Session[], find: (run: Session) => number | null): RunPosition[] {
+function findPositions(
+  runs: readonly Session[],
+  find: (run: Session) => number | null,
+): RunPosition[] {
   return runs.flatMap((run) => {
     const event = find(run);
     return event === null ? [] : [{ run, event, us: getTimeAfterEvents(run, event) }];
@@ -59,7 +62,10 @@ function findNextPosition({ runs }: CombinedSession, find: EventFinder): RunPosi
 }
 
 /** Returns the latest match before the playhead in any run. */
-function findPreviousPosition({ runs, playhead: now }: CombinedSession, find: EventFinder): RunPosition | null {
+function findPreviousPosition(
+  { runs, playhead: now }: CombinedSession,
+  find: EventFinder,
+): RunPosition | null {
   const positions = findPositions(runs, (run) => {
     const { event } = run.playhead;
     // A run with no event at the current time is already past its last event, so that event counts
@@ -104,7 +110,8 @@ export function createComparisonSteps(
       }
       go(position, notFoundKey);
     });
-  const back = (find: EventFinder) => (): void => pauseAndMove(() => go(findPreviousPosition(together, find), ''));
+  const back = (find: EventFinder) => (): void =>
+    pauseAndMove(() => go(findPreviousPosition(together, find), ''));
   const story = forward(findNextNotableEvent, 'notice.noBeat');
   const storyBefore = back(findPreviousNotableEvent);
   return {

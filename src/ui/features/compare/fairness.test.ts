@@ -103,7 +103,9 @@ describe('medals and verdicts', () => {
     const { together, ledUs } = await compare(PARTITIONED, { algorithm: 'bully' });
     together.seekUs(1_000_000);
     together.seekEvent(0);
-    expect(computeMetricColumns(together.runs, ledUs).filter(({ values }) => values[0] !== null)).toEqual([]);
+    expect(
+      computeMetricColumns(together.runs, ledUs).filter(({ values }) => values[0] !== null),
+    ).toEqual([]);
     expect(computeRecoveries(together.runs, ledUs).map(({ state }) => state)).toEqual([
       'steady',
       'steady',

@@ -29,23 +29,24 @@ describe('the counterpart of a node', () => {
       // Leader maps to leader and crashed to crashed. The other nodes fill the remaining places.
       ['n2', 'n1', 'n5', 'n4', 'n3'],
     ],
-  ] as const)("is a one-to-one mapping with %s", (_, from, to, expected) => {
+  ] as const)('is a one-to-one mapping with %s', (_, from, to, expected) => {
     expect(all.map((id) => findCounterpartNode(id, from, to))).toEqual(expected);
   });
 
-  it("is the node with the same ID if no node has the same status", () => {
+  it('is the node with the same ID if no node has the same status', () => {
     expect(findCounterpartNode('n3', worldLedBy(3), worldLedBy(0))).toBe('n3');
   });
 
-  it("is null if the other cluster has no such node", () => {
+  it('is null if the other cluster has no such node', () => {
     const few = createFakeWorld([{}, {}]);
     expect(findCounterpartNode('n5', worldLedBy(0), few)).toBeNull();
   });
 });
 
-describe("a command mapped to another cluster", () => {
+describe('a command mapped to another cluster', () => {
   const [from, to] = [createFakeRun(worldLedBy(3)), createFakeRun(worldLedBy(5))];
-  const mapCommand = (command: CommandAction): CommandAction | null => mapCommandToCluster(command, from, to);
+  const mapCommand = (command: CommandAction): CommandAction | null =>
+    mapCommandToCluster(command, from, to);
 
   it("targets that cluster's leader, whether named by role or by ID", () => {
     expect(mapCommand({ do: 'crash', node: 'leader' })).toEqual({ do: 'crash', node: 'leader' });
@@ -56,7 +57,7 @@ describe("a command mapped to another cluster", () => {
     });
   });
 
-  it("is null for a specific message, timer or parameter", () => {
+  it('is null for a specific message, timer or parameter', () => {
     for (const command of [
       { do: 'drop', message: 'n1>n2#1' },
       { do: 'timeout', node: 'n1', timer: 'election' },

@@ -67,7 +67,11 @@ function createTargetMapper(from: WorldView, to: WorldView): TargetMapper {
  * Returns null if the command's target has no equivalent, such as a message in flight or an
  * algorithm-specific timer or parameter.
  */
-export function mapCommandToCluster(command: CommandAction, from: RunView, to: RunView): CommandAction | null {
+export function mapCommandToCluster(
+  command: CommandAction,
+  from: RunView,
+  to: RunView,
+): CommandAction | null {
   const { all, some } = createTargetMapper(from.world, to.world);
   switch (command.do) {
     case 'heal':

@@ -42,7 +42,10 @@ const ELECTING_GLYPHS: readonly (string | undefined)[] = ['hand', 'electing', 'w
  * Returns the time from `fromUs` until a node first started an election, or null if none has by the
  * playhead.
  */
-function getTimeToFirstElection({ facts, algorithm, playhead }: RunView, fromUs: Micros): Micros | null {
+function getTimeToFirstElection(
+  { facts, algorithm, playhead }: RunView,
+  fromUs: Micros,
+): Micros | null {
   const { roles } = algorithm.presentation;
   const first = facts.find(
     (one) =>
@@ -77,7 +80,9 @@ function getLastCommandUs(
 }
 
 const getMaxDetectionUs = (runs: readonly RunView[]): Micros =>
-  Math.max(...runs.map(({ algorithm, params }) => algorithm.presentation.periods(params).detectionUs));
+  Math.max(
+    ...runs.map(({ algorithm, params }) => algorithm.presentation.periods(params).detectionUs),
+  );
 
 /** The time after which a leaderless cluster is considered unable to recover. */
 const getGiveUpUs = (runs: readonly RunView[], commandUs: Micros): Micros =>
@@ -90,7 +95,11 @@ function isStuck(run: RunView): boolean {
 }
 
 export function computeRecoveries(runs: readonly RunView[], ledUs: Micros): readonly Recovery[] {
-  const lastFaultUs = getLastCommandUs(runs, (commandType) => commandType !== 'request' && !REPAIR_COMMANDS.includes(commandType)) ?? 0;
+  const lastFaultUs =
+    getLastCommandUs(
+      runs,
+      (commandType) => commandType !== 'request' && !REPAIR_COMMANDS.includes(commandType),
+    ) ?? 0;
   const giveUpUs = getGiveUpUs(runs, getLastCommandUs(runs) ?? Infinity);
   return runs.map((run): Recovery => {
     const { reigns, playhead, world } = run;
@@ -115,7 +124,11 @@ export function computeRecoveries(runs: readonly RunView[], ledUs: Micros): read
     if (hasSplitAuthority(run)) return { ...base, state: 'split' };
     if (last === undefined) return { ...base, state: hasLeader ? 'steady' : 'without' };
     const us = last.toUs - Math.max(last.fromUs, ledUs);
-    const found = { ...base, us, soughtUs: isServed ? null : getTimeToFirstElection(run, last.fromUs) };
+    const found = {
+      ...base,
+      us,
+      soughtUs: isServed ? null : getTimeToFirstElection(run, last.fromUs),
+    };
     if (hasLeader) return { ...found, state: last.toUs >= lastFaultUs ? 'again' : 'steady' };
     return { ...found, state: now >= giveUpUs || isStuck(run) ? 'never' : 'without' };
   });

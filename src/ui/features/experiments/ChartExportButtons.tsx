@@ -25,7 +25,11 @@ export function ChartExportButtons({ within, title, how, notes }: Props): ReactN
   const { t } = useTranslation();
   const theme = useStore(pageStore, (state) => state.theme);
   const shown = resolveTheme(theme, usePrefersDarkMode());
-  const [options, setOptions] = useState({ wide: true, night: shown === 'night', transparent: false });
+  const [options, setOptions] = useState({
+    wide: true,
+    night: shown === 'night',
+    transparent: false,
+  });
   const style = { ...options, look: options.night ? 'night' : 'paper' } as const;
   const save = async (as: (typeof FORMATS)[number]): Promise<void> => {
     const { saveCharts } = await import('../export/exportCharts');

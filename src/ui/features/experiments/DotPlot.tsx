@@ -180,7 +180,10 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
 }
 
 /** Draws all dots as one path, to avoid thousands of DOM elements. */
-function buildDotsPath(dots: readonly { readonly x: number; readonly y: number }[], radius: number) {
+function buildDotsPath(
+  dots: readonly { readonly x: number; readonly y: number }[],
+  radius: number,
+) {
   const r = Math.max(0.75, radius - 0.5);
   return dots
     .map(({ x, y }) => `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`)
@@ -198,7 +201,12 @@ interface PercentileMarkerProps {
 /** The space that a label needs to the right of its marker. */
 const LABEL_WIDTH_PX = 170;
 
-function PercentileMarker({ x, label: describeDot, line, widthPx }: PercentileMarkerProps): ReactNode {
+function PercentileMarker({
+  x,
+  label: describeDot,
+  line,
+  widthPx,
+}: PercentileMarkerProps): ReactNode {
   const top = -line * MARK_LINE_PX;
   const isLeft = x > widthPx - LABEL_WIDTH_PX;
   return (

@@ -74,14 +74,22 @@ function useClusters(): readonly ExperimentCluster[] {
     const { algorithm } = session;
     const name = algorithms.find((one) => one.id === algorithm.id)?.name ?? algorithm.id;
     return [
-      { name, algorithm, scenario: { ...session.toScenario(), commands: buildSeedIndependentScript(session) } },
+      {
+        name,
+        algorithm,
+        scenario: { ...session.toScenario(), commands: buildSeedIndependentScript(session) },
+      },
     ];
   }
   return sides.map(({ name, app }) => {
     // `shiftMs` was computed for this seed's leaders. The experiment recomputes it for each seed.
     const { shiftMs: _, ...scenario } = app.session.toScenario();
     const { algorithm } = app.session;
-    return { name, algorithm, scenario: { ...scenario, commands: buildSeedIndependentScript(app.session) } };
+    return {
+      name,
+      algorithm,
+      scenario: { ...scenario, commands: buildSeedIndependentScript(app.session) },
+    };
   });
 }
 
@@ -97,7 +105,8 @@ function ExperimentForm(): ReactNode {
   const [varies, setVaries] = useState(true);
   const [judged, setJudged] = useState(false);
   const [first] = clusters;
-  const sweepOptions = first === undefined ? [] : listSweepSuggestions(first.scenario, first.algorithm);
+  const sweepOptions =
+    first === undefined ? [] : listSweepSuggestions(first.scenario, first.algorithm);
   const choose = (name: string): void => {
     setOver(name);
     setValues(formatSweepValues(sweepOptions.find((one) => one.name === name)?.values ?? []));
@@ -114,7 +123,13 @@ function ExperimentForm(): ReactNode {
     // The user is no longer watching the open run.
     controls.pause();
     const swept = over === '' ? null : { name: over, values: found };
-    void runExperiment({ clusters, runs, randomizeFaultTimes: varies, checkProperties: judged, over: swept });
+    void runExperiment({
+      clusters,
+      runs,
+      randomizeFaultTimes: varies,
+      checkProperties: judged,
+      over: swept,
+    });
   };
   return (
     <form
@@ -182,7 +197,12 @@ function ExperimentForm(): ReactNode {
         {t('many.judged')}
       </label>
       {progress === null ? (
-        <Button className="button--strong" label={t('many.start')} disabledReason={reason} onPress={begin}>
+        <Button
+          className="button--strong"
+          label={t('many.start')}
+          disabledReason={reason}
+          onPress={begin}
+        >
           {t('many.start')}
         </Button>
       ) : (
@@ -224,7 +244,8 @@ function ExperimentResults(): ReactNode {
   const metrics = first === undefined ? [] : getExperimentMetrics(first.report);
   const metric = metrics.find((one) => one.id === id) ?? metrics[0];
   if (first === undefined || metric === undefined) return null;
-  const selection = getDefaultElectionSelection(first.report.scenario) === 'fault' ? 'fault' : 'last';
+  const selection =
+    getDefaultElectionSelection(first.report.scenario) === 'fault' ? 'fault' : 'last';
   const { coversWholeRun } = metric;
   const about = coversWholeRun ? '' : t(`many.figure.about.${selection}`);
   const notes = listNotes(t, state, metric);
@@ -251,7 +272,9 @@ function ExperimentResults(): ReactNode {
           icon={Download}
           iconSize={18}
           onPress={() =>
-            void tryExport(() => downloadText('runs.csv', BYTE_ORDER_MARK + buildCsv(state), 'text/csv'))
+            void tryExport(() =>
+              downloadText('runs.csv', BYTE_ORDER_MARK + buildCsv(state), 'text/csv'),
+            )
           }
         >
           {t('many.save')}
@@ -267,7 +290,12 @@ function ExperimentResults(): ReactNode {
 }
 
 /** Returns the title and explanation for an exported chart. */
-function getChartTexts(t: TranslateFn, { over, points }: ExperimentState, title: string, about: string) {
+function getChartTexts(
+  t: TranslateFn,
+  { over, points }: ExperimentState,
+  title: string,
+  about: string,
+) {
   const [first] = points;
   const count = first?.report.perRun.length ?? 0;
   return over === null
@@ -276,7 +304,10 @@ function getChartTexts(t: TranslateFn, { over, points }: ExperimentState, title:
         how: `${t('many.chart.dots', { count })} ${about}`.trim(),
       }
     : {
-        title: t('many.bands', { metric: `${title}: ${first?.name}`, over: getSweepLabel(t, over) }),
+        title: t('many.bands', {
+          metric: `${title}: ${first?.name}`,
+          over: getSweepLabel(t, over),
+        }),
         how: null,
       };
 }
@@ -291,10 +322,14 @@ function ResultChart({ state: { over, points }, metric }: ResultChartProps): Rea
   const { t } = useTranslation();
   const getMetricName = useMetricNameFormatter();
   if (over !== null) {
-    return <SweepChart points={points} over={over} sweepLabel={getSweepLabel(t, over)} metric={metric} />;
+    return (
+      <SweepChart points={points} over={over} sweepLabel={getSweepLabel(t, over)} metric={metric} />
+    );
   }
   // Use one scale for all clusters, so that they can be compared at a glance.
-  const values = points.flatMap(({ report }) => report.perRun.map((row) => metric.getValue(row) ?? 0));
+  const values = points.flatMap(({ report }) =>
+    report.perRun.map((row) => metric.getValue(row) ?? 0),
+  );
   const max = values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
   const [first] = points;
   if (first === undefined) return null;
@@ -359,7 +394,11 @@ function Summary({ lines }: { readonly lines: readonly SummaryRow[] }): ReactNod
 }
 
 /** Explains the runs that have no finite value, on the page and in an exported chart. */
-function listNotes(t: TranslateFn, { points }: ExperimentState, metric: ExperimentMetric): readonly string[] {
+function listNotes(
+  t: TranslateFn,
+  { points }: ExperimentState,
+  metric: ExperimentMetric,
+): readonly string[] {
   const values = points.flatMap(({ report }) => report.perRun.map(metric.getValue));
   const count = values.filter((value) => value === null).length;
   return [
@@ -368,10 +407,18 @@ function listNotes(t: TranslateFn, { points }: ExperimentState, metric: Experime
   ];
 }
 
-function Notes({ state, notes }: { readonly state: ExperimentState; readonly notes: readonly string[] }) {
+function Notes({
+  state,
+  notes,
+}: {
+  readonly state: ExperimentState;
+  readonly notes: readonly string[];
+}) {
   const { t } = useTranslation();
   const runCount = state.points.reduce((sum, { report }) => sum + report.perRun.length, 0);
-  const limits = [...new Set(state.limited.map(({ reason }) => RUN_LIMIT_TEXT[reason]))].join(' or ');
+  const limits = [...new Set(state.limited.map(({ reason }) => RUN_LIMIT_TEXT[reason]))].join(
+    ' or ',
+  );
   return (
     <p role="status">
       {state.isStopped && t('many.stopped', { count: runCount })}{' '}

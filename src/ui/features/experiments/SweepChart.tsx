@@ -45,7 +45,8 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   const spreads = points.map(({ report }) => metric.measure(report));
   const [first] = points;
   const curve =
-    first && findReferenceCurves(first.report.scenario, over).find((one) => one.measure === metric.id);
+    first &&
+    findReferenceCurves(first.report.scenario, over).find((one) => one.measure === metric.id);
   const published = points.map(({ value }) => curve?.at(value) ?? null);
   const max = Math.max(
     1,

@@ -4,7 +4,7 @@ import { findNearestDot, stackDots } from './dotPlotLayout';
 
 const half = (value: number): number => value / 2;
 
-it("gives every value one dot, in ascending order and within the plot", () => {
+it('gives every value one dot, in ascending order and within the plot', () => {
   const values = Array.from({ length: 1000 }, (_, index) => (index * 37) % 600);
   const { dots, radius } = stackDots(values, half, 120);
   expect(new Set(dots.map(({ index }) => index)).size).toBe(1000);
@@ -16,7 +16,7 @@ it("gives every value one dot, in ascending order and within the plot", () => {
   }
 });
 
-it("uses large dots for few values and overlaps many equal ones", () => {
+it('uses large dots for few values and overlaps many equal ones', () => {
   expect(stackDots([1, 2, 3], half, 100).radius).toBe(5);
   const crowd = stackDots(
     Array.from({ length: 5000 }, () => 7),
@@ -27,7 +27,7 @@ it("uses large dots for few values and overlaps many equal ones", () => {
   expect(Math.min(...crowd.dots.map(({ y }) => y))).toBeGreaterThan(0);
 });
 
-it("finds the nearest dot", () => {
+it('finds the nearest dot', () => {
   const dots = stackDots([10, 200, 200], half, 100);
   expect(dots.dots[findNearestDot(dots, 0, 100)]?.index).toBe(0);
   expect(dots.dots[findNearestDot(dots, 100, 0)]?.index).toBe(2);

@@ -40,7 +40,8 @@ export function stackDots(
     .sort((a, b) => ascending(a.value, b.value));
   const positions = sorted.map(({ value, index }) => x(value, index));
   let size = MAX_DOT_PX;
-  while (size > MIN_DOT_PX && Math.max(0, ...getStackHeights(positions, size)) * size > heightPx) size--;
+  while (size > MIN_DOT_PX && Math.max(0, ...getStackHeights(positions, size)) * size > heightPx)
+    size--;
   const tallest = Math.max(1, ...getStackHeights(positions, size));
   const stepPx = Math.min(size, heightPx / tallest);
   const counts = new Map<number, number>();

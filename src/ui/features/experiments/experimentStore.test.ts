@@ -27,7 +27,9 @@ const REQUEST: ExperimentRequest = {
 };
 
 /** Responds asynchronously, like a real worker. */
-function createFakeWorker(answer: (job: never) => Promise<unknown> = LAB_JOB_HANDLERS.compare): PoolWorker {
+function createFakeWorker(
+  answer: (job: never) => Promise<unknown> = LAB_JOB_HANDLERS.compare,
+): PoolWorker {
   const self: PoolWorker = {
     onmessage: null,
     onerror: null,
@@ -51,7 +53,7 @@ const createPoolFactory =
 
 beforeEach(() => experimentStore.setState({ points: [], progress: null, isStopped: false }));
 
-it("gives the same results for any number of workers, with a leader crash in every run", async () => {
+it('gives the same results for any number of workers, with a leader crash in every run', async () => {
   await runExperiment(
     REQUEST,
     createPoolFactory(() => createFakeWorker(), 1),
@@ -71,7 +73,7 @@ it("gives the same results for any number of workers, with a leader crash in eve
   expect(experimentStore.getState().progress).toBeNull();
 });
 
-it("sweeps a parameter, and applies the same faults to compared clusters", async () => {
+it('sweeps a parameter, and applies the same faults to compared clusters', async () => {
   await runExperiment(
     { ...REQUEST, runs: 10, over: { name: 'nodes', values: [3, 7] } },
     createPoolFactory(() => createFakeWorker()),
@@ -93,7 +95,7 @@ it("sweeps a parameter, and applies the same faults to compared clusters", async
   );
 });
 
-it("measures workload metrics and counts the runs that violate a property", async () => {
+it('measures workload metrics and counts the runs that violate a property', async () => {
   const scenario: Scenario = {
     ...CRASH,
     nodes: 3,
@@ -106,13 +108,20 @@ it("measures workload metrics and counts the runs that violate a property", asyn
   const algorithm = await loadAlgorithmWithWorkload('raft', 'register');
   if (algorithm === null) throw new Error('There is no Raft');
   await runExperiment(
-    { ...REQUEST, runs: 4, checkProperties: true, clusters: [{ name: 'Raft', scenario, algorithm }] },
+    {
+      ...REQUEST,
+      runs: 4,
+      checkProperties: true,
+      clusters: [{ name: 'Raft', scenario, algorithm }],
+    },
     createPoolFactory(() => createFakeWorker()),
   );
   const [point] = experimentStore.getState().points;
   if (point === undefined) throw new Error(JSON.stringify(experimentStore.getState()));
   const { claims = [], perRun } = point.report;
-  const stale = getExperimentMetrics(point.report).find(({ workloadMetric }) => workloadMetric === 'staleReads');
+  const stale = getExperimentMetrics(point.report).find(
+    ({ workloadMetric }) => workloadMetric === 'staleReads',
+  );
   const wrong = perRun.filter((row) => (stale?.getValue(row) ?? 0) > 0);
   expect(wrong.length).toBeGreaterThan(0);
   const broken = claims.filter((one) => one.broken > 0);
@@ -121,7 +130,7 @@ it("measures workload metrics and counts the runs that violate a property", asyn
   ]);
 });
 
-it("keeps the partial results when stopped", async () => {
+it('keeps the partial results when stopped', async () => {
   let done = 0;
   const slow = async (job: never): Promise<unknown> => {
     if (done++ === 5) stopExperiment();
@@ -137,7 +146,7 @@ it("keeps the partial results when stopped", async () => {
   expect(points[0]?.report.perRun).toHaveLength(5);
 });
 
-it("reports invalid sweep values and failed jobs", async () => {
+it('reports invalid sweep values and failed jobs', async () => {
   await runExperiment(
     { ...REQUEST, over: { name: 'nodes', values: [3, -1] } },
     createPoolFactory(() => createFakeWorker()),
@@ -159,7 +168,12 @@ it('lists the runs that stopped at a limit', async () => {
     untilMs: 1000,
   };
   await runExperiment(
-    { ...REQUEST, runs: 2, randomizeFaultTimes: false, clusters: [{ name: 'Ring', scenario, algorithm: ring }] },
+    {
+      ...REQUEST,
+      runs: 2,
+      randomizeFaultTimes: false,
+      clusters: [{ name: 'Ring', scenario, algorithm: ring }],
+    },
     createPoolFactory(() => createFakeWorker()),
   );
   expect(experimentStore.getState().limited.map(({ seed }) => seed)).toEqual(['1', '2']);

@@ -84,7 +84,9 @@ function randomizeUnsetParams({ scenario, algorithm }: ExperimentCluster): Scena
       choices?.includes('random') === true && scenario.params?.[name] === undefined,
   );
   const randomized = Object.fromEntries(unset.map(({ name }) => [name, 'random']));
-  return unset.length === 0 ? scenario : { ...scenario, params: { ...scenario.params, ...randomized } };
+  return unset.length === 0
+    ? scenario
+    : { ...scenario, params: { ...scenario.params, ...randomized } };
 }
 
 interface PlannedCluster extends ExperimentCluster {
@@ -126,7 +128,10 @@ export function planExperiment({ clusters, randomizeFaultTimes, over }: Experime
 let activePool: WorkerPool | null = null;
 
 /** Starts an experiment, discarding any previous results immediately. */
-export async function runExperiment(request: ExperimentRequest, start = createWorkerPool): Promise<void> {
+export async function runExperiment(
+  request: ExperimentRequest,
+  start = createWorkerPool,
+): Promise<void> {
   activePool?.stop();
   activePool = null;
   const { planned, problems } = planExperiment(request);

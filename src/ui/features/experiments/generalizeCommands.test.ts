@@ -18,7 +18,7 @@ beforeEach(async () => {
   others = session.world.ids.filter((id) => id !== leader);
 });
 
-it("replaces the leader's ID with \"leader\", and with \"crashed\" when it is restarted", () => {
+it('replaces the leader\'s ID with "leader", and with "crashed" when it is restarted', () => {
   session.act({ do: 'crash', node: leader });
   session.seekUs(2_000_000);
   session.act({ do: 'restart', node: leader });
@@ -28,7 +28,7 @@ it("replaces the leader's ID with \"leader\", and with \"crashed\" when it is re
   ]);
 });
 
-it("keeps other node IDs and the size of a partition", () => {
+it('keeps other node IDs and the size of a partition', () => {
   const [one = '', two = '', ...rest] = others;
   session.act({ do: 'crash', node: two });
   session.act({ do: 'partition', groups: [[leader, one], rest] });
@@ -42,5 +42,7 @@ it("preserves the duration of the leader's pause", () => {
   session.act({ do: 'pause', node: leader });
   session.seekUs(1_600_000);
   session.act({ do: 'resume', node: leader });
-  expect(buildSeedIndependentScript(session)).toEqual([{ atMs: 1000, do: 'pause', node: 'leader', forMs: 600 }]);
+  expect(buildSeedIndependentScript(session)).toEqual([
+    { atMs: 1000, do: 'pause', node: 'leader', forMs: 600 },
+  ]);
 });

@@ -14,13 +14,24 @@ function findLeaderAtEvent({ reigns }: Session, event: number): NodeId | null {
 }
 
 /** Describes a partition as the leader with the same number of other nodes, and the rest. */
-function generalizeGroups(groups: readonly (readonly CommandTarget[])[], leader: NodeId): readonly CommandTarget[][] {
+function generalizeGroups(
+  groups: readonly (readonly CommandTarget[])[],
+  leader: NodeId,
+): readonly CommandTarget[][] {
   const [own = []] = groups.filter((group) => group.includes(leader));
   return [own.map((node) => (node === leader ? 'leader' : 'any')), ['rest']];
 }
 
-function generalizeCommand(command: Command, leader: NodeId | null, crashedLeaders: Set<CommandTarget>): Command {
-  if (command.do === 'restart' && typeof command.node === 'string' && crashedLeaders.has(command.node)) {
+function generalizeCommand(
+  command: Command,
+  leader: NodeId | null,
+  crashedLeaders: Set<CommandTarget>,
+): Command {
+  if (
+    command.do === 'restart' &&
+    typeof command.node === 'string' &&
+    crashedLeaders.has(command.node)
+  ) {
     return { ...command, node: 'crashed' };
   }
   if (leader === null) return command;
@@ -37,7 +48,10 @@ function generalizeCommand(command: Command, leader: NodeId | null, crashedLeade
  * A leader's pause and its resume become one timed pause, because the paused node cannot be
  * identified later.
  */
-function getPauseDurationMs({ command, us }: CommandRecord, later: readonly CommandRecord[]): number | null {
+function getPauseDurationMs(
+  { command, us }: CommandRecord,
+  later: readonly CommandRecord[],
+): number | null {
   if (command.do !== 'pause' || command.forMs !== undefined) return null;
   const end = later.find((one) => one.command.do === 'resume' && one.command.node === command.node);
   return end === undefined ? null : (end.us - us) / 1000;
@@ -52,11 +66,16 @@ export function buildSeedIndependentScript(session: Session): readonly Command[]
     const { origin, ...plain } = command;
     if (origin !== 'hand') return [command];
     const leader = outcome === null ? null : findLeaderAtEvent(session, outcome.event);
-    if (command.do === 'resume' && typeof command.node === 'string' && absorbedResumes.delete(command.node)) {
+    if (
+      command.do === 'resume' &&
+      typeof command.node === 'string' &&
+      absorbedResumes.delete(command.node)
+    ) {
       return [];
     }
     const generalized = generalizeCommand(plain, leader, crashedLeaders);
-    const forMs = generalized === plain ? null : getPauseDurationMs(record, commands.slice(index + 1));
+    const forMs =
+      generalized === plain ? null : getPauseDurationMs(record, commands.slice(index + 1));
     if (forMs === null || command.do !== 'pause') return [generalized];
     absorbedResumes.add(command.node as CommandTarget);
     return [{ ...generalized, forMs } as Command];

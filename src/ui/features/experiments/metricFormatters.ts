@@ -27,7 +27,9 @@ export function useMetricNameFormatter(): (metric: ExperimentMetric) => string {
   const { algorithm } = useApp().session;
   return ({ id, workloadMetric, isTime }) => {
     if (workloadMetric === null) return t(`many.figure.${id}`);
-    const label = t(`${algorithm.workload?.id}.amount.${workloadMetric}`, { ns: getAlgorithmNamespace(algorithm) });
+    const label = t(`${algorithm.workload?.id}.amount.${workloadMetric}`, {
+      ns: getAlgorithmNamespace(algorithm),
+    });
     if (isTime) return t('many.figure.time', { words: label });
     return `${label.slice(0, 1).toUpperCase()}${label.slice(1)}`;
   };

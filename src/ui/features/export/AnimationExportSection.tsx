@@ -10,7 +10,12 @@ import { tryExport } from '../../state/actions/tryExport';
 import { formatNumber } from '../../../i18n/format';
 import { getRunFileName } from '../../state/persistence/createRunAccess';
 import type { AnimationFormat } from './exportAnimation';
-import { cancelAnimationExport, getSupportedAnimationFormats, animationExportStore, exportAnimation } from './exportAnimation';
+import {
+  cancelAnimationExport,
+  getSupportedAnimationFormats,
+  animationExportStore,
+  exportAnimation,
+} from './exportAnimation';
 import { MAX_ANIMATION_SECONDS } from './animationFrames';
 import type { ExportRange } from './useExportRange';
 import { getStageViewSettings } from './stageViewSettings';
@@ -54,7 +59,11 @@ export function AnimationExportSection({ look, range }: Props): ReactNode {
     return (
       <div className="export__making">
         <progress value={making.fraction} aria-label={t('export.making', { percent })} />
-        <Button className="button--outlined" label={t('export.cancel')} onPress={cancelAnimationExport}>
+        <Button
+          className="button--outlined"
+          label={t('export.cancel')}
+          onPress={cancelAnimationExport}
+        >
           {t('export.cancel')}
         </Button>
         <p>{t('export.goesOn')}</p>

@@ -21,13 +21,19 @@ export function EventExportSection({ range }: { readonly range: ExportTimeRange 
   const { session } = useApp();
   const [includeAll, setIncludeAll] = useState(false);
   const save = (format: EventLogFormat): void => {
-    const lines = withRunComputedTo(session, range.toUs, () => formatEventLog(session, { format, range, all: includeAll }));
+    const lines = withRunComputedTo(session, range.toUs, () =>
+      formatEventLog(session, { format, range, all: includeAll }),
+    );
     const text = `${lines.join('\n')}\n`;
     if (format === 'mermaid' && text.length > MERMAID_MAX_CHARACTERS) {
       const values = { most: formatNumber(MERMAID_MAX_CHARACTERS, 0, i18n.language) };
       notify({ key: 'export.longDiagram', values, tone: 'info', way: null });
     }
-    downloadText(`${getRunFileName(session)}.${EVENT_FORMAT_EXTENSIONS[format]}`, text, 'text/plain');
+    downloadText(
+      `${getRunFileName(session)}.${EVENT_FORMAT_EXTENSIONS[format]}`,
+      text,
+      'text/plain',
+    );
   };
   return (
     <>

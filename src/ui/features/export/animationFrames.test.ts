@@ -3,7 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { loadProperties } from '../../../properties/registry';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../../../scene/testing/fixtures';
 import type { AnimationSource } from './animationFrames';
-import { FINAL_FRAME_SECONDS, MAX_ANIMATION_SECONDS, renderAnimationFrames, estimateAnimationSeconds } from './animationFrames';
+import {
+  FINAL_FRAME_SECONDS,
+  MAX_ANIMATION_SECONDS,
+  renderAnimationFrames,
+  estimateAnimationSeconds,
+} from './animationFrames';
 
 async function createSource(more: Partial<AnimationSource> = {}): Promise<AnimationSource> {
   const { scenario, algorithm } = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
@@ -28,8 +33,8 @@ async function collectFrames(source: AnimationSource, perSecond: number, isWante
 
 const getCaption = (svg: string): string => /<desc>([^<]*)</.exec(svg)?.[1] ?? '';
 
-describe("animation frames", () => {
-  it("cover the range at the automatic pace and are deterministic", async () => {
+describe('animation frames', () => {
+  it('cover the range at the automatic pace and are deterministic', async () => {
     const source = await createSource();
     const all = await collectFrames(source, 10);
     const run = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
@@ -43,16 +48,16 @@ describe("animation frames", () => {
     expect(await collectFrames(source, 10)).toEqual(all);
   });
 
-  it("advance evenly at a fixed pace", async () => {
+  it('advance evenly at a fixed pace', async () => {
     expect(await collectFrames(await createSource({ pace: 100 }), 10)).toHaveLength(20);
   });
 
-  it("stop when the export is canceled", async () => {
+  it('stop when the export is canceled', async () => {
     expect(await collectFrames(await createSource(), 10, () => false)).toEqual([]);
   });
 });
 
-it("detects an overlong range without stepping through it", async () => {
+it('detects an overlong range without stepping through it', async () => {
   const run = await createTestSession();
   const hour = { fromUs: 0, toUs: 3_600_000_000, pace: 'auto' as const };
   expect(estimateAnimationSeconds(run, hour)).toBeGreaterThan(MAX_ANIMATION_SECONDS);

@@ -46,21 +46,34 @@ export const MAX_ANIMATION_SECONDS = 60;
  * Returns the playback duration of a computed range. Above `MAX_ANIMATION_SECONDS` the result may
  * be only a lower bound.
  */
-export function estimateAnimationSeconds(run: RunView, { fromUs, toUs, pace }: AnimationRange): number {
+export function estimateAnimationSeconds(
+  run: RunView,
+  { fromUs, toUs, pace }: AnimationRange,
+): number {
   if (pace !== 'auto') return (toUs - fromUs) / 1000 / pace + FINAL_FRAME_SECONDS;
   const { routineUs } = run.algorithm.presentation.periods(run.params);
   // Check a cheap lower bound first, based on the idle pace, because stepping through hours of a
   // run is slow.
   const lowerBound = (toUs - fromUs) / routineUs;
-  return (lowerBound > MAX_ANIMATION_SECONDS ? lowerBound : computeAutoPlaybackSeconds(run, fromUs, toUs)) + FINAL_FRAME_SECONDS;
+  return (
+    (lowerBound > MAX_ANIMATION_SECONDS
+      ? lowerBound
+      : computeAutoPlaybackSeconds(run, fromUs, toUs)) + FINAL_FRAME_SECONDS
+  );
 }
 
 const EVENTS_PER_SLICE = 500;
 
 /** Computes the run to the end of the range in slices. Returns null if the export is canceled. */
-async function prepareSession(source: AnimationSource, isWanted: () => boolean): Promise<Session | null> {
+async function prepareSession(
+  source: AnimationSource,
+  isWanted: () => boolean,
+): Promise<Session | null> {
   const session = createSession(source.scenario, source.algorithm);
-  const isComputed = await runInTimeSlices(() => session.computeTo(source.toUs, EVENTS_PER_SLICE), isWanted);
+  const isComputed = await runInTimeSlices(
+    () => session.computeTo(source.toUs, EVENTS_PER_SLICE),
+    isWanted,
+  );
   if (!isComputed) return null;
   session.seekUs(source.fromUs);
   return session;
@@ -100,7 +113,8 @@ export async function* renderAnimationFrames(
     const layout = drawStageWithCaption(session, speech, caption, painted, height, legend);
     yield renderSvgDocument(layout, { look, transparent: false }, SLIDE_SIZE_PX.width / width);
     if (session.playhead.us >= toUs || playback.exactUs >= toUs) return;
-    if (pace === 'auto') playback = advanceAutoPlayback(session, playback, 1 / perSecond, Infinity, advanceTo);
+    if (pace === 'auto')
+      playback = advanceAutoPlayback(session, playback, 1 / perSecond, Infinity, advanceTo);
     else {
       const exactUs = playback.exactUs + (pace * 1000) / perSecond;
       advanceTo(Math.floor(exactUs), Infinity);

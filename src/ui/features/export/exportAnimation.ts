@@ -26,7 +26,9 @@ interface ExportProgress {
   readonly fraction: number;
 }
 
-export const animationExportStore = createStore<{ readonly making: ExportProgress | null }>(() => ({ making: null }));
+export const animationExportStore = createStore<{ readonly making: ExportProgress | null }>(() => ({
+  making: null,
+}));
 
 /**
  * Frames per second. GIF delays are in hundredths of a second, and every frame adds to the file
@@ -43,7 +45,10 @@ export interface AnimationExportRequest extends AnimationSource {
   readonly seconds: number;
 }
 
-async function createEncoder(kind: AnimationFormat, canvas: HTMLCanvasElement): Promise<AnimationEncoder> {
+async function createEncoder(
+  kind: AnimationFormat,
+  canvas: HTMLCanvasElement,
+): Promise<AnimationEncoder> {
   if (kind === 'gif') return (await import('./gifEncoder')).createGifEncoder(canvas);
   return (await import('./videoEncoder')).createVideoEncoder(kind, canvas);
 }
@@ -81,7 +86,9 @@ async function encodeAnimation(request: AnimationExportRequest): Promise<Blob | 
       await drawSvgToCanvas(svg, canvas);
       if (!isWanted()) break;
       frameCount++;
-      animationExportStore.setState({ making: { name, fraction: Math.min(1, frameCount / count) } });
+      animationExportStore.setState({
+        making: { name, fraction: Math.min(1, frameCount / count) },
+      });
       await new Promise((next) => setTimeout(next, 0));
     }
     if (!isWanted()) return null;

@@ -40,7 +40,8 @@ export function createGifEncoder(canvas: HTMLCanvasElement): AnimationEncoder {
       const colors = new Uint8ClampedArray(
         Uint32Array.from(changed, (at) => pixels[at] ?? 0).buffer,
       );
-      const palette = changed.length === 0 ? [] : quantize(colors, MAX_COLORS, { format: 'rgb565' });
+      const palette =
+        changed.length === 0 ? [] : quantize(colors, MAX_COLORS, { format: 'rgb565' });
       snapColorsToPalette(palette, dominantColors, SNAP_THRESHOLD);
       const found = changed.length === 0 ? [] : applyPalette(colors, palette, 'rgb565');
       const indices = new Uint8Array(pixels.length).fill(TRANSPARENT_INDEX);

@@ -26,7 +26,11 @@ export function useExportRange(): ExportRange {
     return withRunComputedTo(session, toUs, () => {
       // The run may end before the range does.
       const range = { fromUs, toUs: Math.min(toUs, session.frontier.us) };
-      return { ...range, isLoop: marked !== null, seconds: estimateAnimationSeconds(session, { ...range, pace }) };
+      return {
+        ...range,
+        isLoop: marked !== null,
+        seconds: estimateAnimationSeconds(session, { ...range, pace }),
+      };
     });
   }, [loop, pace, session, stores]);
 }

@@ -32,7 +32,10 @@ export async function getSupportedVideoFormats(size: {
   return kinds.filter((_, index) => codecs[index] !== null);
 }
 
-export async function createVideoEncoder(kind: VideoFormat, canvas: HTMLCanvasElement): Promise<AnimationEncoder> {
+export async function createVideoEncoder(
+  kind: VideoFormat,
+  canvas: HTMLCanvasElement,
+): Promise<AnimationEncoder> {
   const codec = await findCodec(kind, canvas);
   if (codec === null) throw new Error(`this browser cannot encode ${kind} video`);
   const target = new BufferTarget();

@@ -19,7 +19,10 @@ export function GlossaryCardHost(): ReactNode {
 }
 
 /** Returns the term that an event targets, and whether the event is inside the open card. */
-function getEventTarget({ target }: Event): { readonly word: Element | null; readonly inside: boolean } {
+function getEventTarget({ target }: Event): {
+  readonly word: Element | null;
+  readonly inside: boolean;
+} {
   if (!(target instanceof Element)) return { word: null, inside: false };
   return { word: target.closest('.term'), inside: target.closest('.term-card') !== null };
 }
@@ -53,7 +56,8 @@ function useTermListeners(): void {
       if (event.clientX === lastX && event.clientY === lastY) return;
       const { word, inside } = getEventTarget(event);
       const { open } = glossaryStore.getState();
-      if (word !== null && open?.trigger !== word) schedule(OPEN_DELAY_MS, () => show(word, 'hover'));
+      if (word !== null && open?.trigger !== word)
+        schedule(OPEN_DELAY_MS, () => show(word, 'hover'));
       else if (word !== null || inside) window.clearTimeout(timer);
       else if (open?.by === 'hover') schedule(CLOSE_DELAY_MS, closeGlossaryCard);
       else window.clearTimeout(timer);

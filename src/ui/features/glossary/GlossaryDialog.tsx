@@ -25,8 +25,7 @@ export function GlossaryDialog(): ReactNode {
     .sort((a, b) => {
       // Entries whose name matches come before entries that only mention the query.
       const named =
-        Number(b.name.toLowerCase().includes(query)) -
-        Number(a.name.toLowerCase().includes(query));
+        Number(b.name.toLowerCase().includes(query)) - Number(a.name.toLowerCase().includes(query));
       return named || a.name.localeCompare(b.name, i18n.language);
     });
   return (

@@ -18,7 +18,8 @@ export function GlossaryTerm({ id, children }: GlossaryTermProps): ReactNode {
     const word = element.current;
     const container = word?.closest<HTMLElement>('[data-terms]');
     return () => {
-      if (word !== null && document.activeElement === word) container?.focus({ preventScroll: true });
+      if (word !== null && document.activeElement === word)
+        container?.focus({ preventScroll: true });
     };
   }, []);
   const toggle = (byKey: boolean): void => {

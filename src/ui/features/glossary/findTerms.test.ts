@@ -29,7 +29,7 @@ describe('terms in running text', () => {
     expect(segments[1]).toEqual({ text: 'term', id: 'term' });
   });
 
-  it("leave the text unchanged", () => {
+  it('leave the text unchanged', () => {
     for (const text of Object.values(narrationTexts)) {
       expect(
         find(text)
@@ -39,7 +39,7 @@ describe('terms in running text', () => {
     }
   });
 
-  it("treat word forms as literal text, not as patterns", () => {
+  it('treat word forms as literal text, not as patterns', () => {
     const odd = createTermFinder(new Map([['a', ['a.b (c)?']]]));
     expect(odd('x a.b (c)? y')).toHaveLength(3);
     expect(odd('x aXb c y')).toHaveLength(1);
@@ -59,15 +59,17 @@ describe('the glossary', () => {
     }
   });
 
-  it("has no word form shared by two entries", () => {
+  it('has no word form shared by two entries', () => {
     const all = [...forms.values()].flat();
     expect(all.length).toBe(new Set(all.map((form) => form.toLowerCase())).size);
   });
 
-  it("covers the technical terms used in captions", () => {
-    const sentences = [narrationTexts, raft.presentation.texts.en, bully.presentation.texts.en].flatMap((each) =>
-      Object.values(each),
-    );
+  it('covers the technical terms used in captions', () => {
+    const sentences = [
+      narrationTexts,
+      raft.presentation.texts.en,
+      bully.presentation.texts.en,
+    ].flatMap((each) => Object.values(each));
     const used = new Set(sentences.flatMap((text) => ids(text)));
     for (const id of [
       'term',

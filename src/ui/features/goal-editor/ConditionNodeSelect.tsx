@@ -24,7 +24,8 @@ export function ConditionNodeSelect({ who, anyone, onChange }: Props): ReactNode
   const { ids } = session.world;
   const named = who === undefined ? [] : typeof who === 'string' ? [who] : who;
   const all = [...ids, ...named.filter((id) => !ids.includes(id))];
-  const getLabel = (id: NodeId): string => (ids.includes(id) ? id : t('goal.stranger', { what: id }));
+  const getLabel = (id: NodeId): string =>
+    ids.includes(id) ? id : t('goal.stranger', { what: id });
   const isList = who !== undefined && typeof who !== 'string';
   const pick = (value: string): void => {
     if (value === ANY) onChange(undefined);

@@ -11,7 +11,13 @@ import { useApp } from '../../state/context/app';
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
 import { formatTimeInput, parseTimeInput } from '../../lib/timeInput';
 import type { ConditionType } from './conditionTypes';
-import { createCondition, getConditionType, isTimeMetric, getNodePositionInSentence, setConditionField } from './conditionTypes';
+import {
+  createCondition,
+  getConditionType,
+  isTimeMetric,
+  getNodePositionInSentence,
+  setConditionField,
+} from './conditionTypes';
 import type { SimpleGoal } from './goalTree';
 import { InlineSelect } from './InlineSelect';
 import type { InlineSelectOption } from './InlineSelect';
@@ -43,7 +49,9 @@ export function ConditionSentence({ goal, onChange, isNew }: Props & { readonly 
         isNew={isNew}
         onPick={(next) => onChange(createCondition(next, goal, session))}
       />
-      {!('figure' in goal) && !isLastingGoal(goal) && <EventQualifiers goal={goal} onChange={onChange} />}
+      {!('figure' in goal) && !isLastingGoal(goal) && (
+        <EventQualifiers goal={goal} onChange={onChange} />
+      )}
       {place === 'last' && <ByClause>{who}</ByClause>}
       {!('figure' in goal) && isLastingGoal(goal) && (
         <DurationField
@@ -67,7 +75,11 @@ function ByClause({ children }: { readonly children: ReactNode }): ReactNode {
   );
 }
 
-function NodeField({ goal, choice, onChange }: Props & { readonly choice: ConditionType }): ReactNode {
+function NodeField({
+  goal,
+  choice,
+  onChange,
+}: Props & { readonly choice: ConditionType }): ReactNode {
   const words = useGoalLabels();
   if ('figure' in goal) return null;
   return (
@@ -92,7 +104,12 @@ const parseMs = (text: string): number | null => {
   return us === null ? null : us / 1000;
 };
 
-function DurationField({ label, ms, isValid = () => true, onChange }: DurationFieldProps): ReactNode {
+function DurationField({
+  label,
+  ms,
+  isValid = () => true,
+  onChange,
+}: DurationFieldProps): ReactNode {
   const { t } = useTranslation();
   return (
     <>
@@ -146,7 +163,7 @@ function EventQualifiers({ goal, onChange }: Props<EventCondition>): ReactNode {
         <InlineSelect
           label={t('goal.type')}
           value={type ?? ''}
-          options={[{ value: '', label: t('goal.type.any') }, ...types]}
+          options={[{ value: '', words: t('goal.type.any') }, ...types]}
           onPick={(value) => change('type', value)}
         />
       )}
@@ -155,7 +172,7 @@ function EventQualifiers({ goal, onChange }: Props<EventCondition>): ReactNode {
           label={t('goal.rule')}
           value={rule ?? ''}
           options={[
-            ...(rule === undefined ? [{ value: '', label: t('goal.rule.none') }] : []),
+            ...(rule === undefined ? [{ value: '', words: t('goal.rule.none') }] : []),
             ...ruleOptions,
           ]}
           onPick={(value) => change('rule', value)}
@@ -165,13 +182,15 @@ function EventQualifiers({ goal, onChange }: Props<EventCondition>): ReactNode {
         label={t('goal.nth')}
         value={nth === undefined ? '' : String(nth)}
         options={[
-          { value: '', label: t('goal.nth.any') },
+          { value: '', words: t('goal.nth.any') },
           ...shown.map((count): InlineSelectOption => ({
             value: String(count),
             words: t('goal.nth.no', { count, ordinal: true }),
           })),
         ]}
-        onPick={(value) => onChange(setConditionField(goal, 'nth', value === '' ? undefined : Number(value)))}
+        onPick={(value) =>
+          onChange(setConditionField(goal, 'nth', value === '' ? undefined : Number(value)))
+        }
       />
       {afterMs !== undefined && (
         <DurationField
@@ -218,7 +237,9 @@ function MetricBounds({ goal, onChange }: Props<MetricGoal>): ReactNode {
         const fits = typed !== null && typed >= low && typed <= (high ?? MAX_METRIC_BOUND);
         return fits ? typed : null;
       }}
-      errorMessage={t(`goal.bad.${isTimeMetric(metric) ? 'time' : 'amount'}${bound === 'both' ? 's' : ''}`)}
+      errorMessage={t(
+        `goal.bad.${isTimeMetric(metric) ? 'time' : 'amount'}${bound === 'both' ? 's' : ''}`,
+      )}
       onChange={(next) => onChange(setConditionField(goal, key, next))}
     />
   );

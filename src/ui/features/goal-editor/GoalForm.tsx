@@ -43,7 +43,10 @@ export function GoalForm({ label, goal, onChange, from }: GoalFormProps): ReactN
   };
   const change = (next: Goal | null): void => {
     // The focused control may be removed along with its line.
-    if (next === null || getSubgoals(next).length < (goal === null ? 0 : getSubgoals(goal).length)) {
+    if (
+      next === null ||
+      getSubgoals(next).length < (goal === null ? 0 : getSubgoals(goal).length)
+    ) {
       form.current?.focus();
     }
     onChange(next);
@@ -74,7 +77,10 @@ export function GoalForm({ label, goal, onChange, from }: GoalFormProps): ReactN
             onChange={change}
             onAdd={null}
           />
-          <AddTopLevelLine goal={goal} onAdd={(operator) => onChange(appendSubgoal(goal, operator, createLine()))} />
+          <AddTopLevelLine
+            goal={goal}
+            onAdd={(operator) => onChange(appendSubgoal(goal, operator, createLine()))}
+          />
           <GoalStatus goal={goal} from={from} />
         </>
       )}
@@ -90,8 +96,10 @@ interface AddProps {
 function AddTopLevelLine({ goal, onAdd }: AddProps): ReactNode {
   const { t } = useTranslation();
   const tooDeep = useDepthLimitReason(0, goal);
-  const tooMany = getSubgoals(goal).length < MAX_SUBGOALS ? null : t('goal.tooMany', { count: MAX_SUBGOALS });
-  const reason = (operator: GoalOperator): string | null => (getGoalOperator(goal) === operator ? tooMany : tooDeep);
+  const tooMany =
+    getSubgoals(goal).length < MAX_SUBGOALS ? null : t('goal.tooMany', { count: MAX_SUBGOALS });
+  const reason = (operator: GoalOperator): string | null =>
+    getGoalOperator(goal) === operator ? tooMany : tooDeep;
   return (
     <AddConditionButtons
       label={t('goal.add')}

@@ -7,7 +7,15 @@ import { MAX_SUBGOALS, MAX_GOAL_DEPTH } from '../../../lessons/limits';
 import type { Goal } from '../../../scenario/types';
 import { Button } from '../../components/Button';
 import type { GoalOperator, SimpleGoal } from './goalTree';
-import { GOAL_OPERATORS, getGoalDepth, combineGoals, getGoalOperator, getSubgoals, replaceSubgoal, insertSubgoalAfter } from './goalTree';
+import {
+  GOAL_OPERATORS,
+  getGoalDepth,
+  combineGoals,
+  getGoalOperator,
+  getSubgoals,
+  replaceSubgoal,
+  insertSubgoalAfter,
+} from './goalTree';
 import { InlineSelect } from './InlineSelect';
 import { ConditionSentence } from './ConditionSentence';
 
@@ -72,7 +80,9 @@ export function GoalSection(props: GoalSectionProps): ReactNode {
       </div>
     );
   }
-  return <ConditionRow {...props} goal={goal as SimpleGoal} isNegated={isNegated} onNegate={negate} />;
+  return (
+    <ConditionRow {...props} goal={goal as SimpleGoal} isNegated={isNegated} onNegate={negate} />
+  );
 }
 
 interface NegateButtonProps {

@@ -19,7 +19,14 @@ interface Props {
   readonly onChange: (value: number) => void;
 }
 
-export function InlineNumberField({ label, value, format, parse, errorMessage, onChange }: Props): ReactNode {
+export function InlineNumberField({
+  label,
+  value,
+  format,
+  parse,
+  errorMessage,
+  onChange,
+}: Props): ReactNode {
   const { t } = useTranslation();
   const id = useId();
   const [typed, setTyped] = useState<string | null>(null);

@@ -3,7 +3,12 @@
  * is derived from the evaluator's tables, so new kinds appear automatically.
  */
 import { getSupportedConditionKeys } from '../../../scenario/conditionSchema';
-import type { EventCondition, MetricGoal, EventConditionName, StateCondition } from '../../../scenario/types';
+import type {
+  EventCondition,
+  MetricGoal,
+  EventConditionName,
+  StateCondition,
+} from '../../../scenario/types';
 import { isConditionApplicable } from '../../../session/eventConditions';
 import { listMetricNames } from '../../../session/runMetrics';
 import { isLastingGoal } from '../../../session/goals';
@@ -18,14 +23,20 @@ export type ConditionType =
   | { readonly of: 'figure'; readonly name: string };
 
 /** In display order. */
-export const CONDITION_CATEGORIES = ['event', 'state', 'figure'] as const satisfies readonly ConditionType['of'][];
+export const CONDITION_CATEGORIES = [
+  'event',
+  'state',
+  'figure',
+] as const satisfies readonly ConditionType['of'][];
 
 export function getConditionTypes(run: RunView): readonly ConditionType[] {
   return [
-    ...EVENT_CONDITION_NAMES.filter((when) => isConditionApplicable(run, { when })).map((name): ConditionType => ({
-      of: 'event',
-      name,
-    })),
+    ...EVENT_CONDITION_NAMES.filter((when) => isConditionApplicable(run, { when })).map(
+      (name): ConditionType => ({
+        of: 'event',
+        name,
+      }),
+    ),
     ...LASTING_STATE_NAMES.map((name): ConditionType => ({ of: 'state', name })),
     ...listMetricNames(run).map((name): ConditionType => ({ of: 'figure', name })),
   ];
@@ -43,7 +54,8 @@ export const getConditionTypeKey = ({ of, name }: ConditionType): string => `${o
  */
 export function getNodePositionInSentence(choice: ConditionType): 'first' | 'last' | null {
   if (choice.of === 'figure') return null;
-  const { does } = choice.of === 'event' ? EVENT_CONDITIONS[choice.name] : LASTING_STATES[choice.name];
+  const { does } =
+    choice.of === 'event' ? EVENT_CONDITIONS[choice.name] : LASTING_STATES[choice.name];
   if (does !== undefined) return 'first';
   return choice.of === 'event' && getSupportedConditionKeys(choice.name).rule ? 'last' : null;
 }
@@ -61,11 +73,17 @@ function createMetricGoal(metric: string, before: SimpleGoal | null): MetricGoal
 }
 
 /** Creates a condition of the given type, keeping the fields of `before` that still apply. */
-export function createCondition(choice: ConditionType, before: SimpleGoal | null, run: RunView): SimpleGoal {
+export function createCondition(
+  choice: ConditionType,
+  before: SimpleGoal | null,
+  run: RunView,
+): SimpleGoal {
   if (choice.of === 'figure') return createMetricGoal(choice.name, before);
   const known = before === null || 'figure' in before ? null : before;
   const node =
-    known?.node === undefined || getNodePositionInSentence(choice) === null ? {} : { node: known.node };
+    known?.node === undefined || getNodePositionInSentence(choice) === null
+      ? {}
+      : { node: known.node };
   if (choice.of === 'state') {
     const forMs = known !== null && isLastingGoal(known) ? known.forMs : DEFAULT_MS;
     return { when: choice.name, ...node, forMs };
@@ -85,7 +103,10 @@ export function createCondition(choice: ConditionType, before: SimpleGoal | null
   };
 }
 
-type Key = Exclude<keyof EventCondition | keyof StateCondition | keyof MetricGoal, 'when' | 'figure'>;
+type Key = Exclude<
+  keyof EventCondition | keyof StateCondition | keyof MetricGoal,
+  'when' | 'figure'
+>;
 
 /** Returns a copy with `key` set, or removed if `value` is undefined. */
 export function setConditionField(goal: SimpleGoal, key: Key, value: unknown): SimpleGoal {

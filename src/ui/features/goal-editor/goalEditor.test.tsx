@@ -19,7 +19,13 @@ import { AppContext } from '../../state/context/app';
 import { pageTexts } from '../../../i18n/en/page';
 import { initTranslations } from '../../../i18n/translations';
 import { createRunStores } from '../../state/stores/stores';
-import { createCondition, getConditionTypeKey, getConditionType, getConditionTypes, setConditionField } from './conditionTypes';
+import {
+  createCondition,
+  getConditionTypeKey,
+  getConditionType,
+  getConditionTypes,
+  setConditionField,
+} from './conditionTypes';
 import type { GoalForm as Form } from './GoalForm';
 import type { SimpleGoal } from './goalTree';
 import { replaceSubgoal, appendSubgoal, insertSubgoalAfter } from './goalTree';
@@ -57,8 +63,8 @@ function getFieldValues(markup: string): readonly string[] {
   return [...parts].map(([, chosen, typed]) => chosen ?? typed ?? '');
 }
 
-describe("condition types", () => {
-  it("include every event, state and metric, each labeled and valid in a lesson", () => {
+describe('condition types', () => {
+  it('include every event, state and metric, each labeled and valid in a lesson', () => {
     for (const run of [plain, ...workloads]) {
       const choices = getConditionTypes(run);
       expect(choices.map(({ name }) => name)).toEqual([
@@ -73,12 +79,15 @@ describe("condition types", () => {
         const goal = createCondition(choice, null, run);
         expect(getConditionType(goal)).toEqual(choice);
         const scenes = [{ title: 'x', scenario: 'y', task: { text: 'x', goal } }];
-        expect(parseLessonSchema({ v: 1, title: 'x', scenes }, 'link').ok, getConditionTypeKey(choice)).toBe(true);
+        expect(
+          parseLessonSchema({ v: 1, title: 'x', scenes }, 'link').ok,
+          getConditionTypeKey(choice),
+        ).toBe(true);
       }
     }
   });
 
-  it("flag a metric or node that the run does not have", () => {
+  it('flag a metric or node that the run does not have', () => {
     expect(render(plain, { figure: 'doubleCharges', atLeast: 1 })).toContain(
       'doubleCharges (not in this run)',
     );
@@ -120,14 +129,18 @@ describe('a goal', () => {
         'for the first time',
       ],
     ],
-  ])("%j is displayed in full", (goal, expected) => {
+  ])('%j is displayed in full', (goal, expected) => {
     expect(getFieldValues(render(plain, goal))).toEqual(expected);
   });
 
-  it("keeps its other fields when one changes, and is restored when it changes back", () => {
+  it('keeps its other fields when one changes, and is restored when it changes back', () => {
     const goal: SimpleGoal = { when: 'seated', node: ['n1', 'n2'], nth: 2, afterMs: 30 };
     expect(setConditionField(setConditionField(goal, 'nth', 5), 'nth', 2)).toEqual(goal);
-    expect(setConditionField(goal, 'node', undefined)).toEqual({ when: 'seated', nth: 2, afterMs: 30 });
+    expect(setConditionField(goal, 'node', undefined)).toEqual({
+      when: 'seated',
+      nth: 2,
+      afterMs: 30,
+    });
     const lasting = createCondition({ of: 'state', name: 'led' }, goal, plain);
     expect(lasting).toEqual({ when: 'led', node: ['n1', 'n2'], forMs: 1000 });
     expect(createCondition({ of: 'event', name: 'crashes' }, goal, plain)).toEqual({
@@ -137,13 +150,13 @@ describe('a goal', () => {
   });
 });
 
-describe("subgoals", () => {
+describe('subgoals', () => {
   const [a, b, c]: readonly Goal[] = [
     { when: 'crashes' },
     { when: 'seated' },
     { when: 'election' },
   ];
-  it("can be appended, nested, replaced and removed", () => {
+  it('can be appended, nested, replaced and removed', () => {
     const both = appendSubgoal(a!, 'then', b!);
     expect(both).toEqual({ then: [a, b] });
     expect(appendSubgoal(both, 'then', c!)).toEqual({ then: [a, b, c] });
@@ -156,7 +169,7 @@ describe("subgoals", () => {
   });
 });
 
-it("an incremental search gives the same result as evaluating the whole run", () => {
+it('an incremental search gives the same result as evaluating the whole run', () => {
   const goals: readonly Goal[] = [
     { when: 'seated' },
     { when: 'led', forMs: 500 },

@@ -46,10 +46,16 @@ export function replaceSubgoal(goal: Goal, at: number, subgoal: Goal | null): Go
 /**
  * If the operator differs from the parent's, the new subgoal is grouped with only the one at `at`.
  */
-export function insertSubgoalAfter(goal: Goal, at: number, operator: GoalOperator, subgoal: Goal): Goal {
+export function insertSubgoalAfter(
+  goal: Goal,
+  at: number,
+  operator: GoalOperator,
+  subgoal: Goal,
+): Goal {
   const subgoals = getSubgoals(goal);
   const parentOperator = getGoalOperator(goal);
-  if (parentOperator === operator) return combineGoals(operator, subgoals.toSpliced(at + 1, 0, subgoal));
+  if (parentOperator === operator)
+    return combineGoals(operator, subgoals.toSpliced(at + 1, 0, subgoal));
   const pair = appendSubgoal(subgoals[at] as Goal, operator, subgoal);
   return parentOperator === null ? pair : combineGoals(parentOperator, subgoals.with(at, pair));
 }

@@ -3,7 +3,11 @@ import { Check, CircleHelp, Copy, Download, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatAnswersCsv, formatAnswersFile, prefixAnswerLinks } from '../../../lessons/answersCsv';
+import {
+  formatAnswersCsv,
+  formatAnswersFile,
+  prefixAnswerLinks,
+} from '../../../lessons/answersCsv';
 import type { GradedAnswer } from '../../../lessons/grading';
 import { truncateWithEllipsis } from '../../../scenario/validationProblems';
 import { notify } from '../../state/stores/noticeStore';
@@ -26,7 +30,11 @@ async function openAnswer({ runAccess }: App, { link }: GradedAnswer, by: string
   notify({ key: 'notice.answer', values: { by }, tone: 'watch', way });
 }
 
-export function AnswersTable({ checked: { answers } }: { readonly checked: GradingResult }): ReactNode {
+export function AnswersTable({
+  checked: { answers },
+}: {
+  readonly checked: GradingResult;
+}): ReactNode {
   const { t } = useTranslation();
   return (
     <>

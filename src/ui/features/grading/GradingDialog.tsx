@@ -21,7 +21,13 @@ import { addPageTexts } from '../../../i18n/translations';
 import { useLessonCatalog } from '../lesson/openLessons';
 import { AnswersTable } from './AnswersTable';
 import type { AnswersState, GradingResult, GradableLesson } from './answersStore';
-import { answersStore, gradePastedAnswers, stopGrading, setAnswersLesson, setAnswersText } from './answersStore';
+import {
+  answersStore,
+  gradePastedAnswers,
+  stopGrading,
+  setAnswersLesson,
+  setAnswersText,
+} from './answersStore';
 import './answers.css';
 
 addPageTexts(answerTexts);
@@ -29,7 +35,8 @@ addPageTexts(answerTexts);
 const formatProblems = (problems: readonly Problem[] = []): string =>
   problems.map(({ problem, hint }) => `${problem} ${hint}`).join(' ');
 
-const hasTask = ({ scenes }: CatalogLesson): boolean => scenes.some(({ task }) => task !== undefined);
+const hasTask = ({ scenes }: CatalogLesson): boolean =>
+  scenes.some(({ task }) => task !== undefined);
 
 /**
  * Returns the open lesson, the built-in lessons that have a task, and the lesson of the current
@@ -172,11 +179,17 @@ export function GradingDialog(): ReactNode {
 }
 
 /** Progress is shown outside the live region, because it changes many times per second. */
-function formatProgress(t: TFunction, { done, all }: NonNullable<AnswersState['progress']>): string {
+function formatProgress(
+  t: TFunction,
+  { done, all }: NonNullable<AnswersState['progress']>,
+): string {
   return all === null ? t('answers.reading') : t('answers.progress', { done, all });
 }
 
-function formatSummary(t: TFunction, { answers, skippedLines, isCut, isStopped }: GradingResult): string {
+function formatSummary(
+  t: TFunction,
+  { answers, skippedLines, isCut, isStopped }: GradingResult,
+): string {
   if (answers.length === 0 && !isStopped) return t('answers.none');
   const solved = answers.filter((one) => one.solved).length;
   const missing = answers.filter(({ link }) => link === '').length;

@@ -3,8 +3,17 @@ import { beforeEach, expect, it } from 'vitest';
 import type { LoadedLesson } from '../../../lessons';
 import { readLesson } from '../../../lessons';
 import type { ClassSubmissions } from '../../../lessons/testing/sampleAnswers';
-import { GRADING_TEST_LESSON, createClassSubmissions } from '../../../lessons/testing/sampleAnswers';
-import { answersStore, gradePastedAnswers, stopGrading, setAnswersLesson, setAnswersText } from './answersStore';
+import {
+  GRADING_TEST_LESSON,
+  createClassSubmissions,
+} from '../../../lessons/testing/sampleAnswers';
+import {
+  answersStore,
+  gradePastedAnswers,
+  stopGrading,
+  setAnswersLesson,
+  setAnswersText,
+} from './answersStore';
 
 let lesson: LoadedLesson;
 let submissions: ClassSubmissions;
@@ -17,7 +26,7 @@ beforeEach(async () => {
   setAnswersText(submissions.text);
 });
 
-it("keeps the partial results when stopped", async () => {
+it('keeps the partial results when stopped', async () => {
   const checking = gradePastedAnswers(lesson);
   expect(answersStore.getState().progress).not.toBeNull();
   stopGrading();
@@ -28,14 +37,14 @@ it("keeps the partial results when stopped", async () => {
   expect(checked?.answers.length).toBeLessThan(submissions.expected.length);
 });
 
-it("discards the results for a text that was replaced", async () => {
+it('discards the results for a text that was replaced', async () => {
   const checking = gradePastedAnswers(lesson);
   setAnswersText('Nothing');
   await checking;
   expect(answersStore.getState()).toMatchObject({ text: 'Nothing', checked: null, progress: null });
 });
 
-it("clears the lesson when the text changes, unless the user chose it", () => {
+it('clears the lesson when the text changes, unless the user chose it', () => {
   const choice = { id: 'a', title: 'A', load: () => Promise.resolve(lesson) };
   setAnswersLesson(choice, false);
   setAnswersText('x');

@@ -25,7 +25,9 @@ export function AddCommandForm({ onAdd }: Props): ReactNode {
   const [target, setTarget] = useState<NodeId>('');
   const [typed, setTyped] = useState<string | null>(null);
   const [error, setError] = useState<Extract<ParsedCommandTime, { ok: false }> | null>(null);
-  const available = QUICK_ACTIONS.filter((one) => one.id !== 'request' || acceptsClientRequests(session));
+  const available = QUICK_ACTIONS.filter(
+    (one) => one.id !== 'request' || acceptsClientRequests(session),
+  );
   const chosen = available.find((one) => one.id === actionId);
   const node = session.world.ids.includes(target) ? target : null;
   const action: CommandAction = chosen?.createCommand(session, node) ?? { do: 'heal' };

@@ -51,7 +51,8 @@ export function CommandTimeField({ label, text, error, onType, ref }: Props): Re
       />
       {error !== null && (
         <p id={id} className="done__refused" role="alert">
-          {getAmbiguousNumberError(t, text) ?? t(error.key, { time: formatTime(error.us, i18n.language) })}
+          {getAmbiguousNumberError(t, text) ??
+            t(error.key, { time: formatTime(error.us, i18n.language) })}
         </p>
       )}
     </>

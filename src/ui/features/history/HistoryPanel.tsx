@@ -5,7 +5,11 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { getManualCommands, sortCommandsByTime, moveCommandTo } from '../../../session/manualCommands';
+import {
+  getManualCommands,
+  sortCommandsByTime,
+  moveCommandTo,
+} from '../../../session/manualCommands';
 import type { Command } from '../../../scenario/types';
 import type { CommandRecord } from '../../../session/types';
 import { ActionButton } from '../actions/ActionButton';

@@ -38,7 +38,11 @@ export function HistoryRow(props: Props): ReactNode {
   const go = (): void => (place === null ? controls.seekUs(us) : controls.seekEvent(place));
   return (
     <li className="done__line" {...(isCurrent && { 'aria-current': 'step' as const })}>
-      {isManual ? <TimeEditor {...props} what={what} /> : <span className="done__fixed">{time}</span>}
+      {isManual ? (
+        <TimeEditor {...props} what={what} />
+      ) : (
+        <span className="done__fixed">{time}</span>
+      )}
       <button
         type="button"
         className="done__what"
@@ -58,7 +62,12 @@ export function HistoryRow(props: Props): ReactNode {
 }
 
 /** The command's time field. A button to reschedule appears once the time is edited. */
-function TimeEditor({ record, isMoved, onMove, what }: Props & { readonly what: string }): ReactNode {
+function TimeEditor({
+  record,
+  isMoved,
+  onMove,
+  what,
+}: Props & { readonly what: string }): ReactNode {
   const { t, i18n } = useTranslation();
   const { us } = record;
   const parseTime = useCommandTimeParser();

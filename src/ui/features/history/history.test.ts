@@ -12,7 +12,7 @@ import { parseCommandTime } from './parseCommandTime';
 
 const SCENARIO: Scenario = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 5000 };
 
-it("parses times in common formats and rejects times outside the run", () => {
+it('parses times in common formats and rejects times outside the run', () => {
   const read = (text: string) => parseCommandTime(text, SCENARIO, 300_000);
   for (const text of ['1,500', '1.5 s', '1500 ms', '1500', ' 1,500.0 MS ']) {
     expect([text, read(text)]).toEqual([text, { ok: true, us: 1_500_000 }]);
@@ -21,7 +21,9 @@ it("parses times in common formats and rejects times outside the run", () => {
     const typed = read(text);
     return typed.ok ? 'taken' : `${typed.key} ${typed.us / 1000}`;
   };
-  expect(['', 'soon', '1 h', '-5', '−0.1 s', '5001', '10 s', '299', '300'].map(describeResult)).toEqual([
+  expect(
+    ['', 'soon', '1 h', '-5', '−0.1 s', '5001', '10 s', '299', '300'].map(describeResult),
+  ).toEqual([
     'done.bad 0',
     'done.bad 0',
     'done.bad 0',
@@ -54,6 +56,6 @@ it.each<readonly [CommandAction, string]>([
   [{ do: 'drop', message: 'n1>n2#14' }, 'Drop a message n1 → n2'],
   [{ do: 'act', node: 'n1', action: 'transfer' }, 'Ask n1 to transfer'],
   [{ do: 'heal' }, 'Heal the network'],
-])("formats %j as \"%s\"", (command, expected) => {
+])('formats %j as "%s"', (command, expected) => {
   expect(formatCommand(t, { atMs: 1, ...command })).toBe(expected);
 });

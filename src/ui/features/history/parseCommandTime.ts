@@ -14,7 +14,11 @@ export type ParsedCommandTime =
   | { readonly ok: false; readonly key: string; readonly us: Micros };
 
 /** `fromUs` is the earliest allowed time. */
-export function parseCommandTime(text: string, scenario: Scenario, fromUs: Micros): ParsedCommandTime {
+export function parseCommandTime(
+  text: string,
+  scenario: Scenario,
+  fromUs: Micros,
+): ParsedCommandTime {
   const us = parseTimeInput(text);
   const fail = (key: string, at: Micros = 0): ParsedCommandTime => ({ ok: false, key, us: at });
   if (us === null) {

@@ -75,7 +75,9 @@ function Deviations(): ReactNode {
       </h3>
       {deviations.map(({ key, text, us }) => (
         <p key={key} className="checks__aside">
-          <GlossaryText text={t('checks.deviation', { time: formatTime(us, i18n.language), text })} />
+          <GlossaryText
+            text={t('checks.deviation', { time: formatTime(us, i18n.language), text })}
+          />
         </p>
       ))}
     </section>
@@ -139,10 +141,14 @@ function CheckLine({ finding: result }: { readonly finding: PropertyResult }): R
             aria-label={t(assumed ? 'checks.holds' : 'checks.notViolated')}
           />
         )}
-        <GlossaryText text={violation === null ? statement : t('checks.happened', { what: violation.why })} />{' '}
+        <GlossaryText
+          text={violation === null ? statement : t('checks.happened', { what: violation.why })}
+        />{' '}
         <span className="check__id">{id}</span>
       </p>
-      {violation !== null && <ViolationDetails finding={result} breach={violation} claim={statement} />}
+      {violation !== null && (
+        <ViolationDetails finding={result} breach={violation} claim={statement} />
+      )}
       {violation === null && why !== '' && (
         <p className="check__why">{t(assumed ? 'checks.remark' : 'checks.unmet', { why })}</p>
       )}

@@ -43,7 +43,10 @@ const MODES: {
 /** Heights of the bottom sheet on narrow screens. */
 const HEIGHTS = ['peek', 'half', 'full'] as const;
 
-export function InspectorPanels(props: { readonly open: PanelId; readonly onClose: () => void }): ReactNode {
+export function InspectorPanels(props: {
+  readonly open: PanelId;
+  readonly onClose: () => void;
+}): ReactNode {
   const { open, onClose } = props;
   const { t } = useTranslation();
   const { stores } = useApp();

@@ -208,7 +208,9 @@ function PendingLabel({ pending }: { readonly pending: PendingEvent }): ReactNod
     const { from, to, message } = pending.flight;
     return (
       <span className="choosing__what">
-        <span className="choosing__name">{formatMessageLabel(getMessageAppearance(session, message))}</span>
+        <span className="choosing__name">
+          {formatMessageLabel(getMessageAppearance(session, message))}
+        </span>
         <span className="choosing__who">{t('choosing.way', { from, to })}</span>
       </span>
     );

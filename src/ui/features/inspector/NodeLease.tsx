@@ -54,13 +54,18 @@ function getRowsForLease(
 }
 
 /** Returns a row for each lease or timed arc of the node. */
-export function getLeaseRows({ algorithm, world, playhead }: RunView, node: NodeView): readonly LeaseRow[] {
+export function getLeaseRows(
+  { algorithm, world, playhead }: RunView,
+  node: NodeView,
+): readonly LeaseRow[] {
   if (!node.up) return [];
-  return algorithm.presentation.decorations(node.state, world, node.id).flatMap((one): readonly LeaseRow[] => {
-    if (one.kind === 'lease') return getRowsForLease(one, world, playhead.us);
-    const left = one.kind === 'arc' ? getRemainingTime(one.until, world, playhead.us) : null;
-    return left === null ? [] : [{ key: 'arc', clock: left.clock, left: left.left }];
-  });
+  return algorithm.presentation
+    .decorations(node.state, world, node.id)
+    .flatMap((one): readonly LeaseRow[] => {
+      if (one.kind === 'lease') return getRowsForLease(one, world, playhead.us);
+      const left = one.kind === 'arc' ? getRemainingTime(one.until, world, playhead.us) : null;
+      return left === null ? [] : [{ key: 'arc', clock: left.clock, left: left.left }];
+    });
 }
 
 export function NodeLease({ node }: { readonly node: NodeView }): ReactNode {

@@ -18,7 +18,12 @@ import { NodeNextEvent } from './NodeNextEvent';
 import { NodeVariables } from './NodeVariables';
 import { NodeClock, NodeInbox, NodeTimers } from './NodeTimersAndInbox';
 import type { VariableDiff } from './variableDiff';
-import { getStateBeforeStep, getChangedVariables, findLastHandledEvent, diffVariables } from './variableDiff';
+import {
+  getStateBeforeStep,
+  getChangedVariables,
+  findLastHandledEvent,
+  diffVariables,
+} from './variableDiff';
 import './nodePanel.css';
 
 export function NodePanel(): ReactNode {
@@ -75,17 +80,26 @@ function VariablesSection({ node }: { readonly node: NodeView }): ReactNode {
   const last = findLastHandledEvent(session, node.index, playhead.event);
   // A crashed node has lost its volatile state, which should not be shown as a change.
   const step = last >= 0 && node.up ? session.step(last) : null;
-  const { variables = algorithm.presentation.variables, parts } = algorithm.presentation.kinds?.[node.kind] ?? {};
+  const { variables = algorithm.presentation.variables, parts } =
+    algorithm.presentation.kinds?.[node.kind] ?? {};
   const all = [
     ...diffVariables({ variables }, node.state, getStateBeforeStep(step, node.id)),
     ...Object.entries(parts ?? {}).flatMap(([part, presentation]) => {
       const now = session.world.part(node.id, part);
-      return diffVariables(presentation, now, getStateBeforeStep(step, node.id, getLayerIndex(algorithm, node.kind, part)));
+      return diffVariables(
+        presentation,
+        now,
+        getStateBeforeStep(step, node.id, getLayerIndex(algorithm, node.kind, part)),
+      );
     }),
   ];
   return (
     <>
-      <ChangeSummary node={node} event={step === null ? -1 : last} changes={getChangedVariables(all)} />
+      <ChangeSummary
+        node={node}
+        event={step === null ? -1 : last}
+        changes={getChangedVariables(all)}
+      />
       <NodeVariables all={all} />
     </>
   );

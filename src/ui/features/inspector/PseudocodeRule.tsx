@@ -22,7 +22,12 @@ export interface PseudocodeRuleProps {
   readonly scrollKey: string;
 }
 
-export function PseudocodeRule({ rule, state, conditions, scrollKey }: PseudocodeRuleProps): ReactNode {
+export function PseudocodeRule({
+  rule,
+  state,
+  conditions,
+  scrollKey,
+}: PseudocodeRuleProps): ReactNode {
   const { t } = useTranslation();
   const element = useRef<HTMLDivElement>(null);
   const isShown = state === 'shown';

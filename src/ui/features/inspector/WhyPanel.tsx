@@ -32,7 +32,11 @@ export function WhyPanel(): ReactNode {
   const [chosen, setChosen] = useState<RuleSelection | null>(null);
   const applied = getAppliedRuleIds(step);
   const event = step?.event.number ?? -1;
-  const place = getSelectedRuleIndex(chosen, event, findNarratedRuleIndex(applied, step, presentation));
+  const place = getSelectedRuleIndex(
+    chosen,
+    event,
+    findNarratedRuleIndex(applied, step, presentation),
+  );
   const groups = useMemo(() => [...new Set(rules.map(({ group }) => group))], [rules]);
   return (
     <div className="why">

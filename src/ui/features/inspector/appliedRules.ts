@@ -11,7 +11,11 @@ export function getAppliedRuleIds(step: Step | null): readonly string[] {
 /**
  * Returns the index of the rule that produced the step's caption, or of the last rule if none did.
  */
-export function findNarratedRuleIndex(rules: readonly string[], step: Step | null, presentation: Presentation): number {
+export function findNarratedRuleIndex(
+  rules: readonly string[],
+  step: Step | null,
+  presentation: Presentation,
+): number {
   if (step === null) return -1;
   for (let place = rules.length - 1; place >= 0; place--) {
     if ((presentation.sentences[rules[place] as string]?.(step) ?? null) !== null) return place;
@@ -26,6 +30,10 @@ export interface RuleSelection {
 }
 
 /** Returns the user's selection if it belongs to this event, otherwise `defaultIndex`. */
-export function getSelectedRuleIndex(chosen: RuleSelection | null, event: number, defaultIndex: number): number {
+export function getSelectedRuleIndex(
+  chosen: RuleSelection | null,
+  event: number,
+  defaultIndex: number,
+): number {
   return chosen !== null && chosen.event === event ? chosen.place : defaultIndex;
 }

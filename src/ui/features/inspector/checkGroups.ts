@@ -27,8 +27,13 @@ export interface CheckSection {
 export function groupResultsByCategory(
   findings: readonly PropertyResult[],
   properties: readonly Property[],
-): readonly { readonly category: PropertyCategory; readonly findings: readonly PropertyResult[] }[] {
-  const categories = new Map(properties.map((property) => [property.id, getPropertyCategory(property)]));
+): readonly {
+  readonly category: PropertyCategory;
+  readonly findings: readonly PropertyResult[];
+}[] {
+  const categories = new Map(
+    properties.map((property) => [property.id, getPropertyCategory(property)]),
+  );
   return PROPERTY_CATEGORIES.map((category) => ({
     category,
     findings: findings.filter(

@@ -39,7 +39,10 @@ export function findEventCause(run: RunView, step: Step, findOrigin: boolean): C
     case 'timer':
       return getTimerCause(run, event, findOrigin);
     case 'written':
-      return { by: 'write', origin: findOrigin ? findLastEventWithEffect(run, event, isDiskWrite) : null };
+      return {
+        by: 'write',
+        origin: findOrigin ? findLastEventWithEffect(run, event, isDiskWrite) : null,
+      };
     case 'command':
       return getCommandCause(run, event, null);
     case 'restart':
@@ -61,7 +64,11 @@ function getTimerCause(run: RunView, event: EventRecord, findOrigin: boolean): C
   const { name, key } = event.timer ?? { name: '', key: '' };
   const set = (effect: Effect): boolean =>
     effect.do === 'setTimer' && effect.name === name && effect.key === key;
-  return { by: 'timer', timer: name, origin: findOrigin ? findLastEventWithEffect(run, event, set) : null };
+  return {
+    by: 'timer',
+    timer: name,
+    origin: findOrigin ? findLastEventWithEffect(run, event, set) : null,
+  };
 }
 
 /** Finds the same node's most recent earlier event with a matching effect. */
@@ -93,7 +100,11 @@ function findTriggeringCommand(run: RunView, { number, us }: EventRecord): Cause
   return null;
 }
 
-function getCommandCause(run: RunView, event: EventRecord, origin: CauseOrigin | null): Cause | null {
+function getCommandCause(
+  run: RunView,
+  event: EventRecord,
+  origin: CauseOrigin | null,
+): Cause | null {
   const record = event.command === null ? undefined : run.commands[event.command];
   if (record === undefined) return null;
   return { by: record.origin === 'hand' ? 'hand' : 'script', origin };

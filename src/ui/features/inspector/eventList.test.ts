@@ -42,14 +42,17 @@ const MATCHER: EventMatcher = {
   concerns: (_event, actor) => actor === 2,
 };
 
-function filterEvents(filter: Partial<EventFilter>, lines: readonly Line[] = LINES): readonly number[] {
+function filterEvents(
+  filter: Partial<EventFilter>,
+  lines: readonly Line[] = LINES,
+): readonly number[] {
   const list = new EventList(fakeTrace(lines), { ...ALL, ...filter }, MATCHER);
   list.scan(() => true);
   return Array.from({ length: list.count }, (_, line) => list.at(line));
 }
 
-describe("event filtering", () => {
-  it("filters by kind, message type or node, including commands that target the node", () => {
+describe('event filtering', () => {
+  it('filters by kind, message type or node, including commands that target the node', () => {
     expect(filterEvents({})).toEqual([0, 1, 2, 3, 4]);
     expect(filterEvents({ kind: 'messages' })).toEqual([1, 2, 4]);
     expect(filterEvents({ kind: 'timers' })).toEqual([0]);
@@ -58,14 +61,14 @@ describe("event filtering", () => {
     expect(filterEvents({ actor: 2 })).toEqual([3, 4]);
   });
 
-  it("requires every word and every filter to match", () => {
+  it('requires every word and every filter to match', () => {
     expect(filterEvents({ words: ['deliver'] })).toEqual([1, 2]);
     expect(filterEvents({ words: ['line 4', 'drop'] })).toEqual([4]);
     expect(filterEvents({ words: ['deliver'], actor: 1 })).toEqual([1]);
     expect(filterEvents({ words: ['nowhere'] })).toEqual([]);
   });
 
-  it("picks up events as the run grows", () => {
+  it('picks up events as the run grows', () => {
     const lines = [...LINES];
     const list = new EventList(fakeTrace(lines), { ...ALL, kind: 'timers' }, MATCHER);
     list.scan(() => true);
@@ -75,7 +78,7 @@ describe("event filtering", () => {
     expect([list.count, list.at(1), list.lineOf(6)]).toEqual([2, 5, 1]);
   });
 
-  it("finds the last row at or before a position", () => {
+  it('finds the last row at or before a position', () => {
     const list = new EventList(fakeTrace(LINES), { ...ALL, kind: 'messages' }, MATCHER);
     list.scan(() => true);
     expect([0, 1, 2, 3, 4, 5].map((handled) => list.lineOf(handled))).toEqual([-1, -1, 0, 1, 1, 2]);
@@ -85,7 +88,7 @@ describe("event filtering", () => {
 describe('a million events', () => {
   const MANY = 1_000_000;
 
-  it("are available immediately without a filter", () => {
+  it('are available immediately without a filter', () => {
     const list = new EventList(fakeTrace(MANY), ALL, MATCHER);
     expect([list.scan(() => false), list.count, list.at(999_999), list.lineOf(MANY)]).toEqual([
       true,
@@ -95,7 +98,7 @@ describe('a million events', () => {
     ]);
   });
 
-  it("are scanned in slices, and every row can be looked up", () => {
+  it('are scanned in slices, and every row can be looked up', () => {
     const list = new EventList(fakeTrace(MANY), { ...ALL, actor: 3 }, MATCHER);
     let slices = 0;
     const slice = (): boolean => {

@@ -57,7 +57,9 @@ export class EventList {
 
   /** Number of rows found so far. */
   get count(): number {
-    return this.isUnfiltered ? this.trace.length : (this.rowsBeforeBlock[this.rowsBeforeBlock.length - 1] as number);
+    return this.isUnfiltered
+      ? this.trace.length
+      : (this.rowsBeforeBlock[this.rowsBeforeBlock.length - 1] as number);
   }
 
   get scannedCount(): number {
@@ -98,7 +100,11 @@ export class EventList {
     const lines = this.getBlockRows(block);
     let within = 0;
     while (within < lines.length && (lines[within] as number) < until) within++;
-    return (this.rowsBeforeBlock[Math.min(block, this.rowsBeforeBlock.length - 1)] as number) + within - 1;
+    return (
+      (this.rowsBeforeBlock[Math.min(block, this.rowsBeforeBlock.length - 1)] as number) +
+      within -
+      1
+    );
   }
 
   /** Binary search for the block that contains a row. */

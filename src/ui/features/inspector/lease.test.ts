@@ -8,13 +8,15 @@ import type { Scenario } from '../../../scenario/types';
 import { getLeaseRows } from './NodeLease';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
-it("shows both sides of a lease, and how far a slow clock overruns it", async () => {
+it('shows both sides of a lease, and how far a slow clock overruns it', async () => {
   const algorithm = await loadAlgorithm('consul');
   const drift = getAlgorithmPresets(algorithm!).find(({ id }) => id === 'drift');
   const session = await createTestSession(drift?.scenario as Partial<Scenario>);
   const rowsAt = (ms: number): readonly string[] => {
     session.seekUs(ms * 1000);
-    return getLeaseRows(session, session.world.node('n1')).map(({ key, clock }) => `${key} ${clock}`);
+    return getLeaseRows(session, session.world.node('n1')).map(
+      ({ key, clock }) => `${key} ${clock}`,
+    );
   };
   expect(rowsAt(1900)).toEqual(['holder n1', 'service s1']);
   expect(rowsAt(3700)).toEqual(['holder n1', 'service s1', 'tooLong ']);

@@ -14,7 +14,12 @@ import { findEventCause } from './eventCauses';
 import { buildCheckSections } from './checkGroups';
 import { predictNextEvent } from './predictNextEvent';
 import { getSelectedRuleIndex, getAppliedRuleIds, findNarratedRuleIndex } from './appliedRules';
-import { getStateBeforeStep, getChangedVariables, findLastHandledEvent, diffVariables } from './variableDiff';
+import {
+  getStateBeforeStep,
+  getChangedVariables,
+  findLastHandledEvent,
+  diffVariables,
+} from './variableDiff';
 import { formatStateValue } from './formatStateValue';
 
 const SCENARIO: Scenario = {
@@ -46,8 +51,8 @@ function findStep(matches: (step: Step) => boolean): Step {
   throw new Error('no such step');
 }
 
-describe("event causes", () => {
-  it("traces a message to the event that sent it", () => {
+describe('event causes', () => {
+  it('traces a message to the event that sent it', () => {
     const step = findStep(
       ({ event, message }) => event.kind === 'deliver' && message?.type === 'RequestVote',
     );
@@ -60,7 +65,7 @@ describe("event causes", () => {
     );
   });
 
-  it("traces a timer to the event that last set it", () => {
+  it('traces a timer to the event that last set it', () => {
     const step = findStep(({ event }) => event.timer?.name === 'election' && event.us > 1_500_000);
     const cause = findEventCause(run, step, true);
     expect(cause).toMatchObject({ by: 'timer', timer: 'election' });
@@ -74,7 +79,7 @@ describe("event causes", () => {
     expect(findEventCause(run, step, false)).toMatchObject({ by: 'timer', origin: null });
   });
 
-  it("traces a disk write to its start, and a restart to its command", () => {
+  it('traces a disk write to its start, and a restart to its command', () => {
     const ended = findStep(({ event }) => event.kind === 'written');
     const origin = run.step(findEventCause(run, ended, true)?.origin?.event ?? -1);
     expect(origin.effects.some((one) => one.do === 'persist')).toBe(true);
@@ -85,7 +90,7 @@ describe("event causes", () => {
   });
 });
 
-describe("applied rules", () => {
+describe('applied rules', () => {
   it("lists an event's rules in order and selects the one behind the caption", () => {
     const step = findStep(
       ({ message, event }) => message?.type === 'RequestVote' && event.kind === 'deliver',
@@ -96,20 +101,26 @@ describe("applied rules", () => {
     expect(getAppliedRuleIds(null)).toEqual([]);
   });
 
-  it("keeps the selected rule until the event changes", () => {
+  it('keeps the selected rule until the event changes', () => {
     expect(getSelectedRuleIndex({ event: 5, place: 0 }, 5, 1)).toBe(0);
     expect(getSelectedRuleIndex({ event: 5, place: 0 }, 6, 1)).toBe(1);
     expect(getSelectedRuleIndex(null, 6, 2)).toBe(2);
   });
 });
 
-describe("variable changes", () => {
-  it("reports old and new values for only the changed variables", () => {
+describe('variable changes', () => {
+  it('reports old and new values for only the changed variables', () => {
     const step = findStep(({ effects }) =>
       effects.some((one) => one.do === 'becomes' && one.role === 'candidate'),
     );
-    const all = diffVariables(run.algorithm.presentation, step.after!, getStateBeforeStep(step, step.node ?? ''));
-    expect(getChangedVariables(all).map(({ name, was, value }) => `${name}: ${was} > ${value}`)).toEqual([
+    const all = diffVariables(
+      run.algorithm.presentation,
+      step.after!,
+      getStateBeforeStep(step, step.node ?? ''),
+    );
+    expect(
+      getChangedVariables(all).map(({ name, was, value }) => `${name}: ${was} > ${value}`),
+    ).toEqual([
       'currentTerm: 0 > 1',
       `votedFor: – > ${step.node}`,
       'role: follower > candidate',
@@ -118,13 +129,15 @@ describe("variable changes", () => {
     expect(all.find(({ name }) => name === 'currentTerm')?.durable).toBe(true);
   });
 
-  it("reports removed variables, and no changes without a previous state", () => {
+  it('reports removed variables, and no changes without a previous state', () => {
     const step = findStep(({ effects }) =>
       effects.some((one) => one.do === 'becomes' && one.role === 'leader'),
     );
     const all = diffVariables(run.algorithm.presentation, step.after!, step.before);
     expect(all.find(({ name }) => name === 'votes')).toMatchObject({ value: '–' });
-    expect(getChangedVariables(diffVariables(run.algorithm.presentation, step.after!, null))).toEqual([]);
+    expect(
+      getChangedVariables(diffVariables(run.algorithm.presentation, step.after!, null)),
+    ).toEqual([]);
     expect(getStateBeforeStep(step, 'nobody')).toBeNull();
   });
 
@@ -142,8 +155,8 @@ describe("variable changes", () => {
   });
 });
 
-describe("next event prediction", () => {
-  it("matches the event that actually happens next", () => {
+describe('next event prediction', () => {
+  it('matches the event that actually happens next', () => {
     let timers = 0;
     let messages = 0;
     for (let event = 20; event < 120; event++) {
@@ -163,14 +176,14 @@ describe("next event prediction", () => {
     expect(Math.min(timers, messages)).toBeGreaterThan(3);
   });
 
-  it("predicts no event for a crashed node", () => {
+  it('predicts no event for a crashed node', () => {
     run.seekUs(2_000_000);
     const down = run.world.ids.find((id) => !run.world.node(id).up) ?? '';
     expect(predictNextEvent(run, run.world.node(down))).toEqual({ what: 'down' });
   });
 });
 
-describe("check ordering", () => {
+describe('check ordering', () => {
   const createResult = (id: string, more: Partial<PropertyResult>): PropertyResult => ({
     id,
     kind: 'IF',
@@ -228,14 +241,22 @@ describe("check ordering", () => {
   });
 
   it('shows a self-check of the simulator only when it fails', async () => {
-    const results = [createResult('R1', {}), createResult('E1', {}), createResult('E2', { verdict: 'bug' })];
+    const results = [
+      createResult('R1', {}),
+      createResult('E1', {}),
+      createResult('E2', { verdict: 'bug' }),
+    ];
     expect(await summarize(results)).toEqual(['simulator bug: E2', 'safety holds: R1']);
   });
 });
 
-it("formats state values compactly", () => {
+it('formats state values compactly', () => {
   expect([null, true, 3, 'n1'].map(formatStateValue)).toEqual(['–', 'true', '3', 'n1']);
-  expect([formatStateValue([]), formatStateValue({}), formatStateValue(['a', 'b'])]).toEqual(['empty', 'empty', 'a, b']);
+  expect([formatStateValue([]), formatStateValue({}), formatStateValue(['a', 'b'])]).toEqual([
+    'empty',
+    'empty',
+    'a, b',
+  ]);
   expect(formatStateValue({ n1: 4, n2: [1] })).toBe('n1 4, n2 [1]');
   expect(formatStateValue(['1: x = 1 (term 1)', '2: y'])).toBe('1: x = 1 (term 1)\n2: y');
   expect(formatStateValue('x'.repeat(900))).toHaveLength(400);

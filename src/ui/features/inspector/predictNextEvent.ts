@@ -17,7 +17,10 @@ export type PredictedNodeEvent =
   | { readonly what: 'write'; readonly inUs: Micros }
   | { readonly what: 'down' | 'paused' | 'waits' };
 
-export function predictNextEvent(run: Pick<RunView, 'flights' | 'playhead'>, node: NodeView): PredictedNodeEvent {
+export function predictNextEvent(
+  run: Pick<RunView, 'flights' | 'playhead'>,
+  node: NodeView,
+): PredictedNodeEvent {
   if (!node.up) return { what: 'down' };
   if (node.paused) return { what: 'paused' };
   const now = run.playhead.us;
@@ -29,7 +32,8 @@ export function predictNextEvent(run: Pick<RunView, 'flights' | 'playhead'>, nod
     const inUs = flight.waiting ? 0 : flight.arrivesUs - now;
     candidates.push({ what: 'message', message: flight.message, from: flight.from, inUs });
   }
-  for (const timer of node.timers) candidates.push({ what: 'timer', timer, inUs: timer.dueUs - now });
+  for (const timer of node.timers)
+    candidates.push({ what: 'timer', timer, inUs: timer.dueUs - now });
   let soonest: PredictedNodeEvent = { what: 'waits' };
   for (const one of candidates) {
     if (!('inUs' in one)) continue;

@@ -17,7 +17,8 @@ export function useDisplayNames(): DisplayNames {
   const { presentation } = session.algorithm;
   const ns = getAlgorithmNamespace(session.algorithm);
   return {
-    message: (message) => (message === null ? '' : formatMessageLabel(getMessageAppearance(session, message))),
+    message: (message) =>
+      message === null ? '' : formatMessageLabel(getMessageAppearance(session, message)),
     timer: (name) => {
       const wait = presentation.waits[name];
       return wait === undefined ? name : t(wait.word, { ns });

@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { computeVirtualRows } from './useVirtualRows';
 
 describe('a list that fits', () => {
-  it("stacks rows and renders a few beyond each edge", () => {
+  it('stacks rows and renders a few beyond each edge', () => {
     const { heightPx, placed, first, last } = computeVirtualRows(1000, 32, 3200, 320);
     expect([heightPx, first, last]).toEqual([32_000, 100, 109]);
     expect(placed[0]).toEqual({ line: 94, topPx: 94 * 32 });
     expect(placed.at(-1)?.line).toBe(115);
   });
 
-  it("scrolls by one row to an adjacent row, and brings a distant row into view", () => {
+  it('scrolls by one row to an adjacent row, and brings a distant row into view', () => {
     const lines = computeVirtualRows(1000, 32, 3200, 320);
     expect(lines.scrollFor(105)).toBeNull();
     expect(lines.scrollFor(99)).toBe(99 * 32);
@@ -35,7 +35,7 @@ describe('a list taller than a browser can draw', () => {
     expect((end.placed.at(-1)?.topPx ?? 0) + 32).toBeCloseTo(8_000_000, 3);
   });
 
-  it("can scroll to any row", () => {
+  it('can scroll to any row', () => {
     for (const line of [1, 4321, 500_000, 999_998]) {
       const to = computeVirtualRows(COUNT, 32, 0, 320).scrollFor(line);
       const scrolled = computeVirtualRows(COUNT, 32, to ?? 0, 320);

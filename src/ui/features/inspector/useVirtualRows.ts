@@ -25,7 +25,12 @@ export interface VirtualRows {
   scrollFor(line: number): number | null;
 }
 
-export function computeVirtualRows(count: number, linePx: number, scrollPx: number, viewPx: number): VirtualRows {
+export function computeVirtualRows(
+  count: number,
+  linePx: number,
+  scrollPx: number,
+  viewPx: number,
+): VirtualRows {
   const totalPx = count * linePx;
   const heightPx = Math.min(totalPx, MAX_HEIGHT_PX);
   const scrollRangePx = Math.max(1, heightPx - viewPx);

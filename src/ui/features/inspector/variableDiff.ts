@@ -54,7 +54,11 @@ export function getChangedVariables(variables: readonly VariableDiff[]): readonl
  * Returns the last event before `handled` in which this node ran a handler, or -1 if there is none
  * within the lookback limit.
  */
-export function findLastHandledEvent(run: Pick<RunView, 'trace'>, index: number, handled: number): number {
+export function findLastHandledEvent(
+  run: Pick<RunView, 'trace'>,
+  index: number,
+  handled: number,
+): number {
   const { trace } = run;
   for (let event = handled - 1; event >= Math.max(0, handled - MAX_LOOKBACK_EVENTS); event--) {
     if (trace.actorOf(event) !== index) continue;
@@ -68,7 +72,11 @@ export function findLastHandledEvent(run: Pick<RunView, 'trace'>, index: number,
  * Returns a protocol layer's state before a step, or null if the step belongs to another node.
  * Layer 0 is the outermost.
  */
-export function getStateBeforeStep(step: Step | null, node: string, layerIndex = 0): LayerState | null {
+export function getStateBeforeStep(
+  step: Step | null,
+  node: string,
+  layerIndex = 0,
+): LayerState | null {
   if (step === null || step.node !== node) return null;
   return layerIndex === 0 ? step.before : (step.within?.before?.[layerIndex] ?? null);
 }

@@ -11,7 +11,14 @@ import { isSplitBrain } from '../../../narration/leaderConflict';
 import { useStore } from 'zustand';
 import { LeaderBarPatterns } from '../../../render/leader-bar/LeaderBarPatterns';
 import type { LeaderBarFormatters } from '../../../render/leader-bar/LeaderBarBody';
-import { LeaderBarTimeAxis, SelfDeclaredLeaderLabels, COMPACT_LEADER_BAR_ROWS, LeaderBarEventMarkers, LeaderBarBody, TALL_LEADER_BAR_ROWS } from '../../../render/leader-bar/LeaderBarBody';
+import {
+  LeaderBarTimeAxis,
+  SelfDeclaredLeaderLabels,
+  COMPACT_LEADER_BAR_ROWS,
+  LeaderBarEventMarkers,
+  LeaderBarBody,
+  TALL_LEADER_BAR_ROWS,
+} from '../../../render/leader-bar/LeaderBarBody';
 import { getRunMetricsEndUs } from '../../../session/runEnd';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { Button } from '../../components/Button';
@@ -21,7 +28,12 @@ import { LoopMarkers } from './LoopMarkers';
 import { toggleTimeDialog } from '../../state/stores/timeStore';
 import type { ScrubState } from './useScrubbing';
 import { useScrubbing } from './useScrubbing';
-import { usePlayheadRefs, useVisibleTimeSpan, useLeaderBarLayout, useElementWidth } from './leaderBarHooks';
+import {
+  usePlayheadRefs,
+  useVisibleTimeSpan,
+  useLeaderBarLayout,
+  useElementWidth,
+} from './leaderBarHooks';
 
 /** Below this width the bar uses its compact layout, because phones are short of vertical space. */
 const COMPACT_BREAKPOINT_PX = 600;
@@ -68,7 +80,10 @@ export function LeaderBarScrubber(): ReactNode {
   const spanUs = useVisibleTimeSpan();
   // Fall back to the window width, so that the height does not change when the bar is first
   // measured.
-  const rows = (widthPx || window.innerWidth) < COMPACT_BREAKPOINT_PX ? COMPACT_LEADER_BAR_ROWS : TALL_LEADER_BAR_ROWS;
+  const rows =
+    (widthPx || window.innerWidth) < COMPACT_BREAKPOINT_PX
+      ? COMPACT_LEADER_BAR_ROWS
+      : TALL_LEADER_BAR_ROWS;
   const picture = useLeaderBarLayout(spanUs, widthPx);
   const { known, pale, head } = usePlayheadRefs(spanUs, widthPx);
   const knownId = useId();
@@ -92,7 +107,10 @@ export function LeaderBarScrubber(): ReactNode {
       aria-valuemin={0}
       aria-valuemax={Math.round(spanUs / 1000)}
       aria-valuenow={Math.round(atUs / 1000)}
-      aria-valuetext={t('strip.value', { time: formatTime(atUs, i18n.language), who: leaderDescription })}
+      aria-valuetext={t('strip.value', {
+        time: formatTime(atUs, i18n.language),
+        who: leaderDescription,
+      })}
       onKeyDown={(event) => {
         const targetUs = getSeekTargetForKey(event.key, atUs, spanUs);
         if (targetUs === null && event.key !== 'End') return;
@@ -158,7 +176,9 @@ function useLeaderDescription(): string {
   const { leaderships } = session.world;
   const nodes = leaderships.map(({ node }) => node).join(', ');
   if (isSplitBrain(session, leaderships)) return t('strip.lead', { nodes });
-  const [node, ...old] = leaderships.toSorted((a, b) => b.attempt - a.attempt).map((seat) => seat.node);
+  const [node, ...old] = leaderships
+    .toSorted((a, b) => b.attempt - a.attempt)
+    .map((seat) => seat.node);
   if (node === undefined) return t('strip.nobody');
   return t(old.length === 0 ? 'strip.leads' : 'strip.leadsOver', { node, old: old.join(', ') });
 }

@@ -6,7 +6,10 @@ import { useApp } from '../../state/context/app';
 import { useThrowToBoundary } from '../../components/ErrorBoundary';
 import { isSplitBrain } from '../../../narration/leaderConflict';
 import { getKeyEventMarkers } from '../../../scene/leader-bar/keyEventMarkers';
-import { getLeaderBarSpanUs, buildLeaderBarLayout } from '../../../scene/leader-bar/leaderBarLayout';
+import {
+  getLeaderBarSpanUs,
+  buildLeaderBarLayout,
+} from '../../../scene/leader-bar/leaderBarLayout';
 import type { LeaderBarLayout } from '../../../scene/leader-bar/leaderBarTypes';
 
 /**

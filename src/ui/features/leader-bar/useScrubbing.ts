@@ -8,7 +8,10 @@ import { useRef, useState } from 'react';
 import { useApp } from '../../state/context/app';
 import { getLocalPoint } from '../../lib/cssZoom';
 import type { RunStores } from '../../state/stores/stores';
-import { getScrubSensitivity, MARKER_ICON_WIDTH_PX } from '../../../scene/leader-bar/leaderBarLayout';
+import {
+  getScrubSensitivity,
+  MARKER_ICON_WIDTH_PX,
+} from '../../../scene/leader-bar/leaderBarLayout';
 import type { KeyEventMarkerGroup } from '../../../scene/leader-bar/leaderBarTypes';
 import type { LoopMarkers } from '../../state/stores/timeStore';
 import { setLoopMarker } from '../../state/stores/timeStore';
@@ -69,7 +72,8 @@ export function useScrubbing(
       return;
     }
     bar.setPointerCapture(event.pointerId);
-    if (event.shiftKey && loopMarker === null) setLoopMarker(stores.time, 'fromUs', (x / widthPx) * spanUs);
+    if (event.shiftKey && loopMarker === null)
+      setLoopMarker(stores.time, 'fromUs', (x / widthPx) * spanUs);
     const loop = loopMarker ?? (event.shiftKey ? 'toUs' : null);
     scrub.current = { pointer: event.pointerId, lastX: x, atPx: x, loop };
     setNow({ sensitivity: 1, isTouch: event.pointerType === 'touch' });
@@ -81,7 +85,8 @@ export function useScrubbing(
     if (gesture === null || bar === null || event.pointerId !== gesture.pointer) return;
     const { x, y } = getLocalPoint(bar, event);
     const share = getScrubSensitivity(-y);
-    gesture.atPx = share === 1 && now.sensitivity === 1 ? x : gesture.atPx + (x - gesture.lastX) * share;
+    gesture.atPx =
+      share === 1 && now.sensitivity === 1 ? x : gesture.atPx + (x - gesture.lastX) * share;
     gesture.lastX = x;
     if (share !== now.sensitivity) setNow({ ...now, sensitivity: share });
     goTo(gesture);
@@ -111,11 +116,14 @@ function findKeyEventAt(marks: readonly KeyEventMarkerGroup[], x: number, height
   if (height <= MARK_ROW_FROM || height >= MARK_ROW_TO) return undefined;
   const mark = marks.find((one) => {
     const beyond = x - one.x;
-    return beyond >= -MARK_HIT_RADIUS_PX && beyond <= MARK_HIT_RADIUS_PX + (one.signs.at(-1)?.dx ?? 0);
+    return (
+      beyond >= -MARK_HIT_RADIUS_PX && beyond <= MARK_HIT_RADIUS_PX + (one.signs.at(-1)?.dx ?? 0)
+    );
   });
   if (mark === undefined) return undefined;
   // A mark can have several symbols side by side, so find the one that was clicked.
-  const sign = mark.signs.findLast(({ dx }) => x - mark.x >= dx - MARKER_ICON_WIDTH_PX / 2) ?? mark.signs[0];
+  const sign =
+    mark.signs.findLast(({ dx }) => x - mark.x >= dx - MARKER_ICON_WIDTH_PX / 2) ?? mark.signs[0];
   return mark.moments.find(({ kind }) => kind === sign?.kind) ?? mark.moments[0];
 }
 

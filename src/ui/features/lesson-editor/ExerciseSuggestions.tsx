@@ -35,7 +35,9 @@ export function ExerciseSuggestions({ scene, preview }: Props): ReactNode {
     };
   }, [preview, t]);
   if (suggestions === null) return null;
-  const questions = showAll ? suggestions.questions : suggestions.questions.slice(0, INITIAL_QUESTION_COUNT);
+  const questions = showAll
+    ? suggestions.questions
+    : suggestions.questions.slice(0, INITIAL_QUESTION_COUNT);
   const tasks = showAll ? suggestions.tasks : suggestions.tasks.slice(0, 1);
   const add = (change: SceneChange): void => draftStore.change(addExercise(scene, change));
   const option = { text: '', right: suggestions.goal, because: '' };

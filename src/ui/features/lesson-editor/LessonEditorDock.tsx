@@ -120,7 +120,11 @@ function EditorHeader(): ReactNode {
       {told !== null && (
         <p className="writing__alert" role="status">
           {t(`writing.${told}`)}{' '}
-          <Button className="button--outlined" label={t('writing.understood')} onPress={draftStore.heard}>
+          <Button
+            className="button--outlined"
+            label={t('writing.understood')}
+            onPress={draftStore.heard}
+          >
             {t('writing.understood')}
           </Button>
         </p>

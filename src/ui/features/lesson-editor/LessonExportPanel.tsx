@@ -80,7 +80,8 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
           label={t('writing.link')}
           reason={reason}
           lesson={async () => {
-            const fullLesson = lesson ?? (await buildLessonDocument(draftStore.store.getState().draft));
+            const fullLesson =
+              lesson ?? (await buildLessonDocument(draftStore.store.getState().draft));
             return withNotes ? fullLesson : omitTeacherNotes(fullLesson);
           }}
         />
@@ -138,7 +139,8 @@ function FilePicker({ onOpened }: { readonly onOpened: () => void }): ReactNode 
         onChange={({ target }) => {
           const file = target.files?.[0];
           target.value = '';
-          if (file !== undefined) void openLessonFileInEditor(file).then((isOpen) => isOpen && onOpened());
+          if (file !== undefined)
+            void openLessonFileInEditor(file).then((isOpen) => isOpen && onOpened());
         }}
       />
     </>

@@ -16,7 +16,12 @@ interface Props {
 export function PlaceholderPreview({ text, preview }: Props): ReactNode {
   const { t } = useTranslation();
   if (!isPreviewReady(preview) || !text.includes('{{')) return null;
-  const filled = fillPlaceholders(text, preview.run, preview.from, preview.until ?? preview.run.frontier);
+  const filled = fillPlaceholders(
+    text,
+    preview.run,
+    preview.from,
+    preview.until ?? preview.run.frontier,
+  );
   return (
     <p className="writing__said">
       {t('writing.reads')} <bdi>{filled}</bdi>

@@ -37,7 +37,9 @@ export function QuestionForm({ scene, ask, preview }: Props): ReactNode {
       { options: options.map((one, index) => (index === at ? { ...one, ...next } : one)) },
       isTyped,
     );
-  const newGoal = isPreviewReady(preview) ? getNewLeaderCondition(preview) : ({ when: 'seated' } as const);
+  const newGoal = isPreviewReady(preview)
+    ? getNewLeaderCondition(preview)
+    : ({ when: 'seated' } as const);
   const statusKey = { 0: 'writing.noneRight', 1: 'writing.oneRight' }[count] ?? 'writing.manyRight';
   return (
     <section className="writing__ask">

@@ -53,12 +53,16 @@ export function SceneForm({ scene }: { readonly scene: DraftScene }): ReactNode 
       />
       {ask !== undefined && <QuestionForm scene={key} ask={ask} preview={preview} />}
       {task !== undefined && <TaskForm scene={key} task={task} preview={preview} />}
-      {ask === undefined && task === undefined && <ExerciseSuggestions scene={key} preview={preview} />}
+      {ask === undefined && task === undefined && (
+        <ExerciseSuggestions scene={key} preview={preview} />
+      )}
       <SceneRangeSection scene={scene} preview={preview} />
       <LessonLinkSection
         label={t('writing.linkOne')}
         reason={null}
-        lesson={async () => omitTeacherNotes(await buildLessonDocument({ title: scene.title, scenes: [scene] }))}
+        lesson={async () =>
+          omitTeacherNotes(await buildLessonDocument({ title: scene.title, scenes: [scene] }))
+        }
       />
       <Button
         className="writing__quiet"

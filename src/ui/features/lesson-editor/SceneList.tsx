@@ -62,7 +62,9 @@ export function SceneList(): ReactNode {
           label={t('writing.end')}
           value={end}
           maxLength={MAX_ABOUT_CODE_POINTS}
-          onType={(text) => draftStore.change((now) => ({ ...now, end: text }), 'end of the lesson')}
+          onType={(text) =>
+            draftStore.change((now) => ({ ...now, end: text }), 'end of the lesson')
+          }
         />
       )}
       {!isEmpty && isSaved && !hasFile && <p className="writing__said">{t('writing.noFile')}</p>}
@@ -75,6 +77,7 @@ function scrollToOpenScene(list: HTMLElement | null, key: string): void {
   const item = list?.querySelector<HTMLElement>(`[data-key="${key}"]`);
   item?.scrollIntoView({ block: 'start' });
   const { activeElement } = document;
-  const canTakeFocus = activeElement === document.body || activeElement?.matches('.caption') === true;
+  const canTakeFocus =
+    activeElement === document.body || activeElement?.matches('.caption') === true;
   if (canTakeFocus) item?.focus({ preventScroll: true });
 }

@@ -58,7 +58,10 @@ export function SceneListItem({ scene, number, isOpen, reorder, drop }: Props): 
               autoComplete="off"
               value={title}
               onChange={({ target }) =>
-                draftStore.change(renameScene(key, sanitizeLine(target.value, MAX_LABEL_CODE_POINTS)), `${key} title`)
+                draftStore.change(
+                  renameScene(key, sanitizeLine(target.value, MAX_LABEL_CODE_POINTS)),
+                  `${key} title`,
+                )
               }
             />
             <Button
@@ -78,7 +81,10 @@ export function SceneListItem({ scene, number, isOpen, reorder, drop }: Props): 
   );
 }
 
-function CollapsedScene({ scene, name }: Pick<Props, 'scene'> & { readonly name: string }): ReactNode {
+function CollapsedScene({
+  scene,
+  name,
+}: Pick<Props, 'scene'> & { readonly name: string }): ReactNode {
   const { t } = useTranslation();
   const { key, ask, task } = scene;
   const kind = ask ? t('writing.hasQuestion') : task ? t('writing.hasTask') : '';

@@ -32,7 +32,8 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
   const notOnStageReason = isSceneOnStage ? null : t('writing.notOnStage');
   const tooLateReason = until !== null && us >= until.us ? t('writing.tooLate') : null;
   const tooEarlyReason = us <= from.us ? t('writing.tooEarly') : null;
-  const formatPosition = (place: { readonly us: number }): string => formatTime(place.us, i18n.language);
+  const formatPosition = (place: { readonly us: number }): string =>
+    formatTime(place.us, i18n.language);
   return (
     <div className="writing__stretch">
       <p>{t('writing.opens', { time: formatPosition(from) })}</p>

@@ -63,11 +63,13 @@ export function TaskForm({ scene, task, preview }: Props): ReactNode {
           }}
         >
           <option value="">{t('writing.anyNumber')}</option>
-          {[...new Set([...CHANGE_LIMIT_OPTIONS, ...(atMost === undefined ? [] : [atMost])])].map((count) => (
-            <option key={count} value={count}>
-              {count}
-            </option>
-          ))}
+          {[...new Set([...CHANGE_LIMIT_OPTIONS, ...(atMost === undefined ? [] : [atMost])])].map(
+            (count) => (
+              <option key={count} value={count}>
+                {count}
+              </option>
+            ),
+          )}
         </select>
       </label>
       <LessonTextField

@@ -27,7 +27,8 @@ export function DraftList({ onOpened }: { readonly onOpened: () => void }): Reac
   const discard = (id: string): void => {
     // Take the open draft from memory, because the browser may have failed to store its latest
     // changes.
-    const draft = id === open ? draftStore.store.getState().draft : loadDraft(browserDraftStorage, id)?.draft;
+    const draft =
+      id === open ? draftStore.store.getState().draft : loadDraft(browserDraftStorage, id)?.draft;
     draftStore.throwAway(id);
     if (draft !== undefined) offerToRestoreDraft('writing.thrownAway', draft);
   };

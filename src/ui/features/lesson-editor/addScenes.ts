@@ -5,7 +5,14 @@ import type { App } from '../../state/context/app';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { leaveLesson } from '../lesson/lessonController';
 import { loadSceneSession } from './scenePreview';
-import { captureComparedScenarios, shouldCaptureEntireRun, playheadToMoment, captureScenario, getUnmodifiedLessonScene, captureSceneView } from './captureScene';
+import {
+  captureComparedScenarios,
+  shouldCaptureEntireRun,
+  playheadToMoment,
+  captureScenario,
+  getUnmodifiedLessonScene,
+  captureSceneView,
+} from './captureScene';
 import type { DraftScene } from './draft';
 import { generateRandomId } from '../../lib/randomId';
 import { linkScenarioToScene } from './sceneOnStage';
@@ -17,7 +24,11 @@ async function captureCurrentScene(app: App): Promise<Scene> {
   const other = getUnmodifiedLessonScene(app);
   if (other !== null) return omitSectionTitle(other);
   const taken = draftStore.store.getState().draft.scenes.map(({ title }) => title);
-  const [title, show, isEntireRun] = [suggestSceneTitle(app, taken), captureSceneView(app), shouldCaptureEntireRun(app)];
+  const [title, show, isEntireRun] = [
+    suggestSceneTitle(app, taken),
+    captureSceneView(app),
+    shouldCaptureEntireRun(app),
+  ];
   const { scenario: given, playhead, commands } = app.session;
   const from = playheadToMoment(playhead);
   const beside = captureComparedScenarios();

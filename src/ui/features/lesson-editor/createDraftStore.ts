@@ -7,7 +7,14 @@ import type { Draft } from './draft';
 import { generateRandomId } from '../../lib/randomId';
 import { EMPTY_DRAFT } from './draft';
 import type { DraftStorage, StoredDraft } from './draftStorage';
-import { incrementVersion, compareWithStoredVersion, listStoredDrafts, saveDraft, loadDraft, deleteDraft } from './draftStorage';
+import {
+  incrementVersion,
+  compareWithStoredVersion,
+  listStoredDrafts,
+  saveDraft,
+  loadDraft,
+  deleteDraft,
+} from './draftStorage';
 
 export interface DraftStoreState extends StoredDraft {
   /** Key of the expanded scene, or null if all scenes are collapsed. */
@@ -42,9 +49,20 @@ export interface DraftStoreDependencies {
 
 export type DraftStore = ReturnType<typeof createDraftStore>;
 
-const createEmptyDraft = (): StoredDraft => ({ id: generateRandomId(), draft: EMPTY_DRAFT, seen: {}, hasFile: false });
+const createEmptyDraft = (): StoredDraft => ({
+  id: generateRandomId(),
+  draft: EMPTY_DRAFT,
+  seen: {},
+  hasFile: false,
+});
 
-export function createDraftStore({ storage, now, tab, formatCopyTitle, onUnsavedDraft }: DraftStoreDependencies) {
+export function createDraftStore({
+  storage,
+  now,
+  tab,
+  formatCopyTitle,
+  onUnsavedDraft,
+}: DraftStoreDependencies) {
   const store = createStore<DraftStoreState>(() => ({
     ...createEmptyDraft(),
     open: null,
@@ -83,7 +101,8 @@ export function createDraftStore({ storage, now, tab, formatCopyTitle, onUnsaved
     const next = edit(draft);
     if (next === draft) return;
     const atMs = now();
-    const continuesTyping = field !== '' && field === typing.field && atMs - typing.atMs < TYPING_MERGE_MS;
+    const continuesTyping =
+      field !== '' && field === typing.field && atMs - typing.atMs < TYPING_MERGE_MS;
     typing = { field, atMs };
     persist(next, { past: continuesTyping ? past : [...past, draft].slice(-UNDO_MAX), future: [] });
   };
@@ -109,7 +128,8 @@ export function createDraftStore({ storage, now, tab, formatCopyTitle, onUnsaved
       const theirs = loadDraft(storage, id);
       if (theirs === null) return;
       set({ ...theirs, past: [...past, draft].slice(-UNDO_MAX), future: [], told: 'takenOver' });
-    } else if (storedVersion === 'apart' || storedVersion === 'older' || !isSaved) persist(draft, {});
+    } else if (storedVersion === 'apart' || storedVersion === 'older' || !isSaved)
+      persist(draft, {});
   };
 
   return {

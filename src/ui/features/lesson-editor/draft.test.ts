@@ -12,7 +12,15 @@ import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
 import { computeScenePreview, loadSceneSession } from './scenePreview';
 import type { ScenePreview } from './scenePreview';
 import type { Draft, DraftScene } from './draft';
-import { lessonToDraft, serializeDraft, EMPTY_DRAFT, draftToLesson, parseDraft, sanitizeText, sanitizeLine } from './draft';
+import {
+  lessonToDraft,
+  serializeDraft,
+  EMPTY_DRAFT,
+  draftToLesson,
+  parseDraft,
+  sanitizeText,
+  sanitizeLine,
+} from './draft';
 import { addExercise, moveScene, removeExercise, renameScene, editScene } from './draftEdits';
 import { chooseSceneRange } from './sceneRange';
 import type { TranslateFn } from './suggestExercises';
@@ -37,8 +45,8 @@ const TEXTS = [
   '{{',
 ];
 
-describe("a draft lesson", () => {
-  it("exports as a valid lesson for any input", async () => {
+describe('a draft lesson', () => {
+  it('exports as a valid lesson for any input', async () => {
     const random = new RandomStream('written');
     const one = <T>(all: readonly T[]): T => all[random.between(0, all.length - 1)] as T;
     const text = (max: number): string => sanitizeText(one(TEXTS), max);
@@ -79,7 +87,7 @@ describe("a draft lesson", () => {
     }
   });
 
-  it("round-trips an existing lesson without losing fields", async () => {
+  it('round-trips an existing lesson without losing fields', async () => {
     const { default: course } = await import('../../../lessons/course/1-start-here.json');
     const read = await readLesson(course, 'link');
     if (!read.ok) throw new Error('the course is refused');
@@ -92,21 +100,24 @@ describe("a draft lesson", () => {
     expect(draftToLesson(draft, slots, NAMES)).toEqual(read.value.lesson);
   });
 
-  it("can be stored before it has a scene", () => {
+  it('can be stored before it has a scene', () => {
     const begun: Draft = { ...EMPTY_DRAFT, title: 'Week 3', end: 'Read chapter 4.' };
     expect(parseDraft(serializeDraft(begun))).toEqual(begun);
   });
 });
 
-const translate: TranslateFn = (key, values = {}) => createTestTranslator(lessonEditorTexts)(key, values);
+const translate: TranslateFn = (key, values = {}) =>
+  createTestTranslator(lessonEditorTexts)(key, values);
 
-async function computePreview(scene: Pick<Scene, 'scenario' | 'from' | 'until'>): Promise<ScenePreview> {
+async function computePreview(
+  scene: Pick<Scene, 'scenario' | 'from' | 'until'>,
+): Promise<ScenePreview> {
   const preview = await computeScenePreview(scene);
   if (!('run' in preview)) throw new Error(preview[0]?.problem);
   return preview;
 }
 
-describe("a library scenario", () => {
+describe('a library scenario', () => {
   it.each([
     ['raft/leader-crashes', 'seated', 'n1'],
     ['raft/split-vote', 'seated', 'n3'],
@@ -118,7 +129,7 @@ describe("a library scenario", () => {
     ['payments/fenced-bank', 'paid', 'Once'],
     ['register/local', 'stale', 'Yes'],
   ])(
-    "%s makes a complete scene, and each suggested question has one correct answer",
+    '%s makes a complete scene, and each suggested question has one correct answer',
     async (id, asked, right) => {
       const entry = (await findLibraryEntry(id))!.load();
       if (!entry.ok) throw new Error(id);

@@ -5,7 +5,11 @@
 import { generateRandomId } from '../../lib/randomId';
 import type { Lesson, SceneBoundary, Question, Scene, Task } from '../../../lessons';
 import { parseLessonSchema, escapeUnknownPlaceholders } from '../../../lessons';
-import { MAX_ABOUT_CODE_POINTS, MAX_LABEL_CODE_POINTS, MAX_NOTES_CODE_POINTS } from '../../../scenario/limits';
+import {
+  MAX_ABOUT_CODE_POINTS,
+  MAX_LABEL_CODE_POINTS,
+  MAX_NOTES_CODE_POINTS,
+} from '../../../scenario/limits';
 
 export interface DraftScene extends Scene {
   /** Stable identity of the scene across edits. */
@@ -51,7 +55,8 @@ export const sanitizeLine = (text: string, max: number): string =>
 
 const trimAndSanitize = (text: string, max: number): string => sanitizeText(text.trim(), max);
 
-const sanitizeLabel = (text: string): string => trimAndSanitize(text.replaceAll(/\s+/g, ' '), MAX_LABEL_CODE_POINTS);
+const sanitizeLabel = (text: string): string =>
+  trimAndSanitize(text.replaceAll(/\s+/g, ' '), MAX_LABEL_CODE_POINTS);
 
 type TextTransform = (text: string) => string;
 
@@ -111,7 +116,8 @@ export function draftToLesson(
   const scenes = draft.scenes.map(
     ({ key, previousEnd: _, say, notes, ask, task, part, ...scene }, at): Scene => {
       const known = slots.get(key) ?? [];
-      const prose: TextTransform = (text) => escapeUnknownPlaceholders(trimAndSanitize(text, MAX_ABOUT_CODE_POINTS), known);
+      const prose: TextTransform = (text) =>
+        escapeUnknownPlaceholders(trimAndSanitize(text, MAX_ABOUT_CODE_POINTS), known);
       const question = ask && finalizeQuestion(ask, prose);
       const finalTask = task && finalizeTask(task, prose);
       const withValidReferences = question && {
@@ -128,11 +134,14 @@ export function draftToLesson(
         ...nonEmpty({ say }, prose),
         ...(withValidReferences && { ask: withValidReferences }),
         ...(finalTask && { task: finalTask }),
-        ...nonEmpty({ notes }, (text) => escapeUnknownPlaceholders(trimAndSanitize(text, MAX_NOTES_CODE_POINTS), known)),
+        ...nonEmpty({ notes }, (text) =>
+          escapeUnknownPlaceholders(trimAndSanitize(text, MAX_NOTES_CODE_POINTS), known),
+        ),
       };
     },
   );
-  const plain: TextTransform = (text) => escapeUnknownPlaceholders(trimAndSanitize(text, MAX_ABOUT_CODE_POINTS), []);
+  const plain: TextTransform = (text) =>
+    escapeUnknownPlaceholders(trimAndSanitize(text, MAX_ABOUT_CODE_POINTS), []);
   const { about, end } = draft;
   return {
     v: 1,

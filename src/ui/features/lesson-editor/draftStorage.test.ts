@@ -62,8 +62,8 @@ const type = (store: DraftStore, say: string): void =>
 const dumpDrafts = (storage: DraftStorage): string =>
   JSON.stringify(listStoredDrafts(storage).covers.map(({ id }) => loadDraft(storage, id)?.draft));
 
-describe("a stored draft", () => {
-  it("survives a killed tab, including the last keystroke", () => {
+describe('a stored draft', () => {
+  it('survives a killed tab, including the last keystroke', () => {
     const storage = createFakeStorage();
     const store = openTab(storage);
     store.change((draft) => ({ ...draft, title: 'Week 3' }));
@@ -74,7 +74,7 @@ describe("a stored draft", () => {
     expect(later.store.getState().draft).toEqual({ title: 'Week 3', scenes: [scene('a', 'Who')] });
   });
 
-  it("undoes and redoes whole edits, not single keystrokes", () => {
+  it('undoes and redoes whole edits, not single keystrokes', () => {
     let ms = 0;
     const store = openTab(createFakeStorage(), () => ms);
     const getText = (): unknown => store.store.getState().draft.scenes[0]?.say;
@@ -93,7 +93,7 @@ describe("a stored draft", () => {
     expect(getText(), 'what was taken back is gone once something else is written').toBe('Else');
   });
 
-  it("stays in memory when storage is full, reports it, and is saved once there is space", () => {
+  it('stays in memory when storage is full, reports it, and is saved once there is space', () => {
     const storage = createFakeStorage();
     const store = openTab(storage);
     add(store, 'a');
@@ -112,7 +112,7 @@ describe("a stored draft", () => {
     expect(dumpDrafts(storage)).toContain('not kept');
   });
 
-  it("is saved once deleting another draft frees space", () => {
+  it('is saved once deleting another draft frees space', () => {
     const storage = createFakeStorage();
     const old = openTab(storage);
     add(old, 'old');
@@ -127,7 +127,7 @@ describe("a stored draft", () => {
     expect(dumpDrafts(storage)).not.toContain('Scene old');
   });
 
-  it("never overwrites an unreadable entry", () => {
+  it('never overwrites an unreadable entry', () => {
     const storage = createFakeStorage();
     const store = openTab(storage);
     add(store, 'a');
@@ -142,7 +142,7 @@ describe("a stored draft", () => {
     }
   });
 
-  it("picks up changes from another tab and reports them", () => {
+  it('picks up changes from another tab and reports them', () => {
     const storage = createFakeStorage();
     const one = openTab(storage);
     add(one, 'a');
@@ -157,7 +157,7 @@ describe("a stored draft", () => {
     expect(listStoredDrafts(storage).covers).toHaveLength(1);
   });
 
-  it("loses no edits from two tabs, however their syncs interleave", () => {
+  it('loses no edits from two tabs, however their syncs interleave', () => {
     const random = new RandomStream('two tabs');
     let copies = 0;
     for (let run = 0; run < 200; run++) {

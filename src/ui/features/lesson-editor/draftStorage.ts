@@ -55,7 +55,10 @@ export function includesVersion(seen: VersionVector, other: VersionVector): bool
   return Object.entries(other).every(([tab, count]) => (seen[tab] ?? 0) >= count);
 }
 
-export function incrementVersion(tab: string, { [tab]: count = 0, ...others }: VersionVector): VersionVector {
+export function incrementVersion(
+  tab: string,
+  { [tab]: count = 0, ...others }: VersionVector,
+): VersionVector {
   const kept = Object.entries(others).slice(1 - TABS_MAX);
   return { ...Object.fromEntries(kept), [tab]: count + 1 };
 }
@@ -110,9 +113,20 @@ export function loadDraft(storage: DraftStorage, id: string): StoredDraft | null
 }
 
 /** Returns false if the storage rejects the write. */
-export function saveDraft(storage: DraftStorage, { id, draft, seen, hasFile }: StoredDraft, atMs: number): boolean {
+export function saveDraft(
+  storage: DraftStorage,
+  { id, draft, seen, hasFile }: StoredDraft,
+  atMs: number,
+): boolean {
   const { title, scenes } = draft;
-  const summary = JSON.stringify({ form: FORMAT_VERSION, title, scenes: scenes.length, atMs, seen, hasFile });
+  const summary = JSON.stringify({
+    form: FORMAT_VERSION,
+    title,
+    scenes: scenes.length,
+    atMs,
+    seen,
+    hasFile,
+  });
   return storage.set(toStorageKey(id), `${summary}\n${serializeDraft(draft)}`);
 }
 
@@ -126,7 +140,10 @@ export function deleteDraft(storage: DraftStorage, id: string): void {
  */
 export type VersionComparison = 'same' | 'newer' | 'older' | 'apart' | 'gone';
 
-export function compareWithStoredVersion(storage: DraftStorage, { id, seen }: Pick<StoredDraft, 'id' | 'seen'>): VersionComparison {
+export function compareWithStoredVersion(
+  storage: DraftStorage,
+  { id, seen }: Pick<StoredDraft, 'id' | 'seen'>,
+): VersionComparison {
   const text = storage.get(toStorageKey(id));
   const stored = text === null ? null : parseSummary(id, text);
   if (text === null) return 'gone';

@@ -18,13 +18,18 @@ export const draftStore = createDraftStore({
   onUnsavedDraft: (draft) => offerToRestoreDraft('writing.unkept', draft, 'alert'),
 });
 
-export const getLessonDisplayTitle = (title: string): string => title || i18next.t('writing.noTitle');
+export const getLessonDisplayTitle = (title: string): string =>
+  title || i18next.t('writing.noTitle');
 
 /**
  * Reports that a draft was deleted or lost, with an action to restore it. An `alert` stays until it
  * is dismissed.
  */
-export function offerToRestoreDraft(key: string, draft: Draft, tone: 'info' | 'alert' = 'info'): void {
+export function offerToRestoreDraft(
+  key: string,
+  draft: Draft,
+  tone: 'info' | 'alert' = 'info',
+): void {
   const way = { key: 'writing.bringBack', go: () => draftStore.begin(draft) };
   notify({ key, values: { title: getLessonDisplayTitle(draft.title) }, tone, way });
 }

@@ -10,6 +10,8 @@ export const loadLessonEditor = () => import('./LessonEditorDock');
 export function runLessonEditorAction(app: App, action: 'turn' | 'add'): void {
   if (pageStore.getState().dialog !== null) closeDialogAndFocusCaption();
   loadLessonEditor()
-    .then(({ addCurrentScene, toggleLessonEditor }) => (action === 'add' ? addCurrentScene(app) : toggleLessonEditor(app)))
+    .then(({ addCurrentScene, toggleLessonEditor }) =>
+      action === 'add' ? addCurrentScene(app) : toggleLessonEditor(app),
+    )
     .catch(() => notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null }));
 }

@@ -36,7 +36,11 @@ export async function openSceneOnStage(app: App, { key, ...scene }: DraftScene):
  * Moves the scene's start or end to the playhead, and saves the commands that the user has added to
  * the run.
  */
-export async function moveSceneBoundary(app: App, key: string, edge: 'from' | 'until'): Promise<void> {
+export async function moveSceneBoundary(
+  app: App,
+  key: string,
+  edge: 'from' | 'until',
+): Promise<void> {
   const place: SceneBoundary = playheadToMoment(app.session.playhead) ?? { atMs: 0 };
   const scenario = await captureScenario(app);
   const isStart = edge === 'from' && 'atMs' in place && place.atMs === 0;

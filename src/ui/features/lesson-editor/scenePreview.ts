@@ -45,7 +45,11 @@ export type SceneRange = Pick<Scene, 'scenario' | 'from' | 'until'>;
 /**
  * Computes a run up to `us` without moving its playhead. Stops early when `isWanted` returns false.
  */
-export async function computeRunUntil(run: Session, us: number, isWanted: () => boolean): Promise<void> {
+export async function computeRunUntil(
+  run: Session,
+  us: number,
+  isWanted: () => boolean,
+): Promise<void> {
   await runInTimeSlices(() => run.computeTo(us, SLICE_EVENTS) || run.ended !== null, isWanted);
 }
 
@@ -59,7 +63,9 @@ export async function loadSceneSession(given: Scene['scenario']): Promise<Result
 }
 
 /** Returns the scene's preview, or the validation errors if its scenario cannot be run. */
-export async function computeScenePreview(range: SceneRange): Promise<ScenePreview | readonly Problem[]> {
+export async function computeScenePreview(
+  range: SceneRange,
+): Promise<ScenePreview | readonly Problem[]> {
   const { scenario: given, from, until } = range;
   const loaded = await loadSceneSession(given);
   if (!loaded.ok) return loaded.problems;
@@ -80,7 +86,9 @@ export async function computeScenePreview(range: SceneRange): Promise<ScenePrevi
   const lookaheadEndUs = dryRun.from.us + LOOKAHEAD_US;
   await runInTimeSlices(
     () =>
-      hasLeader(run, dryRun.from) || run.computeTo(lookaheadEndUs, SLICE_EVENTS) || run.ended !== null,
+      hasLeader(run, dryRun.from) ||
+      run.computeTo(lookaheadEndUs, SLICE_EVENTS) ||
+      run.ended !== null,
   );
   const { from: start, until: end, missing } = dryRun;
   return { scenario, run, from: start, until: end, missing };

@@ -48,7 +48,10 @@ export async function chooseSceneRange(
 }
 
 /** Keeps the given start and picks a suitable end. */
-export async function chooseSceneRangeFromStart({ scenario, from }: SceneRange): Promise<Pick<Scene, 'from' | 'until'>> {
+export async function chooseSceneRangeFromStart({
+  scenario,
+  from,
+}: SceneRange): Promise<Pick<Scene, 'from' | 'until'>> {
   const preview = await computeScenePreview({ scenario, ...(from && { from }) });
   const until = 'run' in preview ? chooseEnd(preview) : null;
   return { ...(from && { from }), ...(until && { until }) };

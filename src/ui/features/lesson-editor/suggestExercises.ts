@@ -11,7 +11,10 @@ import { evaluateGoal } from '../../../session/goals';
 import type { ScenePreview } from './scenePreview';
 
 /** Looks up a UI string by its i18n key. */
-export type TranslateFn = (key: string, values?: { readonly [name: string]: string | number }) => string;
+export type TranslateFn = (
+  key: string,
+  values?: { readonly [name: string]: string | number },
+) => string;
 
 export interface SuggestedQuestion {
   readonly id: string;
@@ -26,7 +29,11 @@ const MAX_NODE_OPTIONS = 6;
 const MAX_IDLE_WAIT_MS = 3_000;
 
 /** Passed through translation unchanged, so that the lesson can fill in the metrics later. */
-const PLACEHOLDERS = { leader: '{{leader}}', lengthMs: '{{lengthMs}}', leaderlessMs: '{{leaderlessMs}}' };
+const PLACEHOLDERS = {
+  leader: '{{leader}}',
+  lengthMs: '{{lengthMs}}',
+  leaderlessMs: '{{leaderlessMs}}',
+};
 
 const LEADER_ESTABLISHED: EventCondition = { when: 'seated' };
 /** Even a brief overlap of two leaders counts. If the overlap lasts, the scene shows more of it. */
@@ -66,7 +73,11 @@ interface FirstMatch {
 }
 
 /** Exactly one of the two options is correct. `why` describes the outcome and explains both. */
-function createYesNoOptions(translate: TranslateFn, yes: Goal, why: string): readonly AnswerOption[] {
+function createYesNoOptions(
+  translate: TranslateFn,
+  yes: Goal,
+  why: string,
+): readonly AnswerOption[] {
   return [
     { text: translate('ready.yes'), right: yes, because: why },
     { text: translate('ready.no'), right: not(yes), because: why },
@@ -82,13 +93,17 @@ function createNodeOptions(
 ): readonly AnswerOption[] {
   const { candidates } = run.world;
   const isShort = candidates.length <= MAX_NODE_OPTIONS;
-  const named = candidates.filter((id, at) => isShort || id === winner || at < MAX_NODE_OPTIONS - 2);
+  const named = candidates.filter(
+    (id, at) => isShort || id === winner || at < MAX_NODE_OPTIONS - 2,
+  );
   const others = candidates.filter((id) => !named.includes(id));
   const right = (node: NodeId | readonly NodeId[]): Goal => ({ ...condition, node });
   const because = translate(`ready.${condition.when}.because`, PLACEHOLDERS);
   return [
     ...named.map((id): AnswerOption => ({ text: id, right: right(id), because })),
-    ...(others.length === 0 ? [] : [{ text: translate('ready.other'), right: right(others), because }]),
+    ...(others.length === 0
+      ? []
+      : [{ text: translate('ready.other'), right: right(others), because }]),
   ];
 }
 
@@ -98,7 +113,11 @@ function createDurationOptions(translate: TranslateFn): readonly AnswerOption[] 
   const because = translate('ready.length.because', PLACEHOLDERS);
   return [
     { text: translate('ready.length.short'), right: { figure, atMost: 99.999 }, because },
-    { text: translate('ready.length.middle'), right: { figure, atLeast: 100, atMost: 1000 }, because },
+    {
+      text: translate('ready.length.middle'),
+      right: { figure, atLeast: 100, atMost: 1000 },
+      because,
+    },
     { text: translate('ready.length.long'), right: { figure, atLeast: 1000.001 }, because },
   ];
 }
@@ -107,7 +126,10 @@ function createDurationOptions(translate: TranslateFn): readonly AnswerOption[] 
  * Options for how often the customer is charged: an exact count for a single order, otherwise
  * whether any double charge occurs.
  */
-function createPaymentOptions({ run, from, until }: ScenePreview, translate: TranslateFn): readonly AnswerOption[] {
+function createPaymentOptions(
+  { run, from, until }: ScenePreview,
+  translate: TranslateFn,
+): readonly AnswerOption[] {
   const invoices = evaluateGoal(
     run,
     { figure: 'invoices', atMost: 1 },
@@ -118,7 +140,11 @@ function createPaymentOptions({ run, from, until }: ScenePreview, translate: Tra
     charges: '{{charges}}',
     doubleCharges: '{{doubleCharges}}',
   });
-  const option = (key: string, right: Goal): AnswerOption => ({ text: translate(key), right, because });
+  const option = (key: string, right: Goal): AnswerOption => ({
+    text: translate(key),
+    right,
+    because,
+  });
   if (!invoices) {
     return [
       option('ready.paid.once', { figure: 'doubleCharges', atMost: 0 }),
@@ -134,7 +160,10 @@ function createPaymentOptions({ run, from, until }: ScenePreview, translate: Tra
 }
 
 /** Returns the questions that fit this run, most instructive first. */
-export function suggestQuestions(preview: ScenePreview, translate: TranslateFn): readonly SuggestedQuestion[] {
+export function suggestQuestions(
+  preview: ScenePreview,
+  translate: TranslateFn,
+): readonly SuggestedQuestion[] {
   const { run, from, until } = preview;
   const metrics = listMetricNames(run);
   const suggestions: SuggestedQuestion[] = [];
@@ -145,25 +174,49 @@ export function suggestQuestions(preview: ScenePreview, translate: TranslateFn):
   if (metrics.includes('charges')) add('paid', createPaymentOptions(preview, translate));
   if (metrics.includes('staleReads')) {
     const stale: Goal = { figure: 'staleReads', atLeast: 1 };
-    add('stale', createYesNoOptions(translate, stale, translate('ready.stale.because', { reads: '{{staleReads}}' })));
+    add(
+      'stale',
+      createYesNoOptions(
+        translate,
+        stale,
+        translate('ready.stale.because', { reads: '{{staleReads}}' }),
+      ),
+    );
   }
   const newLeader = getNewLeaderCondition(preview);
-  const [elected, firstCandidate] = [findFirstMatch(preview, newLeader), findFirstMatch(preview, { when: 'stands' })];
+  const [elected, firstCandidate] = [
+    findFirstMatch(preview, newLeader),
+    findFirstMatch(preview, { when: 'stands' }),
+  ];
   const addElected = (): void => {
-    const explanation = translate(elected === null ? 'ready.elected.none' : 'ready.seated.because', PLACEHOLDERS);
+    const explanation = translate(
+      elected === null ? 'ready.elected.none' : 'ready.seated.because',
+      PLACEHOLDERS,
+    );
     const lastMs = Math.min(from.us / 1000 + MAX_IDLE_WAIT_MS, run.frontier.us / 1000);
     const known = elected === null ? { atMs: Math.floor(lastMs) } : newLeader;
     add('elected', createYesNoOptions(translate, newLeader, explanation), known);
   };
   if (elected === null) addElected();
   else add('seated', createNodeOptions(preview, newLeader, elected, translate), newLeader);
-  const metGoal = [LONG_SPLIT_BRAIN, SPLIT_BRAIN].find((goal) => evaluateGoal(run, goal, from, run.frontier).met);
-  const explanation = translate(metGoal === undefined ? 'ready.rivals.none' : 'ready.rivals.because');
+  const metGoal = [LONG_SPLIT_BRAIN, SPLIT_BRAIN].find(
+    (goal) => evaluateGoal(run, goal, from, run.frontier).met,
+  );
+  const explanation = translate(
+    metGoal === undefined ? 'ready.rivals.none' : 'ready.rivals.because',
+  );
   const isShown = until !== null && evaluateGoal(run, SPLIT_BRAIN, from, until).met;
-  add('rivals', createYesNoOptions(translate, SPLIT_BRAIN, explanation), isShown ? undefined : metGoal);
+  add(
+    'rivals',
+    createYesNoOptions(translate, SPLIT_BRAIN, explanation),
+    isShown ? undefined : metGoal,
+  );
   if (firstCandidate !== null && (elected === null || firstCandidate.event < elected.event)) {
     const node = run.world.candidates;
-    add('stands', createNodeOptions(preview, { when: 'stands' }, firstCandidate, translate), { when: 'stands', node });
+    add('stands', createNodeOptions(preview, { when: 'stands' }, firstCandidate, translate), {
+      when: 'stands',
+      node,
+    });
   }
   if (elected !== null) {
     add('length', createDurationOptions(translate), newLeader);
@@ -184,11 +237,18 @@ const TASKS: readonly { readonly id: string; readonly goal: Goal; readonly atMos
 ];
 
 /** Returns the tasks that the run does not already solve without the learner. */
-export function suggestTasks({ run, from }: ScenePreview, translate: TranslateFn): readonly SuggestedTask[] {
+export function suggestTasks(
+  { run, from }: ScenePreview,
+  translate: TranslateFn,
+): readonly SuggestedTask[] {
   return TASKS.filter(({ goal }) => !evaluateGoal(run, goal, from, run.frontier).met).map(
     ({ id, ...task }) => ({
       id,
-      task: { ...task, text: translate(`ready.task.${id}`), hint: translate(`ready.task.${id}.hint`) },
+      task: {
+        ...task,
+        text: translate(`ready.task.${id}`),
+        hint: translate(`ready.task.${id}.hint`),
+      },
     }),
   );
 }

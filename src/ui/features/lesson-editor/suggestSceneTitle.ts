@@ -17,7 +17,10 @@ import { createPhraseTranslator } from '../../lib/phrases';
 function describeLastKeyEvent(run: RunView): string {
   const last = getKeyEventMarkers(run).findLast(({ event }) => event <= run.playhead.event);
   if (last === undefined) return '';
-  const text = formatPhrase(last.phrase, createPhraseTranslator(i18next, run.algorithm)).replace(/\.$/, '');
+  const text = formatPhrase(last.phrase, createPhraseTranslator(i18next, run.algorithm)).replace(
+    /\.$/,
+    '',
+  );
   return [...text].length <= MAX_LABEL_CODE_POINTS ? text : '';
 }
 
@@ -27,6 +30,8 @@ export function suggestSceneTitle({ session, algorithms }: App, taken: readonly 
   const isChanged = commands.some(({ origin }) => origin === 'hand');
   const algorithmName = algorithms.find(({ id }) => id === scenario.algorithm)?.name ?? '';
   const name = scenario.name ?? algorithmName;
-  const candidates = isChanged ? [describeLastKeyEvent(session), name] : [name, describeLastKeyEvent(session)];
+  const candidates = isChanged
+    ? [describeLastKeyEvent(session), name]
+    : [name, describeLastKeyEvent(session)];
   return candidates.find((title) => title !== '' && !taken.includes(title)) ?? name;
 }

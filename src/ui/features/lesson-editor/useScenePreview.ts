@@ -24,14 +24,20 @@ export function useScenePreview({ scenario, from, until }: Scene): ScenePreviewR
   return preview;
 }
 
-export const isPreviewReady = (preview: ScenePreviewResult | null): preview is ScenePreview => preview !== null && 'run' in preview;
+export const isPreviewReady = (preview: ScenePreviewResult | null): preview is ScenePreview =>
+  preview !== null && 'run' in preview;
 
 /** Returns whether each option is correct in the simulated run, or null if that is not known. */
-export function useCorrectOptions(preview: ScenePreviewResult | null, ask: Question): readonly boolean[] | null {
+export function useCorrectOptions(
+  preview: ScenePreviewResult | null,
+  ask: Question,
+): readonly boolean[] | null {
   const conditions = JSON.stringify(ask.options.map(({ right }) => right));
   return useMemo(() => {
     if (!isPreviewReady(preview) || preview.until === null) return null;
-    return evaluateAnswerOptions(preview.run, ask, preview.from, preview.until).map(({ met }) => met);
+    return evaluateAnswerOptions(preview.run, ask, preview.from, preview.until).map(
+      ({ met }) => met,
+    );
     // Editing an option's text must not trigger another evaluation.
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- `conditions` stands for `ask`
   }, [preview, conditions]);

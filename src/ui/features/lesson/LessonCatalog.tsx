@@ -54,11 +54,15 @@ export function LessonCatalog(): ReactNode {
       {lessons.length > INITIAL_LESSON_COUNT && (
         <Button
           className="library__more"
-          label={t(showAll ? 'lesson.fewer' : 'lesson.moreLessons', { count: lessons.length - INITIAL_LESSON_COUNT })}
+          label={t(showAll ? 'lesson.fewer' : 'lesson.moreLessons', {
+            count: lessons.length - INITIAL_LESSON_COUNT,
+          })}
           expanded={showAll}
           onPress={() => setShowAll(!showAll)}
         >
-          {t(showAll ? 'lesson.fewer' : 'lesson.moreLessons', { count: lessons.length - INITIAL_LESSON_COUNT })}
+          {t(showAll ? 'lesson.fewer' : 'lesson.moreLessons', {
+            count: lessons.length - INITIAL_LESSON_COUNT,
+          })}
         </Button>
       )}
     </section>

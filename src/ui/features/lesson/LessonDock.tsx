@@ -14,7 +14,13 @@ import { Button } from '../../components/Button';
 import { lessonTexts } from '../../../i18n/en/lesson';
 import { addPageTexts } from '../../../i18n/translations';
 import { PresentedLesson } from './PresentedLesson';
-import { answerQuestion, leaveLesson, updateLessonProgress, closeLessonIfRunReplaced, goToScene } from './lessonController';
+import {
+  answerQuestion,
+  leaveLesson,
+  updateLessonProgress,
+  closeLessonIfRunReplaced,
+  goToScene,
+} from './lessonController';
 import { LessonEnd } from './LessonEnd';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { getSectionTitleAt, getLessonSections } from './lessonSections';
@@ -124,11 +130,16 @@ function scrollToFeedback(root: HTMLElement | null): void {
   const feedback = body?.querySelector('[role=status]');
   if (body === null || body === undefined || !feedback) return;
   const [bodyRect, feedbackRect] = [body.getBoundingClientRect(), feedback.getBoundingClientRect()];
-  if (feedbackRect.bottom > bodyRect.bottom) body.scrollTop += feedbackRect.top - bodyRect.top - SCROLL_MARGIN_PX;
+  if (feedbackRect.bottom > bodyRect.bottom)
+    body.scrollTop += feedbackRect.top - bodyRect.top - SCROLL_MARGIN_PX;
 }
 
 /** Shows the current section and scene, and the close button. */
-function LessonHeader({ standing: { loaded, at } }: { readonly standing: ActiveLesson }): ReactNode {
+function LessonHeader({
+  standing: { loaded, at },
+}: {
+  readonly standing: ActiveLesson;
+}): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { scenes, title } = loaded.lesson;
@@ -203,7 +214,8 @@ function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): Re
   const isFinished = phase === 'seen' || isWatched;
   const nextLabelKey = isFinished ? (isLast ? 'lesson.finish' : 'lesson.next') : 'lesson.skip';
   // The learner came here either from a question or from the recap after the last scene.
-  const backLabelKey = questionIndex === loaded.scenes.length ? 'lesson.toEnd' : 'lesson.toQuestion';
+  const backLabelKey =
+    questionIndex === loaded.scenes.length ? 'lesson.toEnd' : 'lesson.toQuestion';
   return (
     <footer className="lesson__ways">
       {at > 0 && questionIndex === null && (
@@ -234,7 +246,11 @@ function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): Re
             {t(nextLabelKey)}
           </Button>
         ) : (
-          <Button className="button--strong" label={t(backLabelKey)} onPress={() => goToScene(app, questionIndex)}>
+          <Button
+            className="button--strong"
+            label={t(backLabelKey)}
+            onPress={() => goToScene(app, questionIndex)}
+          >
             {t(backLabelKey)}
           </Button>
         )}

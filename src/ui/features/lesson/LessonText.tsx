@@ -15,6 +15,10 @@ interface Props {
 export function LessonText({ text, noGlossary = false }: Props): ReactNode {
   return splitBoldText(text).map(({ text: part, strong }, index) => {
     const content = noGlossary ? part : <GlossaryText text={part} />;
-    return strong ? <strong key={index}>{content}</strong> : <Fragment key={index}>{content}</Fragment>;
+    return strong ? (
+      <strong key={index}>{content}</strong>
+    ) : (
+      <Fragment key={index}>{content}</Fragment>
+    );
   });
 }

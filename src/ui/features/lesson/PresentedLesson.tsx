@@ -38,7 +38,11 @@ export function PresentedLesson({ standing }: Props): ReactNode {
         <h2 dir="auto" id="room-title">
           {scene?.title ?? t('lesson.end')}
         </h2>
-        {scene === undefined ? <LessonSummary standing={standing} /> : <SceneText standing={standing} />}
+        {scene === undefined ? (
+          <LessonSummary standing={standing} />
+        ) : (
+          <SceneText standing={standing} />
+        )}
       </div>
     </section>
   );
@@ -104,7 +108,11 @@ interface PresentedQuestionProps {
 /**
  * Shows the question. The correct answer and its explanation appear only when `revealed` is set.
  */
-function PresentedQuestion({ run, ask: { text, options }, revealed }: PresentedQuestionProps): ReactNode {
+function PresentedQuestion({
+  run,
+  ask: { text, options },
+  revealed,
+}: PresentedQuestionProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   useSessionTick();

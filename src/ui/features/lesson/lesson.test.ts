@@ -8,14 +8,19 @@ import { getTaskEndMessageKey, buildSceneScenario } from './lessonController';
 import { createLessonStore, shouldPlayAfterCommand } from '../../state/stores/lessonStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { getSectionTitleAt, getLessonSections } from './lessonSections';
-import { saveLessonProgress, lessonProgressStore, parseLessonProgress, findUnfinishedLesson } from '../../state/stores/lessonProgress';
+import {
+  saveLessonProgress,
+  lessonProgressStore,
+  parseLessonProgress,
+  findUnfinishedLesson,
+} from '../../state/stores/lessonProgress';
 import { splitBoldText } from './splitBoldText';
 
 const strong = (text: string): readonly string[] =>
   splitBoldText(text).map((part) => (part.strong ? `<${part.text}>` : part.text));
 
-describe("lesson text", () => {
-  it("is bold between pairs of double asterisks and otherwise unchanged", () => {
+describe('lesson text', () => {
+  it('is bold between pairs of double asterisks and otherwise unchanged', () => {
     expect(strong('Half is **not** a **majority**.')).toEqual([
       'Half is ',
       '<not>',
@@ -28,21 +33,26 @@ describe("lesson text", () => {
   });
 });
 
-describe("lesson sections", () => {
+describe('lesson sections', () => {
   const scenes = [{}, { part: 'One' }, {}, { part: 'Two' }];
 
-  it("start at each scene that names one, and track progress", () => {
+  it('start at each scene that names one, and track progress', () => {
     expect(getLessonSections(scenes, 2)).toEqual([
       { title: '', scenes: 1, gone: 1 },
       { title: 'One', scenes: 2, gone: 2 },
       { title: 'Two', scenes: 1, gone: 0 },
     ]);
-    expect([0, 1, 2, 3].map((at) => getSectionTitleAt(scenes, at))).toEqual(['', 'One', 'One', 'Two']);
+    expect([0, 1, 2, 3].map((at) => getSectionTitleAt(scenes, at))).toEqual([
+      '',
+      'One',
+      'One',
+      'Two',
+    ]);
   });
 });
 
-describe("saved lesson progress", () => {
-  it("ignores invalid stored entries", () => {
+describe('saved lesson progress', () => {
+  it('ignores invalid stored entries', () => {
     const good = { id: 'a', at: 1, of: 3 };
     const tried = { ...good, tried: { 0: true } };
     const bad = [{ id: 'b', at: 4, of: 3 }, { id: 1 }, { ...good, tried: { 0: 1 } }, null, 'x'];
@@ -50,7 +60,7 @@ describe("saved lesson progress", () => {
     for (const text of [null, '', '{"a"', '{}', '7']) expect(parseLessonProgress(text)).toEqual([]);
   });
 
-  it("resumes the latest lesson, skipping finished lessons and files", () => {
+  it('resumes the latest lesson, skipping finished lessons and files', () => {
     expect(findUnfinishedLesson([])).toBeNull();
     const file = { id: 'file Mine', at: 1, of: 3 };
     const finished = { id: 'b', at: 3, of: 3 };
@@ -59,7 +69,7 @@ describe("saved lesson progress", () => {
     expect(findUnfinishedLesson([finished, file])).toBeNull();
   });
 
-  it("stays in memory when storage is unavailable", () => {
+  it('stays in memory when storage is unavailable', () => {
     const before = lessonProgressStore.getState();
     lessonProgressStore.setState({ places: [] });
     saveLessonProgress({ id: 'a', at: 1, of: 3 });
@@ -86,7 +96,7 @@ describe("a scene's scenario", () => {
   });
 });
 
-it("does not fail a task while the run is only waiting for the user", () => {
+it('does not fail a task while the run is only waiting for the user', () => {
   const end = (reason: 'quiet' | 'held' | 'until') => ({ reason, us: 1, detail: '' });
   expect(getTaskEndMessageKey(end('quiet'), true)).toBe('lesson.still');
   expect(getTaskEndMessageKey(end('held'), true)).toBe('lesson.still');
@@ -94,7 +104,7 @@ it("does not fail a task while the run is only waiting for the user", () => {
   expect(getTaskEndMessageKey(end('until'), true)).toBe('lesson.over');
 });
 
-describe("after a command", () => {
+describe('after a command', () => {
   const scenario = 'raft/old-leader';
   const task = { text: 'Crash the leader.', goal: { when: 'crashes' } } as const;
   const scenes = [
@@ -122,7 +132,7 @@ describe("after a command", () => {
       command === 'hold' ? { do: 'hold' } : { do: 'crash', node: 'n1' },
     );
 
-  it("playback continues in an unsolved task, unless the command is a hold", () => {
+  it('playback continues in an unsolved task, unless the command is a hold', () => {
     expect(plays(createActiveLesson(1, 'stands'), 'crash')).toBe(true);
     expect(plays(createActiveLesson(1, 'plays'), 'crash')).toBe(true);
     expect(plays(createActiveLesson(1, 'stands'), 'hold')).toBe(false);
@@ -132,8 +142,8 @@ describe("after a command", () => {
   });
 });
 
-describe("lesson file detection", () => {
-  it("treats any JSON object with scenes as a lesson, even if it is invalid", () => {
+describe('lesson file detection', () => {
+  it('treats any JSON object with scenes as a lesson, even if it is invalid', () => {
     expect(isLessonText('{ "v": 1, "scenes": 3 }')).toBe(true);
     expect(isLessonText('\ufeff{ "scenes": [] }')).toBe(true);
     expect(isLessonText('{ "v": 2, "algorithm": "raft" }')).toBe(false);

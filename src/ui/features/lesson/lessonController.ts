@@ -3,7 +3,13 @@
  * restores the previous run afterward. Independent of React. Its state lives in the lesson store.
  */
 import type { LoadedLesson, SceneDryRun, TaskState } from '../../../lessons';
-import { fillPlaceholders, findSceneEnd, startSceneDryRun, seekToPosition, evaluateTask } from '../../../lessons';
+import {
+  fillPlaceholders,
+  findSceneEnd,
+  startSceneDryRun,
+  seekToPosition,
+  evaluateTask,
+} from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import type { Playhead, RunEnd } from '../../../session/types';
 import { markSuggestionDone } from '../../state/stores/suggestionStore';
@@ -92,7 +98,16 @@ async function openScene(
   app.controls.pause();
   const phase = scene === undefined ? 'seen' : 'opens';
   const fresh = { run: null, onStage: null, chosen: null, end: null, solved: null } as const;
-  const opened = { ...fresh, revealed: false, loaded, id, at, phase, questionIndex, tried } as const;
+  const opened = {
+    ...fresh,
+    revealed: false,
+    loaded,
+    id,
+    at,
+    phase,
+    questionIndex,
+    tried,
+  } as const;
   lesson.setState(({ active }) => ({
     // The previous scene's run stays on the stage until the next one is ready.
     active: { ...opened, onStage: active?.onStage ?? null },
@@ -258,7 +273,12 @@ function updateSceneProgress(
 }
 
 /** Pauses at the point where the task was solved and shows the explanation. */
-function updateTaskProgress(app: App, standing: ActiveLesson, run: SceneDryRun, from: Playhead): void {
+function updateTaskProgress(
+  app: App,
+  standing: ActiveLesson,
+  run: SceneDryRun,
+  from: Playhead,
+): void {
   const { session, stores } = app;
   const { phase } = standing;
   if (phase !== 'stands' && phase !== 'plays') return;
@@ -307,6 +327,7 @@ export function leaveLesson(app: App): void {
   const { scenario, withCommands, place, beside } = before;
   while (session.scenario !== scenario && controls.canUndo()) controls.undo();
   // The undo history no longer reaches back to that run, so reopen it from the saved copy.
-  if (session.scenario !== scenario) void runAccess.openAtPosition(withCommands, place, 'keep', beside);
+  if (session.scenario !== scenario)
+    void runAccess.openAtPosition(withCommands, place, 'keep', beside);
   else if (beside.length > 0) void launchComparison(own, beside, true);
 }

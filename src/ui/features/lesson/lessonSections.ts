@@ -10,14 +10,18 @@ export interface LessonSectionProgress {
 }
 
 /** `at` is the index of the current scene. */
-export function getLessonSections(scenes: readonly Pick<Scene, 'part'>[], at: number): readonly LessonSectionProgress[] {
+export function getLessonSections(
+  scenes: readonly Pick<Scene, 'part'>[],
+  at: number,
+): readonly LessonSectionProgress[] {
   const sections: LessonSectionProgress[] = [];
   scenes.forEach(({ part }, index) => {
     const gone = index <= at ? 1 : 0;
     const last = sections.at(-1);
     if (last === undefined || part !== undefined)
       sections.push({ title: part ?? '', scenes: 1, gone });
-    else sections[sections.length - 1] = { ...last, scenes: last.scenes + 1, gone: last.gone + gone };
+    else
+      sections[sections.length - 1] = { ...last, scenes: last.scenes + 1, gone: last.gone + gone };
   });
   return sections;
 }

@@ -27,7 +27,11 @@ async function fetchHostedLesson(path: string): Promise<Result<LoadedLesson>> {
   const url = resolveSameOriginUrl(path);
   if (url === null) {
     const hint = 'Use a path relative to this page, such as ?lesson=folder/file.json.';
-    return failWithProblem(ERROR_PATH, 'The lesson must be hosted on the same site as this page.', hint);
+    return failWithProblem(
+      ERROR_PATH,
+      'The lesson must be hosted on the same site as this page.',
+      hint,
+    );
   }
   const response = await fetchHostedFile(url).catch(() => null);
   if (response === null) {
@@ -36,12 +40,20 @@ async function fetchHostedLesson(path: string): Promise<Result<LoadedLesson>> {
   }
   if (!response.ok && !isMissing(response)) {
     const problem = `The lesson ${path} could not be loaded: the server returned HTTP ${response.status}.`;
-    return failWithProblem(ERROR_PATH, problem, 'Try again later, or contact the person who hosts the lesson.');
+    return failWithProblem(
+      ERROR_PATH,
+      problem,
+      'Try again later, or contact the person who hosts the lesson.',
+    );
   }
   const text = response.ok ? await response.text() : '';
   // Many servers return an HTML page instead of a 404 for a missing file.
   if (response.ok && !/^\s*</.test(text)) return readLessonText(text);
-  return failWithProblem(ERROR_PATH, `No lesson was found at ${path}.`, 'Check the path to the file.');
+  return failWithProblem(
+    ERROR_PATH,
+    `No lesson was found at ${path}.`,
+    'Check the path to the file.',
+  );
 }
 
 /**

@@ -9,7 +9,11 @@ import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { showDocumentWarnings } from '../../state/persistence/openNotices';
 import { openLesson } from './lessonController';
-import { saveLessonProgress, lessonProgressStore, findUnfinishedLesson } from '../../state/stores/lessonProgress';
+import {
+  saveLessonProgress,
+  lessonProgressStore,
+  findUnfinishedLesson,
+} from '../../state/stores/lessonProgress';
 
 let catalogPromise: Promise<readonly CatalogLesson[]> | null = null;
 
@@ -86,7 +90,11 @@ export async function openLessonText(app: App, text: string): Promise<void> {
 }
 
 /** Opens a parsed lesson. If parsing failed, shows the error page and keeps the current run. */
-export function openParsedLesson(app: App, result: Result<LoadedLesson>, from: LoadError['from']): void {
+export function openParsedLesson(
+  app: App,
+  result: Result<LoadedLesson>,
+  from: LoadError['from'],
+): void {
   if (result.ok) {
     resumeLesson(app, result.value, `file ${result.value.lesson.title}`);
     // Use alerts, because the first scene is about to open, and opening a run clears ordinary

@@ -171,7 +171,11 @@ interface CardsProps {
 }
 
 /** The cards for one question. Only the first few are shown until the group is expanded. */
-function QuestionGroup({ title, offers, adds }: CardsProps & { readonly title: string }): ReactNode {
+function QuestionGroup({
+  title,
+  offers,
+  adds,
+}: CardsProps & { readonly title: string }): ReactNode {
   const { t } = useTranslation();
   const id = useId();
   const [all, setAll] = useState(false);

@@ -2,7 +2,10 @@
 import { useEffect, useState } from 'react';
 import { algorithmRegistry } from '../../../algorithms/registry';
 import type { LibraryEntry } from '../../../scenario/scenarioLibrary';
-import { getAlgorithmLibraryEntries, loadWorkloadCatalogs } from '../../../scenario/scenarioLibrary';
+import {
+  getAlgorithmLibraryEntries,
+  loadWorkloadCatalogs,
+} from '../../../scenario/scenarioLibrary';
 import type { Scenario } from '../../../scenario/types';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
@@ -62,7 +65,10 @@ export function useExampleScenarios(): readonly ExampleScenario[] | 'failed' | n
  * Opens a built-in scenario with its title and description embedded, so that share links include
  * them.
  */
-export function openExampleScenario({ runAccess }: App, { load, title, watch }: ExampleScenario): void {
+export function openExampleScenario(
+  { runAccess }: App,
+  { load, title, watch }: ExampleScenario,
+): void {
   const loaded = load();
   closeDialogAndFocusCaption();
   if (loaded.ok) {

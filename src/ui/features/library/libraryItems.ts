@@ -99,7 +99,9 @@ function createSceneItems(
   });
 }
 
-export function useLessonSceneItems(shelves: ReadonlyMap<string, string>): readonly LibraryItem[] | 'failed' {
+export function useLessonSceneItems(
+  shelves: ReadonlyMap<string, string>,
+): readonly LibraryItem[] | 'failed' {
   const app = useApp();
   const { t } = useTranslation();
   const lessons = useLessonCatalog();

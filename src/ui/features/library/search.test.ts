@@ -3,7 +3,10 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../../../algorithms/registry';
-import { getAlgorithmLibraryEntries, loadWorkloadCatalogs } from '../../../scenario/scenarioLibrary';
+import {
+  getAlgorithmLibraryEntries,
+  loadWorkloadCatalogs,
+} from '../../../scenario/scenarioLibrary';
 import { libraryTexts } from '../../../i18n/en/library';
 import { toSearchableScenario } from './libraryItems';
 import { createLibrarySearch } from './search';
@@ -27,17 +30,17 @@ beforeAll(async () => {
   getTopResult = (query) => find(query)[0]?.id ?? 'nothing';
 });
 
-describe("library search", () => {
-  it("finds a partition by synonyms, even if no scenario matches every word", () => {
+describe('library search', () => {
+  it('finds a partition by synonyms, even if no scenario matches every word', () => {
     expect(getTopResult('raft network split')).toMatch(/^raft\//);
     expect(getTopResult('raft network split')).not.toBe('raft/split-vote');
   });
 
-  it("finds a Bully scenario for \"two leaders bully\"", () => {
+  it('finds a Bully scenario for "two leaders bully"', () => {
     expect(getTopResult('two leaders bully')).toMatch(/^bully\//);
   });
 
-  it("ranks the scenario where fencing works above the one where it fails", () => {
+  it('ranks the scenario where fencing works above the one where it fails', () => {
     expect(getTopResult('fence')).toBe('payments/fenced-bank');
   });
 
@@ -48,7 +51,7 @@ describe("library search", () => {
     expect(getTopResult('double payment')).toMatch(/^payments\//);
   });
 
-  it("finds nothing for an unknown word", () => {
+  it('finds nothing for an unknown word', () => {
     expect(getTopResult('zzzzz')).toBe('nothing');
   });
 });

@@ -13,7 +13,8 @@ export interface SearchableItem {
 }
 
 /** Lets `Kubernetes` match `Kubernetes Lease`, and `payment` match `Payments`. */
-const normalizeName = (word: string): string => (word.split(' ')[0] ?? '').toLowerCase().replace(/s$/, '');
+const normalizeName = (word: string): string =>
+  (word.split(' ')[0] ?? '').toLowerCase().replace(/s$/, '');
 
 /** Returns a search function that lists the best matches first. */
 export function createLibrarySearch<T>(

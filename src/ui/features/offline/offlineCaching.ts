@@ -65,9 +65,13 @@ export async function enableOfflineCaching(): Promise<void> {
   try {
     registration = await serviceWorker.register(script);
     const askWhenInstalled = (): void =>
-      registration?.installing?.addEventListener('statechange', () => postToWorker('isThereNewer'), {
-        once: true,
-      });
+      registration?.installing?.addEventListener(
+        'statechange',
+        () => postToWorker('isThereNewer'),
+        {
+          once: true,
+        },
+      );
     registration.addEventListener('updatefound', askWhenInstalled);
     askWhenInstalled();
     postToWorker('isThereNewer');

@@ -105,7 +105,9 @@ async function deleteStaleCaches(): Promise<void> {
     getCacheName(scope, (await getActiveVersion()) ?? ''),
   ];
   const all = await caches.keys();
-  const stale = all.filter((name) => name.startsWith(getCacheName(scope, '')) && !retained.includes(name));
+  const stale = all.filter(
+    (name) => name.startsWith(getCacheName(scope, '')) && !retained.includes(name),
+  );
   await Promise.all(stale.map((name) => caches.delete(name)));
 }
 

@@ -30,7 +30,9 @@ export function NextStepPrompt({ end }: { readonly end: DeadEnd | null }): React
   const { t } = useTranslation();
   const tick = useSessionTick();
   const inLesson = useStore(stores.lesson, isLessonPanelOpen);
-  const unfinishedLesson = useStore(lessonProgressStore, ({ places }) => findUnfinishedLesson(places));
+  const unfinishedLesson = useStore(lessonProgressStore, ({ places }) =>
+    findUnfinishedLesson(places),
+  );
   const done = useStore(suggestionStore, (state) => state.done) as readonly OnboardingStepId[];
   useEffect(() => {
     const now = updateCompletedSteps(done, session);
@@ -158,7 +160,8 @@ function acceptInvitation(app: App, { id, node, first }: OnboardingPrompt): void
     case 'why': {
       const { event } = session.playhead;
       const won = getKeyEvents(session).all.findLast(
-        (keyEvent) => keyEvent.kind === 'ballotDecided' && keyEvent.node === node && keyEvent.until <= event,
+        (keyEvent) =>
+          keyEvent.kind === 'ballotDecided' && keyEvent.node === node && keyEvent.until <= event,
       );
       const leadership = session.reigns.findLast((period) => period.leader === node);
       const at = won?.until ?? (leadership === undefined ? null : leadership.fromEvent + 1);

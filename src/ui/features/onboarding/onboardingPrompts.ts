@@ -29,7 +29,9 @@ function isStepDoneInRun(id: OnboardingStepId, run: RunView): boolean {
     case 'crash':
       return manualCommands.some(({ command }) => command.do === 'crash');
     case 'cut':
-      return manualCommands.some(({ command }) => command.do === 'partition' || command.do === 'cut');
+      return manualCommands.some(
+        ({ command }) => command.do === 'partition' || command.do === 'cut',
+      );
     case 'lesson':
     case 'why':
     case 'share':
@@ -38,7 +40,10 @@ function isStepDoneInRun(id: OnboardingStepId, run: RunView): boolean {
 }
 
 /** Adds the steps completed in this run. Returns the same array if there are none. */
-export function updateCompletedSteps(done: readonly OnboardingStepId[], run: RunView): readonly OnboardingStepId[] {
+export function updateCompletedSteps(
+  done: readonly OnboardingStepId[],
+  run: RunView,
+): readonly OnboardingStepId[] {
   const fresh = ONBOARDING_STEPS.filter((id) => !done.includes(id) && isStepDoneInRun(id, run));
   return fresh.length === 0 ? done : [...done, ...fresh];
 }
@@ -46,7 +51,8 @@ export function updateCompletedSteps(done: readonly OnboardingStepId[], run: Run
 /** Returns the most recently established of the current leaders, if any. */
 function findNewestLeadership(run: RunView): { node: NodeId; sinceUs: number } | null {
   return run.world.leaderships.reduce<{ node: NodeId; sinceUs: number } | null>(
-    (newest, leadership) => (newest === null || leadership.sinceUs > newest.sinceUs ? leadership : newest),
+    (newest, leadership) =>
+      newest === null || leadership.sinceUs > newest.sinceUs ? leadership : newest,
     null,
   );
 }
@@ -56,9 +62,15 @@ function findNewestLeadership(run: RunView): { node: NodeId; sinceUs: number } |
  * restarting a node first. Returns null while scripted commands are pending or the network is
  * partitioned.
  */
-function createFaultPrompt(id: 'crash' | 'cut', node: NodeId, run: RunView): OnboardingPrompt | null {
+function createFaultPrompt(
+  id: 'crash' | 'cut',
+  node: NodeId,
+  run: RunView,
+): OnboardingPrompt | null {
   const { world, commands, playhead } = run;
-  const hasPendingScript = commands.some(({ origin, us }) => origin === 'script' && us > playhead.us);
+  const hasPendingScript = commands.some(
+    ({ origin, us }) => origin === 'script' && us > playhead.us,
+  );
   if (hasPendingScript || world.groups.length > 1) return null;
   const others = world.candidates.filter((one) => one !== node);
   const running = others.filter((one) => world.node(one).up && !world.node(one).paused);
@@ -68,7 +80,10 @@ function createFaultPrompt(id: 'crash' | 'cut', node: NodeId, run: RunView): Onb
 }
 
 /** Returns the prompt for the first incomplete step, or null if it does not apply now. */
-export function getCurrentOnboardingPrompt(done: readonly OnboardingStepId[], run: RunView): OnboardingPrompt | null {
+export function getCurrentOnboardingPrompt(
+  done: readonly OnboardingStepId[],
+  run: RunView,
+): OnboardingPrompt | null {
   const id = ONBOARDING_STEPS.find((step) => !done.includes(step));
   const leadership = findNewestLeadership(run);
   switch (id) {
@@ -86,7 +101,8 @@ export function getCurrentOnboardingPrompt(done: readonly OnboardingStepId[], ru
       const crash = run.commands.findLast(
         ({ command, outcome }) => command.do === 'crash' && outcome !== null,
       );
-      if (leadership === null || (crash !== undefined && leadership.sinceUs <= crash.us)) return null;
+      if (leadership === null || (crash !== undefined && leadership.sinceUs <= crash.us))
+        return null;
       return { id, node: leadership.node };
     }
     case 'share':

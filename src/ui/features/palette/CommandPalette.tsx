@@ -25,7 +25,15 @@ const MAX_RESULTS = 60;
 /** Ranks scenarios and lessons below equally good matches among the actions. */
 const EXAMPLE_WEIGHT = 0.3;
 /** Actions whose label takes the target as its object (“Crash n3”). The rest read “n3: Power loss”. */
-const TRANSITIVE_ACTIONS = new Set(['crash', 'restart', 'pause', 'resume', 'cutOff', 'drop', 'copy']);
+const TRANSITIVE_ACTIONS = new Set([
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'cutOff',
+  'drop',
+  'copy',
+]);
 
 interface PaletteItem {
   readonly id: string;
@@ -46,14 +54,16 @@ function useLessonItems(): readonly PaletteItem[] {
   const catalog = useLessonCatalog();
   return useMemo(
     () =>
-      (Array.isArray(catalog) ? (catalog as readonly CatalogLesson[]) : []).map((lesson): PaletteItem => ({
-        id: `lesson ${lesson.id}`,
-        title: t('palette.lesson', { title: lesson.title }),
-        choice: '',
-        keys: '',
-        more: lesson.about,
-        go: () => launchLesson(app, lesson),
-      })),
+      (Array.isArray(catalog) ? (catalog as readonly CatalogLesson[]) : []).map(
+        (lesson): PaletteItem => ({
+          id: `lesson ${lesson.id}`,
+          title: t('palette.lesson', { title: lesson.title }),
+          choice: '',
+          keys: '',
+          more: lesson.about,
+          go: () => launchLesson(app, lesson),
+        }),
+      ),
     [app, catalog, t],
   );
 }
@@ -66,14 +76,16 @@ function useMatchingItems(query: string): readonly PaletteItem[] {
   const found = useExampleScenarios();
   const examples = useMemo(
     () =>
-      (Array.isArray(found) ? (found as readonly ExampleScenario[]) : []).map((example): PaletteItem => ({
-        id: `example ${example.id}`,
-        title: t('library.line', { title: example.title }),
-        choice: example.shelf.name,
-        keys: '',
-        more: example.watch,
-        go: () => openExampleScenario(app, example),
-      })),
+      (Array.isArray(found) ? (found as readonly ExampleScenario[]) : []).map(
+        (example): PaletteItem => ({
+          id: `example ${example.id}`,
+          title: t('library.line', { title: example.title }),
+          choice: example.shelf.name,
+          keys: '',
+          more: example.watch,
+          go: () => openExampleScenario(app, example),
+        }),
+      ),
     [app, found, t],
   );
   const lessons = useLessonItems();
@@ -91,19 +103,23 @@ function useMatchingItems(query: string): readonly PaletteItem[] {
         go: () => action.go(app, ''),
       }));
     const { positions } = app.stores.view.getState();
-    const actions = buildPaletteActionEntries(app.session, positions, query).map(({ act: action, subject, choice }): PaletteItem => {
-      const only = choice.words === null ? '' : words.choice(choice.words);
-      const values = { act: words.action(action), subject: words.subject(subject) };
-      const title = TRANSITIVE_ACTIONS.has(action.id) ? t('palette.do', values) : t('palette.of', values);
-      return {
-        id: `${action.id} ${JSON.stringify(subject)} ${choice.id}`,
-        title: only === '' ? title : t('palette.choice', { line: title }),
-        choice: only,
-        keys: formatShortcutSequence(action),
-        keywords: SEARCH_KEYWORDS[action.id],
-        go: () => runMenuChoice(app, choice, true),
-      };
-    });
+    const actions = buildPaletteActionEntries(app.session, positions, query).map(
+      ({ act: action, subject, choice }): PaletteItem => {
+        const only = choice.words === null ? '' : words.choice(choice.words);
+        const values = { act: words.action(action), subject: words.subject(subject) };
+        const title = TRANSITIVE_ACTIONS.has(action.id)
+          ? t('palette.do', values)
+          : t('palette.of', values);
+        return {
+          id: `${action.id} ${JSON.stringify(subject)} ${choice.id}`,
+          title: only === '' ? title : t('palette.choice', { line: title }),
+          choice: only,
+          keys: formatShortcutSequence(action),
+          keywords: SEARCH_KEYWORDS[action.id],
+          go: () => runMenuChoice(app, choice, true),
+        };
+      },
+    );
     return createFuzzySearch(
       [...actions, ...page, ...lessons, ...examples],
       ({ title, choice, more, keywords }) => ({

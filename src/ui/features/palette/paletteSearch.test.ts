@@ -18,27 +18,27 @@ const LINES = [
 ];
 const search = createFuzzySearch(LINES, (title) => ({ title }));
 
-describe("search", () => {
-  it("ranks an exact match above longer matches", () => {
+describe('search', () => {
+  it('ranks an exact match above longer matches', () => {
     expect(search('pause n3')[0]).toBe('Pause n3');
     expect(search('crash n3')[0]).toBe('Crash n3');
     expect(search('crash leader')).toEqual(['Crash the leader (n2)']);
     expect(search('loss 20%')[0]).toBe('All links: loss 20%');
   });
 
-  it("tolerates a different ending or a missing letter, but not an unrelated word", () => {
+  it('tolerates a different ending or a missing letter, but not an unrelated word', () => {
     expect(search('fenced')).toEqual(['A fence at the bank']);
     expect(search('crsh n13')).toEqual(['Crash n13']);
     expect(search('zzz')).toEqual([]);
   });
 
-  it("returns all items in their original order for an empty query", () => {
+  it('returns all items in their original order for an empty query', () => {
     expect(search('  ')).toEqual(LINES);
   });
 });
 
-describe("numbers in a query", () => {
-  it("are parsed as percentages or durations, depending on the unit", () => {
+describe('numbers in a query', () => {
+  it('are parsed as percentages or durations, depending on the unit', () => {
     expect(parseTypedAmounts('loss 35%')).toEqual({ percent: 35, ms: 35 });
     expect(parseTypedAmounts('loss 35 %')).toEqual({ percent: 35, ms: 35 });
     expect(parseTypedAmounts('delay 12.5 ms')).toEqual({ percent: null, ms: 12.5 });

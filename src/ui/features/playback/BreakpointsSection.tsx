@@ -9,7 +9,12 @@ import type { EventCondition } from '../../../session/eventConditions';
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
 import type { RunView } from '../../../session/types';
 import type { Breakpoint } from '../../state/stores/breakpointStore';
-import { addBreakpoint, removeBreakpoint, getBreakpointKey, setBreakpointEnabled } from '../../state/stores/breakpointStore';
+import {
+  addBreakpoint,
+  removeBreakpoint,
+  getBreakpointKey,
+  setBreakpointEnabled,
+} from '../../state/stores/breakpointStore';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { Button } from '../../components/Button';
 import { getBreakpointLabel } from './watchBreakpoints';

@@ -22,7 +22,8 @@ export function GoToForm({ onDone }: { readonly onDone: () => void }): ReactNode
     const event = parseEventNumber(text, frontier.event);
     if (event === null)
       return setError(
-        getAmbiguousNumberError(t, text) ?? t('go.badEvent', { most: formatInteger(getMaxSeekableEvent(frontier.event)) }),
+        getAmbiguousNumberError(t, text) ??
+          t('go.badEvent', { most: formatInteger(getMaxSeekableEvent(frontier.event)) }),
       );
     controls.seekEvent(event);
     onDone();
@@ -30,7 +31,9 @@ export function GoToForm({ onDone }: { readonly onDone: () => void }): ReactNode
   const goToTime = (text: string): void => {
     const us = parseTimeInput(text);
     if (us === null) {
-      return setError(getAmbiguousNumberError(t, text) ?? t('go.badTime', { most: formatInteger(MAX_TIME_MS) }));
+      return setError(
+        getAmbiguousNumberError(t, text) ?? t('go.badTime', { most: formatInteger(MAX_TIME_MS) }),
+      );
     }
     controls.seekUs(us);
     onDone();

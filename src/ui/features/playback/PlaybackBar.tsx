@@ -23,7 +23,9 @@ import { createLazyComponent } from '../../components/lazyComponent';
 import { Button } from '../../components/Button';
 
 export const loadPlaybackDialog = () => import('./PlaybackDialog');
-export const PlaybackDialog = createLazyComponent(async () => (await loadPlaybackDialog()).PlaybackDialog);
+export const PlaybackDialog = createLazyComponent(
+  async () => (await loadPlaybackDialog()).PlaybackDialog,
+);
 
 export function PlaybackBar(): ReactNode {
   return (
@@ -146,10 +148,18 @@ export function SpeedButtons(): ReactNode {
   const playing = useStore(stores.player, (state) => state.playing);
   const computing = useStore(stores.player, (state) => state.computing);
   const isAuto = pace === 'auto';
-  const formattedPace = formatNumber(roundSpeedForDisplay(isAuto ? auto.msPerSecond : pace), 0, i18n.language);
+  const formattedPace = formatNumber(
+    roundSpeedForDisplay(isAuto ? auto.msPerSecond : pace),
+    0,
+    i18n.language,
+  );
   // The reason for the current speed applies only during playback. When paused, Auto mode describes
   // what it would do.
-  const running = behind ? t('pace.behind') : isAuto ? t(auto.why, { ns: NARRATION_NAMESPACE }) : '';
+  const running = behind
+    ? t('pace.behind')
+    : isAuto
+      ? t(auto.why, { ns: NARRATION_NAMESPACE })
+      : '';
   const status = playing ? running : isAuto ? t('pace.autoRests') : '';
   const why = computing === null ? status : t('pace.computing', { percent: computing });
   return (
@@ -277,7 +287,11 @@ function BreakpointsButton(): ReactNode {
  * Starts a hold so that the user picks the next event, reopens the list of choices, or ends the
  * hold.
  */
-export function ManualSchedulingButton({ showLabel = false }: { readonly showLabel?: boolean }): ReactNode {
+export function ManualSchedulingButton({
+  showLabel = false,
+}: {
+  readonly showLabel?: boolean;
+}): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const panel = useStore(stores.view, (state) => state.panel);

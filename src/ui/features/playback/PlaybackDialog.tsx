@@ -71,7 +71,10 @@ export function PlaybackDialog({ open }: { readonly open: TimeDialogId }): React
 }
 
 /** Moves focus into the dialog when it opens, and restores it when the dialog closes. */
-function useDialogFocus(dialog: { readonly current: HTMLElement | null }, open: TimeDialogId): void {
+function useDialogFocus(
+  dialog: { readonly current: HTMLElement | null },
+  open: TimeDialogId,
+): void {
   const opener = useRef<Element | null>(null);
   useEffect(() => {
     if (!dialog.current?.contains(document.activeElement)) opener.current = document.activeElement;

@@ -7,13 +7,18 @@ import type { Breakpoint } from '../../state/stores/breakpointStore';
 import type { App } from '../../state/context/app';
 import { createBreakpointGate } from '../../state/player/breakpointGate';
 
-const BUILT_IN_BREAKPOINTS: readonly Breakpoint[] = EVENT_CONDITION_NAMES.filter((when) => EVENT_CONDITIONS[when].isPredefined).map(
-  (when) => ({ stop: { when }, on: false, isCustom: false }),
-);
+const BUILT_IN_BREAKPOINTS: readonly Breakpoint[] = EVENT_CONDITION_NAMES.filter(
+  (when) => EVENT_CONDITIONS[when].isPredefined,
+).map((when) => ({ stop: { when }, on: false, isCustom: false }));
 
 /** Returns the conditions of the enabled breakpoints that apply to this run, in list order. */
-function getActiveConditions(session: Session, list: readonly Breakpoint[]): readonly EventCondition[] {
-  return list.filter(({ on, stop }) => on && isConditionApplicable(session, stop)).map(({ stop }) => stop);
+function getActiveConditions(
+  session: Session,
+  list: readonly Breakpoint[],
+): readonly EventCondition[] {
+  return list
+    .filter(({ on, stop }) => on && isConditionApplicable(session, stop))
+    .map(({ stop }) => stop);
 }
 
 /** Returns the i18n key and values that describe a breakpoint's condition. */

@@ -26,9 +26,18 @@ import { savePresentationOnPageHide } from './restoreAfterReload';
 import { openPresenterWindow } from './presenterWindow';
 import { DETAIL_VIEWS, getOpenDetailView, toggleDetailView } from './detailViews';
 import { rewindPresentation, advancePresentation } from './presentationNavigation';
-import { PRESENTER_ACTIONS, getPresenterActionBlockReason, runPresenterAction } from './presenterActions';
+import {
+  PRESENTER_ACTIONS,
+  getPresenterActionBlockReason,
+  runPresenterAction,
+} from './presenterActions';
 import { presentationStore } from './presentationStore';
-import { scaleTextToScreen, enterFullscreen, exitFullscreen, watchFullscreenExit } from './fullscreen';
+import {
+  scaleTextToScreen,
+  enterFullscreen,
+  exitFullscreen,
+  watchFullscreenExit,
+} from './fullscreen';
 import './presentationMode.css';
 
 export { restorePresentation } from './restoreAfterReload';
@@ -76,7 +85,11 @@ function usePresentationMode(): void {
     const { stores } = app;
     savePresentationOnPageHide(app);
     const onExitFullscreen = (): void => pageStore.setState({ present: false });
-    const cleanups = [scaleTextToScreen(), watchFullscreenExit(onExitFullscreen), listenForClickerKeys((click) => handleClickerKey(app, click))];
+    const cleanups = [
+      scaleTextToScreen(),
+      watchFullscreenExit(onExitFullscreen),
+      listenForClickerKeys((click) => handleClickerKey(app, click)),
+    ];
     return () => {
       for (const stop of cleanups) stop();
       resumeOnClickerStart(stores);

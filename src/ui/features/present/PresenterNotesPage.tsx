@@ -92,7 +92,11 @@ function PresenterNotesPage({ id }: { readonly id: string }): ReactNode {
 }
 
 /** Shows the position in the lesson, the elapsed time and the time of day. */
-function NotesHeader({ notes: { title, scenes, at, startedMs } }: { readonly notes: PresenterNotes }): ReactNode {
+function NotesHeader({
+  notes: { title, scenes, at, startedMs },
+}: {
+  readonly notes: PresenterNotes;
+}): ReactNode {
   const { t, i18n } = useTranslation();
   const [nowMs, setNow] = useState(() => Date.now());
   useEffect(() => {
@@ -122,7 +126,11 @@ function NotesHeader({ notes: { title, scenes, at, startedMs } }: { readonly not
   );
 }
 
-function SceneNotes({ notes: { title, scenes, at, notes, ask, task } }: { readonly notes: PresenterNotes }) {
+function SceneNotes({
+  notes: { title, scenes, at, notes, ask, task },
+}: {
+  readonly notes: PresenterNotes;
+}) {
   const { t } = useTranslation();
   const isRun = scenes.length === 0;
   const none = isRun ? 'notes.noneOfRun' : 'notes.none';

@@ -9,7 +9,9 @@ import type { PresenterNotes } from './presenterChannel';
 export function buildPresenterNotes(app: App, startedMs: number | null): PresenterNotes {
   const { session, stores } = app;
   const { active } = stores.lesson.getState();
-  const blocked = Object.fromEntries(PRESENTER_ACTIONS.map((action) => [action.id, getPresenterActionBlockReason(app, action)]));
+  const blocked = Object.fromEntries(
+    PRESENTER_ACTIONS.map((action) => [action.id, getPresenterActionBlockReason(app, action)]),
+  );
   const common = {
     startedMs,
     next: getCurrentPresentationStep(app) ?? 'beat',

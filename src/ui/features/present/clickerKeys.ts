@@ -29,7 +29,8 @@ const CLICKER_ACTION_BY_KEY: { readonly [key: string]: ClickerAction } = {
 /** Keys that belong to the focused control when the user navigates with Tab. */
 const FOCUS_NAVIGATION_KEYS = /^( |Enter|Arrow|Backspace)/;
 
-const KEY_CONSUMER_SELECTOR = 'input, textarea, select, [contenteditable=true], [role=dialog], [role=menu]';
+const KEY_CONSUMER_SELECTOR =
+  'input, textarea, select, [contenteditable=true], [role=dialog], [role=menu]';
 
 /**
  * Listens for clicker keys in this window. If `handler` returns false, the key keeps its normal

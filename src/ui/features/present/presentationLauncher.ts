@@ -8,7 +8,9 @@ export const loadPresentationMode = () => import('./PresentationToolbar');
 
 type PresentationModule = Awaited<ReturnType<typeof loadPresentationMode>>;
 
-function withPresentationModule(callback: (module: PresentationModule) => void | Promise<void>): Promise<void> {
+function withPresentationModule(
+  callback: (module: PresentationModule) => void | Promise<void>,
+): Promise<void> {
   const notifyLoadFailed = (): void =>
     notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
   return loadPresentationMode().then(callback).catch(notifyLoadFailed);
@@ -24,5 +26,6 @@ export function launchPresenterNotes(app: App): void {
 
 /** Resumes a presentation that was interrupted by a page reload. */
 export async function restorePresentationIfSaved(app: App): Promise<void> {
-  if (readPresentationState() !== null) await withPresentationModule((module) => module.restorePresentation(app));
+  if (readPresentationState() !== null)
+    await withPresentationModule((module) => module.restorePresentation(app));
 }

@@ -14,7 +14,11 @@ import { createRunAccess } from '../../state/persistence/createRunAccess';
 import { createControls } from '../../state/player/controls';
 import { createPlayer } from '../../state/player/player';
 import { createRunStores } from '../../state/stores/stores';
-import { rewindPresentation, advancePresentation, getCurrentPresentationStep } from './presentationNavigation';
+import {
+  rewindPresentation,
+  advancePresentation,
+  getCurrentPresentationStep,
+} from './presentationNavigation';
 
 const noop = (): void => undefined;
 
@@ -65,7 +69,10 @@ function describeState(app: App): string {
 }
 
 const waitUntilReady = async (app: App): Promise<string> => {
-  await vi.waitUntil(() => getCurrentPresentationStep(app) !== 'wait', { interval: 1, timeout: 10_000 });
+  await vi.waitUntil(() => getCurrentPresentationStep(app) !== 'wait', {
+    interval: 1,
+    timeout: 10_000,
+  });
   return describeState(app);
 };
 
@@ -75,7 +82,11 @@ function snapshotStore<T>(store: StoreApi<T>): () => void {
   return () => store.setState(before, true);
 }
 
-const restoreFunctions = [snapshotStore(lessonProgressStore), snapshotStore(suggestionStore), snapshotStore(pageStore)];
+const restoreFunctions = [
+  snapshotStore(lessonProgressStore),
+  snapshotStore(suggestionStore),
+  snapshotStore(pageStore),
+];
 
 beforeAll(() => vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) }));
 afterAll(() => {
@@ -83,32 +94,35 @@ afterAll(() => {
   for (const restore of restoreFunctions) restore();
 });
 
-describe("a presented lesson", () => {
+describe('a presented lesson', () => {
   const lessons = ['bully', 'ring'];
 
-  it.each(lessons)("%s advances to its end with Next and retraces every step with Back", async (id) => {
-    const app = await createTestApp();
-    const { load } = (await loadLessonCatalog()).find((one) => one.id === id)!;
-    const loaded = await load();
-    openLesson(app, loaded, id, 0);
-    const seen = [await waitUntilReady(app)];
-    while (!seen.at(-1)!.endsWith('stay')) {
+  it.each(lessons)(
+    '%s advances to its end with Next and retraces every step with Back',
+    async (id) => {
+      const app = await createTestApp();
+      const { load } = (await loadLessonCatalog()).find((one) => one.id === id)!;
+      const loaded = await load();
+      openLesson(app, loaded, id, 0);
+      const seen = [await waitUntilReady(app)];
+      while (!seen.at(-1)!.endsWith('stay')) {
+        await advancePresentation(app);
+        seen.push(await waitUntilReady(app));
+      }
+      const done = seen.map((one) => one.split(': ')[1]).join(' ');
+      const scenes = loaded.lesson.scenes.map(({ ask }) => (ask ? '(play )+reveal ' : ''));
+      expect(done).toMatch(new RegExp(`^${scenes.join('scene ')}end stay$`));
       await advancePresentation(app);
-      seen.push(await waitUntilReady(app));
-    }
-    const done = seen.map((one) => one.split(': ')[1]).join(' ');
-    const scenes = loaded.lesson.scenes.map(({ ask }) => (ask ? '(play )+reveal ' : ''));
-    expect(done).toMatch(new RegExp(`^${scenes.join('scene ')}end stay$`));
-    await advancePresentation(app);
-    expect(await waitUntilReady(app), 'nothing comes after the end').toBe(seen.at(-1));
+      expect(await waitUntilReady(app), 'nothing comes after the end').toBe(seen.at(-1));
 
-    const back = [seen.at(-1)!];
-    while (back.length < seen.length) {
+      const back = [seen.at(-1)!];
+      while (back.length < seen.length) {
+        rewindPresentation(app);
+        back.push(await waitUntilReady(app));
+      }
+      expect(back.toReversed()).toEqual(seen);
       rewindPresentation(app);
-      back.push(await waitUntilReady(app));
-    }
-    expect(back.toReversed()).toEqual(seen);
-    rewindPresentation(app);
-    expect(await waitUntilReady(app), 'nothing comes before the start').toBe(seen[0]);
-  });
+      expect(await waitUntilReady(app), 'nothing comes before the start').toBe(seen[0]);
+    },
+  );
 });

@@ -118,7 +118,12 @@ async function playToNextKeyEvent(app: App, standing: ActiveLesson): Promise<voi
   const off = frames.on('player', () => {
     if (stores.player.getState().playing) {
       const keyEvent = getKeyEvents(session).next(from);
-      if (keyEvent === null || keyEvent.until > session.playhead.event || isLastKeyEvent(app, keyEvent)) return;
+      if (
+        keyEvent === null ||
+        keyEvent.until > session.playhead.event ||
+        isLastKeyEvent(app, keyEvent)
+      )
+        return;
       seekAndPause(app, { event: keyEvent.until, us: keyEvent.us });
     }
     off();
@@ -139,7 +144,10 @@ function skipAhead(app: App, { loaded, at }: ActiveLesson): void {
   const farUs = session.playhead.us + (hasTask ? MAX_TASK_SEARCH_US : MAX_KEY_EVENT_SEARCH_US);
   const endUs = Math.min(farUs, getRunEndUs(session.scenario) ?? Infinity);
   const isDone = (): boolean =>
-    !hasTask || isAtRunEnd(session) || session.playhead.us >= endUs || getTaskState(app)?.solved === true;
+    !hasTask ||
+    isAtRunEnd(session) ||
+    session.playhead.us >= endUs ||
+    getTaskState(app)?.solved === true;
   do {
     const keyEvent = findNextKeyEvent(session, endUs);
     if (keyEvent === null || (!hasTask && isLastKeyEvent(app, keyEvent))) session.seekUs(endUs);

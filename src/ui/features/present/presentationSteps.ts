@@ -18,7 +18,10 @@ export interface ScenePlaybackState {
   readonly over: boolean;
 }
 
-export function getNextPresentationStep(standing: ActiveLesson, { playing, over }: ScenePlaybackState): PresentationStep {
+export function getNextPresentationStep(
+  standing: ActiveLesson,
+  { playing, over }: ScenePlaybackState,
+): PresentationStep {
   const { phase, loaded, at, run, revealed } = standing;
   const scene = loaded.lesson.scenes[at];
   if (scene === undefined) return 'stay';

@@ -34,7 +34,13 @@ export const PRESENTER_ACTIONS: readonly PresenterAction[] = [
     getCommand: (run) => (crash.appliesTo(run, null) ? crash.createCommand(run, null) : null),
     unavailableKey: 'present.noLeader',
   },
-  { id: 'cut', icon: Scissors, key: 'x', getCommand: createLeaderMinorityPartition, unavailableKey: 'present.oneNode' },
+  {
+    id: 'cut',
+    icon: Scissors,
+    key: 'x',
+    getCommand: createLeaderMinorityPartition,
+    unavailableKey: 'present.oneNode',
+  },
   {
     id: 'heal',
     icon: Bandage,
@@ -60,11 +66,17 @@ export function createLeaderMinorityPartition({ world }: RunView): CommandAction
 /**
  * Returns the i18n key of the reason that the action is unavailable, or null if it is available.
  */
-export function getPresenterActionBlockReason(app: App, { getCommand, unavailableKey }: PresenterAction): string | null {
+export function getPresenterActionBlockReason(
+  app: App,
+  { getCommand, unavailableKey }: PresenterAction,
+): string | null {
   const { active } = app.stores.lesson.getState();
   if (active !== null && isAwaitingAnswer(active)) return 'present.asked';
   // At the end of a scene playback is blocked, so the effects of a fault could not be shown.
-  return getPageAction('toggle').blocked?.(app) ?? (getCommand(app.session) === null ? unavailableKey : null);
+  return (
+    getPageAction('toggle').blocked?.(app) ??
+    (getCommand(app.session) === null ? unavailableKey : null)
+  );
 }
 
 export function runPresenterAction(app: App, id: PresenterActionId): void {

@@ -44,15 +44,23 @@ export type PresenterRequest =
   | { readonly do: 'look'; readonly look: DetailViewId };
 
 /** `gone` means that the audience window was closed or is reloading. */
-export type PresenterMessage = { readonly notes: PresenterNotes } | { readonly gone: true } | { readonly order: PresenterRequest };
+export type PresenterMessage =
+  | { readonly notes: PresenterNotes }
+  | { readonly gone: true }
+  | { readonly order: PresenterRequest };
 
 /** The query parameter that links the presenter's window to its audience window. */
 export const NOTES_URL_PARAM = 'notes';
 
-export function openPresenterChannel(id: string, onMessage: (message: PresenterMessage) => void): BroadcastChannel {
+export function openPresenterChannel(
+  id: string,
+  onMessage: (message: PresenterMessage) => void,
+): BroadcastChannel {
   const channel = new BroadcastChannel(`conclave.notes.${id}`);
   // Only same-origin pages can post to the channel, so messages are trusted.
-  channel.addEventListener('message', ({ data }: MessageEvent<PresenterMessage>) => onMessage(data));
+  channel.addEventListener('message', ({ data }: MessageEvent<PresenterMessage>) =>
+    onMessage(data),
+  );
   return channel;
 }
 

@@ -30,15 +30,24 @@ export const getPresenterConnection = (): PresenterConnection | null => connecti
 
 /** Brings the window to the front if it is already open. */
 export function openPresenterWindow(app: App): void {
-  const { id } = startBroadcastingNotes(app, connection ?? { id: generateRandomId(), startedMs: null });
+  const { id } = startBroadcastingNotes(
+    app,
+    connection ?? { id: generateRandomId(), startedMs: null },
+  );
   const { origin, pathname } = window.location;
-  const opened = openPopupWindow(`${origin}${pathname}?${NOTES_URL_PARAM}=${id}`, `conclave-notes-${id}`);
+  const opened = openPopupWindow(
+    `${origin}${pathname}?${NOTES_URL_PARAM}=${id}`,
+    `conclave-notes-${id}`,
+  );
   if (opened === null) notify({ key: 'present.blocked', values: {}, tone: 'alert', way: null });
   else opened.focus();
 }
 
 /** Broadcasts the notes on every change for the lifetime of the page. */
-export function startBroadcastingNotes(app: App, initial: PresenterConnection): PresenterConnection {
+export function startBroadcastingNotes(
+  app: App,
+  initial: PresenterConnection,
+): PresenterConnection {
   if (connection !== null) return connection;
   connection = initial;
   const { stores } = app;

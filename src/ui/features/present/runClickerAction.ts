@@ -1,7 +1,11 @@
 /** Performs a clicker action, whichever window received the key. */
 import type { App } from '../../state/context/app';
 import type { ClickerAction } from './clickerKeys';
-import { toggleBlackScreen, rewindPresentation, advancePresentation } from './presentationNavigation';
+import {
+  toggleBlackScreen,
+  rewindPresentation,
+  advancePresentation,
+} from './presentationNavigation';
 import { presentationStore } from './presentationStore';
 
 export function runClickerAction(app: App, click: ClickerAction): void {
@@ -10,6 +14,7 @@ export function runClickerAction(app: App, click: ClickerAction): void {
   const isPlainRun = stores.lesson.getState().active === null;
   if (click === 'dark') toggleBlackScreen(app);
   else if (click === 'back') rewindPresentation(app);
-  else if (click === 'pause' && (playing || isPlainRun) && !presentationStore.getState().dark) controls.toggle();
+  else if (click === 'pause' && (playing || isPlainRun) && !presentationStore.getState().dark)
+    controls.toggle();
   else if (click !== 'start') void advancePresentation(app);
 }

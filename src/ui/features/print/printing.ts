@@ -19,7 +19,10 @@ const MAX_PRINTED_URL_LENGTH = 400;
 /** Margin around the cluster view, in SVG units. */
 const MARGIN = 12;
 
-function createPrintElement(tag: 'header' | 'footer', ...content: readonly (Node | string)[]): HTMLElement {
+function createPrintElement(
+  tag: 'header' | 'footer',
+  ...content: readonly (Node | string)[]
+): HTMLElement {
   const created = document.createElement(tag);
   created.className = 'printed';
   created.append(...content);

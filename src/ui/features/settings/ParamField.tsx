@@ -45,7 +45,9 @@ export function ParamField(props: ParamFieldProps): ReactNode {
   const isDefault = isSameParamValue(spec, paramDraftToValue(spec, draft), spec.default);
   const defaultLabel = words.value(spec, spec.default);
   const ambiguityMessage =
-    spec.shape === 'numbers' ? getAmbiguousListError(t, draft.text) : getAmbiguousNumberError(t, draft.text, draft.high);
+    spec.shape === 'numbers'
+      ? getAmbiguousListError(t, draft.text)
+      : getAmbiguousNumberError(t, draft.text, draft.high);
   const inputProps: ParamInputProps = {
     spec,
     draft,
@@ -141,7 +143,15 @@ interface NumberInputProps extends ParamInputProps {
   readonly long?: boolean;
 }
 
-function NumberInput({ label, at, long = false, draft, change, describedBy, isInvalid }: NumberInputProps): ReactNode {
+function NumberInput({
+  label,
+  at,
+  long = false,
+  draft,
+  change,
+  describedBy,
+  isInvalid,
+}: NumberInputProps): ReactNode {
   return (
     <input
       className={`field ${long ? 'setup__figures' : 'setup__figure'}`}

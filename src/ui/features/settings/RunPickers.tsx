@@ -56,7 +56,10 @@ export function NodesPicker(): ReactNode {
   const { nodes } = session.scenario;
   const count = typeof nodes === 'number' ? nodes : nodes.length;
   const { world, algorithm } = session;
-  const maxNodes = Math.max(Math.min(MAX_PICKER_NODES, MAX_NODES - world.ids.length + count), count);
+  const maxNodes = Math.max(
+    Math.min(MAX_PICKER_NODES, MAX_NODES - world.ids.length + count),
+    count,
+  );
   // With a coordination service, the number counts its clients and not its replicas.
   const usesService = algorithm.presentation.kinds?.[algorithm.candidates]?.place === 'main';
   const words = usesService ? 'title.candidates' : 'title.nodesCount';

@@ -17,7 +17,13 @@ import { paramValuesToDrafts } from './paramForm';
 import type { SettingsPlan } from './paramPlan';
 import { PlainLabelsSwitch } from './PlainLabelsSwitch';
 import type { ParamsSectionProps } from './SettingsSections';
-import { ClockDriftFields, DiskLatencyField, CrashedInboxField, ParamsSection, InitialTimersField } from './SettingsSections';
+import {
+  ClockDriftFields,
+  DiskLatencyField,
+  CrashedInboxField,
+  ParamsSection,
+  InitialTimersField,
+} from './SettingsSections';
 import type { SetupFields } from './setupForm';
 import type { SettingsOptions } from './useSettingsForm';
 import { useSettingsForm, useSettingsOptions } from './useSettingsForm';
@@ -54,7 +60,8 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
   };
   const name = algorithms.find(({ id }) => id === baseAlgorithm.id)?.name ?? baseAlgorithm.id;
   const numberTexts = [fields.writeFrom, fields.writeTo, ...Object.values(fields.clocks)];
-  const refused = 'refused' in setup ? (getAmbiguousNumberError(t, ...numberTexts) ?? t(setup.refused)) : null;
+  const refused =
+    'refused' in setup ? (getAmbiguousNumberError(t, ...numberTexts) ?? t(setup.refused)) : null;
   return (
     <FormWithApplyButtons plan={plan} refused={refused}>
       <PlainLabelsSwitch />
@@ -99,8 +106,10 @@ function FormWithApplyButtons({ plan, refused, children }: FormWithApplyButtonsP
   const { session, controls, runAccess } = useApp();
   const { live, anew, dropsScript, problems, above, warnings } = plan;
   const [first] = [...problems, ...above];
-  const firstError = first === undefined ? null : first[0] || `${first[1].problem} ${first[1].hint}`;
-  const problem = refused ?? (firstError === null ? null : t('setup.refused', { what: firstError }));
+  const firstError =
+    first === undefined ? null : first[0] || `${first[1].problem} ${first[1].hint}`;
+  const problem =
+    refused ?? (firstError === null ? null : t('setup.refused', { what: firstError }));
   const time = formatTime(session.playhead.us, i18n.language);
   const restart = dropsScript ? 'bare' : 'anew';
   const intro = live !== null ? 'live' : anew !== null ? restart : 'none';

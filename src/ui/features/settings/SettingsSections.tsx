@@ -56,7 +56,15 @@ interface GroupProps extends ParamsSectionProps {
   readonly specs: readonly ParamSpec[];
 }
 
-function ParamGroup({ title, specs, presentation, drafts, nodes, problems, onDraft }: GroupProps): ReactNode {
+function ParamGroup({
+  title,
+  specs,
+  presentation,
+  drafts,
+  nodes,
+  problems,
+  onDraft,
+}: GroupProps): ReactNode {
   const id = useId();
   if (specs.length === 0) return null;
   return (

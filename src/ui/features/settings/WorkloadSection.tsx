@@ -43,7 +43,13 @@ export function WorkloadSection({ offered, form }: Props): ReactNode {
   );
 }
 
-function WorkloadParams({ entry, form }: { readonly entry: WorkloadOption; readonly form: SettingsFormModel }) {
+function WorkloadParams({
+  entry,
+  form,
+}: {
+  readonly entry: WorkloadOption;
+  readonly form: SettingsFormModel;
+}) {
   const { t } = useTranslation();
   const { session } = useApp();
   const { state, change, chosen, plan } = form;

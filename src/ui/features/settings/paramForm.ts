@@ -82,7 +82,10 @@ export function paramDraftToValue(spec: ParamSpec, draft: ParamDraft): Json {
 /** Parameters missing from `values` get their default. */
 export function paramValuesToDrafts(specs: readonly ParamSpec[], values: ParamValues): ParamDrafts {
   return Object.fromEntries(
-    specs.map((spec) => [spec.name, paramValueToDraft(spec, values[spec.name] ?? fallback(spec, values))]),
+    specs.map((spec) => [
+      spec.name,
+      paramValueToDraft(spec, values[spec.name] ?? fallback(spec, values)),
+    ]),
   );
 }
 
@@ -113,13 +116,18 @@ export function migrateDraftsToVariant(
   const kept: { [name: string]: Json } = {};
   for (const spec of before) {
     const value = values[spec.name];
-    if (value !== undefined && !isSameParamValue(spec, value, spec.default)) kept[spec.name] = value;
+    if (value !== undefined && !isSameParamValue(spec, value, spec.default))
+      kept[spec.name] = value;
   }
   return paramValuesToDrafts(next, kept);
 }
 
 /** Returns the values that differ from `before`. */
-export function getChangedParams(specs: readonly ParamSpec[], before: ParamValues, after: ParamValues): ParamValues {
+export function getChangedParams(
+  specs: readonly ParamSpec[],
+  before: ParamValues,
+  after: ParamValues,
+): ParamValues {
   const changed: { [name: string]: Json } = {};
   for (const spec of specs) {
     const [was, is] = [before[spec.name] ?? null, after[spec.name] ?? null];

@@ -47,27 +47,27 @@ async function plan(
   });
 }
 
-describe("applying settings", () => {
-  it("does nothing if nothing changed", async () => {
+describe('applying settings', () => {
+  it('does nothing if nothing changed', async () => {
     expect(await plan(RAFT, {})).toMatchObject({ live: null, anew: null });
     expect(await plan(RAFT, { electionTimeoutMs: [150, 300] })).toMatchObject({ live: null });
   });
 
-  it("applies only the changed live parameters at the playhead", async () => {
+  it('applies only the changed live parameters at the playhead', async () => {
     const { live, anew } = await plan(RAFT, { electionTimeoutMs: [400, 500] });
     expect(live).toEqual({ electionTimeoutMs: [400, 500] });
     expect(anew?.params).toEqual({ electionTimeoutMs: [400, 500], heartbeatMs: 40 });
     expect(anew?.commands).toEqual(RAFT.commands);
   });
 
-  it("restarts for other parameters and omits defaults", async () => {
+  it('restarts for other parameters and omits defaults', async () => {
     const { live, anew } = await plan(RAFT, { noop: true, heartbeatMs: 50 });
     expect(live).toBeNull();
     expect(anew?.params).toEqual({ noop: true });
     expect(anew?.seed).toBe('7');
   });
 
-  it("reports scenario validation errors at the affected parameter", async () => {
+  it('reports scenario validation errors at the affected parameter', async () => {
     const { live, anew, problems } = await plan(RAFT, { electionTimeoutMs: [300, 'x'] });
     expect([live, anew]).toEqual([null, null]);
     expect(problems.get('electionTimeoutMs')).toMatchObject({
@@ -79,7 +79,7 @@ describe("applying settings", () => {
     expect(empty.problems.get('electionTimeoutMs')?.problem).toBe('The range [300, 200] is empty.');
   });
 
-  it("starts another variant with its own defaults and drops an incompatible script", async () => {
+  it('starts another variant with its own defaults and drops an incompatible script', async () => {
     const ring: Scenario = {
       v: 2,
       algorithm: 'ring',
@@ -122,22 +122,22 @@ async function planWith(
   });
 }
 
-describe("a workload", () => {
+describe('a workload', () => {
   const PAID = { workload: { kind: 'payments', customers: 1 } };
 
-  it("is added without its defaults, keeping the nodes, seed, parameters and script", async () => {
+  it('is added without its defaults, keeping the nodes, seed, parameters and script', async () => {
     const { live, anew, dropsScript } = await planWith('payments', { fence: 'bank', customers: 2 });
     expect([live, dropsScript]).toEqual([null, false]);
     expect(anew).toEqual({ ...RAFT, workload: { kind: 'payments', fence: 'bank' } });
   });
 
-  it("causes no restart while it is unchanged", async () => {
+  it('causes no restart while it is unchanged', async () => {
     expect(await planWith('payments', {}, PAID)).toMatchObject({ live: null, anew: null });
     const { anew } = await planWith('payments', { customers: 2 }, PAID);
     expect(anew?.workload).toEqual({ kind: 'payments' });
   });
 
-  it("is removed along with the clocks, links and commands of its nodes", async () => {
+  it('is removed along with the clocks, links and commands of its nodes', async () => {
     const { anew, dropsScript } = await planWith(
       null,
       {},
@@ -160,7 +160,7 @@ describe("a workload", () => {
     });
   });
 
-  it("is rejected for an invalid parameter or too many nodes", async () => {
+  it('is rejected for an invalid parameter or too many nodes', async () => {
     const { anew, problems, above } = await planWith('orchestrator', { apis: 99 });
     expect([anew, problems.size]).toEqual([null, 0]);
     expect(above.get('apis')?.path).toBe('workload.apis');
@@ -174,15 +174,24 @@ describe("a workload", () => {
 });
 
 describe('the parameters at the playhead', () => {
-  it("follow set commands when seeking forward and backward", async () => {
+  it('follow set commands when seeking forward and backward', async () => {
     const algorithm = (await loadAlgorithm('raft'))!;
     const session = createSession(RAFT, algorithm, undefined, () => []);
-    expect(getCurrentParams(session)).toMatchObject({ heartbeatMs: 40, electionTimeoutMs: [150, 300] });
+    expect(getCurrentParams(session)).toMatchObject({
+      heartbeatMs: 40,
+      electionTimeoutMs: [150, 300],
+    });
     session.seekUs(150_000);
     expect(getCurrentParams(session)).toMatchObject({ heartbeatMs: 45 });
     session.act({ do: 'set', params: { electionTimeoutMs: 200 } });
-    expect(getCurrentParams(session)).toMatchObject({ electionTimeoutMs: [200, 200], heartbeatMs: 45 });
+    expect(getCurrentParams(session)).toMatchObject({
+      electionTimeoutMs: [200, 200],
+      heartbeatMs: 45,
+    });
     session.seekUs(50_000);
-    expect(getCurrentParams(session)).toMatchObject({ heartbeatMs: 40, electionTimeoutMs: [150, 300] });
+    expect(getCurrentParams(session)).toMatchObject({
+      heartbeatMs: 40,
+      electionTimeoutMs: [150, 300],
+    });
   });
 });

@@ -57,10 +57,16 @@ function getParamNameFromPath(path: string, under: 'params' | 'workload'): strin
 
 /** Returns the workload's kind and its non-default parameters. */
 function toScenarioWorkload({ of, values }: RequestedWorkload): WorkloadConfig {
-  return { kind: of.id, ...getChangedParams(of.params, fillWorkloadDefaults(of, undefined), values) };
+  return {
+    kind: of.id,
+    ...getChangedParams(of.params, fillWorkloadDefaults(of, undefined), values),
+  };
 }
 
-function isWorkloadUnchanged({ workload: before }: Scenario, requested: RequestedWorkload | null): boolean {
+function isWorkloadUnchanged(
+  { workload: before }: Scenario,
+  requested: RequestedWorkload | null,
+): boolean {
   if (before === undefined || requested === null) return before === undefined && requested === null;
   const { of, values } = requested;
   const changes = getChangedParams(of.params, fillWorkloadDefaults(of, before), values);
@@ -87,7 +93,12 @@ interface UpdatedScenario {
 }
 
 /** Builds the requested scenario, and drops its script if the script is no longer valid. */
-function buildScenario(scenario: Scenario, baseAlgorithm: Algorithm, fullAlgorithm: Algorithm, requested: RequestedSettings): UpdatedScenario {
+function buildScenario(
+  scenario: Scenario,
+  baseAlgorithm: Algorithm,
+  fullAlgorithm: Algorithm,
+  requested: RequestedSettings,
+): UpdatedScenario {
   const { specs, after, variant, setup, workload } = requested;
   const same = editScenario(scenario, setup === null ? {} : { setup });
   const { params: _params, workload: _workload, ...rest } = same;
@@ -97,7 +108,10 @@ function buildScenario(scenario: Scenario, baseAlgorithm: Algorithm, fullAlgorit
     ...(Object.keys(params).length > 0 && { params }),
     ...(workload !== null && { workload: toScenarioWorkload(workload) }),
   };
-  const ids = new Set([...getCandidateIds(configured.nodes), ...getAuxiliaryNodeIds(configured, fullAlgorithm)]);
+  const ids = new Set([
+    ...getCandidateIds(configured.nodes),
+    ...getAuxiliaryNodeIds(configured, fullAlgorithm),
+  ]);
   const next = omitUnknownNodes(configured, ids);
   const checked = validateScenario(next, fullAlgorithm, 'link');
   const isScript = ({ path }: Problem): boolean => /^(commands|initial)\b/.test(path);
@@ -106,25 +120,35 @@ function buildScenario(scenario: Scenario, baseAlgorithm: Algorithm, fullAlgorit
   return { next: bare, unscripted: true };
 }
 
-function groupProblemsByParam(problems: readonly Problem[]): Pick<SettingsPlan, 'problems' | 'above'> {
+function groupProblemsByParam(
+  problems: readonly Problem[],
+): Pick<SettingsPlan, 'problems' | 'above'> {
   const [below, above] = [new Map<string, Problem>(), new Map<string, Problem>()];
   for (const problem of problems) {
     const ofWorkload = getParamNameFromPath(problem.path, 'workload');
     const [into, name] =
-      ofWorkload === '' ? [below, getParamNameFromPath(problem.path, 'params')] : [above, ofWorkload];
+      ofWorkload === ''
+        ? [below, getParamNameFromPath(problem.path, 'params')]
+        : [above, ofWorkload];
     if (!into.has(name)) into.set(name, problem);
   }
   return { problems: below, above };
 }
 
-export function planSettingsChange(scenario: Scenario, baseAlgorithm: Algorithm, requested: RequestedSettings): SettingsPlan {
+export function planSettingsChange(
+  scenario: Scenario,
+  baseAlgorithm: Algorithm,
+  requested: RequestedSettings,
+): SettingsPlan {
   const { before, after, specs, variant, setup, workload } = requested;
   const live = new Set(specs.filter((spec) => spec.live === true).map(({ name }) => name));
   const isSameVariant = variant === (before['variant'] ?? null);
-  const isRestUnchanged = isSameVariant && setup === null && isWorkloadUnchanged(scenario, workload);
+  const isRestUnchanged =
+    isSameVariant && setup === null && isWorkloadUnchanged(scenario, workload);
   const changes = isSameVariant ? getChangedParams(specs, before, after) : after;
   const names = Object.keys(changes);
-  const fullAlgorithm = workload === null ? baseAlgorithm : withWorkload(baseAlgorithm, workload.of);
+  const fullAlgorithm =
+    workload === null ? baseAlgorithm : withWorkload(baseAlgorithm, workload.of);
   const { next, unscripted } = buildScenario(scenario, baseAlgorithm, fullAlgorithm, requested);
   const checked = validateScenario(next, fullAlgorithm, 'link');
   const isNoop = isRestUnchanged && names.length === 0;

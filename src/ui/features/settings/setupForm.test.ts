@@ -17,7 +17,7 @@ const customized: Scenario = {
   initial: { timers: 'random', leader: 'n1' },
 };
 
-describe("the settings form", () => {
+describe('the settings form', () => {
   it("shows the scenario's values", () => {
     expect(scenarioToSetupFields(customized, ids)).toEqual({
       crashedInbox: 'kept',
@@ -28,7 +28,7 @@ describe("the settings form", () => {
     });
   });
 
-  it("returns the same scenario when nothing is changed", () => {
+  it('returns the same scenario when nothing is changed', () => {
     for (const scenario of [plain, customized]) {
       const setup = parseSetupFields(scenarioToSetupFields(scenario, ids), scenario.clocks);
       if ('refused' in setup) throw new Error(setup.refused);
@@ -36,7 +36,7 @@ describe("the settings form", () => {
     }
   });
 
-  it("writes the changed values", () => {
+  it('writes the changed values', () => {
     const fields = {
       ...scenarioToSetupFields(plain, ids),
       crashedInbox: 'kept' as const,
@@ -54,9 +54,11 @@ describe("the settings form", () => {
     });
   });
 
-  it("rejects clock drift above 50 percent and an inverted write latency range", () => {
+  it('rejects clock drift above 50 percent and an inverted write latency range', () => {
     const fields = scenarioToSetupFields(plain, ids);
-    expect(parseSetupFields({ ...fields, clocks: { n1: '51' } }, undefined)).toHaveProperty('refused');
+    expect(parseSetupFields({ ...fields, clocks: { n1: '51' } }, undefined)).toHaveProperty(
+      'refused',
+    );
     expect(parseSetupFields({ ...fields, writeFrom: '3', writeTo: '2' }, undefined)).toHaveProperty(
       'refused',
     );

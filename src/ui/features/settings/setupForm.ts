@@ -33,7 +33,12 @@ export function scenarioToSetupFields(scenario: Scenario, ids: readonly NodeId[]
 }
 
 /** Rounds to `decimals` places. Returns null if the text is not a number within the range. */
-function parseNumberInRange(text: string, min: number, max: number, decimals: number): number | null {
+function parseNumberInRange(
+  text: string,
+  min: number,
+  max: number,
+  decimals: number,
+): number | null {
   const value = parseTypedNumber(text) ?? NaN;
   return value >= min && value <= max ? Number(value.toFixed(decimals)) : null;
 }

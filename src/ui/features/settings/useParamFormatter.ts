@@ -47,7 +47,10 @@ export function useParamFormatter(texts: Texts): ParamFormatter {
       bounds: (spec) => {
         if (!['number', 'range', 'numberOrNull', 'numbers'].includes(spec.shape)) return null;
         const { min, max } = getParamBounds(spec);
-        return t('params.bounds', { low: withUnit(spec.unit, min), high: withUnit(spec.unit, max) });
+        return t('params.bounds', {
+          low: withUnit(spec.unit, min),
+          high: withUnit(spec.unit, max),
+        });
       },
       value: (spec, value) => {
         if (value === null) return t('params.off');

@@ -14,7 +14,12 @@ import { workloadRegistry } from '../../../workloads/registry';
 import type { Workload } from '../../../workloads/types';
 import { useApp } from '../../state/context/app';
 import type { ParamDrafts } from './paramForm';
-import { migrateDraftsToVariant, paramValuesToDrafts, isSameParamValue, paramDraftsToValues } from './paramForm';
+import {
+  migrateDraftsToVariant,
+  paramValuesToDrafts,
+  isSameParamValue,
+  paramDraftsToValues,
+} from './paramForm';
 import type { SettingsPlan, RequestedWorkload } from './paramPlan';
 import { planSettingsChange } from './paramPlan';
 import type { SetupFields } from './setupForm';
@@ -32,7 +37,9 @@ async function loadSettingsOptions(id: string): Promise<SettingsOptions | null> 
   const [whole, found] = await Promise.all([
     // The session holds only one variant of the algorithm, but the form offers all of them.
     loadAlgorithm(id),
-    Promise.all(workloadRegistry.map(async ({ name, load }) => ({ name, of: (await load()).workload }))),
+    Promise.all(
+      workloadRegistry.map(async ({ name, load }) => ({ name, of: (await load()).workload })),
+    ),
   ]);
   return whole && { baseAlgorithm: whole, workloads: found };
 }
@@ -111,7 +118,9 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
   const isSetupChanged = JSON.stringify(fields) !== JSON.stringify(before.state.fields);
   const values = paramDraftsToValues(face.params, drafts);
   const of = options.workloads.find((one) => one.of.id === state.workload)?.of;
-  const chosen = of ? { of, values: paramDraftsToValues(of.params, workloadDrafts[of.id] ?? {}) } : null;
+  const chosen = of
+    ? { of, values: paramDraftsToValues(of.params, workloadDrafts[of.id] ?? {}) }
+    : null;
   const plan = planSettingsChange(scenario, baseAlgorithm, {
     before: before.values,
     after: values,
@@ -124,10 +133,23 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
   const choose = (next: string): void =>
     change({
       variant: next,
-      drafts: migrateDraftsToVariant(getVariantFormSpec(baseAlgorithm, next).params, face.params, drafts),
+      drafts: migrateDraftsToVariant(
+        getVariantFormSpec(baseAlgorithm, next).params,
+        face.params,
+        drafts,
+      ),
     });
   const isUsual = face.params.every((spec) =>
     isSameParamValue(spec, values[spec.name] ?? null, spec.default),
   );
-  return { state, change, selectVariant: choose, presentation: face, isDefault: isUsual, chosen, setup, plan };
+  return {
+    state,
+    change,
+    selectVariant: choose,
+    presentation: face,
+    isDefault: isUsual,
+    chosen,
+    setup,
+    plan,
+  };
 }

@@ -8,7 +8,12 @@ import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
 import type { EmbedOptions, EmbedTheme } from '../../../scenario/embedLink';
-import { EMBED_THEMES, DEFAULT_EMBED_OPTIONS, formatEmbedLink, parseEmbedLink } from '../../../scenario/embedLink';
+import {
+  EMBED_THEMES,
+  DEFAULT_EMBED_OPTIONS,
+  formatEmbedLink,
+  parseEmbedLink,
+} from '../../../scenario/embedLink';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import { isSingleFileBuild, isLocalhost } from '../../lib/hosting';
 import { useApp } from '../../state/context/app';
@@ -46,7 +51,9 @@ export function EmbedSection({ link }: { readonly link: string }): ReactNode {
   const [options, setOptions] = useState({ ...DEFAULT_EMBED_OPTIONS, loop: marked.to !== '' });
   const change = (part: Partial<EmbedOptions>): void => setOptions({ ...options, ...part });
   if (isSingleFileBuild) return null;
-  const invalidText = [typed.from, typed.to].find((text) => text !== '' && parseTypedNumber(text) === null);
+  const invalidText = [typed.from, typed.to].find(
+    (text) => text !== '' && parseTypedNumber(text) === null,
+  );
   const embedLink = formatEmbedLink(link, {
     ...options,
     fromMs: parseTypedNumber(typed.from),
@@ -120,7 +127,8 @@ function EmbedCode({ link }: { readonly link: string }): ReactNode {
   const [copied, setCopied] = useState<{ readonly link: string; readonly done: boolean }>();
   const code = buildEmbedCode(new URL(`./embed.html${link}`, location.href).href, document.title);
   const now = copied?.link === link ? copied : undefined;
-  const copy = async (): Promise<void> => setCopied({ link, done: await copyFieldToClipboard(field.current) });
+  const copy = async (): Promise<void> =>
+    setCopied({ link, done: await copyFieldToClipboard(field.current) });
   return (
     <>
       <textarea

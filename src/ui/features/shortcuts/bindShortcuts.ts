@@ -46,7 +46,8 @@ export function bindShortcuts(app: App): () => void {
     window,
     createKeyBindingMap(
       pageActionList,
-      (action, binding) => action.go(comparisonStore.getState().now?.getShortcutTarget() ?? app, binding),
+      (action, binding) =>
+        action.go(comparisonStore.getState().now?.getShortcutTarget() ?? app, binding),
       shouldIgnore,
       areSingleKeysEnabled,
     ),

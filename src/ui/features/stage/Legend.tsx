@@ -100,7 +100,9 @@ export function Legend({ scene, words }: LegendProps): ReactNode {
     formatLegendEntry(key, last, session.algorithm, (id, values = {}) => t(id, values), words);
   // Hide a lingering entry if a current entry has the same label.
   const shown = entries.filter(
-    (one) => now.includes(one.key) || !now.some((key) => getEntryLabel({ key, of }) === getEntryLabel(one)),
+    (one) =>
+      now.includes(one.key) ||
+      !now.some((key) => getEntryLabel({ key, of }) === getEntryLabel(one)),
   );
   const list = useRef<HTMLUListElement>(null);
   const [isExpanded, setExpanded] = useState(false);

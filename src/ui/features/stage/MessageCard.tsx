@@ -97,7 +97,9 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
     [t('stage.card.from'), record.from],
     [t('stage.card.to'), record.to],
     [t('stage.card.sent'), t('stage.card.ms', { ms: record.sentUs / 1000 })],
-    ...fields.map(([name, value]) => [name, formatFieldValue(value, t('stage.card.none'))] as const),
+    ...fields.map(
+      ([name, value]) => [name, formatFieldValue(value, t('stage.card.none'))] as const,
+    ),
   ];
   return (
     <section

@@ -31,8 +31,8 @@ import '../../../styles/nodes.css';
 import '../../../styles/nodeRings.css';
 import './overlays.css';
 
-export const loadActMenu = () => import('../actions/ActionMenu');
-const ActMenu = createLazyComponent(async () => (await loadActMenu()).ActionMenu);
+export const loadActionMenu = () => import('../actions/ActionMenu');
+const ActMenu = createLazyComponent(async () => (await loadActionMenu()).ActionMenu);
 
 /**
  * Keeps exactly one node in the tab order: the focused node, else the selected one, else the first.
@@ -55,7 +55,8 @@ function useRovingTabIndex({ renderer, told }: StageHandles, selected: NodeId | 
     const onFocus = (event: FocusEvent): void => {
       const id = findNodeId(event.target);
       // In a comparison, another stage may have a node with the same ID.
-      if (id === null || renderer.current?.nodeElement(id) !== findNodeElement(event.target)) return;
+      if (id === null || renderer.current?.nodeElement(id) !== findNodeElement(event.target))
+        return;
       set(id);
       if (app.stores.view.getState().zoom !== null) panNodeIntoView(app, id);
     };
@@ -186,7 +187,9 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
             width={availableWidth}
             focus={toolbar.byKey}
             onClose={close}
-            onMore={() => openActionMenu(stores.acts, { of: 'node', node: toolbar.node }, toolbar.byKey)}
+            onMore={() =>
+              openActionMenu(stores.acts, { of: 'node', node: toolbar.node }, toolbar.byKey)
+            }
           />
         )}
         {subject !== null && (
@@ -195,7 +198,13 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
           </Suspense>
         )}
         {message !== null && (
-          <MessageCard key={message} run={session} sent={message} scene={scene} width={availableWidth} />
+          <MessageCard
+            key={message}
+            run={session}
+            sent={message}
+            scene={scene}
+            width={availableWidth}
+          />
         )}
         <HoldBanner />
       </SectionBoundary>

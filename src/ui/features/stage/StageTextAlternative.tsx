@@ -82,7 +82,8 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
 function describeMessages(run: RunView, t: TFunction, all: boolean): readonly string[] {
   const held = run.world.holding.includes('messages');
   const flights = run.flights().filter(({ from, to }) => from !== to);
-  const isListed = (flight: InFlightMessage): boolean => all || held || isNotableMessage(run, flight);
+  const isListed = (flight: InFlightMessage): boolean =>
+    all || held || isNotableMessage(run, flight);
   const listed = flights.filter(isListed);
   const lines = listed.slice(0, MAX_LINES).map((flight) => {
     const { from, to, message } = flight;

@@ -24,7 +24,11 @@ interface CachedMetrics {
 /**
  * Updates whenever the legend renders. During playback, updates are throttled to the time budget.
  */
-export function WorkloadMetrics({ words }: { readonly words: SceneViewOptions['words'] }): ReactNode {
+export function WorkloadMetrics({
+  words,
+}: {
+  readonly words: SceneViewOptions['words'];
+}): ReactNode {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const cache = useRef<CachedMetrics | null>(null);

@@ -26,7 +26,14 @@ const DESKTOP_WIDTH_PX = 1280 - 48;
 /**
  * These entries come last and are self-explanatory, so they may be hidden when the legend is full.
  */
-const SELF_EXPLANATORY_KEYS: readonly string[] = ['asking', 'waiting', 'crashed', 'paused', 'routine', 'tick'];
+const SELF_EXPLANATORY_KEYS: readonly string[] = [
+  'asking',
+  'waiting',
+  'crashed',
+  'paused',
+  'routine',
+  'tick',
+];
 
 const CRASH: Command = { atMs: 2000, do: 'crash', node: 'leader' };
 const PARTITION: Command = { atMs: 2000, do: 'partition', groups: [['leader', 'any'], ['rest']] };

@@ -21,14 +21,22 @@ interface TrackedLegendEntry extends LegendEntry {
  * Orders entries during playback. Urgent entries come first and never linger. Other entries keep
  * their position, and new ones are appended.
  */
-export function mergeLegendEntries(previous: readonly TrackedLegendEntry[], of: LegendContent, nowMs: number): readonly TrackedLegendEntry[] {
+export function mergeLegendEntries(
+  previous: readonly TrackedLegendEntry[],
+  of: LegendContent,
+  nowMs: number,
+): readonly TrackedLegendEntry[] {
   const keys = of.legend;
   const track = (key: LegendKey): TrackedLegendEntry => ({ key, of, seenMs: nowMs });
   const isFresh = ({ key, seenMs }: TrackedLegendEntry): boolean =>
     !PRIORITY_LEGEND_KEYS.includes(key) && (keys.includes(key) || nowMs - seenMs < LINGER_MS);
-  const kept = previous.filter(isFresh).map((one) => (keys.includes(one.key) ? track(one.key) : one));
+  const kept = previous
+    .filter(isFresh)
+    .map((one) => (keys.includes(one.key) ? track(one.key) : one));
   const urgent = keys.filter((key) => PRIORITY_LEGEND_KEYS.includes(key));
-  const added = keys.filter((key) => !PRIORITY_LEGEND_KEYS.includes(key) && !kept.some((one) => one.key === key));
+  const added = keys.filter(
+    (key) => !PRIORITY_LEGEND_KEYS.includes(key) && !kept.some((one) => one.key === key),
+  );
   return [...urgent.map(track), ...kept, ...added.map(track)];
 }
 
@@ -37,14 +45,22 @@ export function useLegendEntries(of: LegendContent): readonly LegendEntry[] {
   const { stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const opened = useStore(stores.player, (state) => state.opened);
-  const [previous, setPrevious] = useState<{ opened: number; for: unknown; entries: readonly TrackedLegendEntry[] }>({
+  const [previous, setPrevious] = useState<{
+    opened: number;
+    for: unknown;
+    entries: readonly TrackedLegendEntry[];
+  }>({
     opened: -1,
     for: null,
     entries: [],
   });
   if (!playing) return getLegendEntries(of);
   if (previous.for === of && previous.opened === opened) return previous.entries;
-  const entries = mergeLegendEntries(previous.opened === opened ? previous.entries : [], of, performance.now());
+  const entries = mergeLegendEntries(
+    previous.opened === opened ? previous.entries : [],
+    of,
+    performance.now(),
+  );
   setPrevious({ opened, for: of, entries });
   return entries;
 }

@@ -5,7 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import type { TFunction } from 'i18next';
 import { buildScene } from '../../../scene/buildScene';
-import { CRASH_AND_PARTITION_SCENARIO, createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
+import {
+  CRASH_AND_PARTITION_SCENARIO,
+  createTestSession,
+  createTestViewOptions,
+} from '../../../scene/testing/fixtures';
 import { getNodeSummaries } from './nodeSummaries';
 import { describeNode, nodeMarkToSummary } from './stageLabels';
 
@@ -15,7 +19,7 @@ const t = ((key: string, values?: object) =>
 
 for (const algorithm of ['raft', 'bully']) {
   describe(`node descriptions for ${algorithm}`, () => {
-    it("match the scene throughout the run", async () => {
+    it('match the scene throughout the run', async () => {
       const session = await createTestSession({ ...CRASH_AND_PARTITION_SCENARIO, algorithm });
       const view = createTestViewOptions();
       session.seekUs(3_500_000);
@@ -23,7 +27,9 @@ for (const algorithm of ['raft', 'bully']) {
       const seen = new Set<string>();
       for (let event = 0; event < length; event += 7) {
         session.seekEvent(event);
-        const fromWorld = getNodeSummaries(session).map((node) => describeNode(t, view.words, node));
+        const fromWorld = getNodeSummaries(session).map((node) =>
+          describeNode(t, view.words, node),
+        );
         const fromScene = buildScene(session, view).nodes.map((node) =>
           describeNode(t, view.words, nodeMarkToSummary(node)),
         );

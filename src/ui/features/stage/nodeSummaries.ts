@@ -17,7 +17,9 @@ function summarizeNode(run: RunView, node: NodeView): NodeSummary {
   const { presentation } = algorithm;
   const { id, up } = node;
   const seated = up && world.leaderships.some((leadership) => leadership.node === id);
-  const badge = up ? (presentation.kinds?.[node.kind]?.badge ?? presentation.badge)(node.state) : null;
+  const badge = up
+    ? (presentation.kinds?.[node.kind]?.badge ?? presentation.badge)(node.state)
+    : null;
   const voters =
     up && !seated
       ? presentation.decorations(node.state, world, id).find((one) => one.kind === 'voters')

@@ -35,16 +35,22 @@ async function setUp(pans = false) {
     dropNode: (stays) => calls.push(stays ? 'drop' : 'put back'),
     pans: () => pans,
     pan: (dx, dy) => calls.push(`pan ${dx} ${dy}`),
-    pinch: ([a, b]: TouchPair, [c, d]: TouchPair) => calls.push(`pinch ${a.x},${b.x} ${c.x},${d.x}`),
+    pinch: ([a, b]: TouchPair, [c, d]: TouchPair) =>
+      calls.push(`pinch ${a.x},${b.x} ${c.x},${d.x}`),
     stroke: (points) => calls.push(points === null ? 'away' : `stroke ${points.length}`),
     cut: (points) => calls.push(`cut ${points.length}`),
   });
   const node = scene.nodes[0]!;
-  return { made: pointer, said: calls, scene, at: { x: Math.round(node.x), y: Math.round(node.y) } };
+  return {
+    made: pointer,
+    said: calls,
+    scene,
+    at: { x: Math.round(node.x), y: Math.round(node.y) },
+  };
 }
 
 describe('one pointer', () => {
-  it("treats movement under six pixels as a click", async () => {
+  it('treats movement under six pixels as a click', async () => {
     const { made: pointer, said: calls, at } = await setUp();
     pointer.down(1, at, MOUSE);
     pointer.move(1, { x: at.x + 5, y: at.y });
@@ -52,7 +58,7 @@ describe('one pointer', () => {
     expect(calls).toEqual(['click n1']);
   });
 
-  it("drags a node after six pixels and drops it without selecting it", async () => {
+  it('drags a node after six pixels and drops it without selecting it', async () => {
     const { made: pointer, said: calls, at } = await setUp();
     pointer.down(1, at, MOUSE);
     pointer.move(1, { x: at.x + 6, y: at.y });
@@ -65,7 +71,7 @@ describe('one pointer', () => {
     ]);
   });
 
-  it("allows more jitter for touch than for a mouse", async () => {
+  it('allows more jitter for touch than for a mouse', async () => {
     const { made: pointer, said: calls, at } = await setUp();
     pointer.down(1, at, FINGER);
     pointer.move(1, { x: at.x + 9, y: at.y });
@@ -73,7 +79,7 @@ describe('one pointer', () => {
     expect(calls).toEqual(['tap n1']);
   });
 
-  it("prefers the nearest node over a nearby message for touch", async () => {
+  it('prefers the nearest node over a nearby message for touch', async () => {
     const { made: pointer, said: calls, scene } = await setUp();
     const node = scene.nodes[0]!;
     const link = scene.links.find(({ a, b }) => a === node.id || b === node.id)!;
@@ -90,7 +96,7 @@ describe('one pointer', () => {
     expect(calls).toEqual([`tap ${node.id}`, 'click message 7']);
   });
 
-  it("restores a dragged node on Escape", async () => {
+  it('restores a dragged node on Escape', async () => {
     const { made: pointer, said: calls, at } = await setUp();
     pointer.down(1, at, MOUSE);
     pointer.move(1, { x: at.x + 30, y: at.y });
@@ -100,7 +106,7 @@ describe('one pointer', () => {
     expect(pointer.abort()).toBe(false);
   });
 
-  it("ignores a background drag when not zoomed in", async () => {
+  it('ignores a background drag when not zoomed in', async () => {
     const { made: pointer, said: calls } = await setUp();
     pointer.down(1, BACKGROUND, MOUSE);
     pointer.move(1, { x: 400, y: 400 });
@@ -121,7 +127,7 @@ describe('one pointer', () => {
     expect(calls).toEqual(['pan 10 5', 'pan 1 0']);
   });
 
-  it("hits a link where nothing covers it, for both click and hover", async () => {
+  it('hits a link where nothing covers it, for both click and hover', async () => {
     const { made: pointer, said: calls, scene } = await setUp();
     const link = scene.links[0]!;
     const at = {
@@ -136,8 +142,8 @@ describe('one pointer', () => {
   });
 });
 
-describe("the action menu", () => {
-  it("opens once on a long press and ignores the rest of the gesture", async () => {
+describe('the action menu', () => {
+  it('opens once on a long press and ignores the rest of the gesture', async () => {
     const { made: pointer, said: calls, at } = await setUp();
     pointer.down(1, at, FINGER);
     expect(pointer.awaitsLongPress).toBe(true);
@@ -149,7 +155,7 @@ describe("the action menu", () => {
     expect(pointer.busy).toBe(false);
   });
 
-  it("does not open if the touch has moved", async () => {
+  it('does not open if the touch has moved', async () => {
     const { made: pointer, said: calls, at } = await setUp();
     pointer.down(1, at, FINGER);
     pointer.move(1, { x: at.x + 40, y: at.y });
@@ -159,7 +165,7 @@ describe("the action menu", () => {
     expect(calls).toEqual([`move n1 ${at.x + 40} ${at.y}`, 'drop']);
   });
 
-  it("opens on right click, but not during another gesture", async () => {
+  it('opens on right click, but not during another gesture', async () => {
     const { made: pointer, said: calls, at } = await setUp();
     pointer.menuAt(at);
     expect(calls).toEqual(['menu n1']);
@@ -170,7 +176,7 @@ describe("the action menu", () => {
 });
 
 describe('two fingers', () => {
-  it("pinch over any target without selecting it", async () => {
+  it('pinch over any target without selecting it', async () => {
     const { made: pointer, said: calls, at } = await setUp();
     pointer.down(1, at, FINGER);
     pointer.down(2, { x: at.x + 100, y: at.y }, FINGER);
@@ -181,7 +187,7 @@ describe('two fingers', () => {
     expect(pointer.busy).toBe(false);
   });
 
-  it("cancel the gesture that the first finger started", async () => {
+  it('cancel the gesture that the first finger started', async () => {
     const { made: pointer, said: calls, at } = await setUp();
     pointer.down(1, at, FINGER);
     pointer.move(1, { x: at.x + 20, y: at.y });
@@ -195,7 +201,7 @@ describe('two fingers', () => {
     expect(stroke.said).toEqual(['stroke 1', 'away']);
   });
 
-  it("continue as a pan when one is lifted", async () => {
+  it('continue as a pan when one is lifted', async () => {
     const { made: pointer, said: calls } = await setUp(true);
     pointer.down(1, { x: 100, y: 100 }, FINGER);
     pointer.down(2, { x: 200, y: 100 }, FINGER);
@@ -206,8 +212,8 @@ describe('two fingers', () => {
   });
 });
 
-describe("the Partition tool", () => {
-  it("applies a stroke once, on release", async () => {
+describe('the Partition tool', () => {
+  it('applies a stroke once, on release', async () => {
     const { made: pointer, said: calls } = await setUp();
     pointer.down(1, BACKGROUND, PARTITION_TOOL);
     pointer.move(1, { x: 11, y: 10 });
@@ -217,7 +223,7 @@ describe("the Partition tool", () => {
     expect(pointer.busy).toBe(false);
   });
 
-  it("cancels a stroke without cutting any link", async () => {
+  it('cancels a stroke without cutting any link', async () => {
     const { made: pointer, said: calls } = await setUp();
     pointer.down(1, BACKGROUND, PARTITION_TOOL);
     pointer.move(1, { x: 100, y: 10 });

@@ -4,7 +4,14 @@
  * gestures to `StageGestureHandlers`.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getExclusiveHitRadius, findLinkAtPoint, findMessageAtPoint, NODE_HIT_RADIUS, findNodeAtPoint, isPointOnNode } from '../../../scene/hitTest';
+import {
+  getExclusiveHitRadius,
+  findLinkAtPoint,
+  findMessageAtPoint,
+  NODE_HIT_RADIUS,
+  findNodeAtPoint,
+  isPointOnNode,
+} from '../../../scene/hitTest';
 import { distance } from '../../../scene/geometry';
 import type { Point, Scene } from '../../../scene/types';
 import type { TouchPair } from '../../state/actions/zoomGestures';
@@ -57,7 +64,12 @@ interface ActivePointer {
 
 type State =
   | { readonly at: 'rest' }
-  | { readonly at: 'pressed'; readonly start: Point; readonly on: HitTarget; readonly touch: boolean }
+  | {
+      readonly at: 'pressed';
+      readonly start: Point;
+      readonly on: HitTarget;
+      readonly touch: boolean;
+    }
   | { readonly at: 'dragging'; readonly node: NodeId; readonly off: Point }
   | { readonly at: 'panning'; readonly last: Point }
   | { readonly at: 'pinching' }

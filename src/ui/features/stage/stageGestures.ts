@@ -15,7 +15,12 @@ import type { App } from '../../state/context/app';
 import type { StageGestureHandlers, HitTarget } from './pointerStateMachine';
 import { PointerStateMachine } from './pointerStateMachine';
 import { NODE_EDGE_MARGIN_PX } from '../../state/actions/keyboardMove';
-import { zoomToTap, shouldZoomOnTap, panStage, handlePinchZoom } from '../../state/actions/zoomGestures';
+import {
+  zoomToTap,
+  shouldZoomOnTap,
+  panStage,
+  handlePinchZoom,
+} from '../../state/actions/zoomGestures';
 
 /** With more nodes than this, an ambiguous tap zooms in instead of selecting. */
 const MAX_NODES_FOR_DIRECT_TAP = 15;
@@ -41,7 +46,10 @@ function finishStroke(
 ): void {
   if (scene === null) return;
   const positions = new Map<NodeId, Point>(scene.nodes.map((node) => [node.id, node]));
-  const command = getCommandForStroke(session.world, previewPartitionStroke(session.world, positions, points));
+  const command = getCommandForStroke(
+    session.world,
+    previewPartitionStroke(session.world, positions, points),
+  );
   if (command === null) return;
   selectTool(stores.tool, 'hand');
   controls.act(command);
@@ -96,7 +104,11 @@ function createViewHandlers(
       closeOverlays();
       const { positions, zoom } = app.stores.view.getState();
       before ??= positions;
-      setNodePosition(app.stores.view, node, toRelativeStagePosition(toUnzoomedPoint(to, zoom), context.size(), NODE_EDGE_MARGIN_PX));
+      setNodePosition(
+        app.stores.view,
+        node,
+        toRelativeStagePosition(toUnzoomedPoint(to, zoom), context.size(), NODE_EDGE_MARGIN_PX),
+      );
     },
     dropNode: (stays) => {
       if (stays) app.controls.nodeMoved();

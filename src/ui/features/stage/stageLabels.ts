@@ -10,7 +10,10 @@ import { getAlgorithmNamespace } from '../../../i18n/translations';
 type Values = { readonly [name: string]: string | number };
 
 /** Returns a lookup function for an algorithm's texts. Texts without values are cached. */
-export function createAlgorithmTranslator(t: TFunction, algorithm: () => Algorithm): SceneViewOptions['words'] {
+export function createAlgorithmTranslator(
+  t: TFunction,
+  algorithm: () => Algorithm,
+): SceneViewOptions['words'] {
   const cache = new Map<string, string>();
   return (key: string, values?: Values) => {
     const ns = getAlgorithmNamespace(algorithm());
@@ -56,7 +59,11 @@ export function nodeMarkToSummary(node: NodeMark): NodeSummary {
 }
 
 /** Describes a node's role and belief in one line. A crashed node is only described as crashed. */
-export function describeNode(t: TFunction, words: SceneViewOptions['words'], node: NodeSummary): string {
+export function describeNode(
+  t: TFunction,
+  words: SceneViewOptions['words'],
+  node: NodeSummary,
+): string {
   if (!node.up) return t(node.wiped ? 'stage.node.wiped' : 'stage.node.down', { node: node.id });
   const belief = node.seated
     ? t('stage.node.seated')

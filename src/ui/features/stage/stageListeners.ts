@@ -65,7 +65,8 @@ function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
     event.preventDefault();
     if (next !== undefined) stage.renderer.current?.nodeElement(next)?.focus();
   }
-  const confirmsPartition = tool === 'knife' && getNodesToPartition(app.stores.selection.getState()).length > 0;
+  const confirmsPartition =
+    tool === 'knife' && getNodesToPartition(app.stores.selection.getState()).length > 0;
   if (key === 'Enter' && !confirmsPartition) {
     event.preventDefault();
     selectNode(app.stores.selection, node);
@@ -93,7 +94,8 @@ function listenToPointers(
     svg.setPointerCapture(event.pointerId);
     const knife = stores.tool.getState().tool === 'knife' || event.altKey;
     pointer.down(event.pointerId, toScenePoint(event, svg), { partitionTool: knife, touch });
-    if (pointer.awaitsLongPress) longPressTimer = window.setTimeout(() => pointer.longPress(), LONG_PRESS_MS);
+    if (pointer.awaitsLongPress)
+      longPressTimer = window.setTimeout(() => pointer.longPress(), LONG_PRESS_MS);
   });
   on('pointermove', (event) => {
     const at = toScenePoint(event, svg);

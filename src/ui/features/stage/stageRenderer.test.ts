@@ -27,8 +27,8 @@ async function createRenderer(reducedMotion: boolean) {
   return { session, picture: renderer, view, seatOf: getPosition };
 }
 
-describe("StageRenderer", () => {
-  it("glides nodes to new positions and back, then stops animating", async () => {
+describe('StageRenderer', () => {
+  it('glides nodes to new positions and back, then stops animating', async () => {
     const { session, picture: renderer, view, seatOf: getPosition } = await createRenderer(false);
     session.seekUs(50_000);
     expect(renderer.paint(session, view, 0)).toBe(false);
@@ -48,7 +48,7 @@ describe("StageRenderer", () => {
     expect(getPosition('n3')).toEqual(home);
   });
 
-  it("reverses from the current position when the partition heals mid-glide", async () => {
+  it('reverses from the current position when the partition heals mid-glide', async () => {
     const { session, picture: renderer, view, seatOf: getPosition } = await createRenderer(false);
     session.seekUs(50_000);
     renderer.paint(session, view, 0);
@@ -61,7 +61,7 @@ describe("StageRenderer", () => {
     expect(getPosition('n3').x).toBeCloseTo(half.x);
   });
 
-  it("moves nodes instantly with reduced motion", async () => {
+  it('moves nodes instantly with reduced motion', async () => {
     const { session, picture: renderer, view, seatOf: getPosition } = await createRenderer(true);
     session.seekUs(50_000);
     renderer.paint(session, view, 0);

@@ -18,7 +18,9 @@ export const GLIDE_MS = 400;
 export type StageRendererView = Omit<SceneViewOptions, 'glide'>;
 
 function easeInOutCubic(fraction: number): number {
-  return fraction < 0.5 ? 4 * fraction * fraction * fraction : 1 - 4 * (1 - fraction) * (1 - fraction) * (1 - fraction);
+  return fraction < 0.5
+    ? 4 * fraction * fraction * fraction
+    : 1 - 4 * (1 - fraction) * (1 - fraction) * (1 - fraction);
 }
 
 /** Identifies the current partition groups. A change starts a glide. */

@@ -19,7 +19,13 @@ const REFERENCE_SCREEN_PX = [1600, 900] as const;
 
 /** Returns the extra magnification in presentation mode that is due to the screen size. */
 export function getPresentationScreenScale(): number {
-  return Math.max(1, Math.min(window.innerWidth / REFERENCE_SCREEN_PX[0], window.innerHeight / REFERENCE_SCREEN_PX[1]));
+  return Math.max(
+    1,
+    Math.min(
+      window.innerWidth / REFERENCE_SCREEN_PX[0],
+      window.innerHeight / REFERENCE_SCREEN_PX[1],
+    ),
+  );
 }
 
 /**

@@ -5,7 +5,10 @@ import { useApp } from '../../state/context/app';
 import type { StageHandles } from './useStage';
 
 /** Updates the DOM directly, because React does not render the labels. */
-export function useCaptionHighlight(svg: RefObject<SVGSVGElement | null>, { told }: StageHandles): void {
+export function useCaptionHighlight(
+  svg: RefObject<SVGSVGElement | null>,
+  { told }: StageHandles,
+): void {
   const { stores } = useApp();
   useEffect(() => {
     const mark = (): void => {

@@ -89,7 +89,11 @@ export function getReservedPanelWidth(width: number): number {
   return width >= PANEL_BREAKPOINT_PX && hasPanel ? PANEL_PX : 0;
 }
 
-function getCurrentView(stores: RunStores, mutable: MutableStageState, words: SceneViewOptions['words']): StageRendererView {
+function getCurrentView(
+  stores: RunStores,
+  mutable: MutableStageState,
+  words: SceneViewOptions['words'],
+): StageRendererView {
   const { messages, positions, zoom, named } = stores.view.getState();
   const { present, plainLabels } = pageStore.getState();
   const { node, partitionGroup, message, pointed } = stores.selection.getState();
@@ -168,7 +172,10 @@ function startPainting(
   };
 }
 
-function getStageSize({ width, height }: MutableStageState): ReturnType<StageGestureContext['size']> {
+function getStageSize({
+  width,
+  height,
+}: MutableStageState): ReturnType<StageGestureContext['size']> {
   return { width, height, reserveRight: getReservedPanelWidth(width) };
 }
 
@@ -254,5 +261,15 @@ export function useStage(svg: RefObject<SVGSVGElement | null>): StageHandles {
     mutable.hovered = node;
     app.frames.invalidate();
   });
-  return { told: sceneStore, scene, toolbar, openToolbar, closeOverlays, hover, renderer, gestures, words };
+  return {
+    told: sceneStore,
+    scene,
+    toolbar,
+    openToolbar,
+    closeOverlays,
+    hover,
+    renderer,
+    gestures,
+    words,
+  };
 }

@@ -6,7 +6,10 @@ import { useStore } from 'zustand';
 import type { TimelineMessageKind } from '../../../scene/timeline/messageKinds';
 import type { MessageLineEnd } from '../../../scene/timeline/types';
 import { MESSAGE_LINE_ENDS } from '../../../scene/timeline/types';
-import { MESSAGE_END_ICON_PATHS, getMessageShapePath } from '../../../render/timeline/timelineStyles';
+import {
+  MESSAGE_END_ICON_PATHS,
+  getMessageShapePath,
+} from '../../../render/timeline/timelineStyles';
 import { useApp } from '../../state/context/app';
 import { setMessageKindVisible } from '../../state/stores/timelineStore';
 import { getAlgorithmNamespace } from '../../../i18n/translations';
@@ -63,11 +66,16 @@ export function MessageFilterDialog({ onClose }: { readonly onClose: () => void 
   );
 }
 
-function MessageKindRow({ kind: { key, type, face: style } }: { readonly kind: TimelineMessageKind }): ReactNode {
+function MessageKindRow({
+  kind: { key, type, face: style },
+}: {
+  readonly kind: TimelineMessageKind;
+}): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const shown = useStore(stores.timeline, (state) => !state.hidden.has(key));
-  const word = style.word === '' ? '' : t(style.word, { ns: getAlgorithmNamespace(session.algorithm) });
+  const word =
+    style.word === '' ? '' : t(style.word, { ns: getAlgorithmNamespace(session.algorithm) });
   return (
     <label className="timeline__kind">
       <input
@@ -76,7 +84,10 @@ function MessageKindRow({ kind: { key, type, face: style } }: { readonly kind: T
         onChange={(event) => setMessageKindVisible(stores.timeline, key, event.target.checked)}
       />
       <svg width={24} height={18} viewBox="-12 -9 24 18" aria-hidden="true">
-        <path className={`dot dot--${style.shape} tone-${style.color}`} d={getMessageShapePath(style.shape)} />
+        <path
+          className={`dot dot--${style.shape} tone-${style.color}`}
+          d={getMessageShapePath(style.shape)}
+        />
       </svg>
       <span>{style.initial === type ? type : `${type} (${style.initial})`}</span>
       <span className="timeline__type">{word}</span>

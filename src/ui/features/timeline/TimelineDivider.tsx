@@ -22,7 +22,10 @@ export function getMaxTimelineHeight(region: HTMLElement | null): number {
   for (const other of container.children) {
     if (other.classList.contains('caption-row')) taken += other.getBoundingClientRect().height;
   }
-  return Math.max(MIN_TIMELINE_HEIGHT_PX, Math.round((container.clientHeight - taken) / getCssZoom(region)));
+  return Math.max(
+    MIN_TIMELINE_HEIGHT_PX,
+    Math.round((container.clientHeight - taken) / getCssZoom(region)),
+  );
 }
 
 /** Clamps the requested height to the available space. Null requests the default height. */
@@ -44,7 +47,9 @@ export function TimelineDivider({ region, height, maxHeight }: TimelineDividerPr
   const grab = useRef<{ readonly y: number; readonly height: number } | null>(null);
   const requested = useStore(stores.timeline, (state) => state.heightPx);
   const set = (px: number): void => {
-    stores.timeline.setState({ heightPx: clampTimelineHeight(px, getMaxTimelineHeight(region.current)) });
+    stores.timeline.setState({
+      heightPx: clampTimelineHeight(px, getMaxTimelineHeight(region.current)),
+    });
   };
   const onKey = (event: KeyboardEvent): void => {
     const heightByKey: { readonly [key: string]: number } = {
@@ -88,7 +93,9 @@ export function TimelineDivider({ region, height, maxHeight }: TimelineDividerPr
       onPointerUp={endDrag}
       onPointerCancel={endDrag}
       onDoubleClick={() =>
-        stores.timeline.setState({ heightPx: requested !== null && height === maxHeight ? null : maxHeight })
+        stores.timeline.setState({
+          heightPx: requested !== null && height === maxHeight ? null : maxHeight,
+        })
       }
     />
   );

@@ -17,7 +17,9 @@ const ROW_HEIGHT_PX = 40;
 const MAX_FILTERED_EVENTS = 50_000;
 
 /** Returns the events in the visible range, excluding hidden message kinds. */
-function useVisibleEvents(driver: TimelineController): ArrayLike<number> & { readonly length: number } {
+function useVisibleEvents(
+  driver: TimelineController,
+): ArrayLike<number> & { readonly length: number } {
   const { session, stores } = useApp();
   const fromUs = useStore(stores.timeline, (state) => state.fromUs);
   const spanUs = useStore(stores.timeline, (state) => state.spanUs);
@@ -66,9 +68,13 @@ export function TimelineList({ driver }: { readonly driver: TimelineController }
                 type="button"
                 className="timeline__event"
                 {...(event === chosen && { 'aria-current': 'true' as const })}
-                onClick={() => selectTimelineEvent(app, driver, event, getEventLane(driver, event) ?? 0)}
+                onClick={() =>
+                  selectTimelineEvent(app, driver, event, getEventLane(driver, event) ?? 0)
+                }
               >
-                <span className="mono">{formatTime(session.trace.timeUs(event), i18n.language)}</span>
+                <span className="mono">
+                  {formatTime(session.trace.timeUs(event), i18n.language)}
+                </span>
                 <span>{describeTimelineEvent(context, event)}</span>
               </button>
             </li>

@@ -94,7 +94,9 @@ export function TimelinePlot({ driver }: PlotProps): ReactNode {
         aria-description={t('timeline.keys')}
         {...(cursor !== null && { 'aria-activedescendant': `lane-${cursor.lane}` })}
         onFocus={(event) =>
-          app.stores.timeline.setState({ hasKeyboardFocus: event.currentTarget.matches(':focus-visible') })
+          app.stores.timeline.setState({
+            hasKeyboardFocus: event.currentTarget.matches(':focus-visible'),
+          })
         }
         onBlur={() => app.stores.timeline.setState({ hasKeyboardFocus: false })}
         onKeyDown={(event) => handleTimelineKeyDown(event, app, driver)}
@@ -102,7 +104,8 @@ export function TimelinePlot({ driver }: PlotProps): ReactNode {
         <canvas ref={canvas} aria-hidden="true" />
         <AccessibleRows driver={driver} />
       </div>
-      {leaderBar !== null && createPortal(<TimelineRangeBracket driver={driver} place={setBracket} />, leaderBar)}
+      {leaderBar !== null &&
+        createPortal(<TimelineRangeBracket driver={driver} place={setBracket} />, leaderBar)}
     </>
   );
 }
@@ -122,7 +125,9 @@ function AccessibleRows({ driver }: PlotProps): ReactNode {
           <div key={id} role="row">
             <span role="rowheader">{id}</span>
             <span role="gridcell" id={`lane-${lane}`}>
-              {isHere ? `${id}. ${describeEventWithTime(context, cursor.event)}` : t('timeline.noEvent')}
+              {isHere
+                ? `${id}. ${describeEventWithTime(context, cursor.event)}`
+                : t('timeline.noEvent')}
             </span>
           </div>
         );

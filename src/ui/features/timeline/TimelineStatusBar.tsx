@@ -9,10 +9,22 @@ import { useStore } from 'zustand';
 import { getKeyEvents } from '../../../narration/keyEventList';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { Button } from '../../components/Button';
-import { selectTimelineEvent, selectTimelineMessage, followMessage, getEventLane, clearTimelineSelection } from './timelineActions';
+import {
+  selectTimelineEvent,
+  selectTimelineMessage,
+  followMessage,
+  getEventLane,
+  clearTimelineSelection,
+} from './timelineActions';
 import type { TimelineController } from './timelineController';
 import type { TimelineTextContext } from './timelineLabels';
-import { describeMessageFate, formatMessageFields, getTimelineMessageLabel, describeEventWithTime, useTimelineTextContext } from './timelineLabels';
+import {
+  describeMessageFate,
+  formatMessageFields,
+  getTimelineMessageLabel,
+  describeEventWithTime,
+  useTimelineTextContext,
+} from './timelineLabels';
 
 const MAX_MESSAGE_BUTTONS = 3;
 
@@ -32,7 +44,9 @@ export function TimelineStatusBar({ driver }: StatusBarProps): ReactNode {
   const context = useTimelineTextContext(driver.kinds);
   const { trace } = session;
   const isMark = pointed?.on === 'mark';
-  const keyEvent = isMark ? getKeyEvents(session).all.find((one) => one.event === pointed.event) : undefined;
+  const keyEvent = isMark
+    ? getKeyEvents(session).all.find((one) => one.event === pointed.event)
+    : undefined;
   if (keyEvent !== undefined) return <StatusText>{context.say(keyEvent.phrase)}</StatusText>;
   if (pointed?.on === 'message' && pointed.sent < trace.sends) {
     return <StatusText>{describeMessage(context, pointed.sent)}</StatusText>;
@@ -48,12 +62,18 @@ export function TimelineStatusBar({ driver }: StatusBarProps): ReactNode {
   }
   const isTouch = window.matchMedia('(pointer: coarse), (width < 640px)').matches;
   const hint = isTouch ? 'timeline.hintTouch' : 'timeline.hint';
-  return <StatusText>{t(keyed ? 'timeline.hintKeys' : dense ? 'timeline.dense' : hint)}</StatusText>;
+  return (
+    <StatusText>{t(keyed ? 'timeline.hintKeys' : dense ? 'timeline.dense' : hint)}</StatusText>
+  );
 }
 
 function describeMessage(context: TimelineTextContext, sent: number): string {
   const { from, to } = context.run.trace.sent(sent);
-  const name = context.t('timeline.theMessage', { word: getTimelineMessageLabel(context, sent), from, to });
+  const name = context.t('timeline.theMessage', {
+    word: getTimelineMessageLabel(context, sent),
+    from,
+    to,
+  });
   return [name, ...describeMessageFate(context, sent)].join(', ');
 }
 
@@ -70,7 +90,11 @@ interface SelectionProps extends StatusBarProps {
 }
 
 /** Describes the selected event, with buttons for the messages that it handled and sent. */
-function SelectedEventDetails({ driver, context, event }: SelectionProps & { readonly event: number }): ReactNode {
+function SelectedEventDetails({
+  driver,
+  context,
+  event,
+}: SelectionProps & { readonly event: number }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const record = context.run.trace.event(event);
@@ -84,11 +108,16 @@ function SelectedEventDetails({ driver, context, event }: SelectionProps & { rea
       aria-label={describeEventWithTime(context, event)}
     >
       <p className="timeline__said">
-        {describeEventWithTime(context, event)} <span className="timeline__aside">{t('timeline.lit')}</span>
+        {describeEventWithTime(context, event)}{' '}
+        <span className="timeline__aside">{t('timeline.lit')}</span>
       </p>
       {messages.slice(0, MAX_MESSAGE_BUTTONS).map((sent) => {
         const { from, to } = context.run.trace.sent(sent);
-        const words = t('timeline.theMessage', { word: getTimelineMessageLabel(context, sent), from, to });
+        const words = t('timeline.theMessage', {
+          word: getTimelineMessageLabel(context, sent),
+          from,
+          to,
+        });
         return (
           <Button
             key={sent}
@@ -107,7 +136,11 @@ function SelectedEventDetails({ driver, context, event }: SelectionProps & { rea
 }
 
 /** Describes the selected message from send to delivery or loss. */
-function SelectedMessageDetails({ driver, context, sent }: SelectionProps & { readonly sent: number }): ReactNode {
+function SelectedMessageDetails({
+  driver,
+  context,
+  sent,
+}: SelectionProps & { readonly sent: number }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { sentBy, endedBy, name } = context.run.trace.sent(sent);
@@ -134,7 +167,11 @@ function SelectedMessageDetails({ driver, context, sent }: SelectionProps & { re
           <span className="timeline__wide">{t('timeline.toEnd')}</span>
         </Button>
       )}
-      <Button label={t('timeline.follow')} icon={Crosshair} onPress={() => followMessage(app, sent)}>
+      <Button
+        label={t('timeline.follow')}
+        icon={Crosshair}
+        onPress={() => followMessage(app, sent)}
+      >
         <span className="timeline__wide">{t('timeline.follow')}</span>
       </Button>
       <ClearSelectionButton driver={driver} />

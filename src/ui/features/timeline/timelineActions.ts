@@ -4,7 +4,12 @@ import type { App } from '../../state/context/app';
 import type { TimelineController } from './timelineController';
 
 /** Seeks to an event and highlights its causes and effects. */
-export function selectTimelineEvent(app: App, driver: TimelineController, event: number, lane: number): void {
+export function selectTimelineEvent(
+  app: App,
+  driver: TimelineController,
+  event: number,
+  lane: number,
+): void {
   const place = { event, lane };
   app.stores.selection.setState({ message: null });
   app.stores.timeline.setState({ event: place, cursor: place, following: null });

@@ -194,7 +194,10 @@ export class TimelineController {
     this.window = window;
     this.followsPlayhead = rides;
     // Auto-scrolling resumes from the playhead's current position, to avoid a jump.
-    this.playheadFraction = Math.min(MAX_PLAYHEAD_FRACTION, getFractionOfWindow(window, this.app.session.playhead.us));
+    this.playheadFraction = Math.min(
+      MAX_PLAYHEAD_FRACTION,
+      getFractionOfWindow(window, this.app.session.playhead.us),
+    );
     this.stores.timeline.setState({ preset: null });
     this.app.frames.invalidate();
   }
@@ -215,7 +218,8 @@ export class TimelineController {
     }
     const isIndexComplete = this.index.extend(EVENTS_PER_FRAME);
     this.spans.extend();
-    if (session.playhead.event === session.frontier.event) this.kinds.recordInFlight(session.flights());
+    if (session.playhead.event === session.frontier.event)
+      this.kinds.recordInFlight(session.flights());
     this.moveWindow(elapsedMs);
     this.follow();
     const view = this.view(options);
@@ -322,7 +326,10 @@ export class TimelineController {
   private applyRequestedRange(us: number): void {
     const { requestedTimelineWindow } = this.stores.time.getState();
     if (requestedTimelineWindow === null) return;
-    this.move({ ...requestedTimelineWindow, spanUs: clampWindowSpan(requestedTimelineWindow.spanUs) }, true);
+    this.move(
+      { ...requestedTimelineWindow, spanUs: clampWindowSpan(requestedTimelineWindow.spanUs) },
+      true,
+    );
     this.lastUs = us;
     this.stores.time.setState({ requestedTimelineWindow: null, timelineWindow: this.window });
   }
@@ -331,7 +338,10 @@ export class TimelineController {
     const share = getFractionOfWindow(this.window, us);
     if (share < 0) this.window = scrollTimeIntoView(this.window, us);
     if (share <= PLAYHEAD_ANCHOR_FRACTION) return;
-    this.playheadFraction = easePlayheadAnchor(Math.min(MAX_PLAYHEAD_FRACTION, Math.max(PLAYHEAD_ANCHOR_FRACTION, this.playheadFraction)), elapsedMs);
+    this.playheadFraction = easePlayheadAnchor(
+      Math.min(MAX_PLAYHEAD_FRACTION, Math.max(PLAYHEAD_ANCHOR_FRACTION, this.playheadFraction)),
+      elapsedMs,
+    );
     this.window = alignWindowToPlayhead(this.window, us, this.playheadFraction);
   }
 

@@ -3,9 +3,16 @@
  * clearing the selection.
  */
 import type { KeyboardEvent } from 'react';
-import { findNearestEventOnLane, findAdjacentEventOnLane } from '../../../scene/timeline/timelineHitTest';
+import {
+  findNearestEventOnLane,
+  findAdjacentEventOnLane,
+} from '../../../scene/timeline/timelineHitTest';
 import type { App } from '../../state/context/app';
-import { selectTimelineEvent, selectTimelineMessage, clearTimelineSelection } from './timelineActions';
+import {
+  selectTimelineEvent,
+  selectTimelineMessage,
+  clearTimelineSelection,
+} from './timelineActions';
 import type { TimelineController } from './timelineController';
 import type { LaneEvent } from '../../state/stores/timelineStore';
 
@@ -78,7 +85,11 @@ function getEventMessage(driver: TimelineController, event: number): number | nu
 }
 
 /** Keys that the timeline does not use fall through to the global shortcuts. */
-export function handleTimelineKeyDown(event: KeyboardEvent, app: App, driver: TimelineController): void {
+export function handleTimelineKeyDown(
+  event: KeyboardEvent,
+  app: App,
+  driver: TimelineController,
+): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   if (handleKey(event, app, driver)) {
     event.preventDefault();
@@ -86,7 +97,11 @@ export function handleTimelineKeyDown(event: KeyboardEvent, app: App, driver: Ti
   }
 }
 
-function handleKey({ key, shiftKey }: KeyboardEvent, app: App, driver: TimelineController): boolean {
+function handleKey(
+  { key, shiftKey }: KeyboardEvent,
+  app: App,
+  driver: TimelineController,
+): boolean {
   const { cursor } = app.stores.timeline.getState();
   switch (key) {
     case 'ArrowLeft':

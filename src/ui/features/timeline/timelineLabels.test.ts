@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { formatZoomedAxisTick } from '../../../i18n/axis';
 import { formatTimeSpan } from './timelineLabels';
 
-describe("axis labels", () => {
+describe('axis labels', () => {
   it.each([
     [0, 20_000, '0'],
     [812_000, 1_000, '812 ms'],
@@ -19,7 +19,7 @@ describe("axis labels", () => {
   });
 });
 
-describe("time spans", () => {
+describe('time spans', () => {
   it.each([
     [10_000, '10 ms'],
     [351_234, '351 ms'],

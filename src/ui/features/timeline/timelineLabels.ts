@@ -33,12 +33,17 @@ export function describeTimelineEvent(context: TimelineTextContext, event: numbe
     const { from, to, fate } = run.trace.sent(message);
     const isOwn = kind === 'deliver' && from === to;
     const key = kind === 'drop' ? `drop.${fate}` : isOwn ? 'own' : kind;
-    return t(`timeline.event.${key}`, { from, to, word: getTimelineMessageLabel(context, message) });
+    return t(`timeline.event.${key}`, {
+      from,
+      to,
+      word: getTimelineMessageLabel(context, message),
+    });
   }
   if (kind === 'deliver') return t('timeline.event.own', { to: actor ?? '' });
   if (timer !== null) {
     const wait = run.algorithm.presentation.waits[timer.name];
-    const words = wait === undefined ? timer.name : t(wait.word, { ns: getAlgorithmNamespace(run.algorithm) });
+    const words =
+      wait === undefined ? timer.name : t(wait.word, { ns: getAlgorithmNamespace(run.algorithm) });
     return t('timeline.event.timer', { node: actor, timer: words });
   }
   if (command !== null) {
@@ -57,7 +62,10 @@ export function describeEventWithTime(context: TimelineTextContext, event: numbe
 }
 
 /** Describes when a message was sent and, if known, how it ended. */
-export function describeMessageFate({ t, language, run }: TimelineTextContext, sent: number): readonly string[] {
+export function describeMessageFate(
+  { t, language, run }: TimelineTextContext,
+  sent: number,
+): readonly string[] {
   const { sentUs, endedUs, fate } = run.trace.sent(sent);
   const known = endedUs >= 0;
   return [
@@ -66,7 +74,10 @@ export function describeMessageFate({ t, language, run }: TimelineTextContext, s
   ];
 }
 
-export function formatMessageFields({ t, run }: TimelineTextContext, sent: number): readonly string[] {
+export function formatMessageFields(
+  { t, run }: TimelineTextContext,
+  sent: number,
+): readonly string[] {
   return Object.entries(run.message(sent))
     .filter(([name]) => name !== 'type')
     .map(([name, value]) => {

@@ -6,7 +6,12 @@ import { MOUSE_HIT_TOLERANCE, TOUCH_HIT_TOLERANCE } from '../../../scene/timelin
 import type { TimelineHit } from '../../../scene/timeline/timelineHitTest';
 import type { App } from '../../state/context/app';
 import { getLocalPoint } from '../../lib/cssZoom';
-import { selectTimelineEvent, selectTimelineMessage, getEventLane, clearTimelineSelection } from './timelineActions';
+import {
+  selectTimelineEvent,
+  selectTimelineMessage,
+  getEventLane,
+  clearTimelineSelection,
+} from './timelineActions';
 import type { TimelineController } from './timelineController';
 
 /** Movement below this threshold is a click. */
@@ -96,7 +101,11 @@ export class TimelinePointer {
 
   private press(event: PointerEvent, { x, y }: { x: number; y: number }): void {
     const { app, driver } = this;
-    const hit = driver.hit(x, y, event.pointerType === 'mouse' ? MOUSE_HIT_TOLERANCE : TOUCH_HIT_TOLERANCE);
+    const hit = driver.hit(
+      x,
+      y,
+      event.pointerType === 'mouse' ? MOUSE_HIT_TOLERANCE : TOUCH_HIT_TOLERANCE,
+    );
     if (hit === null) {
       clearTimelineSelection(app);
       return;

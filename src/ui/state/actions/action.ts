@@ -57,7 +57,12 @@ export interface Action<K extends ActionTarget['of']> {
   /** The page actions whose shortcuts, pressed in sequence, perform this action. */
   readonly byKeys?: readonly PageActionId[];
   /** Returns the choices that currently apply. An action without choices is hidden. */
-  choices(run: RunView, target: TargetOfKind<K>, typed: TypedAmounts, positions: ManualPositions): readonly ActionChoice[];
+  choices(
+    run: RunView,
+    target: TargetOfKind<K>,
+    typed: TypedAmounts,
+    positions: ManualPositions,
+  ): readonly ActionChoice[];
 }
 
 /** An action on any kind of target. */

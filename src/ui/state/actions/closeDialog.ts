@@ -9,7 +9,9 @@ export function closeDialogAndFocusCaption(): void {
   pageStore.setState({ dialog: null });
   // By the next frame, the dialog has unmounted but has not yet restored focus.
   requestAnimationFrame(() => {
-    const isFocusUnclaimed = document.activeElement === document.body && pageStore.getState().dialog === null;
-    if (isFocusUnclaimed) document.querySelector<HTMLElement>('.caption')?.focus({ preventScroll: true });
+    const isFocusUnclaimed =
+      document.activeElement === document.body && pageStore.getState().dialog === null;
+    if (isFocusUnclaimed)
+      document.querySelector<HTMLElement>('.caption')?.focus({ preventScroll: true });
   });
 }

@@ -33,13 +33,13 @@ function getTargets(session: Session): readonly ActionTarget[] {
 
 const getAllChoices = (session: Session): readonly (ActionChoice & { act: string })[] =>
   getTargets(session).flatMap((subject) =>
-    getAvailableActions(session, {}, subject, true, { percent: 33, ms: 7.5 }).flatMap(({ act, choices }) =>
-      choices.map((choice) => ({ ...choice, act: act.id })),
+    getAvailableActions(session, {}, subject, true, { percent: 33, ms: 7.5 }).flatMap(
+      ({ act, choices }) => choices.map((choice) => ({ ...choice, act: act.id })),
     ),
   );
 
-describe("available actions", () => {
-  it("produce commands that the schema accepts and the engine executes", async () => {
+describe('available actions', () => {
+  it('produce commands that the schema accepts and the engine executes', async () => {
     const session = await createSessionWithFaults();
     const all = getAllChoices(session);
     const commands = new Set<string>();
@@ -78,30 +78,32 @@ describe("available actions", () => {
     expect(missing).toEqual([]);
   });
 
-  it("include the amounts that the user typed", async () => {
+  it('include the amounts that the user typed', async () => {
     const session = await createSessionWithFaults();
-    const commands = getAllChoices(session).flatMap((choice) => ('deed' in choice ? [choice.deed] : []));
+    const commands = getAllChoices(session).flatMap((choice) =>
+      'deed' in choice ? [choice.deed] : [],
+    );
     expect(commands).toContainEqual({ do: 'set', network: { loss: 0.33 } });
     expect(commands).toContainEqual({ do: 'clock', node: 'n1', ppm: 330_000 });
     expect(commands).toContainEqual({ do: 'pause', node: 'n1', forMs: 7.5 });
   });
 
-  it("have unique action and choice IDs", async () => {
+  it('have unique action and choice IDs', async () => {
     expect(new Set(CLUSTER_ACTIONS.map(({ id }) => id)).size).toBe(CLUSTER_ACTIONS.length);
     const session = await createSessionWithFaults();
     const names = getAllChoices(session).map(({ act, id }) => `${act} ${id}`);
     expect(new Set(names).size).toBe(names.length);
   });
 
-  it("are empty for an unknown node or a message that is no longer in flight", async () => {
+  it('are empty for an unknown node or a message that is no longer in flight', async () => {
     const session = await createSessionWithFaults();
     expect(getAvailableActions(session, {}, { of: 'node', node: 'n9' }, true)).toEqual([]);
     expect(getAvailableActions(session, {}, { of: 'message', sent: 0 }, true)).toEqual([]);
   });
 });
 
-describe("the command palette", () => {
-  it("targets the leader by role, and lists only links between the named nodes", async () => {
+describe('the command palette', () => {
+  it('targets the leader by role, and lists only links between the named nodes', async () => {
     const session = await createSessionWithFaults();
     const leaderEntry = buildPaletteActionEntries(session, {}, 'crash leader').find(
       ({ act, subject }) => act.id === 'crash' && subject.of === 'node' && subject.role,
@@ -115,8 +117,12 @@ describe("the command palette", () => {
     expect([...links]).toEqual(['n3 n4']);
   });
 
-  it("targets the leader of the coordination service, if there is one", async () => {
-    const session = await createTestSession({ algorithm: 'etcd', nodes: 5, params: { replicas: 3 } });
+  it('targets the leader of the coordination service, if there is one', async () => {
+    const session = await createTestSession({
+      algorithm: 'etcd',
+      nodes: 5,
+      params: { replicas: 3 },
+    });
     session.seekUs(6_000_000);
     const storeLeader = session.algorithm.storeLeader?.(session.world);
     const lines = buildPaletteActionEntries(session, {}, 'crash').filter(
@@ -138,7 +144,7 @@ describe("the command palette", () => {
     expect(roles).not.toContain('store-leader');
   });
 
-  it("offers only the actions that the algorithm supports", async () => {
+  it('offers only the actions that the algorithm supports', async () => {
     expect(await loadAlgorithm('bully')).not.toBeNull();
     const session = await createTestSession({ algorithm: 'bully', nodes: 3 });
     session.seekUs(500_000);

@@ -14,7 +14,10 @@ import { LINK_ACTIONS, NETWORK_ACTIONS } from './networkActions';
 import { MESSAGE_ACTIONS } from './messageActions';
 import { NODE_ACTIONS } from './nodeActions';
 
-function getCommandTarget(node: NodeId, role: 'leader' | 'store-leader' | undefined): NodeId | null {
+function getCommandTarget(
+  node: NodeId,
+  role: 'leader' | 'store-leader' | undefined,
+): NodeId | null {
   return role === 'leader' ? null : (role ?? node);
 }
 
@@ -27,7 +30,9 @@ function toAction(one: QuickAction): Action<'node'> {
     ...(one.byKeys !== undefined && { byKeys: one.byKeys }),
     choices: (run, { node, role }) =>
       // A null node targets the leader.
-      one.appliesTo(run, node) ? createSingleChoice(one.createCommand(run, getCommandTarget(node, role))) : [],
+      one.appliesTo(run, node)
+        ? createSingleChoice(one.createCommand(run, getCommandTarget(node, role)))
+        : [],
   };
 }
 
@@ -66,7 +71,9 @@ export function getAvailableActions(
   typed: TypedAmounts = NO_TYPED_AMOUNTS,
 ): readonly AvailableAction[] {
   if (subject.of === 'node' && !run.world.ids.includes(subject.node)) return [];
-  return CLUSTER_ACTIONS.filter((act) => act.of === subject.of && (includeToolbar || !TOOLBAR_ACTION_IDS.has(act.id)))
+  return CLUSTER_ACTIONS.filter(
+    (act) => act.of === subject.of && (includeToolbar || !TOOLBAR_ACTION_IDS.has(act.id)),
+  )
     .map((act) => ({ act, choices: act.choices(run, subject as never, typed, positions) }))
     .filter(({ choices }) => choices.length > 0);
 }

@@ -24,8 +24,8 @@ function choose(session: Session, pending: PendingEvent): number | null {
   return runToChosenEvent(session, pending);
 }
 
-describe("an action while paused", () => {
-  it("shows a restarted node in its initial role without advancing time", async () => {
+describe('an action while paused', () => {
+  it('shows a restarted node in its initial role without advancing time', async () => {
     const session = await createSteadySession();
     act(session, { do: 'crash', node: 'n1' });
     const { event } = session.playhead;
@@ -34,14 +34,14 @@ describe("an action while paused", () => {
     expect(session.playhead).toEqual({ event: event + 2, us: 1_000_000 });
   });
 
-  it("shows the effect of a forced timeout", async () => {
+  it('shows the effect of a forced timeout', async () => {
     const session = await createSteadySession();
     const follower = session.world.leaderships[0]?.node === 'n1' ? 'n2' : 'n1';
     act(session, { do: 'timeout', node: follower });
     expect(session.world.node(follower).role).toBe('candidate');
   });
 
-  it("completes a delivered or dropped message without advancing time", async () => {
+  it('completes a delivered or dropped message without advancing time', async () => {
     for (const deed of ['deliver', 'drop'] as const) {
       const session = await createSteadySession();
       while (session.flights().length === 0) session.stepForward();
@@ -54,15 +54,15 @@ describe("an action while paused", () => {
     }
   });
 
-  it("stops at the command if it has no immediate effect", async () => {
+  it('stops at the command if it has no immediate effect', async () => {
     const session = await createSteadySession();
     act(session, { do: 'pause', node: 'n1' });
     expect(session.trace.kind(session.playhead.event - 1)).toBe('command');
   });
 });
 
-describe("a chosen event", () => {
-  it("runs at its due time with no other event before it", async () => {
+describe('a chosen event', () => {
+  it('runs at its due time with no other event before it', async () => {
     const session = await createSteadySession();
     act(session, { do: 'hold' });
     const timer = session.pending().find(({ what }) => what === 'timer')!;
@@ -71,7 +71,7 @@ describe("a chosen event", () => {
     expect(session.trace.kind(session.playhead.event - 1)).toBe('timer');
   });
 
-  it("runs immediately if it is overdue", async () => {
+  it('runs immediately if it is overdue', async () => {
     const session = await createSteadySession();
     act(session, { do: 'hold' });
     const last = session.pending().at(-1)!;
@@ -83,7 +83,7 @@ describe("a chosen event", () => {
     expect(session.playhead.us).toBe(us);
   });
 
-  it("runs after earlier events that are not on hold", async () => {
+  it('runs after earlier events that are not on hold', async () => {
     const session = await createSteadySession();
     while (session.flights().length === 0) session.stepForward();
     act(session, { do: 'hold', kinds: ['timers'] });
@@ -92,7 +92,7 @@ describe("a chosen event", () => {
     expect(session.playhead.us).toBe(heartbeat.dueUs);
   });
 
-  it("is canceled if an earlier heartbeat resets the election timer", async () => {
+  it('is canceled if an earlier heartbeat resets the election timer', async () => {
     const session = await createSteadySession();
     while (session.flights().length === 0) session.stepForward();
     act(session, { do: 'hold', kinds: ['timers'] });
@@ -100,7 +100,7 @@ describe("a chosen event", () => {
     expect(choose(session, election)).toBeNull();
   });
 
-  it("is reproduced from the saved scenario", async () => {
+  it('is reproduced from the saved scenario', async () => {
     const session = await createSteadySession();
     act(session, { do: 'hold' });
     for (let turn = 0; turn < 4; turn++) choose(session, session.pending()[turn % 2]!);

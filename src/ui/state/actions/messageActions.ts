@@ -30,7 +30,9 @@ export const MESSAGE_ACTIONS: readonly Action<'message'>[] = [
     labelKey: 'act.drop',
     choices: (run, { sent }) => {
       const flight = findFlight(run, sent);
-      return flight === undefined ? [] : createSingleChoice({ do: 'drop', ...identifyMessage(run, flight) });
+      return flight === undefined
+        ? []
+        : createSingleChoice({ do: 'drop', ...identifyMessage(run, flight) });
     },
   },
   {
@@ -39,7 +41,9 @@ export const MESSAGE_ACTIONS: readonly Action<'message'>[] = [
     labelKey: 'act.copy',
     choices: (run, { sent }) => {
       const flight = findFlightInTransit(run, sent);
-      return flight === null ? [] : createSingleChoice({ do: 'duplicate', ...identifyMessage(run, flight) });
+      return flight === null
+        ? []
+        : createSingleChoice({ do: 'duplicate', ...identifyMessage(run, flight) });
     },
   },
   {
@@ -48,7 +52,9 @@ export const MESSAGE_ACTIONS: readonly Action<'message'>[] = [
     labelKey: 'act.deliver',
     choices: (run, { sent }) => {
       const flight = findFlightInTransit(run, sent);
-      return flight === null ? [] : createSingleChoice({ do: 'deliver', ...identifyMessage(run, flight) });
+      return flight === null
+        ? []
+        : createSingleChoice({ do: 'deliver', ...identifyMessage(run, flight) });
     },
   },
   {

@@ -1,6 +1,11 @@
 /** Actions on a single network link and on the whole network. */
 import type { Json, NodeId } from '../../../engine/protocol';
-import { getBlockedMessageTypes, getEffectiveLinkRules, doesBlockApplyToLink, getCurrentNetworkRules } from '../../../scene/networkRules';
+import {
+  getBlockedMessageTypes,
+  getEffectiveLinkRules,
+  doesBlockApplyToLink,
+  getCurrentNetworkRules,
+} from '../../../scene/networkRules';
 import type { CommandAction, LinkRules } from '../../../scenario/types';
 import { getCurrentParams } from '../../../session/currentParams';
 import type { RunView } from '../../../session/types';
@@ -18,7 +23,10 @@ const DIRECTIONS: readonly Direction[] = ['both', 'there', 'back'];
 const MAX_MS = 14_400_000;
 
 /** Returns the sender and receiver for a direction. */
-const getEndpoints = ({ from, to }: LinkTarget, direction: Direction): { readonly from: NodeId; readonly to: NodeId } =>
+const getEndpoints = (
+  { from, to }: LinkTarget,
+  direction: Direction,
+): { readonly from: NodeId; readonly to: NodeId } =>
   direction === 'back' ? { from: to, to: from } : { from, to };
 
 function createCutOrJoinAction(what: 'cut' | 'join'): Action<'link'> {
@@ -35,7 +43,10 @@ function createCutOrJoinAction(what: 'cut' | 'join'): Action<'link'> {
         const { from, to } = getEndpoints(link, direction);
         return {
           id: direction,
-          words: { key: direction === 'both' ? 'act.ways.both' : 'act.ways.one', values: { from, to } },
+          words: {
+            key: direction === 'both' ? 'act.ways.both' : 'act.ways.one',
+            values: { from, to },
+          },
           deed: { do: what, from, to, ...(direction !== 'both' && { oneWay: true }) },
         };
       });
@@ -49,7 +60,10 @@ function getMessageTypes({ algorithm }: RunView): readonly string[] {
 }
 
 /** Returns the directed links that a target covers. */
-function getDirectedLinks({ world }: RunView, subject: LinkSettingsTarget): readonly (readonly [NodeId, NodeId])[] {
+function getDirectedLinks(
+  { world }: RunView,
+  subject: LinkSettingsTarget,
+): readonly (readonly [NodeId, NodeId])[] {
   if (subject.of === 'network') {
     return world.ids.flatMap((a) => world.ids.filter((b) => b !== a).map((b) => [a, b] as const));
   }
@@ -70,7 +84,9 @@ function createBlockAction<K extends 'link' | 'network'>(of: K): Action<K> {
       const pairs = getDirectedLinks(run, subject);
       const both = subject.of === 'link' ? [subject.from, subject.to] : null;
       return getMessageTypes(run)
-        .filter((type) => !pairs.every(([a, b]) => getBlockedMessageTypes(now, a, b).includes(type)))
+        .filter(
+          (type) => !pairs.every(([a, b]) => getBlockedMessageTypes(now, a, b).includes(type)),
+        )
         .map((type): ActionChoice => ({
           id: type,
           words: { key: 'act.type', values: { type } },
@@ -114,7 +130,10 @@ function createUnblockAction<K extends 'link' | 'network'>(of: K): Action<K> {
   };
 }
 
-export function createLinkSettingsCommand(subject: LinkSettingsTarget, rules: LinkRules): CommandAction {
+export function createLinkSettingsCommand(
+  subject: LinkSettingsTarget,
+  rules: LinkRules,
+): CommandAction {
   if (subject.of === 'network') return { do: 'set', network: rules };
   return { do: 'set', link: { from: subject.from, to: subject.to, ...rules } };
 }
@@ -190,9 +209,10 @@ function createSettingAction<K extends 'link' | 'network'>(setting: LinkSetting,
           : getCurrentNetworkRules(run).links.size === 0
             ? getEffectiveLinkRules(run, a, b)
             : {};
-      return setting
-        .getOptions(now, typed)
-        .map(({ rules, ...choice }): ActionChoice => ({ ...choice, deed: createLinkSettingsCommand(subject, rules) }));
+      return setting.getOptions(now, typed).map(({ rules, ...choice }): ActionChoice => ({
+        ...choice,
+        deed: createLinkSettingsCommand(subject, rules),
+      }));
     },
   };
 }

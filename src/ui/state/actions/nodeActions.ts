@@ -84,7 +84,11 @@ const disk: Action<'node'> = {
   },
 };
 
-function getClockDriftChoices(run: RunView, subject: NodeTarget, percent: number | null): readonly ActionChoice[] {
+function getClockDriftChoices(
+  run: RunView,
+  subject: NodeTarget,
+  percent: number | null,
+): readonly ActionChoice[] {
   const now = getNodeView(run, subject).clock?.ppm ?? 0;
   const both = mergeTypedAmount([50, 10, 1], percent, [0.0001, MAX_DRIFT_PERCENT]);
   const all = [...both, 0, ...[...both].reverse().map((value) => -value)];
@@ -95,13 +99,21 @@ function getClockDriftChoices(run: RunView, subject: NodeTarget, percent: number
       return {
         id: `rate ${value}`,
         words: { key: `act.clockRate.${direction}`, values: { percent: Math.abs(value) } },
-        deed: { do: 'clock', node: getCommandTarget(subject), ppm: Math.round(value * PPM_PER_PERCENT) },
+        deed: {
+          do: 'clock',
+          node: getCommandTarget(subject),
+          ppm: Math.round(value * PPM_PER_PERCENT),
+        },
       };
     });
 }
 
 /** If the algorithm never reads the wall clock, the labels say that a jump has no effect. */
-function getClockJumpChoices(run: RunView, subject: NodeTarget, ms: number | null): readonly ActionChoice[] {
+function getClockJumpChoices(
+  run: RunView,
+  subject: NodeTarget,
+  ms: number | null,
+): readonly ActionChoice[] {
   const idle = readsWallClock(run.algorithm, run.params) ? '' : '.idle';
   const spans = mergeTypedAmount([50, 1000], ms, [0.001, MAX_MS]);
   return [...spans, ...spans.map((value) => -value)].map((jumpMs): ActionChoice => ({
@@ -219,7 +231,9 @@ const askNode: Action<'node'> = {
     const { aboutNodes = {} } = run.algorithm.presentation;
     return names
       .filter((action) => !(action in aboutNodes))
-      .map((action) => createNodeActionChoice(action, { do: 'act', node: getCommandTarget(subject), action }));
+      .map((action) =>
+        createNodeActionChoice(action, { do: 'act', node: getCommandTarget(subject), action }),
+      );
   },
 };
 
@@ -231,7 +245,9 @@ const membership: Action<'node'> = {
   choices: ({ algorithm, world }, { node }) =>
     Object.entries(algorithm.presentation.aboutNodes ?? {})
       .filter(([, applies]) => world.node(node).candidate && applies(world, node))
-      .map(([action]) => createNodeActionChoice(action, { do: 'act', node: 'leader', action, args: node })),
+      .map(([action]) =>
+        createNodeActionChoice(action, { do: 'act', node: 'leader', action, args: node }),
+      ),
 };
 
 function createNodeActionChoice(action: string, deed: CommandAction): ActionChoice {
@@ -265,7 +281,9 @@ const holdHere: Action<'node'> = {
   of: 'node',
   labelKey: 'act.holdHere',
   choices: ({ world }, subject) =>
-    world.holding.length > 0 ? [] : createSingleChoice({ do: 'hold', nodes: getCommandTarget(subject) }),
+    world.holding.length > 0
+      ? []
+      : createSingleChoice({ do: 'hold', nodes: getCommandTarget(subject) }),
 };
 
 const unhold: Action<'node'> = {

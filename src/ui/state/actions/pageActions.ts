@@ -201,7 +201,8 @@ export const PAGE_ACTIONS = {
     keys: ['-'],
     aliases: ['NumpadSubtract'],
     icon: Minus,
-    blocked: ({ stores }) => (stores.player.getState().pace === PLAYBACK_SPEEDS[0] ? 'pace.slowest' : null),
+    blocked: ({ stores }) =>
+      stores.player.getState().pace === PLAYBACK_SPEEDS[0] ? 'pace.slowest' : null,
     go: ({ controls }) => controls.slower(),
   },
   autoPace: {
@@ -266,7 +267,8 @@ export const PAGE_ACTIONS = {
     keys: DIGITS.map((n) => `Digit${n}`),
     aliases: DIGITS.map((n) => `Numpad${n}`),
     shown: '1 … 9',
-    go: (app, binding) => withNthNode(app, getDigit(binding), (id) => toggleNodeSelection(app.stores, id)),
+    go: (app, binding) =>
+      withNthNode(app, getDigit(binding), (id) => toggleNodeSelection(app.stores, id)),
     unlisted: true,
   },
   crash: {
@@ -403,7 +405,13 @@ export const PAGE_ACTIONS = {
     go: createDialogOpener('palette'),
     unlisted: true,
   },
-  share: { group: 'page', words: 'Share', keys: ['s'], icon: Share2, go: createDialogOpener('share') },
+  share: {
+    group: 'page',
+    words: 'Share',
+    keys: ['s'],
+    icon: Share2,
+    go: createDialogOpener('share'),
+  },
   compare: {
     group: 'page',
     words: 'Compare with another algorithm or other parameters',
@@ -433,7 +441,12 @@ export const PAGE_ACTIONS = {
     keys: ['o'],
     go: (app) => app.modes.openSpeakerNotes(app),
   },
-  glossary: { group: 'page', words: 'Glossary', keys: ['Shift+g'], go: createDialogOpener('glossary') },
+  glossary: {
+    group: 'page',
+    words: 'Glossary',
+    keys: ['Shift+g'],
+    go: createDialogOpener('glossary'),
+  },
   keys: {
     group: 'page',
     words: 'Show keyboard shortcuts',
@@ -528,7 +541,11 @@ export function getActionShortcut(id: PageActionId): Shortcut {
 }
 
 /** Formats the keys to press in sequence. Returns an empty string if there are none. */
-export function formatShortcutSequence({ byKeys = [] }: { readonly byKeys?: readonly PageActionId[] }): string {
+export function formatShortcutSequence({
+  byKeys = [],
+}: {
+  readonly byKeys?: readonly PageActionId[];
+}): string {
   return byKeys.map((id) => getActionShortcut(id).shown).join(' ');
 }
 

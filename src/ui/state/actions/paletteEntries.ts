@@ -28,7 +28,11 @@ function getLinkTargets(ids: readonly NodeId[], named: readonly NodeId[]): reado
       const [a, b] = [included.includes(from), included.includes(to)];
       const fits = named.length > 1 ? a && b : a || b;
       if (fits)
-        found.push(included.indexOf(to) >= 0 && named[0] === to ? createLinkTarget(to, from) : createLinkTarget(from, to));
+        found.push(
+          included.indexOf(to) >= 0 && named[0] === to
+            ? createLinkTarget(to, from)
+            : createLinkTarget(from, to),
+        );
     }
   });
   return found;
@@ -37,7 +41,10 @@ function getLinkTargets(ids: readonly NodeId[], named: readonly NodeId[]): reado
 const createLinkTarget = (from: NodeId, to: NodeId): ActionTarget => ({ of: 'link', from, to });
 
 /** Targets the node by its role. Returns an empty list if no node has the role. */
-function getRoleTargets(role: 'leader' | 'store-leader', node: NodeId | null): readonly ActionTarget[] {
+function getRoleTargets(
+  role: 'leader' | 'store-leader',
+  node: NodeId | null,
+): readonly ActionTarget[] {
   return node === null ? [] : [{ of: 'node', node, role }];
 }
 
@@ -47,7 +54,11 @@ export function parsePaletteQuery(query: string, ids: readonly NodeId[]) {
   return { named: words.filter((word) => ids.includes(word)), asked: parseTypedAmounts(query) };
 }
 
-export function buildPaletteActionEntries(run: RunView, positions: ManualPositions, query: string): readonly PaletteActionEntry[] {
+export function buildPaletteActionEntries(
+  run: RunView,
+  positions: ManualPositions,
+  query: string,
+): readonly PaletteActionEntry[] {
   const { ids } = run.world;
   const { named, asked } = parsePaletteQuery(query, ids);
   const subjects: readonly ActionTarget[] = [

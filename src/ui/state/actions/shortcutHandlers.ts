@@ -6,7 +6,12 @@ import type { NodeId } from '../../../engine/protocol';
 import { closeActionMenu, openActionMenu } from '../stores/actionMenuStore';
 import { notify } from '../stores/noticeStore';
 import { pageStore } from '../stores/pageStore';
-import { clearSelection, getNodesToPartition, selectMessage, selectNode } from '../stores/selectionStore';
+import {
+  clearSelection,
+  getNodesToPartition,
+  selectMessage,
+  selectNode,
+} from '../stores/selectionStore';
 import { selectTool } from '../stores/toolStore';
 import type { App } from '../context/app';
 import type { QuickAction } from '../player/quickActions';

@@ -15,13 +15,13 @@ const fakeEvent = () => {
   return event as typeof event & KeyboardEvent;
 };
 
-describe("page shortcuts", () => {
-  it("are unique", () => {
+describe('page shortcuts', () => {
+  it('are unique', () => {
     const keys = pageActionList.flatMap((act) => [...act.keys, ...(act.aliases ?? [])]);
     expect(new Set(keys).size).toBe(keys.length);
   });
 
-  it("are formatted for display and for screen readers", () => {
+  it('are formatted for display and for screen readers', () => {
     expect(formatShortcut({ keys: ['n'] })).toEqual({ shown: 'N', alternative: '', aria: 'N' });
     expect(formatShortcut({ keys: ['Digit0'], aliases: ['Numpad0'] })).toMatchObject({ aria: '0' });
     expect(formatShortcut({ keys: ['-'] })).toMatchObject({ shown: '−', aria: '-' });
@@ -40,7 +40,7 @@ describe("page shortcuts", () => {
   });
 });
 
-describe("shortcuts are ignored", () => {
+describe('shortcuts are ignored', () => {
   it('in fields, lists, menus and sliders', () => {
     for (const selector of [
       'textarea',
@@ -61,7 +61,7 @@ describe("shortcuts are ignored", () => {
     expect(shouldIgnoreShortcut(press('ArrowRight', 'button'))).toBe(false);
   });
 
-  it("for events that an element has already handled", () => {
+  it('for events that an element has already handled', () => {
     expect(shouldIgnoreShortcut({ ...press('ArrowLeft'), defaultPrevented: true })).toBe(true);
     expect(shouldIgnoreShortcut(press('ArrowLeft'))).toBe(false);
   });
@@ -74,7 +74,7 @@ describe("shortcuts are ignored", () => {
 });
 
 describe('bindings', () => {
-  it("run the action and prevent the browser default", () => {
+  it('run the action and prevent the browser default', () => {
     let crashed = 0;
     const map = createKeyBindingMap(
       [{ keys: ['c'] }],
@@ -88,7 +88,7 @@ describe('bindings', () => {
     expect(map['h']).toBeUndefined();
   });
 
-  it("ignore single keys when they are disabled, but not Ctrl+Z", () => {
+  it('ignore single keys when they are disabled, but not Ctrl+Z', () => {
     const done: string[] = [];
     const map = createKeyBindingMap(
       pageActionList,

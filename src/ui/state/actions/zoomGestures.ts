@@ -7,7 +7,12 @@ import { distance } from '../../../scene/geometry';
 import { getExclusiveHitRadius, findNodeAtPoint } from '../../../scene/hitTest';
 import type { Point, Scene, StageZoom } from '../../../scene/types';
 import { toUnzoomedPoint } from '../../../scene/stageZoom';
-import { clampZoom, panStage as panned, zoomAroundPoint, createAnchoredZoom } from '../../../scene/stageZoom';
+import {
+  clampZoom,
+  panStage as panned,
+  zoomAroundPoint,
+  createAnchoredZoom,
+} from '../../../scene/stageZoom';
 import type { App } from '../context/app';
 import type { StageHandle } from '../context/gestureState';
 
@@ -37,7 +42,11 @@ function setZoom({ gestures, stores }: App, zoom: StageZoom | null): void {
 const getZoom = ({ stores }: App): StageZoom | null => stores.view.getState().zoom;
 
 /** Also handles trackpad pinches, which browsers report as wheel events with Ctrl. */
-export function handleWheelZoom(app: App, point: Point, { deltaY, deltaMode, ctrlKey }: WheelEvent): void {
+export function handleWheelZoom(
+  app: App,
+  point: Point,
+  { deltaY, deltaMode, ctrlKey }: WheelEvent,
+): void {
   const { port } = app.gestures;
   if (port === null) return;
   const px = deltaMode === 0 ? deltaY : deltaY * LINE_PX;
@@ -58,7 +67,10 @@ export function handlePinchZoom(app: App, from: TouchPair, to: TouchPair): void 
   const factor = Math.max(1, distance(...to)) / Math.max(1, distance(...from));
   const zoom = getZoom(app);
   const scale = Math.max(1, (zoom?.scale ?? 1) * factor);
-  setZoom(app, createAnchoredZoom(toUnzoomedPoint(middle(from), zoom), scale, middle(to), port.size()));
+  setZoom(
+    app,
+    createAnchoredZoom(toUnzoomedPoint(middle(from), zoom), scale, middle(to), port.size()),
+  );
 }
 
 /** Zooms in on the selected node or the center, or resets the zoom if already zoomed in. */
@@ -71,13 +83,20 @@ export function toggleZoom(app: App): void {
   const at = scene.nodes.find(({ id }) => id === node) ?? scene.table;
   const { width, height, reserveRight } = port.size();
   const middle = { x: (width - reserveRight) / 2, y: height / 2 };
-  animateZoom(app, port, createAnchoredZoom(toUnzoomedPoint(at, null), DEFAULT_ZOOM_SCALE, middle, port.size()));
+  animateZoom(
+    app,
+    port,
+    createAnchoredZoom(toUnzoomedPoint(at, null), DEFAULT_ZOOM_SCALE, middle, port.size()),
+  );
 }
 
 /** True if the nodes are too small to tap accurately, so that a tap should zoom in instead. */
 export function shouldZoomOnTap(app: App, scene: Scene, point: Point): boolean {
   if (getZoom(app) !== null) return false;
-  return scene.width < NARROW_PX || 2 * getExclusiveHitRadius(scene, findNearestNode(scene, point)) < MIN_TOUCH_TARGET_PX;
+  return (
+    scene.width < NARROW_PX ||
+    2 * getExclusiveHitRadius(scene, findNearestNode(scene, point)) < MIN_TOUCH_TARGET_PX
+  );
 }
 
 /** Zooms in on the tapped point until the nodes there are large enough to tap. */

@@ -43,4 +43,6 @@ export interface ActiveComparison {
   readonly leave: () => void;
 }
 
-export const comparisonStore = createStore<{ readonly now: ActiveComparison | null }>(() => ({ now: null }));
+export const comparisonStore = createStore<{ readonly now: ActiveComparison | null }>(() => ({
+  now: null,
+}));

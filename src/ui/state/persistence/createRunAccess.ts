@@ -89,7 +89,12 @@ export function createRunAccess(ports: RunAccessDependencies): RunAccess {
     ports.onOpened('push');
     if (from === 'start') showScenarioIntro(scenario);
   };
-  const openPlace: RunAccess['openAtPosition'] = async (scenario, position, historyMode, beside) => {
+  const openPlace: RunAccess['openAtPosition'] = async (
+    scenario,
+    position,
+    historyMode,
+    beside,
+  ) => {
     const { event, us } = position;
     const requestId = ++latestRequestId;
     const algorithm = await load(ports, scenario);
@@ -103,7 +108,11 @@ export function createRunAccess(ports: RunAccessDependencies): RunAccess {
     if (beside?.length) await ports.compare?.(beside, true);
     return true;
   };
-  const openLoaded = (loaded: LoadedScenario, historyMode: HistoryMode, notes?: readonly Problem[]): void => {
+  const openLoaded = (
+    loaded: LoadedScenario,
+    historyMode: HistoryMode,
+    notes?: readonly Problem[],
+  ): void => {
     const { scenario, algorithm, at, answer, beside } = loaded;
     pageStore.setState({ dialog: null });
     const position = at?.event ?? scenario.view?.at;
@@ -150,11 +159,15 @@ export function createRunAccess(ports: RunAccessDependencies): RunAccess {
       (await getCodec()).encodeLink(getLinkContent(stores, session, withPosition)),
     getUrlFragment: async (withPosition, isNew) => {
       const { getFragmentForRun } = await getCodec();
-      currentFragment = getFragmentForRun(getLinkContent(stores, session, withPosition), isNew ? '' : currentFragment);
+      currentFragment = getFragmentForRun(
+        getLinkContent(stores, session, withPosition),
+        isNew ? '' : currentFragment,
+      );
       writeLocalStorage('work', currentFragment);
       return currentFragment;
     },
-    getUrlFragmentSync: () => codec && codec.getFragmentForRun(getLinkContent(stores, session), currentFragment),
+    getUrlFragmentSync: () =>
+      codec && codec.getFragmentForRun(getLinkContent(stores, session), currentFragment),
     saveFile: () =>
       void tryExport(() => {
         const { scenario, made } = getLinkContent(stores, session, false);
@@ -191,7 +204,10 @@ function getLinkContent(stores: RunStores, session: Session, withPosition = true
   const view = getCurrentViewHints(stores);
   const beside = comparisonStore.getState().now?.runs(withPosition);
   return {
-    scenario: { ...restoreOriginalEndTime(stores.lesson, scenario), ...(view !== null && { view }) },
+    scenario: {
+      ...restoreOriginalEndTime(stores.lesson, scenario),
+      ...(view !== null && { view }),
+    },
     made,
     ...(withPosition && at !== undefined && { at }),
     ...(beside && { beside }),

@@ -9,7 +9,13 @@ async function loadWithOptionalWorkload(id: string, workload?: string): Promise<
 }
 
 /** Returns null if no algorithm has this ID. */
-export async function loadAlgorithmWithProperties(id: string, workload?: string): Promise<Algorithm | null> {
-  const [algorithm] = await Promise.all([loadWithOptionalWorkload(id, workload), loadProperties(id, workload)]);
+export async function loadAlgorithmWithProperties(
+  id: string,
+  workload?: string,
+): Promise<Algorithm | null> {
+  const [algorithm] = await Promise.all([
+    loadWithOptionalWorkload(id, workload),
+    loadProperties(id, workload),
+  ]);
   return algorithm;
 }

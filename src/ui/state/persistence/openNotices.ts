@@ -18,7 +18,10 @@ addPageTexts(linkNoticeTexts);
 const MAX_WARNINGS_SHOWN = 3;
 
 /** Shows the warnings for a document that opened successfully. */
-export function showDocumentWarnings(warnings: readonly Problem[], tone: 'watch' | 'alert' = 'watch'): void {
+export function showDocumentWarnings(
+  warnings: readonly Problem[],
+  tone: 'watch' | 'alert' = 'watch',
+): void {
   if (warnings.length === 0) return;
   const lines = warnings
     .slice(0, MAX_WARNINGS_SHOWN)
@@ -56,7 +59,11 @@ function showVersionWarning(loaded: LoadedScenario): void {
   notify({ key: VERSION_WARNING_KEY, values: { problem, hint }, tone: 'alert', way: null });
 }
 
-export function showOpenNotices(session: Session, loaded: LoadedScenario, warnings: readonly Problem[] = []): void {
+export function showOpenNotices(
+  session: Session,
+  loaded: LoadedScenario,
+  warnings: readonly Problem[] = [],
+): void {
   notifyIfReproduced(session, loaded);
   showDocumentWarnings(warnings);
   showVersionWarning(loaded);

@@ -14,7 +14,9 @@ export function initPreferences(): void {
   const { places } = lessonProgressStore.getState();
   if (places.length > 0 && findUnfinishedLesson(places) === null) markSuggestionDone('lesson');
   pageStore.subscribe(({ singleKeys, plainLabels }, before) => {
-    if (plainLabels !== before.plainLabels) writeLocalStorage('plainLabels', plainLabels ? 'on' : 'off');
-    if (singleKeys !== before.singleKeys) writeLocalStorage('singleKeys', singleKeys ? 'on' : 'off');
+    if (plainLabels !== before.plainLabels)
+      writeLocalStorage('plainLabels', plainLabels ? 'on' : 'off');
+    if (singleKeys !== before.singleKeys)
+      writeLocalStorage('singleKeys', singleKeys ? 'on' : 'off');
   });
 }

@@ -49,8 +49,8 @@ function createRun(count: number, seed = '7'): LinkContent {
 }
 const LONG = createRun(3000);
 
-describe("a run that is too large for a share link", () => {
-  it("is stored and can be loaded from its URL", async () => {
+describe('a run that is too large for a share link', () => {
+  it('is stored and can be loaded from its URL', async () => {
     const address = codec.getFragmentForRun(LONG, '#s=another');
     expect(address).toMatch(/^#kept=[0-9a-z]+$/);
     expect(noticeStore.getState().notices).toMatchObject([{ key: 'opened.kept' }]);
@@ -58,7 +58,7 @@ describe("a run that is too large for a share link", () => {
     expect(loaded).toMatchObject({ ok: true, value: { scenario: LONG.scenario } });
   });
 
-  it("keeps its URL when edited, and a different run gets a new URL", async () => {
+  it('keeps its URL when edited, and a different run gets a new URL', async () => {
     const address = codec.getFragmentForRun(LONG, '');
     noticeStore.setState({ notices: [] });
     const longer = createRun(3001);
@@ -71,7 +71,7 @@ describe("a run that is too large for a share link", () => {
     expect(codec.getFragmentForRun(createRun(1), address)).toMatch(/^#s=/);
   });
 
-  it("evicts the oldest stored run when storage is full", async () => {
+  it('evicts the oldest stored run when storage is full', async () => {
     const first = storeRun(LONG, '').fragment;
     capacity = 2.5 * (stored.get('conclave.kept') ?? '').length;
     const [second, third] = [storeRun(LONG, '').fragment, storeRun(LONG, '').fragment];
@@ -79,10 +79,11 @@ describe("a run that is too large for a share link", () => {
       ok: false,
       problems: [{ problem: expect.stringContaining('it is not stored on this device') as string }],
     });
-    for (const kept of [second, third]) expect(await loadStoredRun(kept)).toMatchObject({ ok: true });
+    for (const kept of [second, third])
+      expect(await loadStoredRun(kept)).toMatchObject({ ok: true });
   });
 
-  it("stays within the storage budget", async () => {
+  it('stays within the storage budget', async () => {
     const long = createRun(9000);
     const all = Array.from({ length: 11 }, () => storeRun(long, '').fragment);
     expect((stored.get('conclave.kept') ?? '').length).toBeLessThan(600_000);
@@ -90,7 +91,7 @@ describe("a run that is too large for a share link", () => {
     expect(await loadStoredRun(all.at(-1) ?? '')).toMatchObject({ ok: true });
   });
 
-  it("gets a URL that opens no other run, and a warning, if storage is unavailable", async () => {
+  it('gets a URL that opens no other run, and a warning, if storage is unavailable', async () => {
     capacity = 0;
     const address = codec.getFragmentForRun(LONG, '#s=another');
     expect(address).toMatch(/^#kept=/);
@@ -99,7 +100,7 @@ describe("a run that is too large for a share link", () => {
   });
 });
 
-it("shows the first three warnings for a file and counts the rest", async () => {
+it('shows the first three warnings for a file and counts the rest', async () => {
   const keys = Object.fromEntries(['one', 'two', 'three', 'four', 'five'].map((key) => [key, 1]));
   const file = { v: 2, algorithm: 'raft', nodes: 3, ...keys };
   const loaded = await codec.loadText(JSON.stringify(file));

@@ -38,7 +38,8 @@ function readStoredRuns(): readonly StoredRun[] {
   return Array.isArray(parsed) ? parsed.filter(isKept) : [];
 }
 
-export const isStoredRunFragment = (fragment: string): boolean => fragment.startsWith(LOCAL_RUN_LINK_PREFIX);
+export const isStoredRunFragment = (fragment: string): boolean =>
+  fragment.startsWith(LOCAL_RUN_LINK_PREFIX);
 
 /** IDs are never reused, so an old URL cannot open a different run. */
 function generateRunId(): string {
@@ -54,7 +55,9 @@ export function storeRun(
   content: LinkContent,
   address: string,
 ): { readonly fragment: string; readonly isKept: boolean } {
-  const name = isStoredRunFragment(address) ? address.slice(LOCAL_RUN_LINK_PREFIX.length) : generateRunId();
+  const name = isStoredRunFragment(address)
+    ? address.slice(LOCAL_RUN_LINK_PREFIX.length)
+    : generateRunId();
   const others = readStoredRuns().filter(([one]) => one !== name);
   const run: StoredRun = [name, packFragment(PACKED, JSON.stringify(content))];
   const fragment = LOCAL_RUN_LINK_PREFIX + name;

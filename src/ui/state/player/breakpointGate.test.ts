@@ -22,11 +22,15 @@ async function setUp(stops: readonly EventCondition[], scenario = SCENARIO) {
   await loadProperties(scenario.algorithm);
   const session: Session = createSession(scenario, (await loadAlgorithm(scenario.algorithm))!);
   const met: ConditionMatch[] = [];
-  const gate = createBreakpointGate({ session, getBreakpoints: () => stops, onHit: (one) => void met.push(one) });
+  const gate = createBreakpointGate({
+    session,
+    getBreakpoints: () => stops,
+    onHit: (one) => void met.push(one),
+  });
   return { session, gate, met };
 }
 
-it("stops just after the matching event in a one-minute advance, and simulates no further", async () => {
+it('stops just after the matching event in a one-minute advance, and simulates no further', async () => {
   const { session, gate, met } = await setUp([LEADER_ESTABLISHED]);
   expect(gate.advanceTo(60_000_000, 100_000)).toBe(false);
   expect(session.world.leaderships).toHaveLength(1);
@@ -38,7 +42,7 @@ it("stops just after the matching event in a one-minute advance, and simulates n
   expect(met).toHaveLength(2);
 });
 
-it("stops at the same event for any step size, and in an already simulated run", async () => {
+it('stops at the same event for any step size, and in an already simulated run', async () => {
   const stopEvents: number[] = [];
   for (const strideUs of [500, 16_000, 5_000_000]) {
     const { session, gate } = await setUp([LEADER_ESTABLISHED]);
@@ -54,7 +58,7 @@ it("stops at the same event for any step size, and in an already simulated run",
   expect(new Set(stopEvents).size).toBe(1);
 });
 
-it("respects the event limit and resumes where it stopped", async () => {
+it('respects the event limit and resumes where it stopped', async () => {
   const { session, gate, met } = await setUp([LEADER_ESTABLISHED]);
   let calls = 0;
   while (met.length === 0 && calls++ < 1000) {
@@ -65,7 +69,7 @@ it("respects the event limit and resumes where it stopped", async () => {
   expect(session.playhead.event).toBe(session.reigns[0]!.fromEvent + 1);
 });
 
-it("behaves like the session when no breakpoint matches", async () => {
+it('behaves like the session when no breakpoint matches', async () => {
   const { session, gate, met } = await setUp([{ when: 'crashes', node: 'n9' }]);
   const plain = await setUp([]);
   for (const us of [3000, 250_000, 1_300_000, 1_300_000]) {
@@ -77,7 +81,7 @@ it("behaves like the session when no breakpoint matches", async () => {
   expect(met).toEqual([]);
 });
 
-it("stops at the event that violates a property", async () => {
+it('stops at the event that violates a property', async () => {
   const { session, gate } = await setUp([PROPERTY_VIOLATED], {
     v: 2,
     algorithm: 'bully',

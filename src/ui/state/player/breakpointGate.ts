@@ -20,11 +20,17 @@ export interface BreakpointGateOptions {
   readonly onHit: (met: ConditionMatch) => void;
 }
 
-export function createBreakpointGate({ session, getBreakpoints, onHit }: BreakpointGateOptions): Pick<Session, 'advanceTo'> {
+export function createBreakpointGate({
+  session,
+  getBreakpoints,
+  onHit,
+}: BreakpointGateOptions): Pick<Session, 'advanceTo'> {
   return {
     advanceTo(us: Micros, eventsMax: number): boolean {
       const conditions = getBreakpoints();
-      const batchSize = conditions.some(({ when }) => EVENT_CONDITIONS[when].isExpensive) ? EXPENSIVE_CHECK_BATCH_SIZE : 1;
+      const batchSize = conditions.some(({ when }) => EVENT_CONDITIONS[when].isExpensive)
+        ? EXPENSIVE_CHECK_BATCH_SIZE
+        : 1;
       const last = session.playhead.event + Math.max(0, eventsMax);
       let checkedUpTo = session.playhead.event;
       for (let hasReachedTarget = false; ;) {

@@ -78,8 +78,8 @@ beforeEach(() => {
   noticeStore.setState(noticeStore.getInitialState());
 });
 
-describe("playback", () => {
-  it("skips to the first leader before it is simulated, and pauses there", async () => {
+describe('playback', () => {
+  it('skips to the first leader before it is simulated, and pauses there', async () => {
     const { session, controls } = await setUp();
     stores.player.setState({ playing: true });
     controls.nextReign();
@@ -87,7 +87,7 @@ describe("playback", () => {
     expect(stores.player.getState().playing).toBe(false);
   });
 
-  it("shows a notification when no leader will be elected", async () => {
+  it('shows a notification when no leader will be elected', async () => {
     const { session, controls } = await setUp();
     for (const node of ['n1', 'n2', 'n3']) controls.act({ do: 'crash', node });
     controls.nextReign();
@@ -95,7 +95,7 @@ describe("playback", () => {
     expect(noticeStore.getState().notices.map(({ key }) => key)).toEqual(['notice.noReign']);
   });
 
-  it("leaves the playhead and frontier unchanged when a search finds nothing", async () => {
+  it('leaves the playhead and frontier unchanged when a search finds nothing', async () => {
     const { session, controls } = await setUp();
     controls.nextReign();
     const { frontier, playhead } = session;
@@ -110,7 +110,7 @@ describe("playback", () => {
     expect(session.canUndo).toBe(false);
   });
 
-  it("does not search past the end of the scenario", async () => {
+  it('does not search past the end of the scenario', async () => {
     const END_MS = 1500;
     for (const press of ['beatForward', 'nextReign', 'storyForward'] as const) {
       noticeStore.setState(noticeStore.getInitialState());
@@ -126,7 +126,7 @@ describe("playback", () => {
     }
   });
 
-  it("skips routine events in Focus mode but not in All mode", async () => {
+  it('skips routine events in Focus mode but not in All mode', async () => {
     const { session, controls } = await setUp();
     controls.nextReign();
     const start = session.playhead.event;
@@ -141,7 +141,7 @@ describe("playback", () => {
     expect(session.playhead.event).toBeLessThan(start + 30);
   });
 
-  it("returns to the same state after stepping back and forward", async () => {
+  it('returns to the same state after stepping back and forward', async () => {
     const { session, controls } = await setUp();
     controls.nextReign();
     const { event, us } = session.playhead;
@@ -152,7 +152,7 @@ describe("playback", () => {
     expect([session.playhead, session.hashAt()]).toEqual([{ event, us }, hash]);
   });
 
-  it("seeks on the next frame, and only to the latest target", async () => {
+  it('seeks on the next frame, and only to the latest target', async () => {
     const { session, controls, paint } = await setUp();
     controls.seekUs(300_000);
     controls.seekUs(100_000);
@@ -161,7 +161,7 @@ describe("playback", () => {
     expect(session.playhead.us).toBe(100_000);
   });
 
-  it("seeks to the frontier, and then to the end of the run over several frames", async () => {
+  it('seeks to the frontier, and then to the end of the run over several frames', async () => {
     const { session, controls, paint } = await setUp({ untilMs: 600_000 });
     controls.seekUs(200_000);
     paint(16);
@@ -185,7 +185,7 @@ describe("playback", () => {
     expect(percents[0]).not.toBeNull();
   });
 
-  it("cancels a long seek when another control is used", async () => {
+  it('cancels a long seek when another control is used', async () => {
     const { session, controls, paint } = await setUp({ untilMs: 600_000 });
     controls.toEnd();
     paint(300);
@@ -197,7 +197,7 @@ describe("playback", () => {
     expect([us, session.playhead.us < 100_000]).toEqual([0, true]);
   });
 
-  it("plays at the selected speed", async () => {
+  it('plays at the selected speed', async () => {
     const { session, controls, paint } = await setUp();
     controls.setPace(1000);
     controls.play();
@@ -208,8 +208,8 @@ describe("playback", () => {
   });
 });
 
-describe("actions", () => {
-  it("crashes the leader and updates the URL", async () => {
+describe('actions', () => {
+  it('crashes the leader and updates the URL', async () => {
     const { session, controls, told: urlCalls } = await setUp();
     controls.nextReign();
     urlCalls.length = 0;
@@ -218,7 +218,7 @@ describe("actions", () => {
     expect(urlCalls).toEqual(['edited', 'settled']);
   });
 
-  it("drops later actions when acting in the past, reports the count, and restores them on undo", async () => {
+  it('drops later actions when acting in the past, reports the count, and restores them on undo', async () => {
     const { session, controls } = await setUp();
     controls.nextReign();
     const { event } = session.playhead;
@@ -236,7 +236,7 @@ describe("actions", () => {
     expect(session.dropped).toEqual([]);
   });
 
-  it("can reapply the later actions that were dropped", async () => {
+  it('can reapply the later actions that were dropped', async () => {
     const { session, controls } = await setUp();
     controls.nextReign();
     controls.act({ do: 'crash', node: 'leader' });
@@ -249,7 +249,7 @@ describe("actions", () => {
     expect(session.dropped).toEqual([]);
   });
 
-  it("keeps the time when actions are amended, as one undo step, even in a lesson scene", async () => {
+  it('keeps the time when actions are amended, as one undo step, even in a lesson scene', async () => {
     const { session, controls, paint } = await setUp();
     session.open({ ...START, untilMs: 5000 }, session.algorithm);
     controls.changed('opened');
@@ -270,7 +270,7 @@ describe("actions", () => {
     expect([session.commands.length, controls.canUndo()]).toEqual([0, false]);
   });
 
-  it("generates a new seed", async () => {
+  it('generates a new seed', async () => {
     const { controls, edits } = await setUp();
     controls.newSeed();
     expect(edits).toEqual([{ seed: '99' }]);
@@ -278,7 +278,7 @@ describe("actions", () => {
 });
 
 describe('the loop', () => {
-  it("repeats between its markers without changing the run", async () => {
+  it('repeats between its markers without changing the run', async () => {
     const { session, controls, paint } = await setUp();
     session.seekUs(500_000);
     const hash = session.hashAt();
@@ -301,7 +301,7 @@ describe('the loop', () => {
     expect(session.canUndo).toBe(false);
   });
 
-  it("is cleared when another run is opened", async () => {
+  it('is cleared when another run is opened', async () => {
     const { session, controls, paint } = await setUp();
     setLoopMarker(stores.time, 'fromUs', 100_000);
     setLoopMarker(stores.time, 'toUs', 200_000);
@@ -314,7 +314,7 @@ describe('the loop', () => {
     expect(session.playhead.us).toBeGreaterThan(300_000);
   });
 
-  it("wraps around when the run ends before the loop does", async () => {
+  it('wraps around when the run ends before the loop does', async () => {
     const { session, controls, paint } = await setUp({ untilMs: 400 });
     setLoopMarker(stores.time, 'fromUs', 300_000);
     setLoopMarker(stores.time, 'toUs', 900_000);
@@ -333,7 +333,7 @@ describe('the loop', () => {
     expect(stores.player.getState().playing).toBe(true);
   });
 
-  it("keeps its markers in order", () => {
+  it('keeps its markers in order', () => {
     setLoopMarker(stores.time, 'toUs', 100);
     setLoopMarker(stores.time, 'fromUs', 200);
     expect(stores.time.getState().loop).toEqual({ fromUs: 200, toUs: null });

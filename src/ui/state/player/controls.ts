@@ -105,7 +105,12 @@ export function createControls(ports: ControlsDependencies): Controls {
     }
     const outcome = session.commands[acted.index]?.outcome;
     if (outcome?.effect === 'missed') {
-      notify({ key: `missed.${outcome.why}`, values: { ns: NARRATION_NAMESPACE }, tone: 'info', way: null });
+      notify({
+        key: `missed.${outcome.why}`,
+        values: { ns: NARRATION_NAMESPACE },
+        tone: 'info',
+        way: null,
+      });
     }
   };
   const runCommand = (command: CommandAction, then?: () => void): ActionResult | null => {
@@ -116,7 +121,8 @@ export function createControls(ports: ControlsDependencies): Controls {
     ports.player.cancelSeek();
     notifyOfSideEffects(acted);
     time.changed('edited');
-    if (then === undefined && shouldPlayAfterCommand(stores.lesson.getState(), command)) time.play();
+    if (then === undefined && shouldPlayAfterCommand(stores.lesson.getState(), command))
+      time.play();
     return acted;
   };
   const edit = (change: ScenarioEdit): void => void ports.edit(change);

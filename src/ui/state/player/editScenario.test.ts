@@ -28,7 +28,7 @@ const FULL: Scenario = {
   untilMs: 9000,
 };
 
-describe("changing the seed", () => {
+describe('changing the seed', () => {
   it("keeps everything except the name, the description and the user's commands", () => {
     const { name: _name, about: _about, ...rest } = FULL;
     expect(editScenario(FULL, { seed: '8' })).toEqual({
@@ -39,8 +39,8 @@ describe("changing the seed", () => {
   });
 });
 
-describe("changing the node count", () => {
-  it("drops all settings that refer to a node", () => {
+describe('changing the node count', () => {
+  it('drops all settings that refer to a node', () => {
     expect(editScenario(FULL, { nodes: 3 })).toEqual({
       v: 2,
       algorithm: 'raft',
@@ -53,16 +53,16 @@ describe("changing the node count", () => {
   });
 });
 
-describe("changing the algorithm", () => {
-  it("drops the parameters, the workload and the end time", () => {
+describe('changing the algorithm', () => {
+  it('drops the parameters, the workload and the end time', () => {
     const next = editScenario({ ...FULL, workload: { kind: 'payments' } }, { algorithm: 'bully' });
     const network = { loss: 0.1 };
     expect(next).toEqual({ v: 2, algorithm: 'bully', nodes: 5, seed: '7', network });
   });
 });
 
-describe("the workload", () => {
-  it("is kept when the node count or the seed changes", () => {
+describe('the workload', () => {
+  it('is kept when the node count or the seed changes', () => {
     const workload = { kind: 'payments', fence: 'bank' };
     const on: Scenario = { ...FULL, workload };
     for (const change of [{ seed: '8' }, { nodes: 3 }]) {
@@ -71,19 +71,29 @@ describe("the workload", () => {
   });
 });
 
-it("produces a valid scenario from every library scenario", async () => {
+it('produces a valid scenario from every library scenario', async () => {
   const raft = (await loadAlgorithm('raft'))!;
   const bully = (await loadAlgorithm('bully'))!;
   const ring = (await loadAlgorithm('ring'))!;
   let count = 0;
-  for (const entry of [...getAlgorithmLibraryEntries(raft), ...getAlgorithmLibraryEntries(bully), ...getAlgorithmLibraryEntries(ring)]) {
+  for (const entry of [
+    ...getAlgorithmLibraryEntries(raft),
+    ...getAlgorithmLibraryEntries(bully),
+    ...getAlgorithmLibraryEntries(ring),
+  ]) {
     const loaded = entry.load();
     if (!loaded.ok) throw new Error(entry.id);
     const { scenario, algorithm } = loaded.value;
     for (const nodes of [1, 2, 25]) {
-      expect(validateScenario(editScenario(scenario, { nodes }), algorithm, 'link').ok, entry.id).toBe(true);
+      expect(
+        validateScenario(editScenario(scenario, { nodes }), algorithm, 'link').ok,
+        entry.id,
+      ).toBe(true);
     }
-    expect(validateScenario(editScenario(scenario, { seed: 'x' }), algorithm, 'link').ok, entry.id).toBe(true);
+    expect(
+      validateScenario(editScenario(scenario, { seed: 'x' }), algorithm, 'link').ok,
+      entry.id,
+    ).toBe(true);
     const other = algorithm === raft ? bully : raft;
     const swapped = editScenario(scenario, { algorithm: other.id });
     expect(validateScenario(swapped, other, 'link').ok, entry.id).toBe(true);
@@ -92,7 +102,7 @@ it("produces a valid scenario from every library scenario", async () => {
   expect(count).toBeGreaterThanOrEqual(8);
 });
 
-it("drops the initiators when the node count changes, and keeps the other parameters", () => {
+it('drops the initiators when the node count changes, and keeps the other parameters', () => {
   const params = { variant: 'list', initiators: ['n4'], ackWaitMs: null, restartMs: 900 };
   const given = { v: 2 as const, algorithm: 'ring', nodes: 5, params };
   expect(editScenario(given, { nodes: 3 }).params).toEqual({
@@ -120,17 +130,23 @@ describe('resizing a scenario', () => {
   });
 
   it('keeps the worst and the best order of a ring', async () => {
-    expect(await countElectionMessages(editScenario(createRing(5, 4, 3, 2, 1), { nodes: 8 }))).toBe(36);
-    expect(await countElectionMessages(editScenario(createRing(1, 2, 3, 4, 5), { nodes: 8 }))).toBe(15);
+    expect(await countElectionMessages(editScenario(createRing(5, 4, 3, 2, 1), { nodes: 8 }))).toBe(
+      36,
+    );
+    expect(await countElectionMessages(editScenario(createRing(1, 2, 3, 4, 5), { nodes: 8 }))).toBe(
+      15,
+    );
     expect(listNoticeKeys(createRing(5, 4, 3, 2, 1), { nodes: 8 })).toEqual([]);
   });
 
-  it("notifies the user when it resets any other order", () => {
-    expect(getCandidatePriorities(editScenario(createRing(3, 1, 2), { nodes: 4 }).nodes)).toEqual([1, 2, 3, 4]);
+  it('notifies the user when it resets any other order', () => {
+    expect(getCandidatePriorities(editScenario(createRing(3, 1, 2), { nodes: 4 }).nodes)).toEqual([
+      1, 2, 3, 4,
+    ]);
     expect(listNoticeKeys(createRing(3, 1, 2), { nodes: 4 })).toEqual(['notice.reset.layout']);
   });
 
-  it("notifies the user that the scenario was left and its script or initiators were dropped", () => {
+  it('notifies the user that the scenario was left and its script or initiators were dropped', () => {
     expect(listNoticeKeys(FULL, { nodes: 3 })).toEqual([
       'notice.leftScenario',
       'notice.reset.setup',
@@ -162,6 +178,8 @@ describe('FIFO channels', () => {
   });
 
   it('do not carry over to the next algorithm', () => {
-    expect(editScenario(editScenario(saved, { nodes: 5 }), { algorithm: 'raft' }).network).toBeUndefined();
+    expect(
+      editScenario(editScenario(saved, { nodes: 5 }), { algorithm: 'raft' }).network,
+    ).toBeUndefined();
   });
 });

@@ -22,7 +22,10 @@ export interface ScenarioEdit {
 }
 
 /** Settings that equal their default are omitted from the result. */
-function applySetup(scenario: Scenario, { crashedInbox, writeMs, timers, clocks }: RunSetup): Scenario {
+function applySetup(
+  scenario: Scenario,
+  { crashedInbox, writeMs, timers, clocks }: RunSetup,
+): Scenario {
   const { crashedInbox: _inbox, ...network } = scenario.network ?? {};
   const { timers: _timers, ...initial } = scenario.initial ?? {};
   const { network: _network, disk: _disk, clocks: _clocks, initial: _initial, ...rest } = scenario;
@@ -77,7 +80,10 @@ function omitNodeListParams(params: Scenario['params'] = {}): NonNullable<Scenar
   return Object.fromEntries(Object.entries(params).filter(([, value]) => !isNodeList(value)));
 }
 
-export function editScenario(original: Scenario, { seed, nodes, algorithm, setup }: ScenarioEdit): Scenario {
+export function editScenario(
+  original: Scenario,
+  { seed, nodes, algorithm, setup }: ScenarioEdit,
+): Scenario {
   const scenario = setup === undefined ? original : applySetup(original, setup);
   const { v, params, workload, network, disk, clocks, initial, untilMs, shiftMs, commands } =
     scenario;
@@ -85,7 +91,8 @@ export function editScenario(original: Scenario, { seed, nodes, algorithm, setup
   const sameNodes = nodes === undefined && algorithm === undefined;
   const others: Omit<Scenario, 'v' | 'algorithm' | 'nodes'> = {
     ...(seed === undefined ? omitEmpty({ seed: scenario.seed }) : { seed }),
-    ...(algorithm === undefined && omitEmpty({ params: sameNodes ? params : omitNodeListParams(params) })),
+    ...(algorithm === undefined &&
+      omitEmpty({ params: sameNodes ? params : omitNodeListParams(params) })),
     ...omitEmpty({ network: sameNodes ? network : createNetwork(scenario, algorithm), disk }),
     // A new algorithm starts without a workload or a time limit.
     ...(algorithm === undefined && omitEmpty({ workload, untilMs, shiftMs })),

@@ -21,7 +21,10 @@ function getCommandTargets({ facts }: Session, { outcome, index }: CommandRecord
 }
 
 /** True if the event just before the playhead was caused by the command. */
-function isLastEventCausedBy({ trace, world, playhead }: Session, targets: CommandTargets): boolean {
+function isLastEventCausedBy(
+  { trace, world, playhead }: Session,
+  targets: CommandTargets,
+): boolean {
   const last = playhead.event - 1;
   switch (trace.kind(last)) {
     case 'deliver':

@@ -34,7 +34,10 @@ export type PlaybackControls = Omit<
   | 'edit'
 >;
 
-type PlaybackDependencies = Pick<ControlsDependencies, 'session' | 'stores' | 'frames' | 'player' | 'address'>;
+type PlaybackDependencies = Pick<
+  ControlsDependencies,
+  'session' | 'stores' | 'frames' | 'player' | 'address'
+>;
 
 /** Pauses, runs `move` and notifies the page. */
 type PauseAndMove = (move: () => void) => void;
@@ -113,7 +116,11 @@ type SearchControls = Pick<
 >;
 
 /** The controls that search for their destination. Forward searches may simulate more events. */
-function createSearchControls(stores: RunStores, session: ControlsDependencies['session'], pauseAndMove: PauseAndMove): SearchControls {
+function createSearchControls(
+  stores: RunStores,
+  session: ControlsDependencies['session'],
+  pauseAndMove: PauseAndMove,
+): SearchControls {
   /**
    * Simulates until `findTarget` returns an event to seek to, but never past the scenario's end. If
    * nothing is found, discards the extra events and shows a notification.
@@ -166,7 +173,10 @@ function createSearchControls(stores: RunStores, session: ControlsDependencies['
         'notice.noBeat',
       ),
     nextReign: () =>
-      search((from) => getKeyEvents(session).nextLeaderEstablished(from)?.until ?? null, 'notice.noReign'),
+      search(
+        (from) => getKeyEvents(session).nextLeaderEstablished(from)?.until ?? null,
+        'notice.noReign',
+      ),
   };
 }
 

@@ -3,7 +3,10 @@ import { PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
 
 /** Returns the next faster preset, or the fastest one if there is none. */
 export function getFasterSpeed(speed: number): number {
-  return PLAYBACK_SPEEDS.find((step) => step > speed * 1.001) ?? PLAYBACK_SPEEDS[PLAYBACK_SPEEDS.length - 1]!;
+  return (
+    PLAYBACK_SPEEDS.find((step) => step > speed * 1.001) ??
+    PLAYBACK_SPEEDS[PLAYBACK_SPEEDS.length - 1]!
+  );
 }
 
 /** Returns the next slower preset, or the slowest one if there is none. */

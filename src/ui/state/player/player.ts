@@ -86,7 +86,14 @@ export function createPlayer(ports: PlayerDependencies): Player {
    */
   const advanceAtAutoSpeed = (seconds: number): boolean => {
     const from = { exactUs, msPerSecond: currentSpeed };
-    const now = advanceAutoPlayback(session, from, seconds, MAX_EVENTS_PER_FRAME, advanceTo, paceAt);
+    const now = advanceAutoPlayback(
+      session,
+      from,
+      seconds,
+      MAX_EVENTS_PER_FRAME,
+      advanceTo,
+      paceAt,
+    );
     exactUs = now.exactUs;
     currentSpeed = now.msPerSecond;
     updateAutoSpeed(stores, now.auto);
@@ -117,7 +124,10 @@ export function createPlayer(ports: PlayerDependencies): Player {
     if (loop.update(elapsedMs) === 'rests') return true;
     if (Math.abs(exactUs - session.playhead.us) >= 1) exactUs = session.playhead.us;
     const from = session.playhead.event;
-    const reached = pace === 'auto' ? advanceAtAutoSpeed(elapsedMs / 1000) : advanceAtFixedSpeed(pace, elapsedMs / 1000);
+    const reached =
+      pace === 'auto'
+        ? advanceAtAutoSpeed(elapsedMs / 1000)
+        : advanceAtFixedSpeed(pace, elapsedMs / 1000);
     if (!reached) exactUs = session.playhead.us;
     // A breakpoint paused playback.
     if (!stores.player.getState().playing) return true;

@@ -15,7 +15,7 @@ function describeStep(step: UndoStep | null, by: -1 | 1): string {
 }
 
 describe('PositionHistory', () => {
-  it("undoes moves and actions in reverse order, and redoes them", () => {
+  it('undoes moves and actions in reverse order, and redoes them', () => {
     const history = new PositionHistory();
     history.recordMove(A, HERE);
     history.recordRunChange();
@@ -36,7 +36,7 @@ describe('PositionHistory', () => {
     expect(redone).toEqual(['move n1', 'run', 'move n1,n2', 'nothing']);
   });
 
-  it("clears the redo history after a new change", () => {
+  it('clears the redo history after a new change', () => {
     const history = new PositionHistory();
     history.recordRunChange();
     history.undo(true);
@@ -49,7 +49,7 @@ describe('PositionHistory', () => {
     expect(history.canRedo(false)).toBe(false);
   });
 
-  it("reports a just-opened run correctly when an earlier run was opened at the same depth", () => {
+  it('reports a just-opened run correctly when an earlier run was opened at the same depth', () => {
     const history = new PositionHistory();
     history.recordOpen({});
     expect(history.hasJustOpened).toBe(true);

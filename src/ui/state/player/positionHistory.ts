@@ -71,7 +71,9 @@ export class PositionHistory {
 
   /** True if a move or a change to the run can be redone. */
   canRedo(isRunChangeAvailable: boolean): boolean {
-    return this.nextMove() !== undefined || (isRunChangeAvailable && this.depth < this.maxRedoDepth);
+    return (
+      this.nextMove() !== undefined || (isRunChangeAvailable && this.depth < this.maxRedoDepth)
+    );
   }
 
   /**

@@ -1,5 +1,5 @@
 /**
- * What a person can do to a node at one press. `actions/all.ts` adds what has choices. Each entry knows
+ * What a person can do to a node at one press. `actions/clusterActions.ts` adds what has choices. Each entry knows
  * when it makes sense and what deed it is; it draws nothing.
  */
 import type { LucideIcon } from 'lucide-react';

@@ -26,7 +26,12 @@ export interface UndoManager {
   canRedo(): boolean;
 }
 
-export function createUndoManager({ session, stores, player, onChange }: UndoDependencies): UndoManager {
+export function createUndoManager({
+  session,
+  stores,
+  player,
+  onChange,
+}: UndoDependencies): UndoManager {
   const history = new PositionHistory();
   const applyPositions = (positions: NodePositions | null): void => {
     if (positions !== null) stores.view.setState({ positions });
@@ -39,7 +44,8 @@ export function createUndoManager({ session, stores, player, onChange }: UndoDep
   };
   const applyStep = (step: UndoStep | null, direction: -1 | 1): void => {
     if (step === null) return;
-    if (step.of === 'move') restoreMove(direction < 0 ? step.change.before : step.change.after, step.change);
+    if (step.of === 'move')
+      restoreMove(direction < 0 ? step.change.before : step.change.after, step.change);
     else {
       const change: UndoableChange | null = direction < 0 ? session.undo() : session.redo();
       if (change === null) return;

@@ -31,8 +31,8 @@ function setUp() {
   return { sync: createUrlSync(port), pass: advance, writes };
 }
 
-describe("the URL", () => {
-  it("is written immediately on the first edit, and then once per second", () => {
+describe('the URL', () => {
+  it('is written immediately on the first edit, and then once per second', () => {
     const { sync, pass: advance, writes } = setUp();
     for (let ms = 0; ms < 30_000; ms += 10) {
       sync.edited();
@@ -43,7 +43,7 @@ describe("the URL", () => {
     expect(writes.length).toBeGreaterThanOrEqual(29);
   });
 
-  it("still gets an edit if the user pauses and resumes before the write", () => {
+  it('still gets an edit if the user pauses and resumes before the write', () => {
     const { sync, pass: advance, writes } = setUp();
     sync.edited();
     advance(300);
@@ -55,7 +55,7 @@ describe("the URL", () => {
     expect(writes).toEqual(['0 replace', '1000 replace']);
   });
 
-  it("includes the position one second after a pause", () => {
+  it('includes the position one second after a pause', () => {
     const { sync, pass: advance, writes } = setUp();
     sync.settled();
     advance(999);
@@ -64,7 +64,7 @@ describe("the URL", () => {
     expect(writes).toEqual(['1000 replace at']);
   });
 
-  it("is written only after the last of several steps", () => {
+  it('is written only after the last of several steps', () => {
     const { sync, pass: advance, writes } = setUp();
     for (let step = 0; step < 20; step++) {
       sync.settled();
@@ -74,7 +74,7 @@ describe("the URL", () => {
     expect(writes).toEqual(['2900 replace at']);
   });
 
-  it("omits the position if playback resumes first", () => {
+  it('omits the position if playback resumes first', () => {
     const { sync, pass: advance, writes } = setUp();
     sync.settled();
     advance(500);
@@ -83,7 +83,7 @@ describe("the URL", () => {
     expect(writes).toEqual([]);
   });
 
-  it("gets a new history entry for a new run, even in quick succession", () => {
+  it('gets a new history entry for a new run, even in quick succession', () => {
     const { sync, pass: advance, writes } = setUp();
     sync.opened();
     advance(100);
@@ -93,7 +93,7 @@ describe("the URL", () => {
     expect(writes).toEqual(['0 push', '1000 push']);
   });
 
-  it("keeps the new history entry when a step follows opening a run", () => {
+  it('keeps the new history entry when a step follows opening a run', () => {
     const { sync, pass: advance, writes } = setUp();
     sync.edited();
     sync.opened();

@@ -69,16 +69,29 @@ export function createUrlSync(port: UrlSyncPort): UrlSync {
   return {
     edited() {
       if (pending !== null && !pending.withPlace && pending.atMs <= getEarliestWriteMs()) return;
-      schedule({ how: pending?.how ?? 'replace', withPlace: false, atMs: getEarliestWriteMs(), isRequired: true });
+      schedule({
+        how: pending?.how ?? 'replace',
+        withPlace: false,
+        atMs: getEarliestWriteMs(),
+        isRequired: true,
+      });
     },
     settled() {
       const atMs = Math.max(port.now() + MIN_URL_WRITE_INTERVAL_MS, getEarliestWriteMs());
       if (pending?.how === 'push') schedule({ ...pending, withPlace: true });
-      else schedule({ how: 'replace', withPlace: true, atMs, isRequired: pending?.isRequired ?? false });
+      else
+        schedule({
+          how: 'replace',
+          withPlace: true,
+          atMs,
+          isRequired: pending?.isRequired ?? false,
+        });
     },
     moving() {
       if (pending === null || !pending.withPlace) return;
-      schedule(pending.isRequired ? { ...pending, withPlace: false, atMs: getEarliestWriteMs() } : null);
+      schedule(
+        pending.isRequired ? { ...pending, withPlace: false, atMs: getEarliestWriteMs() } : null,
+      );
     },
     opened() {
       schedule({ how: 'push', withPlace: false, atMs: getEarliestWriteMs(), isRequired: true });

@@ -29,12 +29,20 @@ export function addBreakpoint(store: BreakpointStore, stop: EventCondition): voi
   store.setState(({ list }) => {
     const isKnown = list.some((one) => getBreakpointKey(one.stop) === key);
     return isKnown
-      ? { list: list.map((one) => (getBreakpointKey(one.stop) === key ? { ...one, on: true } : one)) }
+      ? {
+          list: list.map((one) =>
+            getBreakpointKey(one.stop) === key ? { ...one, on: true } : one,
+          ),
+        }
       : { list: [...list, { stop, on: true, isCustom: true }] };
   });
 }
 
-export function setBreakpointEnabled(store: BreakpointStore, stop: EventCondition, on: boolean): void {
+export function setBreakpointEnabled(
+  store: BreakpointStore,
+  stop: EventCondition,
+  on: boolean,
+): void {
   store.setState(({ list }) => ({
     list: list.map((one) => (one.stop === stop ? { ...one, on } : one)),
   }));

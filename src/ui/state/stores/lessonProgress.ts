@@ -23,9 +23,11 @@ export interface LessonProgress {
 
 const MAX_LESSONS = 60;
 
-export const lessonProgressStore = createStore<{ readonly places: readonly LessonProgress[] }>(() => ({
-  places: parseLessonProgress(readLocalStorage('lessons')),
-}));
+export const lessonProgressStore = createStore<{ readonly places: readonly LessonProgress[] }>(
+  () => ({
+    places: parseLessonProgress(readLocalStorage('lessons')),
+  }),
+);
 
 /** Skips malformed entries. */
 export function parseLessonProgress(text: string | null): readonly LessonProgress[] {
@@ -41,7 +43,9 @@ export function parseLessonProgress(text: string | null): readonly LessonProgres
 function isLessonProgress(value: unknown): value is LessonProgress {
   if (typeof value !== 'object' || value === null) return false;
   const { id, at, of, tried = {} } = value as Readonly<Record<string, unknown>>;
-  return typeof id === 'string' && isCount(at) && isCount(of) && at <= of && isFirstTryResults(tried);
+  return (
+    typeof id === 'string' && isCount(at) && isCount(of) && at <= of && isFirstTryResults(tried)
+  );
 }
 
 function isFirstTryResults(value: unknown): boolean {

@@ -99,7 +99,10 @@ export const isLessonInUrl = ({ active, lessonInUrl }: LessonState): boolean =>
 export const isEditingLesson = ({ active, writing }: LessonState): boolean =>
   writing && active === null;
 
-export async function reservePanelWhileLoading(store: LessonStore, loading: Promise<void>): Promise<void> {
+export async function reservePanelWhileLoading(
+  store: LessonStore,
+  loading: Promise<void>,
+): Promise<void> {
   store.setState({ isLoading: true });
   try {
     await loading;

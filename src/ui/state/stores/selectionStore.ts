@@ -39,7 +39,9 @@ export function selectMessage(selection: SelectionStore, message: number | null)
 
 export function toggleInPartitionGroup(selection: SelectionStore, node: NodeId): void {
   selection.setState(({ partitionGroup }) => ({
-    partitionGroup: partitionGroup.includes(node) ? partitionGroup.filter((id) => id !== node) : [...partitionGroup, node],
+    partitionGroup: partitionGroup.includes(node)
+      ? partitionGroup.filter((id) => id !== node)
+      : [...partitionGroup, node],
   }));
 }
 

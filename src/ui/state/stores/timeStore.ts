@@ -91,7 +91,10 @@ export function clearLoop(time: TimeStore): boolean {
   return true;
 }
 
-export function requestTimelineWindow(time: TimeStore, [fromMs, toMs]: readonly [number, number]): void {
+export function requestTimelineWindow(
+  time: TimeStore,
+  [fromMs, toMs]: readonly [number, number],
+): void {
   const requested = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
   time.setState({ requestedTimelineWindow: requested });
 }

@@ -60,7 +60,11 @@ export function createTimelineStore(): TimelineStore {
   }));
 }
 
-export function setMessageKindVisible(timeline: TimelineStore, key: string, isVisible: boolean): void {
+export function setMessageKindVisible(
+  timeline: TimelineStore,
+  key: string,
+  isVisible: boolean,
+): void {
   timeline.setState(({ hidden }) => {
     const next = new Set(hidden);
     if (isVisible) next.delete(key);

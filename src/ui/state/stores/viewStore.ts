@@ -49,7 +49,11 @@ export function createViewStore(): ViewStore {
 }
 
 /** `at` is a pair of fractions of the cluster view's size, from 0 to 1. */
-export function setNodePosition(view: ViewStore, node: NodeId, at: readonly [number, number]): void {
+export function setNodePosition(
+  view: ViewStore,
+  node: NodeId,
+  at: readonly [number, number],
+): void {
   view.setState(({ positions }) => ({ positions: { ...positions, [node]: at } }));
 }
 

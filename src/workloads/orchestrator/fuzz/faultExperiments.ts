@@ -30,7 +30,9 @@ function endsWithApiDown({ kernel, facts }: ObservedRun): boolean {
   return (computeMetrics(kernel.view, facts, kernel.us)['apisUp'] ?? 0) < 3;
 }
 
-function createExperiment(rest: Pick<FaultExperiment, 'id' | 'what' | 'fault' | 'scenario'>): FaultExperiment {
+function createExperiment(
+  rest: Pick<FaultExperiment, 'id' | 'what' | 'fault' | 'scenario'>,
+): FaultExperiment {
   return {
     ...rest,
     algorithm: 'orchestrator',

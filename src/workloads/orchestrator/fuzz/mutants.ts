@@ -1,7 +1,12 @@
 /** Orchestrator mutants. Each has one deliberate bug in health checks, restarts or orders. */
 import type { WorkerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
-import { overrideContext, mutateWorkloadServers, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  overrideContext,
+  mutateWorkloadServers,
+  wrapMessageHandler,
+  wrapTimerHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
 import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
 
 const createMutant = createWorkloadMutantFactory('orchestrator');

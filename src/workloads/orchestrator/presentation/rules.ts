@@ -85,7 +85,10 @@ const table: RuleTable = {
     source: 'our choice: workers do not validate the leader’s orders',
     if: [
       isSupervisor,
-      ({ wrong }) => ({ text: 'orders are enabled', value: `wrong = ${formatPseudocodeValue(wrong)}` }),
+      ({ wrong }) => ({
+        text: 'orders are enabled',
+        value: `wrong = ${formatPseudocodeValue(wrong)}`,
+      }),
     ],
     lines: [
       'if I am the leader and wrong is set: send Order{serve} to all workers',

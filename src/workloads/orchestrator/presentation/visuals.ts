@@ -54,7 +54,11 @@ function createVariable(name: string, value: Json) {
  * Returns the nodes that this worker monitors: its API servers, plus the other workers if it is the
  * supervisor.
  */
-function listMonitoredNodes({ mine }: WorkerState, world: WorldView, self: NodeId): readonly NodeId[] {
+function listMonitoredNodes(
+  { mine }: WorkerState,
+  world: WorldView,
+  self: NodeId,
+): readonly NodeId[] {
   const { workers, elect } = (world.params as WithWorkloadParams<OrchestratorParams>).workload;
   const all = world.candidates;
   const apis = world.ids.filter((id) => world.node(id).kind === 'api');
@@ -64,7 +68,10 @@ function listMonitoredNodes({ mine }: WorkerState, world: WorldView, self: NodeI
 }
 
 function isFaulty({ candidates, params }: WorldView, node: NodeId): boolean {
-  return candidates.indexOf(node) + 1 === (params as WithWorkloadParams<OrchestratorParams>).workload.wrong;
+  return (
+    candidates.indexOf(node) + 1 ===
+    (params as WithWorkloadParams<OrchestratorParams>).workload.wrong
+  );
 }
 
 /** Reports a faulty leader, or API servers that are still stopped by an earlier leader's order. */

@@ -4,7 +4,12 @@
  */
 import type { NodeId, LayerState, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { OrchestratorParams, WorkerState } from '../protocol/types';
-import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import type { FaultStats, Property } from '../../../properties/types';
 import { readWorkloadParams } from '../../../properties/steps';
 
@@ -42,7 +47,9 @@ export const noSpontaneousRestart: Property = {
             ]);
           }
           if (fact.us - since < spawnUs) {
-            return createViolation(step, `${fact.node} came back sooner than a restart allows`, [fact.node]);
+            return createViolation(step, `${fact.node} came back sooner than a restart allows`, [
+              fact.node,
+            ]);
           }
         }
         for (const node of listRestartedNodes(step)) {
@@ -65,7 +72,9 @@ export const onlyLeaderRestartsWorkers: Property = {
       const { node, world } = step;
       const workers = listRestartedNodes(step).filter((one) => world.node(one).candidate);
       if (node === null || workers.length === 0) return null;
-      const leader = getWorkloadParams(params).elect ? world.node(node).belief.leader : candidates[0];
+      const leader = getWorkloadParams(params).elect
+        ? world.node(node).belief.leader
+        : candidates[0];
       if (leader === node) return null;
       const why = `${node} restarted ${workers.join(', ')} although it believes ${leader ?? 'no worker'} is the leader`;
       return createViolation(step, why, [node, ...workers]);
@@ -73,7 +82,11 @@ export const onlyLeaderRestartsWorkers: Property = {
 };
 
 /** Returns the worker that monitors an API server. Servers are assigned round-robin. */
-function findAssignedWorker(api: NodeId, world: WorldView, workers: number | null): NodeId | undefined {
+function findAssignedWorker(
+  api: NodeId,
+  world: WorldView,
+  workers: number | null,
+): NodeId | undefined {
   const apis = world.ids.filter((id) => world.node(id).kind === 'api');
   const count = Math.min(world.candidates.length, workers ?? world.candidates.length);
   return world.candidates[apis.indexOf(api) % count];

@@ -2,7 +2,13 @@
  * The orchestrator's scenario parameters, and their conversion to the values that handlers read.
  */
 import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
-import { createCountParam, createFlagParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/paramBuilders';
+import {
+  createCountParam,
+  createFlagParam,
+  createNumberedNodes,
+  createDurationParam,
+  readDurationUs,
+} from '../../shared/paramBuilders';
 import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { OrchestratorParams } from './types';
 
@@ -22,11 +28,37 @@ export const paramSpecs: readonly ParamSpec[] = [
     source: `${OWN_CHOICE_PREFIX}every candidate monitors API servers`,
     help: 'orchestrator.param.workers',
   },
-  createCountParam('orchestrator', 'apis', 4, [1, MAX_APIS], `${OWN_CHOICE_PREFIX}at least one worker has several`),
-  createDurationParam('orchestrator', 'pingEveryMs', 200, `${OWN_CHOICE_PREFIX}a few health checks per second`),
-  createDurationParam('orchestrator', 'pingWaitMs', 50, `${OWN_CHOICE_PREFIX}longer than one round trip`),
-  createDurationParam('orchestrator', 'spawnMs', 300, `${OWN_CHOICE_PREFIX}a server needs a moment to start`),
-  createFlagParam('orchestrator', 'elect', true, `${OWN_CHOICE_PREFIX}the leader monitors the workers`),
+  createCountParam(
+    'orchestrator',
+    'apis',
+    4,
+    [1, MAX_APIS],
+    `${OWN_CHOICE_PREFIX}at least one worker has several`,
+  ),
+  createDurationParam(
+    'orchestrator',
+    'pingEveryMs',
+    200,
+    `${OWN_CHOICE_PREFIX}a few health checks per second`,
+  ),
+  createDurationParam(
+    'orchestrator',
+    'pingWaitMs',
+    50,
+    `${OWN_CHOICE_PREFIX}longer than one round trip`,
+  ),
+  createDurationParam(
+    'orchestrator',
+    'spawnMs',
+    300,
+    `${OWN_CHOICE_PREFIX}a server needs a moment to start`,
+  ),
+  createFlagParam(
+    'orchestrator',
+    'elect',
+    true,
+    `${OWN_CHOICE_PREFIX}the leader monitors the workers`,
+  ),
   {
     name: 'wrong',
     unit: 'count',
@@ -46,7 +78,10 @@ export function createApiNodes(given: ScenarioParams): readonly NonCandidateNode
   return createNumberedNodes('a', 'api', given['apis'], MAX_APIS);
 }
 
-export function resolveParams(given: ScenarioParams, { candidates }: HostAlgorithmInfo): OrchestratorParams {
+export function resolveParams(
+  given: ScenarioParams,
+  { candidates }: HostAlgorithmInfo,
+): OrchestratorParams {
   const workers = given['workers'];
   return {
     hosts: candidates,

@@ -117,7 +117,11 @@ export const workerLayer: ProtocolLayer<
   WithWorkloadParams<OrchestratorParams>
 > = {
   plain: true,
-  messages: { Check: MESSAGE_FIELDS.Check, CheckReply: MESSAGE_FIELDS.CheckReply, Order: MESSAGE_FIELDS.Order },
+  messages: {
+    Check: MESSAGE_FIELDS.Check,
+    CheckReply: MESSAGE_FIELDS.CheckReply,
+    Order: MESSAGE_FIELDS.Order,
+  },
   timers: ['checkRound', 'checkWait'],
   suspect: '',
   init: () => ({ stable: {}, mine: false, round: 0, asked: [], mending: [] }),

@@ -7,8 +7,8 @@ import { en } from '../presentation/texts';
 
 const outcome = (id: string): Promise<Summary> => summarizePreset(scenarios, id);
 
-describe("orchestrator scenarios", () => {
-  it("have texts and cause no unexpected violations", async () => {
+describe('orchestrator scenarios', () => {
+  it('have texts and cause no unexpected violations', async () => {
     for (const { id, title, watch } of scenarios) {
       expect(en[title], id).toBeTruthy();
       expect(en[watch], id).toBeTruthy();
@@ -25,20 +25,20 @@ describe("orchestrator scenarios", () => {
     }
   });
 
-  it("respawn: downtime is at most one check interval, one timeout and one restart", async () => {
+  it('respawn: downtime is at most one check interval, one timeout and one restart', async () => {
     const { workload } = await outcome('respawn');
     expect(workload).toMatchObject({ apisUp: 3, respawns: 1 });
     expect(workload?.['apiDownMs']).toBeGreaterThanOrEqual(300);
     expect(workload?.['apiDownMs']).toBeLessThanOrEqual(300 + 200 + 50);
   });
 
-  it("worker: the worker is restarted first, then its API server", async () => {
+  it('worker: the worker is restarted first, then its API server', async () => {
     const { workload } = await outcome('worker');
     expect(workload).toMatchObject({ apisUp: 3, respawns: 2 });
     expect(workload?.['apiDownMs']).toBeGreaterThan(600);
   });
 
-  it("leader and no-election: all nodes recover with elections, and none without", async () => {
+  it('leader and no-election: all nodes recover with elections, and none without', async () => {
     const healed = await outcome('leader');
     expect(healed.workload).toMatchObject({ apisUp: 3, respawns: 4 });
     expect(healed.workload?.['apiUptime']).toBeGreaterThan(0.8);
@@ -47,7 +47,7 @@ describe("orchestrator scenarios", () => {
     expect(degraded.workload?.['apiUptime']).toBeLessThan(0.6);
   });
 
-  it("bad-leader: API servers stay stopped until the faulty leader is replaced", async () => {
+  it('bad-leader: API servers stay stopped until the faulty leader is replaced', async () => {
     const { workload } = await outcome('bad-leader');
     expect(workload).toMatchObject({ apisUp: 3 });
     // The downtime lasts from the faulty leader's first order to its successor's first order.
@@ -55,7 +55,7 @@ describe("orchestrator scenarios", () => {
     expect(workload?.['apiDownMs']).toBeLessThan(3 * 3200);
   });
 
-  it("majority-gone and one-of-two: only Bully recovers without a majority", async () => {
+  it('majority-gone and one-of-two: only Bully recovers without a majority', async () => {
     const stuck = await outcome('majority-gone');
     expect(stuck.workload).toMatchObject({ apisUp: 1, respawns: 1 });
     const healed = await outcome('one-of-two');

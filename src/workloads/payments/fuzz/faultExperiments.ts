@@ -41,7 +41,9 @@ function hasDoubleCharge({ kernel }: ObservedRun): boolean {
 /** Pauses the leader for one second between its leadership check and its charge. */
 const PAUSE_LEADER: Command = { atMs: [235, 325], do: 'pause', node: 'n1', forMs: 1000 };
 
-function createExperiment(rest: Pick<FaultExperiment, 'id' | 'what' | 'fault' | 'scenario'>): FaultExperiment {
+function createExperiment(
+  rest: Pick<FaultExperiment, 'id' | 'what' | 'fault' | 'scenario'>,
+): FaultExperiment {
   return {
     ...rest,
     algorithm: 'payments',
@@ -63,7 +65,8 @@ export const faultExperiments: readonly FaultExperiment[] = [
     what: 'An invoice is charged twice, once by the paused leader and once by its successor.',
     fault:
       'the leader pauses while processing an order, without fencing (control: fencing at the bank)',
-    scenario: (seed, isFaulty) => createScenario(seed, { fence: isFaulty ? 'none' : 'bank' }, [PAUSE_LEADER]),
+    scenario: (seed, isFaulty) =>
+      createScenario(seed, { fence: isFaulty ? 'none' : 'bank' }, [PAUSE_LEADER]),
   }),
   createExperiment({
     id: 'payments/wrong-door',

@@ -2,7 +2,13 @@
 import type { Context } from '../../../engine/protocol';
 import type { BankState, DatabaseState, ServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
-import { overrideContext, mutateWorkloadNodeKind, mutateWorkloadServers, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import {
+  overrideContext,
+  mutateWorkloadNodeKind,
+  mutateWorkloadServers,
+  wrapMessageHandler,
+  wrapTimerHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
 
@@ -59,7 +65,10 @@ export const mutants: readonly WorkloadMutant[] = [
     'A server treats an unpaid invoice as paid.',
     ['PAY5'],
     mutateWorkloadServers(
-      wrapMessageHandler('LookupReply', (handle) => (s, m, ctx) => handle(s, { ...m, paid: true }, ctx)),
+      wrapMessageHandler(
+        'LookupReply',
+        (handle) => (s, m, ctx) => handle(s, { ...m, paid: true }, ctx),
+      ),
     ),
   ),
   createMutant(

@@ -24,7 +24,10 @@ const AT_STAGE = 'a job is at this stage';
 
 const mayTakeOrder: RuleCondition = ({ elect, mine, token }) =>
   elect
-    ? { text: 'I believe I am the leader', value: mine ? `token ${formatPseudocodeValue(token)}` : 'no' }
+    ? {
+        text: 'I believe I am the leader',
+        value: mine ? `token ${formatPseudocodeValue(token)}` : 'no',
+      }
     : { text: 'elect is off', value: '' };
 
 const isRejected: RuleCondition = (_, { message }) => ({
@@ -37,14 +40,20 @@ const isRejected: RuleCondition = (_, { message }) => ({
 
 const describeKey =
   (text: string): RuleCondition =>
-  ({ count }) => ({ text, value: count === null ? 'no key' : `charges so far: ${formatPseudocodeValue(count)}` });
+  ({ count }) => ({
+    text,
+    value: count === null ? 'no key' : `charges so far: ${formatPseudocodeValue(count)}`,
+  });
 
 /** The token comparison if `service` checks tokens, and the text `otherwise` if it does not. */
 const describeFence =
   (service: FencingMode, comparison: string, otherwise: string): RuleCondition =>
   ({ fence, token, maxToken }) =>
     fence === service
-      ? { text: comparison, value: `${formatPseudocodeValue(token)}, ${formatPseudocodeValue(maxToken)}` }
+      ? {
+          text: comparison,
+          value: `${formatPseudocodeValue(token)}, ${formatPseudocodeValue(maxToken)}`,
+        }
       : { text: otherwise, value: formatPseudocodeValue(fence) };
 
 const isFenced = (service: FencingMode) =>
@@ -73,7 +82,8 @@ const table: RuleTable = {
       'if (I am the leader or elect is off) and the invoice has no job:',
       '  token := my fencing token; send Lookup to the database',
     ],
-    caption: '{{node}} accepts the order and sends Lookup to check whether invoice {{invoice}} is paid.',
+    caption:
+      '{{node}} accepts the order and sends Lookup to check whether invoice {{invoice}} is paid.',
   },
   'app:PY2': {
     group: LOOKUP,
@@ -94,7 +104,8 @@ const table: RuleTable = {
     source: PAUSE_SOURCE,
     if: AT_STAGE,
     lines: ['send Charge{token, key} to the bank', '(leadership is not checked again)'],
-    caption: '{{node}} sends Charge for invoice {{invoice}} without checking that it is still the leader.',
+    caption:
+      '{{node}} sends Charge for invoice {{invoice}} without checking that it is still the leader.',
   },
   'app:PY5': {
     group: CHARGED,
@@ -108,27 +119,31 @@ const table: RuleTable = {
     source: FENCING_SOURCE,
     if: [AT_STAGE, isRejected],
     lines: ['if the request was rejected: abandon the job'],
-    caption: '{{from}} rejected {{node}}’s request for invoice {{invoice}} because its fencing token is stale.',
+    caption:
+      '{{from}} rejected {{node}}’s request for invoice {{invoice}} because its fencing token is stale.',
   },
   'app:PY7': {
     group: CHARGED,
     source: RETRY_SOURCE,
     if: [AT_STAGE, 'the invoice was marked'],
     lines: ['if the invoice was marked: send Paid to the customer'],
-    caption: 'Invoice {{invoice}} is charged and marked as paid, so {{node}} sends Paid to the customer.',
+    caption:
+      'Invoice {{invoice}} is charged and marked as paid, so {{node}} sends Paid to the customer.',
   },
   'app:PY8': {
     group: 'Server: on reply timeout',
     source: RETRY_SOURCE,
     lines: ['after 2 × everyMs: abandon the job', '(the outcome is unknown)'],
-    caption: '{{node}} times out waiting for a reply about invoice {{invoice}}. It abandons the job without knowing the outcome.',
+    caption:
+      '{{node}} times out waiting for a reply about invoice {{invoice}}. It abandons the job without knowing the outcome.',
   },
   PB2: {
     group: BANK,
     source: IDEMPOTENCY_SOURCE,
     if: describeKey('the key was seen before'),
     lines: ['if the key was seen before: reply success without charging'],
-    caption: '{{node}} recognizes the idempotency key for invoice {{invoice}} and does not charge it again.',
+    caption:
+      '{{node}} recognizes the idempotency key for invoice {{invoice}} and does not charge it again.',
   },
   PB1: {
     group: BANK,
@@ -136,7 +151,8 @@ const table: RuleTable = {
     else: { of: 'PB2', if: describeKey('the key is new or absent') },
     if: isFenced('bank'),
     lines: ['else if fence = bank and token < maxToken: reject'],
-    caption: '{{node}} rejects the Charge from {{from}} because it has already seen a token higher than {{token}}.',
+    caption:
+      '{{node}} rejects the Charge from {{from}} because it has already seen a token higher than {{token}}.',
   },
   PB3: {
     group: BANK,
@@ -159,7 +175,8 @@ const table: RuleTable = {
     source: FENCING_SOURCE,
     if: isFenced('database'),
     lines: ['on Mark: if fence = database and token < maxToken: reject'],
-    caption: '{{node}} rejects the Mark from {{from}} because it has already seen a token higher than {{token}}.',
+    caption:
+      '{{node}} rejects the Mark from {{from}} because it has already seen a token higher than {{token}}.',
   },
   PD3: {
     group: DATABASE,
@@ -173,7 +190,10 @@ const table: RuleTable = {
     source: RETRY_SOURCE,
     if: 'no invoice is open',
     lines: ['every everyMs: if no invoice is open, send a new Order to all servers'],
-    caption: { by: 'isSent', true: '{{node}} sends an Order for invoice {{invoice}} to every server.' },
+    caption: {
+      by: 'isSent',
+      true: '{{node}} sends an Order for invoice {{invoice}} to every server.',
+    },
     getValues: readOrder,
   },
   PC2: {

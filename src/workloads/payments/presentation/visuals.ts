@@ -49,7 +49,11 @@ function createTokenStyle(type: string, initial: string): (message: AnyMessage) 
   return (message) => {
     const { token } = message;
     if (token === null) return presentation(message);
-    return { ...presentation(message), word: `payments.word.${type}.token`, carries: Number(token) };
+    return {
+      ...presentation(message),
+      word: `payments.word.${type}.token`,
+      carries: Number(token),
+    };
   };
 }
 
@@ -68,7 +72,12 @@ const messages: Presentation['messages'] = {
   Order: createStyle('Order', 'ORD', 'request', 'ask'),
   Lookup: createStyle('Lookup', 'L', 'request', 'quiet'),
   LookupReply: (message) => ({
-    ...createStyle(message['paid'] === true ? 'paidAlready' : 'unpaid', 'LR', 'answer', 'quiet')(message),
+    ...createStyle(
+      message['paid'] === true ? 'paidAlready' : 'unpaid',
+      'LR',
+      'answer',
+      'quiet',
+    )(message),
   }),
   Charge: createTokenStyle('Charge', 'CH'),
   ChargeReply: createYesNoStyle('ChargeReply', 'CR', 'done'),
@@ -167,7 +176,11 @@ export const presentation: WorkloadPresentation = {
       badge: () => null,
       variables: (state) => {
         const { stable, open, paid } = state as CustomerState;
-        return [createVariable('made', stable.made, true), createVariable('open', open), createVariable('paid', paid)];
+        return [
+          createVariable('made', stable.made, true),
+          createVariable('open', open),
+          createVariable('paid', paid),
+        ];
       },
     },
     bank: {

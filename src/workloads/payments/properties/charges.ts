@@ -4,9 +4,21 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { BankState } from '../protocol/types';
-import { createViolation, createRewindableValue, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindable';
 import type { AssumptionStatus, Property } from '../../../properties/types';
-import { getTotalChargeCount, explainDiskWipe, findHandlingNode, getWorkloadParams, getSentMessages, getChargeCount } from './stateAccessors';
+import {
+  getTotalChargeCount,
+  explainDiskWipe,
+  findHandlingNode,
+  getWorkloadParams,
+  getSentMessages,
+  getChargeCount,
+} from './stateAccessors';
 
 const SOURCE = 'Kleppmann, Designing Data-Intensive Applications, chapters 8 and 9';
 
@@ -26,7 +38,11 @@ export const oneChargePerKey: Property = {
         const invoice = Number(step.message?.['invoice']);
         const times = getChargeCount(step.after as BankState, invoice);
         if (times < 2) return null;
-        return createViolation(step, `${bank} charged invoice ${invoice} a total of ${times} times`, [bank]);
+        return createViolation(
+          step,
+          `${bank} charged invoice ${invoice} a total of ${times} times`,
+          [bank],
+        );
       }),
       occurred: () => isOn,
     };
@@ -63,7 +79,8 @@ export const oneChargePerInvoice: Property = {
         if (bank === null) return null;
         const invoice = Number(step.message?.['invoice']);
         const times = getTotalChargeCount(step.world, invoice);
-        if (times < 2 || getSentMessages(step, 'ChargeReply').every(({ done }) => done !== true)) return null;
+        if (times < 2 || getSentMessages(step, 'ChargeReply').every(({ done }) => done !== true))
+          return null;
         return createViolation(
           step,
           `invoice ${invoice} was charged ${times === 2 ? 'twice' : `${times} times`}`,
@@ -81,7 +98,8 @@ export const oneChargePerInvoice: Property = {
           if (refused.now) return 'the leader’s fencing token was rejected';
           if (faultStats.crashes > 0) return 'a node crashed';
           if (faultStats.pauseUsMax > 0) return 'a node was paused or its disk stalled';
-          if (faultStats.lost + faultStats.cut + faultStats.blocked > 0) return 'a message was lost';
+          if (faultStats.lost + faultStats.cut + faultStats.blocked > 0)
+            return 'a message was lost';
           if (faultStats.duplicated > 0) return 'a message was delivered twice';
           if (faultStats.byHand > 0) return 'events were scheduled manually';
           // One round trip plus a disk write.

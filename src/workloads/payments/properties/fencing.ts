@@ -3,9 +3,19 @@
  */
 import type { Step } from '../../../engine/protocol';
 import type { BankState, FencingMode } from '../protocol/types';
-import { createViolation, createRewindableValue, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { explainDiskWipe, findHandlingNode, getWorkloadParams, getSentMessages, getChargeCount } from './stateAccessors';
+import {
+  explainDiskWipe,
+  findHandlingNode,
+  getWorkloadParams,
+  getSentMessages,
+  getChargeCount,
+} from './stateAccessors';
 
 /**
  * Returns the token of a request that took effect in this step, or null if none did or it had no
@@ -30,10 +40,17 @@ const getChargeToken: AcceptedTokenGetter = (step) => {
 
 const getMarkToken: AcceptedTokenGetter = (step) => {
   if (findHandlingNode(step, 'database', 'Mark') === null) return null;
-  return getSentMessages(step, 'MarkReply').some(({ done }) => done === true) ? getToken(step) : null;
+  return getSentMessages(step, 'MarkReply').some(({ done }) => done === true)
+    ? getToken(step)
+    : null;
 };
 
-function createFencingProperty(id: string, at: FencingMode, claim: string, getAcceptedToken: AcceptedTokenGetter): Property {
+function createFencingProperty(
+  id: string,
+  at: FencingMode,
+  claim: string,
+  getAcceptedToken: AcceptedTokenGetter,
+): Property {
   return {
     id,
     kind: 'MUST',

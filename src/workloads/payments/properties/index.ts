@@ -2,7 +2,12 @@
  * The payments properties, which apply with any underlying algorithm. The checkers read only states
  * and messages, never handlers.
  */
-import { oneChargePerInvoice, oneChargePerKey, noFalseConfirmation, onlyLeaderAcceptsOrders } from './charges';
+import {
+  oneChargePerInvoice,
+  oneChargePerKey,
+  noFalseConfirmation,
+  onlyLeaderAcceptsOrders,
+} from './charges';
 import { fencingAtBank, fencingAtDatabase } from './fencing';
 import type { Property } from '../../../properties/types';
 

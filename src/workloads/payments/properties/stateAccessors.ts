@@ -22,7 +22,10 @@ export function findHandlingNode(step: Step, kind: string, type: string): NodeId
  * Returns the messages of one type sent in the step. Duplicates made by the network are not
  * distinguished.
  */
-export function getSentMessages(step: Step, type: string): readonly { readonly [field: string]: unknown }[] {
+export function getSentMessages(
+  step: Step,
+  type: string,
+): readonly { readonly [field: string]: unknown }[] {
   const found: { readonly [field: string]: unknown }[] = [];
   for (const effect of step.effects) {
     if (effect.do === 'send' && effect.message.type === type) found.push(effect.message);

@@ -51,7 +51,12 @@ function onCharge(s: BankState, { invoice, token, key }: ChargeRequest, ctx: Ban
   ctx.reply({ type: 'ChargeReply', invoice, done: true });
 }
 
-export const bankLayer: ProtocolLayer<BankState, BankMessages, never, WithWorkloadParams<PaymentsParams>> = {
+export const bankLayer: ProtocolLayer<
+  BankState,
+  BankMessages,
+  never,
+  WithWorkloadParams<PaymentsParams>
+> = {
   plain: true,
   messages: MESSAGES_TO_BANK,
   sends: { ChargeReply: MESSAGES_TO_SERVERS.ChargeReply },
@@ -80,12 +85,20 @@ function onMark(s: DatabaseState, { invoice, token }: MarkRequest, ctx: BankCont
     return;
   }
   ctx.rule('PD3');
-  s.stable = { maxToken: getHigherToken(maxToken, token), paid: incrementCountAt(paid, invoice - 1) };
+  s.stable = {
+    maxToken: getHigherToken(maxToken, token),
+    paid: incrementCountAt(paid, invoice - 1),
+  };
   ctx.persist();
   ctx.reply({ type: 'MarkReply', invoice, done: true });
 }
 
-export const databaseLayer: ProtocolLayer<DatabaseState, DatabaseMessages, never, WithWorkloadParams<PaymentsParams>> = {
+export const databaseLayer: ProtocolLayer<
+  DatabaseState,
+  DatabaseMessages,
+  never,
+  WithWorkloadParams<PaymentsParams>
+> = {
   plain: true,
   messages: MESSAGES_TO_DATABASE,
   sends: { LookupReply: MESSAGES_TO_SERVERS.LookupReply, MarkReply: MESSAGES_TO_SERVERS.MarkReply },

@@ -47,7 +47,12 @@ function onPaid(s: CustomerState, { invoice }: PaidNotice, ctx: CustomerContext)
   s.paid += 1;
 }
 
-export const customerLayer: ProtocolLayer<CustomerState, CustomerMessages, CustomerTimer, WithWorkloadParams<PaymentsParams>> = {
+export const customerLayer: ProtocolLayer<
+  CustomerState,
+  CustomerMessages,
+  CustomerTimer,
+  WithWorkloadParams<PaymentsParams>
+> = {
   plain: true,
   messages: MESSAGES_TO_CUSTOMERS,
   sends: { Order: MESSAGES_TO_SERVERS.Order },

@@ -1,6 +1,13 @@
 /** The payments scenario parameters, and their conversion to the values that handlers read. */
 import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
-import { createChoiceParam, createCountParam, createFlagParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/paramBuilders';
+import {
+  createChoiceParam,
+  createCountParam,
+  createFlagParam,
+  createNumberedNodes,
+  createDurationParam,
+  readDurationUs,
+} from '../../shared/paramBuilders';
 import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { FencingMode, PaymentsParams } from './types';
 
@@ -8,12 +15,33 @@ const OWN_CHOICE_PREFIX = 'our choice: ';
 const MAX_CUSTOMERS = 20;
 
 export const paramSpecs: readonly ParamSpec[] = [
-  createCountParam('payments', 'customers', 2, [1, MAX_CUSTOMERS], `${OWN_CHOICE_PREFIX}enough to show concurrent orders`),
-  createDurationParam('payments', 'everyMs', 200, `${OWN_CHOICE_PREFIX}on the order of one election timeout`),
+  createCountParam(
+    'payments',
+    'customers',
+    2,
+    [1, MAX_CUSTOMERS],
+    `${OWN_CHOICE_PREFIX}enough to show concurrent orders`,
+  ),
+  createDurationParam(
+    'payments',
+    'everyMs',
+    200,
+    `${OWN_CHOICE_PREFIX}on the order of one election timeout`,
+  ),
   createDurationParam('payments', 'workMs', 20, `${OWN_CHOICE_PREFIX}about one round trip`),
   createFlagParam('payments', 'elect', true, `${OWN_CHOICE_PREFIX}only the leader may charge`),
-  createChoiceParam('payments', 'fence', ['none', 'database', 'bank'], 'Kleppmann 2016: fencing tokens'),
-  createFlagParam('payments', 'idempotency', false, `${OWN_CHOICE_PREFIX}off, so that a retry can cause a second charge`),
+  createChoiceParam(
+    'payments',
+    'fence',
+    ['none', 'database', 'bank'],
+    'Kleppmann 2016: fencing tokens',
+  ),
+  createFlagParam(
+    'payments',
+    'idempotency',
+    false,
+    `${OWN_CHOICE_PREFIX}off, so that a retry can cause a second charge`,
+  ),
 ];
 
 /** Creates the customers u1, u2 and so on, the bank b1 and the database d1. */
@@ -25,7 +53,10 @@ export function createPaymentNodes(given: ScenarioParams): readonly NonCandidate
   ];
 }
 
-export function resolveParams(given: ScenarioParams, { candidates }: HostAlgorithmInfo): PaymentsParams {
+export function resolveParams(
+  given: ScenarioParams,
+  { candidates }: HostAlgorithmInfo,
+): PaymentsParams {
   const everyUs = readDurationUs(given, 'everyMs');
   return {
     servers: candidates,

@@ -7,7 +7,12 @@
 import type { LeaderBeliefChange, ProtocolLayer } from '../../../engine/protocol';
 import { givenAll } from '../../../sdk/conditions';
 import type { WithWorkloadParams } from '../../types';
-import { MESSAGES_TO_BANK, MESSAGES_TO_CUSTOMERS, MESSAGES_TO_DATABASE, MESSAGES_TO_SERVERS } from './messages';
+import {
+  MESSAGES_TO_BANK,
+  MESSAGES_TO_CUSTOMERS,
+  MESSAGES_TO_DATABASE,
+  MESSAGES_TO_SERVERS,
+} from './messages';
 import type {
   ChargeReply,
   PaymentJob,
@@ -124,7 +129,12 @@ function onReplyTimeout(s: ServerState, ctx: ServerContext, key: string): void {
 
 const noop = (): void => undefined;
 
-export const serverLayer: ProtocolLayer<ServerState, ServerMessages, ServerTimer, WithWorkloadParams<PaymentsParams>> = {
+export const serverLayer: ProtocolLayer<
+  ServerState,
+  ServerMessages,
+  ServerTimer,
+  WithWorkloadParams<PaymentsParams>
+> = {
   plain: true,
   messages: MESSAGES_TO_SERVERS,
   sends: { ...MESSAGES_TO_BANK, ...MESSAGES_TO_DATABASE, ...MESSAGES_TO_CUSTOMERS },

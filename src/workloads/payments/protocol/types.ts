@@ -6,7 +6,12 @@
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { ChunkedCounts } from '../../shared/chunkedCounts';
 import type { WithWorkloadParams } from '../../types';
-import type { MESSAGES_TO_BANK, MESSAGES_TO_CUSTOMERS, MESSAGES_TO_DATABASE, MESSAGES_TO_SERVERS } from './messages';
+import type {
+  MESSAGES_TO_BANK,
+  MESSAGES_TO_CUSTOMERS,
+  MESSAGES_TO_DATABASE,
+  MESSAGES_TO_SERVERS,
+} from './messages';
 
 /** The service that rejects requests from stale leaders. */
 export type FencingMode = 'none' | 'database' | 'bank';

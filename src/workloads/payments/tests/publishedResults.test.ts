@@ -28,7 +28,8 @@ function createPauseScenario(workload: JsonObject, more: readonly Json[] = []): 
   };
 }
 
-const getMetrics = async (document: JsonObject) => (await summarizeDocument(document)).workload ?? {};
+const getMetrics = async (document: JsonObject) =>
+  (await summarizeDocument(document)).workload ?? {};
 
 /** Coordination services, each with a pause that outlasts the holder's session, lease or lock. */
 const SERVICES: readonly (readonly [algorithm: string, params: JsonObject, forMs: number])[] = [
@@ -62,32 +63,43 @@ const SERVICES: readonly (readonly [algorithm: string, params: JsonObject, forMs
   ],
 ];
 
-describe("C-F1: a leader that pauses between its check and its charge", () => {
-  it("C-F1: charges an invoice that the new leader has already charged", async () => {
-    expect(await getMetrics(createPauseScenario({}))).toMatchObject({ doubleCharges: 1, refused: 0 });
+describe('C-F1: a leader that pauses between its check and its charge', () => {
+  it('C-F1: charges an invoice that the new leader has already charged', async () => {
+    expect(await getMetrics(createPauseScenario({}))).toMatchObject({
+      doubleCharges: 1,
+      refused: 0,
+    });
   });
 });
 
 describe('C-F2: a resource that remembers the highest token', () => {
-  it("C-F2: rejects the late charge, even after a crash and restart", async () => {
+  it('C-F2: rejects the late charge, even after a crash and restart', async () => {
     const fenced = { fence: 'bank' };
-    expect(await getMetrics(createPauseScenario(fenced))).toMatchObject({ doubleCharges: 0, refused: 1 });
+    expect(await getMetrics(createPauseScenario(fenced))).toMatchObject({
+      doubleCharges: 0,
+      refused: 1,
+    });
     const crash = [
       { atMs: 1100, do: 'crash', node: 'b1' },
       { atMs: 1150, do: 'restart', node: 'b1' },
     ];
-    expect(await getMetrics(createPauseScenario(fenced, crash))).toMatchObject({ doubleCharges: 0, refused: 1 });
+    expect(await getMetrics(createPauseScenario(fenced, crash))).toMatchObject({
+      doubleCharges: 0,
+      refused: 1,
+    });
   });
 
-  it("C-F2: accepts the late charge if it has not seen the new leader’s token", async () => {
+  it('C-F2: accepts the late charge if it has not seen the new leader’s token', async () => {
     // No order reaches the other servers, so the next leader has nothing to charge.
     const blockOrders = { atMs: 200, do: 'block', types: ['Order'], to: ['n2', 'n3'] };
-    const { refused, charges = 0 } = await getMetrics(createPauseScenario({ fence: 'bank' }, [blockOrders]));
+    const { refused, charges = 0 } = await getMetrics(
+      createPauseScenario({ fence: 'bank' }, [blockOrders]),
+    );
     expect(refused).toBe(0);
     expect(charges).toBeGreaterThan(0);
   });
 
-  it("C-F2: accepts repeated charges with the same token", async () => {
+  it('C-F2: accepts repeated charges with the same token', async () => {
     const faultFree = { ...createPauseScenario({ fence: 'bank' }), commands: [] };
     const { charges = 0, refused } = await getMetrics(faultFree);
     expect(charges).toBeGreaterThan(10);
@@ -95,7 +107,7 @@ describe('C-F2: a resource that remembers the highest token', () => {
   });
 
   it.each(SERVICES)(
-    "C-F2: rejects the late charge using the token that %s grants",
+    'C-F2: rejects the late charge using the token that %s grants',
     async (algorithm, params, forMs) => {
       const run = (workload: JsonObject): JsonObject => ({
         v: 2,
@@ -109,23 +121,33 @@ describe('C-F2: a resource that remembers the highest token', () => {
       });
       const unfenced = await getMetrics(run({}));
       expect(unfenced).toMatchObject({ doubleCharges: 1 });
-      expect(await getMetrics(run({ fence: 'bank' }))).toMatchObject({ doubleCharges: 0, refused: 1 });
+      expect(await getMetrics(run({ fence: 'bank' }))).toMatchObject({
+        doubleCharges: 0,
+        refused: 1,
+      });
     },
   );
 });
 
-describe("C-F3: safeguards against double charges", () => {
-  it("C-F3: an idempotency key prevents the double charge, but fencing at the database does not", async () => {
-    expect(await getMetrics(createPauseScenario({ fence: 'database' }))).toMatchObject({ doubleCharges: 1 });
-    expect(await getMetrics(createPauseScenario({ idempotency: true }))).toMatchObject({ doubleCharges: 0 });
+describe('C-F3: safeguards against double charges', () => {
+  it('C-F3: an idempotency key prevents the double charge, but fencing at the database does not', async () => {
+    expect(await getMetrics(createPauseScenario({ fence: 'database' }))).toMatchObject({
+      doubleCharges: 1,
+    });
+    expect(await getMetrics(createPauseScenario({ idempotency: true }))).toMatchObject({
+      doubleCharges: 0,
+    });
   });
 
-  it("C-F3: a retry with a known key gets the saved result even if its token is stale", async () => {
+  it('C-F3: a retry with a known key gets the saved result even if its token is stale', async () => {
     const both = { fence: 'bank', idempotency: true };
-    expect(await getMetrics(createPauseScenario(both))).toMatchObject({ doubleCharges: 0, refused: 0 });
+    expect(await getMetrics(createPauseScenario(both))).toMatchObject({
+      doubleCharges: 0,
+      refused: 0,
+    });
   });
 
-  it("C-F3: only an idempotency key helps after a crash between Charge and Mark", async () => {
+  it('C-F3: only an idempotency key helps after a crash between Charge and Mark', async () => {
     const crashed = scenarios.find(({ id }) => id === 'crash-between')?.scenario as JsonObject;
     expect((await summarizePreset(scenarios, 'crash-between')).workload).toMatchObject({
       doubleCharges: 1,

@@ -11,7 +11,10 @@ function hasStaleRead({ kernel }: ObservedRun): boolean {
   return (computeMetrics(kernel.view)['staleReads'] ?? 0) > 0;
 }
 
-function createPartitionScenario(seed: string, rest: Pick<Scenario, 'algorithm' | 'workload' | 'params'>): Scenario {
+function createPartitionScenario(
+  seed: string,
+  rest: Pick<Scenario, 'algorithm' | 'workload' | 'params'>,
+): Scenario {
   const leader = rest.algorithm === 'bully' ? 'n3' : 'n1';
   return {
     v: 2,

@@ -18,7 +18,8 @@ export const mutants: readonly WorkloadMutant[] = [
       wrapMessageHandler('Read', (handle) => (state, m, ctx: MessageContext) => {
         const s = asServerState(state);
         if (!s.mine || !s.ready) handle(state, m, ctx);
-        else ctx.reply({ type: 'ReadReply', op: (m as ReadRequest).op, value: s.shown } as AnyMessage);
+        else
+          ctx.reply({ type: 'ReadReply', op: (m as ReadRequest).op, value: s.shown } as AnyMessage);
       }),
     ),
   ),

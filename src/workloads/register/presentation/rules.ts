@@ -43,7 +43,10 @@ const describeConfirmation =
     if (!quorum) return { text, value: 'this algorithm uses no quorums' };
     return {
       text,
-      value: reads === 'leader' ? 'reads = leader' : `lease: ${formatPseudocodeValue(now)} < ${formatPseudocodeValue(leaseEnd)}`,
+      value:
+        reads === 'leader'
+          ? 'reads = leader'
+          : `lease: ${formatPseudocodeValue(now)} < ${formatPseudocodeValue(leaseEnd)}`,
     };
   };
 
@@ -82,7 +85,8 @@ const table: RuleTable = {
       'if a quorum follows me and I have not written a value yet:',
       '  write back the latest value among the replies',
     ],
-    caption: '{{node}} has enough followers. It replicates the latest value before it starts serving requests.',
+    caption:
+      '{{node}} has enough followers. It replicates the latest value before it starts serving requests.',
   },
   'app:RL3': {
     group: 'Leader: on Write',
@@ -115,7 +119,8 @@ const table: RuleTable = {
       isSure: describeConfirmation('I must confirm my leadership'),
     },
     do: 'if leadership must be confirmed: send Follow to all; wait for a quorum',
-    caption: 'Before answering {{from}}, {{node}} sends Follow to confirm that it is still the leader.',
+    caption:
+      'Before answering {{from}}, {{node}} sends Follow to confirm that it is still the leader.',
   },
   'app:RL6': {
     group: READ,
@@ -172,7 +177,8 @@ const table: RuleTable = {
       'the sender’s token is stale',
     ),
     lines: ['else, or on Copy with token < promised: reject'],
-    caption: '{{node}} rejects {{from}} because it has seen a newer leader or is still bound by a lease.',
+    caption:
+      '{{node}} rejects {{from}} because it has seen a newer leader or is still bound by a lease.',
   },
   'app:RC3': {
     group: COPY,
@@ -209,7 +215,11 @@ const table: RuleTable = {
   RU4: {
     group: USER,
     source: USER_SOURCE,
-    if: [isForPending, 'the Redirect names a leader', `fewer than ${MAX_REDIRECTS} redirects so far`],
+    if: [
+      isForPending,
+      'the Redirect names a leader',
+      `fewer than ${MAX_REDIRECTS} redirects so far`,
+    ],
     lines: ['on Redirect: retry at the indicated leader, up to three times'],
     caption: '{{from}} redirects {{node}} to the server it believes is the leader.',
   },
@@ -218,8 +228,13 @@ const table: RuleTable = {
     source: USER_SOURCE,
     if: 'an operation is pending',
     lines: ['after 2 × everyMs: time out (the outcome is unknown)'],
-    caption: '{{node}}’s request times out. The user cannot tell whether the operation took effect.',
+    caption:
+      '{{node}}’s request times out. The user cannot tell whether the operation took effect.',
   },
 };
 
-export const { rules, guards, sentences, ruleTexts } = buildWorkloadRules('register', table, readValue);
+export const { rules, guards, sentences, ruleTexts } = buildWorkloadRules(
+  'register',
+  table,
+  readValue,
+);

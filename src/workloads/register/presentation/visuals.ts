@@ -2,7 +2,13 @@
  * The register's presentation: users are drawn at the side, and each server shows its value.
  * Contains only data and pure functions.
  */
-import type { AnyMessage, Presentation, Json, MessageStyle, Decoration } from '../../../engine/protocol';
+import type {
+  AnyMessage,
+  Presentation,
+  Json,
+  MessageStyle,
+  Decoration,
+} from '../../../engine/protocol';
 import { getItem } from '../../../lib/persistentList';
 import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { ruleTexts, sentences } from './rules';
@@ -98,7 +104,12 @@ export const presentation: WorkloadPresentation = {
       decorations.push({ kind: 'count', word, value: last.value });
     }
     if (failed > 0) {
-      decorations.push({ kind: 'count', word: 'register.count.failed', value: failed, alarm: true });
+      decorations.push({
+        kind: 'count',
+        word: 'register.count.failed',
+        value: failed,
+        alarm: true,
+      });
     }
     return decorations;
   },

@@ -4,7 +4,12 @@ import { getItem, getLength } from '../../../lib/persistentList';
 import { findNonLinearizableReads } from '../../../lib/linearizability';
 import type { RegisterOperation } from '../../../lib/linearizability';
 import type { RegisterParams, UserState } from '../protocol/types';
-import { createRewindableValue, createRewindableMap, createRewindableList, createStatefulChecker } from '../../../properties/rewindable';
+import {
+  createRewindableValue,
+  createRewindableMap,
+  createRewindableList,
+  createStatefulChecker,
+} from '../../../properties/rewindable';
 import type { AssumptionStatus, Violation, FaultStats, Property } from '../../../properties/types';
 import { readWorkloadParams } from '../../../properties/steps';
 
@@ -25,7 +30,11 @@ interface PendingOperation {
 const getWorkloadParams = readWorkloadParams<RegisterParams>;
 
 /** Explains why linearizability is not guaranteed in this run; returns '' if it is. */
-function findUnmetAssumption({ quorum, reads }: RegisterParams, hasUnorderedTokens: boolean, faultStats: FaultStats): string {
+function findUnmetAssumption(
+  { quorum, reads }: RegisterParams,
+  hasUnorderedTokens: boolean,
+  faultStats: FaultStats,
+): string {
   if (!quorum) return 'this algorithm uses no quorums, so there can be two leaders';
   if (hasUnorderedTokens) return 'the leaders’ fencing tokens did not strictly increase';
   if (reads === 'local') return 'any server may answer a read, even from a stale copy';
@@ -39,7 +48,10 @@ function findUnmetAssumption({ quorum, reads }: RegisterParams, hasUnorderedToke
 /** Records the operations that a user's step started and finished. */
 function trackOperations(
   step: Step,
-  begun: { get(user: NodeId): PendingOperation | undefined; set(user: NodeId, one: PendingOperation): void },
+  begun: {
+    get(user: NodeId): PendingOperation | undefined;
+    set(user: NodeId, one: PendingOperation): void;
+  },
   done: { push(one: CompletedOperation): void },
 ): void {
   const { node, event, after, world } = step;
@@ -79,7 +91,8 @@ export const linearizability: Property = {
     const hasUnorderedTokens = createRewindableValue(false);
     const recordLeader = (node: NodeId, attempt: number): void => {
       const other = leaderOf.get(attempt);
-      if (attempt < highest.now || (other !== undefined && other !== node)) hasUnorderedTokens.now = true;
+      if (attempt < highest.now || (other !== undefined && other !== node))
+        hasUnorderedTokens.now = true;
       leaderOf.set(attempt, node);
       highest.now = Math.max(highest.now, attempt);
     };
@@ -88,40 +101,45 @@ export const linearizability: Property = {
      * evaluate the run.
      */
     const first = createRewindableValue<number | null>(null);
-    return createStatefulChecker([begun, done, lost, leaderOf, highest, hasUnorderedTokens, first], {
-      see: (step, facts): null => {
-        first.now ??= step.event.number;
-        for (const fact of facts) {
-          if (fact.fact === 'seated') recordLeader(fact.node, fact.attempt);
-          if (fact.fact !== 'crashed') continue;
-          const was = begun.get(fact.node);
-          if (was?.kind !== 'write') continue;
-          lost.push({ kind: 'write', value: was.value, from: was.fromUs, to: null });
-        }
-        trackOperations(step, begun, done);
-        return null;
+    return createStatefulChecker(
+      [begun, done, lost, leaderOf, highest, hasUnorderedTokens, first],
+      {
+        see: (step, facts): null => {
+          first.now ??= step.event.number;
+          for (const fact of facts) {
+            if (fact.fact === 'seated') recordLeader(fact.node, fact.attempt);
+            if (fact.fact !== 'crashed') continue;
+            const was = begun.get(fact.node);
+            if (was?.kind !== 'write') continue;
+            lost.push({ kind: 'write', value: was.value, from: was.fromUs, to: null });
+          }
+          trackOperations(step, begun, done);
+          return null;
+        },
+        judge: (world): Violation | null => {
+          if (first.now !== 0) return null;
+          const open = world.ids.flatMap((id): RegisterOperation[] => {
+            const was = world.node(id).kind === 'user' ? begun.get(id) : undefined;
+            if (was?.kind !== 'write') return [];
+            return [{ kind: 'write', value: was.value, from: was.fromUs, to: null }];
+          });
+          const completed = done.items.map(({ operation }) => operation);
+          const known = new Set(
+            completed.map(({ kind, value }) => (kind === 'write' ? value : -1)),
+          );
+          const unknown = [...lost.items, ...open].filter(({ value }) => !known.has(value));
+          const [index] = findNonLinearizableReads([...completed, ...unknown], 0);
+          const staleRead = index === undefined ? undefined : done.items[index];
+          if (staleRead === undefined) return null;
+          const { operation, user, event } = staleRead;
+          const why = `${user} read ${operation.value}, which a single copy of the register could not have returned`;
+          return { event, us: operation.to ?? 0, why, nodes: [user] };
+        },
+        assumed: (faultStats): AssumptionStatus => {
+          const why = findUnmetAssumption(params, hasUnorderedTokens.now, faultStats);
+          return { held: why === '', why };
+        },
       },
-      judge: (world): Violation | null => {
-        if (first.now !== 0) return null;
-        const open = world.ids.flatMap((id): RegisterOperation[] => {
-          const was = world.node(id).kind === 'user' ? begun.get(id) : undefined;
-          if (was?.kind !== 'write') return [];
-          return [{ kind: 'write', value: was.value, from: was.fromUs, to: null }];
-        });
-        const completed = done.items.map(({ operation }) => operation);
-        const known = new Set(completed.map(({ kind, value }) => (kind === 'write' ? value : -1)));
-        const unknown = [...lost.items, ...open].filter(({ value }) => !known.has(value));
-        const [index] = findNonLinearizableReads([...completed, ...unknown], 0);
-        const staleRead = index === undefined ? undefined : done.items[index];
-        if (staleRead === undefined) return null;
-        const { operation, user, event } = staleRead;
-        const why = `${user} read ${operation.value}, which a single copy of the register could not have returned`;
-        return { event, us: operation.to ?? 0, why, nodes: [user] };
-      },
-      assumed: (faultStats): AssumptionStatus => {
-        const why = findUnmetAssumption(params, hasUnorderedTokens.now, faultStats);
-        return { held: why === '', why };
-      },
-    });
+    );
   },
 };

@@ -1,6 +1,12 @@
 /** The register's scenario parameters, and their conversion to the values that handlers read. */
 import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
-import { createChoiceParam, createCountParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/paramBuilders';
+import {
+  createChoiceParam,
+  createCountParam,
+  createNumberedNodes,
+  createDurationParam,
+  readDurationUs,
+} from '../../shared/paramBuilders';
 import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { ReadMode, RegisterParams } from './types';
 
@@ -9,8 +15,19 @@ const MAX_CLIENTS = 20;
 const MAX_WORK_MS = 60_000;
 
 export const paramSpecs: readonly ParamSpec[] = [
-  createCountParam('register', 'clients', 3, [1, MAX_CLIENTS], `${OWN_CHOICE_PREFIX}one user for each of three servers`),
-  createDurationParam('register', 'everyMs', 100, `${OWN_CHOICE_PREFIX}a few operations within one election timeout`),
+  createCountParam(
+    'register',
+    'clients',
+    3,
+    [1, MAX_CLIENTS],
+    `${OWN_CHOICE_PREFIX}one user for each of three servers`,
+  ),
+  createDurationParam(
+    'register',
+    'everyMs',
+    100,
+    `${OWN_CHOICE_PREFIX}a few operations within one election timeout`,
+  ),
   {
     name: 'readRatio',
     unit: 'ratio',
@@ -44,7 +61,10 @@ export function createUserNodes(given: ScenarioParams): readonly NonCandidateNod
   return createNumberedNodes('u', 'user', given['clients'], MAX_CLIENTS);
 }
 
-export function resolveParams(given: ScenarioParams, { leadershipRule, candidates }: HostAlgorithmInfo): RegisterParams {
+export function resolveParams(
+  given: ScenarioParams,
+  { leadershipRule, candidates }: HostAlgorithmInfo,
+): RegisterParams {
   const everyUs = readDurationUs(given, 'everyMs');
   return {
     servers: candidates,

@@ -28,7 +28,11 @@ function getQuorumSize(ctx: ServerContext): number {
   return ctx.params.workload.quorum ? Math.floor(ctx.all.length / 2) + 1 : 1;
 }
 
-function onLeads(s: ServerState, { leader, mine, token }: LeaderBeliefChange, ctx: ServerContext): void {
+function onLeads(
+  s: ServerState,
+  { leader, mine, token }: LeaderBeliefChange,
+  ctx: ServerContext,
+): void {
   s.leader = leader;
   s.mine = mine;
   s.ready = false;
@@ -65,7 +69,8 @@ function getSelfAck(s: ServerState, ctx: ServerContext): readonly NodeId[] {
  */
 function completeFollowRound(s: ServerState, ctx: ServerContext): boolean {
   const acks = s.acks.length;
-  if (!ctx.given('RL2', acks >= getQuorumSize(ctx), { acks, needed: getQuorumSize(ctx) })) return false;
+  if (!ctx.given('RL2', acks >= getQuorumSize(ctx), { acks, needed: getQuorumSize(ctx) }))
+    return false;
   s.leaseEnd = s.askedUs + ctx.params.workload.leaseUs;
   const isFirst = !s.ready && !s.pending.some(({ what }) => what === 'write');
   if (!ctx.when('RL2', isFirst, { isFirst })) return false;
@@ -150,7 +155,14 @@ function replicateWrite(
   s.seq += 1;
   const { token, seq } = s;
   storeIfNewer(s, { token, seq, value }, ctx.params.workload.quorum);
-  const pending: PendingOperation = { what: 'write', user, op, seq, value, acks: getSelfAck(s, ctx) };
+  const pending: PendingOperation = {
+    what: 'write',
+    user,
+    op,
+    seq,
+    value,
+    acks: getSelfAck(s, ctx),
+  };
   s.pending = [...s.pending, pending];
   ctx.persist();
   ctx.broadcast({ type: 'Copy', token, seq, value });
@@ -254,7 +266,12 @@ function onRestart(s: ServerState, ctx: ServerContext): void {
   s.boundUntil = ctx.now + ctx.params.workload.leaseUs;
 }
 
-export const serverLayer: ProtocolLayer<ServerState, ServerMessages, ServerTimer, WithWorkloadParams<RegisterParams>> = {
+export const serverLayer: ProtocolLayer<
+  ServerState,
+  ServerMessages,
+  ServerTimer,
+  WithWorkloadParams<RegisterParams>
+> = {
   plain: true,
   ordered: true,
   messages: MESSAGES_TO_SERVERS,

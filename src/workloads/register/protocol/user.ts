@@ -91,7 +91,8 @@ function onWriteReply(s: UserState, m: WriteReply, ctx: UserContext): void {
 function onReadReply(s: UserState, m: ReadReply, ctx: UserContext): void {
   const { open } = s;
   const isAwaited = open?.op === m.op && open.kind === 'read';
-  if (ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null })) finishOperation(s, m.value, ctx);
+  if (ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null }))
+    finishOperation(s, m.value, ctx);
 }
 
 function onRedirect(s: UserState, m: Redirect, ctx: UserContext): void {
@@ -114,7 +115,12 @@ function onOperationTimeout(s: UserState, ctx: UserContext): void {
   finishOperation(s, null, ctx);
 }
 
-export const userLayer: ProtocolLayer<UserState, UserMessages, UserTimer, WithWorkloadParams<RegisterParams>> = {
+export const userLayer: ProtocolLayer<
+  UserState,
+  UserMessages,
+  UserTimer,
+  WithWorkloadParams<RegisterParams>
+> = {
   plain: true,
   ordered: true,
   messages: MESSAGES_TO_USERS,

@@ -13,8 +13,8 @@ async function getMetrics(id: string) {
   return { staleReads, unavailableMs };
 }
 
-describe("register scenarios", () => {
-  it("have texts and cause no unexpected violations", async () => {
+describe('register scenarios', () => {
+  it('have texts and cause no unexpected violations', async () => {
     for (const { id, title, watch } of scenarios) {
       expect(en[title], id).toBeTruthy();
       expect(en[watch], id).toBeTruthy();
@@ -22,7 +22,8 @@ describe("register scenarios", () => {
       expect(ended, id).toBe('until');
       const isRegisterProperty = (name: string): boolean => name.startsWith('REG');
       const broken = properties.filter(
-        ({ id: name, verdict }) => verdict !== 'holds' && (isRegisterProperty(name) || verdict !== 'lesson'),
+        ({ id: name, verdict }) =>
+          verdict !== 'holds' && (isRegisterProperty(name) || verdict !== 'lesson'),
       );
       // Stale reads are an expected violation here, and no other violation is allowed.
       const expected = workload?.['staleReads'] === 0 ? [] : ['REG1 lesson'];
@@ -33,11 +34,11 @@ describe("register scenarios", () => {
     }
   });
 
-  it("calm: has no stale reads and no timeouts", async () => {
+  it('calm: has no stale reads and no timeouts', async () => {
     expect(await getMetrics('calm')).toEqual({ staleReads: 0, unavailableMs: 0 });
   });
 
-  it("raft-split and bully-split: Raft loses availability, and Bully loses consistency", async () => {
+  it('raft-split and bully-split: Raft loses availability, and Bully loses consistency', async () => {
     const raft = await getMetrics('raft-split');
     const bully = await getMetrics('bully-split');
     expect(raft.staleReads).toBe(0);
@@ -46,19 +47,19 @@ describe("register scenarios", () => {
     expect(bully.unavailableMs).toBeLessThan(raft.unavailableMs / 2);
   });
 
-  it("leader-reads, lease, lease-drift: reads are stale without a lease or with clock drift", async () => {
+  it('leader-reads, lease, lease-drift: reads are stale without a lease or with clock drift', async () => {
     expect((await getMetrics('leader-reads')).staleReads).toBeGreaterThan(0);
     expect((await getMetrics('lease')).staleReads).toBe(0);
     expect((await getMetrics('lease-drift')).staleReads).toBeGreaterThan(0);
   });
 
-  it("bottleneck and relieved: latency is lower when other servers answer reads", async () => {
+  it('bottleneck and relieved: latency is lower when other servers answer reads', async () => {
     const wait = async (id: string) => (await outcome(id)).workload?.['waitMs'] ?? 0;
     expect(await wait('bottleneck')).toBeGreaterThan(1.5 * (await wait('relieved')));
     expect((await getMetrics('bottleneck')).staleReads).toBe(0);
   });
 
-  it("local: returns some stale reads", async () => {
+  it('local: returns some stale reads', async () => {
     const { staleReads } = await getMetrics('local');
     expect(staleReads).toBeGreaterThan(0);
   });

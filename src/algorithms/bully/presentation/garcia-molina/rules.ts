@@ -34,7 +34,9 @@ const TIMEOUT = inSection('Timeout: detect a failed coordinator');
 // Conditions
 
 const expectStage = (stages: string): RuleCondition =>
-  createRuleCondition(`the call stage is ${stages}`, ({ stage }) => formatPseudocodeValue(stage ?? 'idle'));
+  createRuleCondition(`the call stage is ${stages}`, ({ stage }) =>
+    formatPseudocodeValue(stage ?? 'idle'),
+  );
 
 const withCall =
   (text: string): RuleCondition =>
@@ -44,7 +46,11 @@ const withCall =
   });
 
 const withVariable = (name: 'c' | 'h', text: string): RuleCondition =>
-  createRuleCondition(text, (values) => `${name} ${formatPseudocodeValue(values[name])}; ${formatPseudocodeValue(values['s'])}`);
+  createRuleCondition(
+    text,
+    (values) =>
+      `${name} ${formatPseudocodeValue(values[name])}; ${formatPseudocodeValue(values['s'])}`,
+  );
 
 const IS_EXPECTED = withCall('i is waiting for this reply');
 const LAST_CALL = 'this was the last node to call';
@@ -92,7 +98,10 @@ const HIGHEST_NODE_CAUSES: readonly Cause[] = [
   'lostOne',
 ];
 
-function buildCaptionsByCause(causes: readonly Cause[], action: string): { readonly [cause: string]: string } {
+function buildCaptionsByCause(
+  causes: readonly Cause[],
+  action: string,
+): { readonly [cause: string]: string } {
   return Object.fromEntries(causes.map((cause) => [cause, `${CAUSES[cause]} ${action}`]));
 }
 
@@ -153,7 +162,8 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
     ...ELECTION,
     if: expectStage('higher'),
     lines: ['on timeout T: assume the node is down; call the next node'],
-    caption: '{{node}} gets no reply from {{down}} and assumes it is down. It sends AreYouThere to {{to}} next.',
+    caption:
+      '{{node}} gets no reply from {{down}} and assumes it is down. It sends AreYouThere to {{to}} next.',
   },
   HA1: {
     ...HALTING,
@@ -185,7 +195,8 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
     ...HALTING,
     if: expectStage('halting'),
     lines: ['on timeout T: assume the node is down; call the next node'],
-    caption: '{{node}} gets no reply from {{down}} and assumes it is down. It sends Halt to {{to}} next.',
+    caption:
+      '{{node}} gets no reply from {{down}} and assumes it is down. It sends Halt to {{to}} next.',
   },
   NC1: {
     ...APPOINTING,
@@ -207,7 +218,8 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
     ...APPOINTING,
     if: IS_EXPECTED,
     lines: ['on reply: call the next node'],
-    caption: '{{from}} acknowledges the announcement, so {{node}} sends NewCoordinator to {{to}} next.',
+    caption:
+      '{{from}} acknowledges the announcement, so {{node}} sends NewCoordinator to {{to}} next.',
   },
   NC3: {
     ...APPOINTING,
@@ -222,7 +234,8 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
       '  d := the task',
       '  call Ready(d) on each node in Up',
     ],
-    caption: '{{from}} is the last node to acknowledge NewCoordinator. Now {{node}} sends the task in a Ready message, starting with {{to}}.',
+    caption:
+      '{{from}} is the last node to acknowledge NewCoordinator. Now {{node}} sends the task in a Ready message, starting with {{to}}.',
   },
   RD2: {
     ...TASK,
@@ -236,7 +249,10 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
     lines: ['when all nodes in Up are ready: s := NORMAL'],
     caption: {
       by: 'cause',
-      ...buildCaptionsByCause(ONLY_NODE_CAUSES, 'It is the only node, so it becomes the coordinator.'),
+      ...buildCaptionsByCause(
+        ONLY_NODE_CAUSES,
+        'It is the only node, so it becomes the coordinator.',
+      ),
       silence:
         '{{node}} gets no reply from any higher node and has the lowest ID. It becomes the coordinator with no followers.',
       lowerSilent:
@@ -244,7 +260,8 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
       allReady:
         '{{from}} is the last node to acknowledge Ready. Normal operation begins with {{node}} as coordinator.',
     },
-    getValues: (ruleStep) => (appliesRule(ruleStep.step, 'HA3') ? { cause: 'lowerSilent' } : findCause(ruleStep)),
+    getValues: (ruleStep) =>
+      appliesRule(ruleStep.step, 'HA3') ? { cause: 'lowerSilent' } : findCause(ruleStep),
   },
   AN1: {
     ...CALLED,
@@ -324,9 +341,15 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
   },
   CK1: {
     ...CHECK,
-    if: [createEqualsCondition('s', 'NORMAL'), 'c = i', 'there are other nodes', expectStage('idle')],
+    if: [
+      createEqualsCondition('s', 'NORMAL'),
+      'c = i',
+      'there are other nodes',
+      expectStage('idle'),
+    ],
     lines: ['every period, if s = NORMAL and c = i:', '  call AreYouNormal on every other node'],
-    caption: '{{node}} begins its periodic check. It sends AreYouNormal to each node, starting with {{to}}.',
+    caption:
+      '{{node}} begins its periodic check. It sends AreYouNormal to each node, starting with {{to}}.',
   },
   CK2: {
     ...CHECK,
@@ -363,7 +386,8 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
       'if c is silent for one period and s = NORMAL or REORGANIZATION:',
       '  call AreYouThere on c',
     ],
-    caption: '{{node}} has not heard from its coordinator recently, so it sends AreYouThere to {{c}}.',
+    caption:
+      '{{node}} has not heard from its coordinator recently, so it sends AreYouThere to {{c}}.',
   },
   TO2: {
     ...TIMEOUT,
@@ -379,8 +403,10 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
   TO4: {
     ...TIMEOUT,
     if: [
-      createRuleCondition('s = ELECTION, or c = i and s = REORGANIZATION', ({ s, c }) =>
-        `${formatPseudocodeValue(s)}; c ${formatPseudocodeValue(c)}`),
+      createRuleCondition(
+        's = ELECTION, or c = i and s = REORGANIZATION',
+        ({ s, c }) => `${formatPseudocodeValue(s)}; c ${formatPseudocodeValue(c)}`,
+      ),
       expectStage('idle'),
     ],
     lines: [

@@ -23,9 +23,9 @@ function createMessageStyle(
   word: string,
   initial: string,
   shape: MessageStyle['shape'],
-  colour: MessageStyle['color'],
+  color: MessageStyle['color'],
 ): MessageStyle {
-  return { word: `word.${word}`, initial, shape, color: colour };
+  return { word: `word.${word}`, initial, shape, color };
 }
 
 const ARE_YOU_THERE = createMessageStyle('there', 'AT', 'request', 'ask');
@@ -64,7 +64,11 @@ function getDecorations(state: LayerState, world: WorldView, node: NodeId): read
     return s.up.length + s.calling.length > 0 ? [getHaltProgress(s, world, node)] : [];
   }
   if (s.s !== 'ELECTION') return [];
-  const electionTimeout: Decoration = { kind: 'window', timer: 'coordWait', label: 'until.coordWait' };
+  const electionTimeout: Decoration = {
+    kind: 'window',
+    timer: 'coordWait',
+    label: 'until.coordWait',
+  };
   if (s.h === null || s.h === node) return [electionTimeout];
   return [electionTimeout, { kind: 'sight', to: s.h, label: 'original.yields' }];
 }

@@ -3,16 +3,29 @@
  * NewCoordinator and Ready). A node replies to every call immediately and in any state, so a reply
  * in itself only proves that the node is up.
  */
-import type { CallMessage, GarciaMolinaMessageContext, GarciaMolinaState, ReadyCall } from '../types';
+import type {
+  CallMessage,
+  GarciaMolinaMessageContext,
+  GarciaMolinaState,
+  ReadyCall,
+} from '../types';
 import { stopCallsAndTimers } from './election';
 import { startIdleTimer } from './idleState';
 
-export function onAreYouThere(_s: GarciaMolinaState, m: CallMessage, ctx: GarciaMolinaMessageContext): void {
+export function onAreYouThere(
+  _s: GarciaMolinaState,
+  m: CallMessage,
+  ctx: GarciaMolinaMessageContext,
+): void {
   ctx.rule('AN1');
   ctx.reply({ type: 'AreYouThereReply', call: m.call });
 }
 
-export function onAreYouNormal(s: GarciaMolinaState, m: CallMessage, ctx: GarciaMolinaMessageContext): void {
+export function onAreYouNormal(
+  s: GarciaMolinaState,
+  m: CallMessage,
+  ctx: GarciaMolinaMessageContext,
+): void {
   ctx.rule('AN2');
   ctx.reply({ type: 'AreYouNormalReply', call: m.call, normal: s.s === 'NORMAL' });
   if (isCallFromCoordinator(s, ctx)) startIdleTimer(s, ctx);
@@ -27,7 +40,11 @@ function isCallFromCoordinator(s: GarciaMolinaState, ctx: GarciaMolinaMessageCon
 }
 
 /** Stops all activity. From now on, the node accepts only the caller as its coordinator. */
-export function onHalt(s: GarciaMolinaState, m: CallMessage, ctx: GarciaMolinaMessageContext): void {
+export function onHalt(
+  s: GarciaMolinaState,
+  m: CallMessage,
+  ctx: GarciaMolinaMessageContext,
+): void {
   ctx.rule('HL1');
   stopCallsAndTimers(s, ctx);
   s.s = 'ELECTION';
@@ -39,7 +56,11 @@ export function onHalt(s: GarciaMolinaState, m: CallMessage, ctx: GarciaMolinaMe
   startIdleTimer(s, ctx);
 }
 
-export function onNewCoordinator(s: GarciaMolinaState, m: CallMessage, ctx: GarciaMolinaMessageContext): void {
+export function onNewCoordinator(
+  s: GarciaMolinaState,
+  m: CallMessage,
+  ctx: GarciaMolinaMessageContext,
+): void {
   ctx.reply({ type: 'NewCoordinatorReply', call: m.call });
   if (!ctx.when('NC4', s.h === ctx.from && s.s === 'ELECTION', { h: s.h, s: s.s })) {
     ctx.rule('NC5');

@@ -15,7 +15,13 @@ import type {
 import { startSequentialCalls, finishCall, acceptReply, stopCalls } from './remoteCalls';
 import { getIdleRole, startIdleTimer } from './idleState';
 
-const TIMERS: readonly GarciaMolinaTimer[] = ['callWait', 'pingWait', 'silence', 'coordWait', 'check'];
+const TIMERS: readonly GarciaMolinaTimer[] = [
+  'callWait',
+  'pingWait',
+  'silence',
+  'coordWait',
+  'check',
+];
 
 function sortByRank(nodes: readonly NodeId[], ctx: GarciaMolinaContext): readonly NodeId[] {
   return nodes.slice().sort((a, b) => ctx.rank(a) - ctx.rank(b));
@@ -103,7 +109,11 @@ export function onHigherNodeAlive(s: GarciaMolinaState, ctx: GarciaMolinaMessage
   startIdleTimer(s, ctx);
 }
 
-export function onHaltReply(s: GarciaMolinaState, m: CallMessage, ctx: GarciaMolinaMessageContext): void {
+export function onHaltReply(
+  s: GarciaMolinaState,
+  m: CallMessage,
+  ctx: GarciaMolinaMessageContext,
+): void {
   if (!acceptReply('HA2', s, m, ctx)) return;
   ctx.rule('HA2');
   s.up = [...s.up, ctx.from];
@@ -120,7 +130,11 @@ export function onNewCoordinatorReply(
   if (finishCall('RD1', s, ctx)) distributeTask(s, ctx);
 }
 
-export function onReadyReply(s: GarciaMolinaState, m: CallMessage, ctx: GarciaMolinaMessageContext): void {
+export function onReadyReply(
+  s: GarciaMolinaState,
+  m: CallMessage,
+  ctx: GarciaMolinaMessageContext,
+): void {
   if (!acceptReply('RD2', s, m, ctx)) return;
   ctx.rule('RD2');
   if (finishCall('NO1', s, ctx)) enterNormalState(s, ctx);

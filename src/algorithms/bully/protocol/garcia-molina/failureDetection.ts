@@ -63,10 +63,15 @@ export function onCoordinatorSilent(s: GarciaMolinaState, ctx: GarciaMolinaConte
   const hasCoordinator = c !== null && c !== ctx.self;
   if (!ctx.given('TO1', s.s !== 'ELECTION', { s: s.s })) return;
   if (!ctx.given('TO1', hasCoordinator, { c })) return;
-  if (ctx.when('TO1', stage === null, { stage })) startSequentialCalls(s, 'asking', [c as NodeId], ctx);
+  if (ctx.when('TO1', stage === null, { stage }))
+    startSequentialCalls(s, 'asking', [c as NodeId], ctx);
 }
 
-export function onAreYouThereReply(s: GarciaMolinaState, m: CallMessage, ctx: GarciaMolinaMessageContext): void {
+export function onAreYouThereReply(
+  s: GarciaMolinaState,
+  m: CallMessage,
+  ctx: GarciaMolinaMessageContext,
+): void {
   if (!acceptReply('AS2', s, m, ctx)) return;
   if (ctx.when('AS2', s.stage === 'higher', { stage: s.stage })) {
     onHigherNodeAlive(s, ctx);

@@ -5,7 +5,12 @@
 import type { ProtocolLayer } from '../../../../engine/protocol';
 import { deferTimeout } from '../deadline';
 import { GARCIA_MOLINA_MESSAGE_SCHEMAS } from '../messages';
-import type { GarciaMolinaMessages, GarciaMolinaParams, GarciaMolinaState, GarciaMolinaTimer } from '../types';
+import type {
+  GarciaMolinaMessages,
+  GarciaMolinaParams,
+  GarciaMolinaState,
+  GarciaMolinaTimer,
+} from '../types';
 import { onAreYouNormal, onAreYouThere, onHalt, onNewCoordinator, onReady } from './callHandlers';
 import { onHaltReply, onNewCoordinatorReply, onReadyReply } from './election';
 import { onInitialState, onStart } from './startup';
@@ -20,7 +25,12 @@ import {
   onSuspect,
 } from './failureDetection';
 
-export const garciaMolinaLayer: ProtocolLayer<GarciaMolinaState, GarciaMolinaMessages, GarciaMolinaTimer, GarciaMolinaParams> = {
+export const garciaMolinaLayer: ProtocolLayer<
+  GarciaMolinaState,
+  GarciaMolinaMessages,
+  GarciaMolinaTimer,
+  GarciaMolinaParams
+> = {
   messages: GARCIA_MOLINA_MESSAGE_SCHEMAS,
   timers: ['callWait', 'pingWait', 'silence', 'coordWait', 'check'],
   suspect: 'pingWait',

@@ -5,7 +5,13 @@
  */
 import type { NodeId } from '../../../../engine/protocol';
 import { startWait } from '../deadline';
-import type { CallMessage, GarciaMolinaContext, GarciaMolinaMessageContext, GarciaMolinaState, CallStage } from '../types';
+import type {
+  CallMessage,
+  GarciaMolinaContext,
+  GarciaMolinaMessageContext,
+  GarciaMolinaState,
+  CallStage,
+} from '../types';
 
 /**
  * Call IDs start in a random block up to this one, so that a reply from before a crash does not
@@ -43,7 +49,11 @@ export function callNextNode(s: GarciaMolinaState, ctx: GarciaMolinaContext): bo
 }
 
 /** Calls the next node. If none is left, the stage is over: `nextRule` applies and the result is true. */
-export function finishCall(nextRule: string, s: GarciaMolinaState, ctx: GarciaMolinaContext): boolean {
+export function finishCall(
+  nextRule: string,
+  s: GarciaMolinaState,
+  ctx: GarciaMolinaContext,
+): boolean {
   const { calling } = s;
   return ctx.when(nextRule, !callNextNode(s, ctx), { calling });
 }

@@ -22,7 +22,11 @@ export function onStart(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
  * If the scenario sets an initial coordinator, every node starts in the NORMAL state without
  * sending any message.
  */
-export function onInitialState(s: GarciaMolinaState, initialState: InitialState, ctx: GarciaMolinaContext): void {
+export function onInitialState(
+  s: GarciaMolinaState,
+  initialState: InitialState,
+  ctx: GarciaMolinaContext,
+): void {
   const { leader } = initialState;
   ctx.when('RC2', leader !== null);
   if (leader === null) {

@@ -1,7 +1,13 @@
 /** Test checks that verify Bully's captions against messages, ranks and timeouts. */
 import type { BullyState } from '../../protocol/types';
 import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
-import { NODE_LIST_PATTERN, believesItIsLeader, listMatchesNodes, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
+import {
+  NODE_LIST_PATTERN,
+  believesItIsLeader,
+  listMatchesNodes,
+  getNodeSnapshot,
+  getRecipients,
+} from '../../../../narration/testing/captionClaim';
 import { originalBullyClaims } from './originalBullyClaims';
 
 const N = String.raw`(n\d+)`;
@@ -38,7 +44,8 @@ const electionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`sends ELECTION to every (?:node with a higher ID|higher node) \\(${L}\\)`),
     holds: (context, list = '') =>
-      listMatchesNodes(list, getHigherNodes(context, self(context))) && listMatchesNodes(list, getRecipients(context, 'ELECTION')),
+      listMatchesNodes(list, getHigherNodes(context, self(context))) &&
+      listMatchesNodes(list, getRecipients(context, 'ELECTION')),
   },
   {
     words: globalRegex(`sends ELECTION to ${L}`),
@@ -86,7 +93,8 @@ const electionClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} replies OK to ${N}`),
-    holds: (context, node, whom = '') => self(context) === node && getRecipients(context, 'OK').includes(whom),
+    holds: (context, node, whom = '') =>
+      self(context) === node && getRecipients(context, 'OK').includes(whom),
   },
   {
     words: globalRegex(`^${N} is already the coordinator, so it replies to ${N} with COORDINATOR`),
@@ -101,7 +109,9 @@ const electionClaims: readonly CaptionClaim[] = [
 
 const coordinatorClaims: readonly CaptionClaim[] = [
   {
-    words: globalRegex('declares itself coordinator|(?:so it|skips the election and) sends COORDINATOR'),
+    words: globalRegex(
+      'declares itself coordinator|(?:so it|skips the election and) sends COORDINATOR',
+    ),
     holds: (context) => believesItIsLeader(context.now, self(context)),
   },
   {
@@ -119,11 +129,13 @@ const coordinatorClaims: readonly CaptionClaim[] = [
   { words: globalRegex('is the only node'), holds: ({ ids }) => ids.length === 1 },
   {
     words: globalRegex('receives no OK within (\\d+(?:\\.\\d+)?) ms'),
-    holds: (context, ms) => before(context).status === 'electing' && waitedExactly(context, Number(ms)),
+    holds: (context, ms) =>
+      before(context).status === 'electing' && waitedExactly(context, Number(ms)),
   },
   {
     words: globalRegex(`received an OK but no COORDINATOR message within (\\d+(?:\\.\\d+)?) ms`),
-    holds: (context, ms) => before(context).status === 'waiting' && waitedExactly(context, Number(ms)),
+    holds: (context, ms) =>
+      before(context).status === 'waiting' && waitedExactly(context, Number(ms)),
   },
   {
     words: globalRegex(`^${N} is forced to stop waiting`),
@@ -134,8 +146,11 @@ const coordinatorClaims: readonly CaptionClaim[] = [
     holds: (context, low = '', high = '') => listMatchesNodes(high, getHigherNodes(context, low)),
   },
   {
-    words: globalRegex(`The OK from ${N} arrives (\\d+(?:\\.\\d+)?) ms (?:after|too late\\. Both) ${N}`),
-    holds: (context, sender, _late, node = '') => from(context) === sender && believesItIsLeader(context.now, node),
+    words: globalRegex(
+      `The OK from ${N} arrives (\\d+(?:\\.\\d+)?) ms (?:after|too late\\. Both) ${N}`,
+    ),
+    holds: (context, sender, _late, node = '') =>
+      from(context) === sender && believesItIsLeader(context.now, node),
   },
   {
     words: globalRegex(`Both ${N} and ${N} have declared themselves`),
@@ -170,7 +185,9 @@ const followerClaims: readonly CaptionClaim[] = [
     holds: (context, high = '', low = '') => context.rank(high) > context.rank(low),
   },
   {
-    words: globalRegex(`^${N} receives COORDINATOR from ${N}, which has a higher ID, and steps down`),
+    words: globalRegex(
+      `^${N} receives COORDINATOR from ${N}, which has a higher ID, and steps down`,
+    ),
     holds: (context, node = '', whom = '') =>
       believesItIsLeader(context.was, node) && getNodeSnapshot(context.now, node).leader === whom,
   },
@@ -182,7 +199,8 @@ const followerClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} sends PING to its coordinator, ${N}`),
     holds: (context, node = '', leader = '') =>
-      getNodeSnapshot(context.now, node).leader === leader && getRecipients(context, 'PING').includes(leader),
+      getNodeSnapshot(context.now, node).leader === leader &&
+      getRecipients(context, 'PING').includes(leader),
   },
   {
     words: globalRegex(`^${N} replies to ${N} with PONG`),
@@ -226,4 +244,9 @@ const followerClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [...electionClaims, ...coordinatorClaims, ...followerClaims, ...originalBullyClaims];
+export const claims: readonly CaptionClaim[] = [
+  ...electionClaims,
+  ...coordinatorClaims,
+  ...followerClaims,
+  ...originalBullyClaims,
+];

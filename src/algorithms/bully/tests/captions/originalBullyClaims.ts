@@ -4,7 +4,11 @@
  */
 import type { AreYouNormalReply, GarciaMolinaState } from '../../protocol/types';
 import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
-import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
+import {
+  believesItIsLeader,
+  getNodeSnapshot,
+  getRecipients,
+} from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
@@ -26,7 +30,9 @@ function sendsTo(context: ClaimContext, type: string, whom: string): boolean {
 /** Returns true if the pending call to this node timed out. */
 function hasCallTimedOut(context: ClaimContext, whom: string): boolean {
   const timerName = context.step?.event.timer?.name;
-  return (timerName === 'callWait' || timerName === 'pingWait') && before(context).calling[0] === whom;
+  return (
+    (timerName === 'callWait' || timerName === 'pingWait') && before(context).calling[0] === whom
+  );
 }
 
 const getHigherNodes = ({ ids, rank }: ClaimContext, id: string): readonly string[] =>
@@ -41,11 +47,14 @@ const electionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} .* It sends AreYouThere to each higher node, starting with ${N}`),
     holds: (context, node = '', to = '') =>
-      self(context) === node && context.rank(to) > context.rank(node) && sendsTo(context, 'AreYouThere', to),
+      self(context) === node &&
+      context.rank(to) > context.rank(node) &&
+      sendsTo(context, 'AreYouThere', to),
   },
   {
     words: globalRegex(`sends Halt to each lower node, starting with ${N}`),
-    holds: (context, to = '') => context.rank(to) < context.rank(self(context)) && sendsTo(context, 'Halt', to),
+    holds: (context, to = '') =>
+      context.rank(to) < context.rank(self(context)) && sendsTo(context, 'Halt', to),
   },
   {
     words: globalRegex(
@@ -67,19 +76,27 @@ const electionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} confirms that it has halted, so ${N} sends Halt to ${N} next`),
     holds: (context, whom = '', _node, to = '') =>
-      receivedFrom(context, 'HaltReply', whom) && after(context).up.includes(whom) && sendsTo(context, 'Halt', to),
+      receivedFrom(context, 'HaltReply', whom) &&
+      after(context).up.includes(whom) &&
+      sendsTo(context, 'Halt', to),
   },
   {
-    words: globalRegex(`${N} wins\\. It sends NewCoordinator to each halted node, starting with ${N}`),
+    words: globalRegex(
+      `${N} wins\\. It sends NewCoordinator to each halted node, starting with ${N}`,
+    ),
     holds: (context, node = '', to = '') =>
-      isCoordinator(context, node) && after(context).up[0] === to && sendsTo(context, 'NewCoordinator', to),
+      isCoordinator(context, node) &&
+      after(context).up[0] === to &&
+      sendsTo(context, 'NewCoordinator', to),
   },
   {
     words: globalRegex(`^${N} is the last node to (?:halt|acknowledge)`),
     holds: (context, whom = '') => from(context) === whom && before(context).calling.length === 1,
   },
   {
-    words: globalRegex(`^${N} acknowledges the announcement, so ${N} sends NewCoordinator to ${N} next`),
+    words: globalRegex(
+      `^${N} acknowledges the announcement, so ${N} sends NewCoordinator to ${N} next`,
+    ),
     holds: (context, whom = '', node = '', to = '') =>
       receivedFrom(context, 'NewCoordinatorReply', whom) &&
       isCoordinator(context, node) &&
@@ -94,14 +111,19 @@ const electionClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') => isCoordinator(context, node) && after(context).s === 'NORMAL',
   },
   {
-    words: globalRegex('the coordinator with no followers|the only node, so it becomes the coordinator'),
+    words: globalRegex(
+      'the coordinator with no followers|the only node, so it becomes the coordinator',
+    ),
     holds: (context) => isCoordinator(context, self(context)) && after(context).up.length === 0,
   },
   {
     words: globalRegex(`^${N} gets no reply from any (higher|lower) node`),
     holds: (context, node = '', where) => {
       const isLast = before(context).calling.length === 1;
-      return isLast && (where === 'higher' ? getHigherNodes(context, node).length > 0 : context.ids.length > 1);
+      return (
+        isLast &&
+        (where === 'higher' ? getHigherNodes(context, node).length > 0 : context.ids.length > 1)
+      );
     },
   },
   {
@@ -114,7 +136,8 @@ const triggerClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} (?:starts up|restarts with no saved state)\\.`),
     holds: ({ step, now }, node = '') =>
-      (step?.event.kind === 'start' || step?.event.kind === 'restart') && getNodeSnapshot(now, node).up,
+      (step?.event.kind === 'start' || step?.event.kind === 'restart') &&
+      getNodeSnapshot(now, node).up,
   },
   {
     words: globalRegex(`gets no reply from ${N} and suspects a crash`),
@@ -135,7 +158,8 @@ const triggerClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`gets no reply from ${N} and starts over`),
-    holds: (context, whom = '') => hasCallTimedOut(context, whom) && before(context).up.includes(whom),
+    holds: (context, whom = '') =>
+      hasCallTimedOut(context, whom) && before(context).up.includes(whom),
   },
   {
     words: globalRegex(`^${N} times out waiting for the election to finish`),
@@ -163,15 +187,23 @@ const receiverClaims: readonly CaptionClaim[] = [
       after(context).s === 'ELECTION' &&
       getNodeSnapshot(context.now, node).leader === null,
   },
-  { words: globalRegex('steps down as coordinator'), holds: (context) => believesItIsLeader(context.was, self(context)) },
-  { words: globalRegex('abandons its own election'), holds: (context) => before(context).stage !== null },
+  {
+    words: globalRegex('steps down as coordinator'),
+    holds: (context) => believesItIsLeader(context.was, self(context)),
+  },
+  {
+    words: globalRegex('abandons its own election'),
+    holds: (context) => before(context).stage !== null,
+  },
   {
     words: globalRegex(`^${N} accepts ${N}, the node that halted it, as its coordinator`),
     holds: (context, node = '', whom = '') =>
       before(context).h === whom && getNodeSnapshot(context.now, node).leader === whom,
   },
   {
-    words: globalRegex(`^${N} does not accept ${N} as its coordinator, because it is not waiting for`),
+    words: globalRegex(
+      `^${N} does not accept ${N} as its coordinator, because it is not waiting for`,
+    ),
     holds: (context, _node, whom) =>
       !(before(context).s === 'ELECTION' && before(context).h === whom) &&
       after(context).s === before(context).s,
@@ -182,7 +214,8 @@ const receiverClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} receives its task from ${N} and enters the NORMAL state`),
-    holds: (context, _node, whom = '') => after(context).c === whom && after(context).s === 'NORMAL',
+    holds: (context, _node, whom = '') =>
+      after(context).c === whom && after(context).s === 'NORMAL',
   },
   {
     words: globalRegex(`^${N} ignores the task from ${N}, which is not its coordinator`),
@@ -212,14 +245,17 @@ const monitoringClaims: readonly CaptionClaim[] = [
     holds: (context) => before(context).calling.length === 1 && after(context).stage === null,
   },
   {
-    words: globalRegex(`^${N} has not heard from its coordinator recently, so it sends AreYouThere to ${N}`),
+    words: globalRegex(
+      `^${N} has not heard from its coordinator recently, so it sends AreYouThere to ${N}`,
+    ),
     holds: (context, node = '', whom = '') =>
       getNodeSnapshot(context.was, node).leader === whom && sendsTo(context, 'AreYouThere', whom),
   },
   {
     words: globalRegex(`^${N} confirms that it is alive, so ${N} keeps it as coordinator`),
     holds: (context, whom = '', node = '') =>
-      receivedFrom(context, 'AreYouThereReply', whom) && getNodeSnapshot(context.now, node).leader === whom,
+      receivedFrom(context, 'AreYouThereReply', whom) &&
+      getNodeSnapshot(context.now, node).leader === whom,
   },
   {
     words: globalRegex(`^${N} is already following ${N} when`),
@@ -227,4 +263,9 @@ const monitoringClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const originalBullyClaims: readonly CaptionClaim[] = [...electionClaims, ...triggerClaims, ...receiverClaims, ...monitoringClaims];
+export const originalBullyClaims: readonly CaptionClaim[] = [
+  ...electionClaims,
+  ...triggerClaims,
+  ...receiverClaims,
+  ...monitoringClaims,
+];

@@ -28,8 +28,8 @@ function countMaxConcurrentLeaders(run: TestRun): number {
   return max;
 }
 
-describe("Garcia-Molina presets", () => {
-  it("original-crash: all nodes call n5, only n4 halts the others, and there are never two leaders", () => {
+describe('Garcia-Molina presets', () => {
+  it('original-crash: all nodes call n5, only n4 halts the others, and there are never two leaders', () => {
     const run = startPreset('original-crash').to(1100);
     const askedN5 = run.sends('AreYouThere').filter((send) => send.endsWith('>n5@1050'));
     expect(askedN5).toHaveLength(4);
@@ -46,7 +46,7 @@ describe("Garcia-Molina presets", () => {
     expect(run.finding('B10')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 
-  it("original-returns: n4 halts before n5 takes over", () => {
+  it('original-returns: n4 halts before n5 takes over', () => {
     const run = startPreset('original-returns').to(1999);
     expect(run.nodesInRole('leader')).toEqual(['n4']);
 
@@ -59,7 +59,7 @@ describe("Garcia-Molina presets", () => {
     expect(countMaxConcurrentLeaders(run)).toBe(1);
   });
 
-  it("original-joins: n5 learns that n2 is not NORMAL and holds a full election", () => {
+  it('original-joins: n5 learns that n2 is not NORMAL and holds a full election', () => {
     const run = startPreset('original-joins').to(1990);
     expect(getState(run, 'n2')).toMatchObject({ s: 'ELECTION', c: null, h: null });
     expect(run.nodesInRole('leader')).toEqual(['n5']);
@@ -72,18 +72,20 @@ describe("Garcia-Molina presets", () => {
     expect(getState(run, 'n2')).toMatchObject({ s: 'NORMAL', c: 'n5' });
   });
 
-  it("original-forgets: n2 rejects n4 and rejoins after the next check", () => {
+  it('original-forgets: n2 rejects n4 and rejoins after the next check', () => {
     const run = startPreset('original-forgets').to(740);
     expect(run.steps.filter(({ effects }) => hasRule(effects, 'NC5'))).toHaveLength(1);
     expect(getState(run, 'n2')).toMatchObject({ s: 'ELECTION', h: null });
-    expect(['n1', 'n3', 'n4'].map((node) => getState(run, node).s)).toEqual(Array(3).fill('NORMAL'));
+    expect(['n1', 'n3', 'n4'].map((node) => getState(run, node).s)).toEqual(
+      Array(3).fill('NORMAL'),
+    );
 
     run.to(4000);
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
     expect(run.steps.filter(({ effects }) => hasRule(effects, 'CK3'))).toHaveLength(1);
   });
 
-  it("original-candidate-dies: n3 and n2 stay halted for 150 ms, then n3 starts a new election", () => {
+  it('original-candidate-dies: n3 and n2 stay halted for 150 ms, then n3 starts a new election', () => {
     const run = startPreset('original-candidate-dies').to(709);
     expect(run.nodesInRole('halted')).toEqual(['n1', 'n2', 'n3']);
     expect(['n2', 'n3'].map((node) => getState(run, node).h)).toEqual(['n4', 'n4']);
@@ -96,7 +98,7 @@ describe("Garcia-Molina presets", () => {
     expect(countMaxConcurrentLeaders(run)).toBe(1);
   });
 
-  it("original-slow: a slow link causes two coordinators without a partition", () => {
+  it('original-slow: a slow link causes two coordinators without a partition', () => {
     const run = startPreset('original-slow').to(1000);
     expect(run.beliefs()).toEqual(['n1>n3', 'n2>n3', 'n3>n3', 'n4>n5']);
 
@@ -110,7 +112,7 @@ describe("Garcia-Molina presets", () => {
     expect(countMaxConcurrentLeaders(run)).toBe(2);
   });
 
-  it("original-split: each side keeps its own coordinator, and all nodes report NORMAL forever", () => {
+  it('original-split: each side keeps its own coordinator, and all nodes report NORMAL forever', () => {
     const run = startPreset('original-split').to(3999);
     const split = ['n1>n3', 'n2>n3', 'n3>n3', 'n4>n5', 'n5>n5'];
     expect(run.beliefs()).toEqual(split);
@@ -123,8 +125,8 @@ describe("Garcia-Molina presets", () => {
   });
 });
 
-describe("Garcia-Molina captions", () => {
-  it("cover every role change reason and rule, and include no unused text", () => {
+describe('Garcia-Molina captions', () => {
+  it('cover every role change reason and rule, and include no unused text', () => {
     const texts = garciaMolinaPresentation.texts.en;
     const usedKeys = new Set<string>();
     const collectKeys = ({ steps }: TestRun): void => {
@@ -141,7 +143,8 @@ describe("Garcia-Molina captions", () => {
       if (id.startsWith('original-')) collectKeys(startPreset(id).to(8000));
     }
     for (const nodes of [1, 2, 3, 5]) {
-      for (let seed = 1; seed <= 60; seed++) collectKeys(startScenario(createRandomFaultScenario(nodes, seed)).to(6000));
+      for (let seed = 1; seed <= 60; seed++)
+        collectKeys(startScenario(createRandomFaultScenario(nodes, seed)).to(6000));
     }
     for (const key of usedKeys) expect(texts[key], key).toBeTypeOf('string');
     const definedKeys = Object.keys(texts).filter((key) => /^(say|why)\./.test(key));

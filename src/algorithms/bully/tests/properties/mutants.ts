@@ -15,16 +15,24 @@ export function createBullyMutant(change: Partial<ProtocolLayer>): Algorithm {
 }
 
 /** Returns Bully with the given message and timeout handlers replaced. */
-export function createMutantWithHandlers(on: ProtocolLayer['on'], timeouts: ProtocolLayer['timeouts'] = {}): Algorithm {
+export function createMutantWithHandlers(
+  on: ProtocolLayer['on'],
+  timeouts: ProtocolLayer['timeouts'] = {},
+): Algorithm {
   const { on: defaultHandlers, timeouts: defaultTimeouts } = part as ProtocolLayer;
-  return createBullyMutant({ on: { ...defaultHandlers, ...on }, timeouts: { ...defaultTimeouts, ...timeouts } });
+  return createBullyMutant({
+    on: { ...defaultHandlers, ...on },
+    timeouts: { ...defaultTimeouts, ...timeouts },
+  });
 }
 
 /**
  * Returns Bully with different timer durations in its ELECTION, OK and ping timeout handlers. If
  * `change` returns null, the timer is not set.
  */
-export function createMutantWithTimers(change: (name: string, us: number) => number | null): Algorithm {
+export function createMutantWithTimers(
+  change: (name: string, us: number) => number | null,
+): Algorithm {
   const overrideTimers = <C extends BullyContext>(ctx: C): C => {
     const setTimer: BullyContext['setTimer'] = (name, us, key) => {
       const changed = change(name, us);
@@ -39,7 +47,9 @@ export function createMutantWithTimers(change: (name: string, us: number) => num
         on.ELECTION(s, m, overrideTimers(ctx)),
       OK: (s: BullyState, m: object, ctx: BullyMessageContext) => on.OK(s, m, overrideTimers(ctx)),
     },
-    { pingWait: (s: BullyState, ctx: BullyContext) => timeouts.pingWait(s, overrideTimers(ctx), '') },
+    {
+      pingWait: (s: BullyState, ctx: BullyContext) => timeouts.pingWait(s, overrideTimers(ctx), ''),
+    },
   );
 }
 

@@ -7,10 +7,16 @@ import { bullyLayer as part } from '../../protocol/layer';
 import { startScenario } from '../runScenario';
 import type { BullyContext, BullyMessageContext, BullyState } from '../../protocol/types';
 import type { Command } from '../../../../scenario/types';
-import { BASE_SCENARIO, listViolations, LEADER_CRASH_SCENARIO, createMutantWithHandlers, createMutantWithTimers } from './mutants';
+import {
+  BASE_SCENARIO,
+  listViolations,
+  LEADER_CRASH_SCENARIO,
+  createMutantWithHandlers,
+  createMutantWithTimers,
+} from './mutants';
 
-describe("violations of each B4 rule", () => {
-  it("B4: detects a node that declares itself coordinator after receiving an OK", () => {
+describe('violations of each B4 rule', () => {
+  it('B4: detects a node that declares itself coordinator after receiving an OK', () => {
     const ignoresOk = createMutantWithHandlers({ OK: () => undefined });
     const run = startScenario(LEADER_CRASH_SCENARIO, ignoresOk).to(3000);
 
@@ -20,7 +26,7 @@ describe("violations of each B4 rule", () => {
     );
   });
 
-  it("B4: detects a node that accepts a lower coordinator", () => {
+  it('B4: detects a node that accepts a lower coordinator', () => {
     const acceptsAnyLeader = createMutantWithHandlers({
       COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
         s.status = 'normal';
@@ -47,7 +53,7 @@ describe("violations of each B4 rule", () => {
     });
   });
 
-  it("B4: detects a node that declares itself coordinator before the OK timeout", () => {
+  it('B4: detects a node that declares itself coordinator before the OK timeout', () => {
     const shortTimeout = createMutantWithTimers((name, us) => (name === 'okWait' ? us / 2 : us));
     const run = startScenario(LEADER_CRASH_SCENARIO, shortTimeout).to(3000);
 
@@ -56,24 +62,29 @@ describe("violations of each B4 rule", () => {
     );
   });
 
-  it("B4: detects a node that waits for COORDINATOR with no timeout", () => {
-    const noCoordinatorTimeout = createMutantWithTimers((name, us) => (name === 'coordWait' ? null : us));
+  it('B4: detects a node that waits for COORDINATOR with no timeout', () => {
+    const noCoordinatorTimeout = createMutantWithTimers((name, us) =>
+      name === 'coordWait' ? null : us,
+    );
     const run = startScenario(LEADER_CRASH_SCENARIO, noCoordinatorTimeout).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(/is waiting for a COORDINATOR message with no timeout/);
   });
 
-  it("B4: detects a node that replies OK without starting an election", () => {
+  it('B4: detects a node that replies OK without starting an election', () => {
     const repliesOnly = createMutantWithHandlers({
       ELECTION: (_s: BullyState, _m: object, ctx: BullyMessageContext) => ctx.reply({ type: 'OK' }),
     });
     const commands: readonly Command[] = [{ atMs: 300, do: 'timeout', node: 'n3' }];
-    const run = startScenario({ ...BASE_SCENARIO, initial: { leader: 'n5' }, commands }, repliesOnly).to(3000);
+    const run = startScenario(
+      { ...BASE_SCENARIO, initial: { leader: 'n5' }, commands },
+      repliesOnly,
+    ).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(/n\d replied OK to n3 but did not take over/);
   });
 
-  it("B4: detects a node that waits for a PONG with no timeout", () => {
+  it('B4: detects a node that waits for a PONG with no timeout', () => {
     const noPingTimeout = createMutantWithHandlers(
       {},
       {
@@ -83,12 +94,14 @@ describe("violations of each B4 rule", () => {
         },
       },
     );
-    const run = startScenario({ ...BASE_SCENARIO, initial: { leader: 'n5' } }, noPingTimeout).to(3000);
+    const run = startScenario({ ...BASE_SCENARIO, initial: { leader: 'n5' } }, noPingTimeout).to(
+      3000,
+    );
 
     expect(run.finding('B4')?.why).toMatch(/is waiting for a PONG with no timeout/);
   });
 
-  it("B4: detects a node that sends ELECTION to lower nodes", () => {
+  it('B4: detects a node that sends ELECTION to lower nodes', () => {
     const broadcastsElection = createMutantWithHandlers(
       {},
       {
@@ -104,7 +117,7 @@ describe("violations of each B4 rule", () => {
     expect(run.finding('B4')?.why).toMatch(/sent ELECTION to n\d, which has a lower ID/);
   });
 
-  it("B4: detects a node that ignores COORDINATOR from a lower node", () => {
+  it('B4: detects a node that ignores COORDINATOR from a lower node', () => {
     const ignoresLowerLeader = createMutantWithHandlers({
       COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
         if (ctx.rank(m.leader) > ctx.rank(ctx.self)) part.on.COORDINATOR(s, m, ctx);

@@ -13,7 +13,12 @@ import { RandomStream } from '../../../../lib/random';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { properties } from '../../properties/index';
-import { BASE_SCENARIO, listViolations, LEADER_CRASH_SCENARIO, createMutantWithHandlers } from './mutants';
+import {
+  BASE_SCENARIO,
+  listViolations,
+  LEADER_CRASH_SCENARIO,
+  createMutantWithHandlers,
+} from './mutants';
 
 /** A schedule of crashes, restarts and timeouts, dense enough to hit elections in progress. */
 function createRandomFaults(random: RandomStream, nodes: number): readonly Command[] {
@@ -53,7 +58,7 @@ function randomScenario(seed: number): Scenario {
   };
 }
 
-describe("when all assumptions hold", () => {
+describe('when all assumptions hold', () => {
   it('B1 to B6 hold on 400 random schedules of crashes, restarts and suspicions', () => {
     let assumed = 0;
     for (let seed = 0; seed < 400; seed++) {
@@ -65,7 +70,7 @@ describe("when all assumptions hold", () => {
     expect(assumed).toBeGreaterThan(360);
   });
 
-  it("B3 allows two leaders to overlap for one message delay", () => {
+  it('B3 allows two leaders to overlap for one message delay', () => {
     let overlaps = 0;
     for (let seed = 0; seed < 40; seed++) {
       const run = startScenario({
@@ -85,8 +90,8 @@ describe("when all assumptions hold", () => {
   });
 });
 
-describe("when assumptions are not met", () => {
-  it("a partition causes an expected violation of B1, while B5 holds on each side", () => {
+describe('when assumptions are not met', () => {
+  it('a partition causes an expected violation of B1, while B5 holds on each side', () => {
     const run = startScenario({
       ...BASE_SCENARIO,
       initial: { leader: 'n5' },
@@ -122,7 +127,13 @@ describe("when assumptions are not met", () => {
     ];
     const seeds = Array.from({ length: 20 }, (__, i) => String(i));
     const found = seeds.flatMap((seed) => {
-      const run = startScenario({ ...BASE_SCENARIO, seed, initial: { leader: 'n5' }, commands, ...overrides });
+      const run = startScenario({
+        ...BASE_SCENARIO,
+        seed,
+        initial: { leader: 'n5' },
+        commands,
+        ...overrides,
+      });
       return run.to(4000).findings();
     });
 
@@ -131,7 +142,7 @@ describe("when assumptions are not met", () => {
     expect(all.every((finding) => finding.verdict === 'lesson')).toBe(true);
   });
 
-  it("a pause longer than the OK timeout causes split brain, reported as an expected violation", () => {
+  it('a pause longer than the OK timeout causes split brain, reported as an expected violation', () => {
     const run = startScenario({
       ...BASE_SCENARIO,
       initial: { leader: 'n5' },
@@ -147,7 +158,7 @@ describe("when assumptions are not met", () => {
     });
   });
 
-  it("a manually fired timeout is reported as the unmet assumption", () => {
+  it('a manually fired timeout is reported as the unmet assumption', () => {
     const run = startScenario({
       ...BASE_SCENARIO,
       commands: [{ atMs: 5, do: 'timeout', node: 'n3', timer: 'okWait' }],
@@ -160,7 +171,7 @@ describe("when assumptions are not met", () => {
   });
 });
 
-describe("timeouts changed during a run", () => {
+describe('timeouts changed during a run', () => {
   const network = { delayMs: 16 } as const;
   const garciaMolina = { variant: 'garcia-molina' } as const;
   const shorter: readonly Command[] = [
@@ -169,7 +180,7 @@ describe("timeouts changed during a run", () => {
     { atMs: 320, do: 'timeout', node: ['n3', 'n4'] },
   ];
 
-  it("a timeout shorter than a round trip causes an expected violation of B7 in the Garcia-Molina variant", () => {
+  it('a timeout shorter than a round trip causes an expected violation of B7 in the Garcia-Molina variant', () => {
     const run = startScenario({
       ...BASE_SCENARIO,
       params: garciaMolina,
@@ -184,51 +195,66 @@ describe("timeouts changed during a run", () => {
     });
   });
 
-  it("the assumptions stay unmet after a short timeout is restored", () => {
+  it('the assumptions stay unmet after a short timeout is restored', () => {
     const restoreTimeout: Command = { atMs: 1000, do: 'set', params: { okWaitMs: 50 } };
     const commands = [...shorter, restoreTimeout];
-    const run = startScenario({ ...BASE_SCENARIO, network, initial: { leader: 'n5' }, commands }).to(1500);
+    const run = startScenario({
+      ...BASE_SCENARIO,
+      network,
+      initial: { leader: 'n5' },
+      commands,
+    }).to(1500);
 
     expect(run.finding('B3')).toMatchObject({ assumed: false });
   });
 
-  it.each([{}, garciaMolina])("a longer ping interval extends the allowed detection time: %j", (params) => {
-    const run = startScenario({
-      ...BASE_SCENARIO,
-      params,
-      initial: { leader: 'n5' },
-      commands: [
-        { atMs: 100, do: 'set', params: { pingEveryMs: 10_000 } },
-        { atMs: 1500, do: 'crash', node: 'n5' },
-      ],
-    });
+  it.each([{}, garciaMolina])(
+    'a longer ping interval extends the allowed detection time: %j',
+    (params) => {
+      const run = startScenario({
+        ...BASE_SCENARIO,
+        params,
+        initial: { leader: 'n5' },
+        commands: [
+          { atMs: 100, do: 'set', params: { pingEveryMs: 10_000 } },
+          { atMs: 1500, do: 'crash', node: 'n5' },
+        ],
+      });
 
-    expect(listViolations(run.to(20_000))).toEqual([]);
-    expect(run.beliefs().slice(0, 4)).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
-    expect(run.finding('B1')).toMatchObject({ assumed: true });
-  });
+      expect(listViolations(run.to(20_000))).toEqual([]);
+      expect(run.beliefs().slice(0, 4)).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
+      expect(run.finding('B1')).toMatchObject({ assumed: true });
+    },
+  );
 });
 
-describe("each checker detects a bug", () => {
-  it("B1: a node that never pings follows a crashed leader forever", () => {
-    const neverSuspects = createMutantWithHandlers({}, { ping: () => undefined, pingWait: () => undefined });
+describe('each checker detects a bug', () => {
+  it('B1: a node that never pings follows a crashed leader forever', () => {
+    const neverSuspects = createMutantWithHandlers(
+      {},
+      { ping: () => undefined, pingWait: () => undefined },
+    );
     // No event follows the crash, so the violation is detected at a later event or at the end of
     // the run.
     const run = startScenario(
-      { ...LEADER_CRASH_SCENARIO, commands: [...(LEADER_CRASH_SCENARIO.commands ?? []), { atMs: 3000, do: 'heal' }] },
+      {
+        ...LEADER_CRASH_SCENARIO,
+        commands: [...(LEADER_CRASH_SCENARIO.commands ?? []), { atMs: 3000, do: 'heal' }],
+      },
       neverSuspects,
     ).to(4000);
 
     expect(listViolations(run)).toContain('B1 bug');
-    expect(run.finding('B1')?.why).toBe(
-      'n1 follows n5, even though n4 is up and has a higher ID',
-    );
+    expect(run.finding('B1')?.why).toBe('n1 follows n5, even though n4 is up and has a higher ID');
   });
 
-  it("B2: no leader is elected if nodes ignore the OK timeout", () => {
+  it('B2: no leader is elected if nodes ignore the OK timeout', () => {
     const neverTimesOut = createMutantWithHandlers({}, { okWait: () => undefined });
     const run = startScenario(
-      { ...LEADER_CRASH_SCENARIO, commands: [...(LEADER_CRASH_SCENARIO.commands ?? []), { atMs: 9000, do: 'heal' }] },
+      {
+        ...LEADER_CRASH_SCENARIO,
+        commands: [...(LEADER_CRASH_SCENARIO.commands ?? []), { atMs: 9000, do: 'heal' }],
+      },
       neverTimesOut,
     ).to(5000);
 
@@ -236,7 +262,7 @@ describe("each checker detects a bug", () => {
     expect(run.finding('B2')?.why).toMatch(/has no coordinator/);
   });
 
-  it("B3: a leader that ignores COORDINATOR from a higher node never steps down", () => {
+  it('B3: a leader that ignores COORDINATOR from a higher node never steps down', () => {
     const neverStepsDown = createMutantWithHandlers({
       COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
         if (s.leader !== ctx.self) part.on.COORDINATOR(s, m, ctx);
@@ -258,7 +284,7 @@ describe("each checker detects a bug", () => {
     expect(run.finding('B3')?.breach?.nodes).toEqual(['n4', 'n5']);
   });
 
-  it("B5: one side of a partition never holds an election", () => {
+  it('B5: one side of a partition never holds an election', () => {
     const neverSuspects = createMutantWithHandlers({}, { pingWait: () => undefined });
     const run = startScenario(
       {
@@ -275,7 +301,7 @@ describe("each checker detects a bug", () => {
     );
   });
 
-  it("B6: an extra OK breaks the message count", () => {
+  it('B6: an extra OK breaks the message count', () => {
     const twice = createMutantWithHandlers({
       ELECTION: (s: BullyState, m: object, ctx: BullyMessageContext) => {
         part.on.ELECTION(s, m, ctx);
@@ -291,7 +317,7 @@ describe("each checker detects a bug", () => {
 });
 
 describe('mark and rewind', () => {
-  it("a rewound checker reports the same results when the steps are replayed", () => {
+  it('a rewound checker reports the same results when the steps are replayed', () => {
     const scenario: Scenario = {
       ...BASE_SCENARIO,
       initial: { leader: 'n5' },
@@ -336,10 +362,10 @@ function createRunFacts(scenario: Scenario): Parameters<(typeof properties)[numb
   };
 }
 
-describe("the Garcia-Molina variant", () => {
+describe('the Garcia-Molina variant', () => {
   const garciaMolina = { variant: 'garcia-molina' } as const;
 
-  it("B1 to B3, B5 and B7 to B10 hold on 300 random schedules that meet the assumptions", () => {
+  it('B1 to B3, B5 and B7 to B10 hold on 300 random schedules that meet the assumptions', () => {
     let assumed = 0;
     let counted = 0;
     for (let seed = 0; seed < 300; seed++) {
@@ -353,7 +379,7 @@ describe("the Garcia-Molina variant", () => {
     expect(counted).toBeGreaterThan(5);
   });
 
-  it("lists only the properties that apply to each variant", () => {
+  it('lists only the properties that apply to each variant', () => {
     const listed = (params: object): readonly string[] =>
       startScenario({ ...BASE_SCENARIO, params: { ...params }, initial: { leader: 'n5' } })
         .to(3000)
@@ -363,11 +389,12 @@ describe("the Garcia-Molina variant", () => {
     expect(listed(garciaMolina)).toEqual(['B1', 'B2', 'B3', 'B5', 'B7', 'B8', 'B9']);
   });
 
-  it("B10 detects a candidate that sends an extra Halt", () => {
+  it('B10 detects a candidate that sends an extra Halt', () => {
     const variant = bully.variants?.['garcia-molina'];
     const kind = variant?.kinds?.['replica'];
     const original = kind?.parts['bully'];
-    if (variant === undefined || kind === undefined || original === undefined) throw new Error('no form');
+    if (variant === undefined || kind === undefined || original === undefined)
+      throw new Error('no form');
     const twice: ProtocolLayer = {
       ...original,
       timeouts: {

@@ -2,7 +2,12 @@
 import type { ChubbyParams, ClientState, ReplicaState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
-import { believesItIsLeader, getMajoritySize, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
+import {
+  believesItIsLeader,
+  getMajoritySize,
+  getNodeSnapshot,
+  getRecipients,
+} from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`([nc]\d+)`;
 const COUNT = String.raw`(\d+)`;
@@ -15,15 +20,19 @@ const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.mes
 const before = ({ step }: ClaimContext): ReplicaState => step?.before as ReplicaState;
 const after = ({ step }: ClaimContext): ReplicaState => step?.after as ReplicaState;
 const clientAfter = ({ step }: ClaimContext): ClientState => step?.after as unknown as ClientState;
-const clientBefore = ({ step }: ClaimContext): ClientState => step?.before as unknown as ClientState;
+const clientBefore = ({ step }: ClaimContext): ClientState =>
+  step?.before as unknown as ClientState;
 const params = ({ step }: ClaimContext): ChubbyParams => step?.params as ChubbyParams;
 const kind = ({ step }: ClaimContext): string => step?.event.kind ?? '';
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
-const now = ({ step }: ClaimContext): number => step?.world.node(step.node ?? '').clock.localUs ?? 0;
-const isReceived = (context: ClaimContext, type: string): boolean => receivedMessage(context)?.type === type;
+const now = ({ step }: ClaimContext): number =>
+  step?.world.node(step.node ?? '').clock.localUs ?? 0;
+const isReceived = (context: ClaimContext, type: string): boolean =>
+  receivedMessage(context)?.type === type;
 const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
 const equalsNumber = (value: unknown, words: string): boolean => value === Number(words);
-const granted = (context: ClaimContext): number => after(context).votes.filter((vote) => vote.granted).length;
+const granted = (context: ClaimContext): number =>
+  after(context).votes.filter((vote) => vote.granted).length;
 /** Returns true if `node` took the step and, if `sender` is given, handled a message from it. */
 const isStepOf = (context: ClaimContext, node: string, sender?: string): boolean =>
   self(context) === node && (sender === undefined || from(context) === sender);
@@ -76,7 +85,9 @@ const votingClaims: readonly CaptionClaim[] = [
       isStepOf(context, node, sender) && hasSent(context, 'VOTE', sender, { granted: false }),
   },
   {
-    words: globalRegex(`^${N} votes for ${N} and promises not to elect a different master for ${MS}`),
+    words: globalRegex(
+      `^${N} votes for ${N} and promises not to elect a different master for ${MS}`,
+    ),
     holds: (context, node = '', sender = '', ms = '') =>
       isStepOf(context, node, sender) &&
       after(context).promisedTo === sender &&
@@ -85,7 +96,9 @@ const votingClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} has ${COUNT} of the ${COUNT} votes it needs`),
     holds: (context, node = '', votes = '', needed = '') =>
-      isStepOf(context, node) && equalsNumber(granted(context), votes) && equalsNumber(getMajoritySize(context), needed),
+      isStepOf(context, node) &&
+      equalsNumber(granted(context), votes) &&
+      equalsNumber(getMajoritySize(context), needed),
   },
   {
     words: globalRegex(`^${N} refuses to vote for ${N}`),
@@ -94,7 +107,8 @@ const votingClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} becomes the master because a majority has voted for it`),
-    holds: (context, node = '') => believesItIsLeader(context.now, node) && granted(context) >= getMajoritySize(context),
+    holds: (context, node = '') =>
+      believesItIsLeader(context.now, node) && granted(context) >= getMajoritySize(context),
   },
   {
     words: globalRegex(`^${N}’s promise expires without a renewal`),
@@ -126,7 +140,9 @@ const masterClaims: readonly CaptionClaim[] = [
       isStepOf(context, node) && getRecipients(context, 'RENEW').length === context.ids.length - 1,
   },
   {
-    words: globalRegex(`^${N} renews ${N}’s master lease and will not elect a different master for ${MS}`),
+    words: globalRegex(
+      `^${N} renews ${N}’s master lease and will not elect a different master for ${MS}`,
+    ),
     holds: (context, node = '', sender = '', ms = '') =>
       isStepOf(context, node, sender) &&
       getNodeSnapshot(context.now, node).leader === sender &&
@@ -140,7 +156,8 @@ const masterClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} cannot commit writes because too many replicas`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && getRecipients(context, 'VOTE_REQ').length === context.ids.length - 1,
+      isStepOf(context, node) &&
+      getRecipients(context, 'VOTE_REQ').length === context.ids.length - 1,
   },
   {
     words: globalRegex(`^${N}’s master lease has expired by its own clock, so it steps down`),
@@ -152,7 +169,8 @@ const masterClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} stores the session and lock state from ${N}’s WRITE`),
     holds: (context, node = '', sender = '') =>
-      isStepOf(context, node, sender) && after(context).stable.version === field(context, 'version'),
+      isStepOf(context, node, sender) &&
+      after(context).stable.version === field(context, 'version'),
   },
   {
     words: globalRegex(`^A majority has stored ${N}’s write`),
@@ -230,7 +248,8 @@ const sessionClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} answers a KeepAlive and extends the client’s session lease by ${MS}`),
     holds: (context, node = '', ms = '') =>
       isStepOf(context, node) &&
-      getRecipients(context, 'KEEPALIVE_REPLY', ({ leaseLen }) => leaseLen === parseMsToUs(ms)).length > 0,
+      getRecipients(context, 'KEEPALIVE_REPLY', ({ leaseLen }) => leaseLen === parseMsToUs(ms))
+        .length > 0,
   },
   {
     words: globalRegex(`^${N} opens a session for ${N}`),
@@ -245,7 +264,8 @@ const sessionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} grants the lock to ${N} and will reply once`),
     holds: (context, node = '', sender = '') =>
-      isStepOf(context, node, sender) && after(context).stable.database.holder === field(context, 'session'),
+      isStepOf(context, node, sender) &&
+      after(context).stable.database.holder === field(context, 'session'),
   },
   {
     words: globalRegex(`^${N} cannot acquire the lock from ${N}`),
@@ -289,10 +309,13 @@ const clientClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} sends WHO_IS_MASTER to ${N}`),
-    holds: (context, node = '', to = '') => isStepOf(context, node) && hasSent(context, 'WHO_IS_MASTER', to),
+    holds: (context, node = '', to = '') =>
+      isStepOf(context, node) && hasSent(context, 'WHO_IS_MASTER', to),
   },
   {
-    words: globalRegex(`^${N} learns that ${N} is the master and asks it to (open a|extend the) session`),
+    words: globalRegex(
+      `^${N} learns that ${N} is the master and asks it to (open a|extend the) session`,
+    ),
     holds: (context, node = '', master = '', what = '') =>
       isStepOf(context, node) &&
       field(context, 'master') === master &&
@@ -306,7 +329,9 @@ const clientClaims: readonly CaptionClaim[] = [
       context.ids.indexOf(to) === clientAfter(context).asked % context.ids.length,
   },
   {
-    words: globalRegex(String.raw`^${N} is not the master, so ${N} waits ([\d.]+) ms before looking`),
+    words: globalRegex(
+      String.raw`^${N} is not the master, so ${N} waits ([\d.]+) ms before looking`,
+    ),
     holds: (context, sender = '', node = '', ms = '') =>
       isStepOf(context, node, sender) &&
       field(context, 'master') !== sender &&
@@ -317,7 +342,9 @@ const clientClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} has opened a session and sends ACQUIRE`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && clientAfter(context).session !== null && getRecipients(context, 'ACQUIRE').length === 1,
+      isStepOf(context, node) &&
+      clientAfter(context).session !== null &&
+      getRecipients(context, 'ACQUIRE').length === 1,
   },
   {
     words: globalRegex(`^${N}’s session has been extended`),
@@ -355,7 +382,8 @@ const clientClaims: readonly CaptionClaim[] = [
     holds: (context, node = '', epoch = '') =>
       isStepOf(context, node) &&
       equalsNumber(clientAfter(context).epoch, epoch) &&
-      getRecipients(context, 'KEEPALIVE', (message) => message['epoch'] === Number(epoch)).length === 1,
+      getRecipients(context, 'KEEPALIVE', (message) => message['epoch'] === Number(epoch))
+        .length === 1,
   },
   {
     words: globalRegex(`^${N} has acquired the lock, so it is the primary`),
@@ -374,4 +402,9 @@ const clientClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [...votingClaims, ...masterClaims, ...sessionClaims, ...clientClaims];
+export const claims: readonly CaptionClaim[] = [
+  ...votingClaims,
+  ...masterClaims,
+  ...sessionClaims,
+  ...clientClaims,
+];

@@ -33,7 +33,10 @@ function createScenario(
 }
 
 /** Runs the scenario and returns the results by property ID. */
-function evaluate(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+function evaluate(
+  scenario: Scenario,
+  played: Algorithm = algorithm,
+): ReadonlyMap<string, PropertyResult> {
   const findings = runToEnd(scenario, played, getLoadedProperties).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
@@ -52,8 +55,8 @@ const PARTITION_WITH_SLOW_CLOCK: readonly Command[] = [
   { atMs: 2000, do: 'clock', node: 'n1', ppm: -400_000 },
 ];
 
-describe("Chubby’s properties", () => {
-  it("hold with their assumptions met in a fault-free run and during a failover", () => {
+describe('Chubby’s properties', () => {
+  it('hold with their assumptions met in a fault-free run and during a failover', () => {
     for (const commands of [[], MASTER_CRASH]) {
       const findings = evaluate(createScenario(commands));
       for (const id of IDS) {
@@ -62,22 +65,27 @@ describe("Chubby’s properties", () => {
     }
   });
 
-  it("C1: two valid leases are an expected violation when a clock is too slow", () => {
-    expect(evaluate(createScenario(PARTITION_WITH_SLOW_CLOCK)).get('C1')).toMatchObject({ verdict: 'lesson', assumed: false });
+  it('C1: two valid leases are an expected violation when a clock is too slow', () => {
+    expect(evaluate(createScenario(PARTITION_WITH_SLOW_CLOCK)).get('C1')).toMatchObject({
+      verdict: 'lesson',
+      assumed: false,
+    });
   });
 
-  it("C7: a late write is an expected violation with no lock-delay, and is prevented by a long one", () => {
+  it('C7: a late write is an expected violation with no lock-delay, and is prevented by a long one', () => {
     const slow: readonly Command[] = [
       { atMs: 2000, do: 'set', link: { from: 'c1', to: 'n1', oneWay: true, delayMs: 2500 } },
     ];
-    expect(evaluate(createScenario(slow, { lockDelayMs: 0 })).get('C7')).toMatchObject({ verdict: 'lesson' });
+    expect(evaluate(createScenario(slow, { lockDelayMs: 0 })).get('C7')).toMatchObject({
+      verdict: 'lesson',
+    });
     expect(evaluate(createScenario(slow, { lockDelayMs: 4000 })).get('C7')).toMatchObject({
       breach: null,
       assumed: true,
     });
   });
 
-  it("C7: a grant mistaken for a later session’s is an expected violation despite the lock-delay", () => {
+  it('C7: a grant mistaken for a later session’s is an expected violation despite the lock-delay', () => {
     // No write commits for longer than a session lease plus a lock-delay, and then all replies
     // arrive at once.
     const types = ['WRITE_ACK'];
@@ -99,8 +107,8 @@ describe("Chubby’s properties", () => {
   });
 });
 
-describe("Chubby’s checkers", () => {
-  it("C1: detects a lease measured from the arrival of the votes", () => {
+describe('Chubby’s checkers', () => {
+  it('C1: detects a lease measured from the arrival of the votes', () => {
     // The votes for n2 are slow to arrive, and then n2 is partitioned.
     const late = mutateReplica((part) => ({
       ...part,
@@ -127,7 +135,7 @@ describe("Chubby’s checkers", () => {
     expect(evaluate(scenario).get('C1')).toMatchObject({ breach: null, assumed: true });
   });
 
-  it("C1: detects a renewal measured from its acknowledgment", () => {
+  it('C1: detects a renewal measured from its acknowledgment', () => {
     const late = mutateReplica((part) => ({
       ...part,
       on: {
@@ -152,11 +160,14 @@ describe("Chubby’s checkers", () => {
     );
     expect(findings.some((one) => one?.verdict === 'bug')).toBe(true);
     for (const seed of ['1', '2', '3', '4']) {
-      expect(evaluate({ ...scenario, seed }).get('C1')).toMatchObject({ breach: null, assumed: true });
+      expect(evaluate({ ...scenario, seed }).get('C1')).toMatchObject({
+        breach: null,
+        assumed: true,
+      });
     }
   });
 
-  it("C1: detects a missing wait after a restart", () => {
+  it('C1: detects a missing wait after a restart', () => {
     const mutant = mutateReplica((part) => ({ ...part, onRestart: part.onStart }));
     // The master is partitioned. The other replicas restart, forget their promises and immediately
     // elect a new master.
@@ -170,7 +181,7 @@ describe("Chubby’s checkers", () => {
     expect(evaluate(scenario).get('C1')).toMatchObject({ breach: null, assumed: true });
   });
 
-  it("C3: detects an unchecked sequencer", () => {
+  it('C3: detects an unchecked sequencer', () => {
     const ignoresSequencer = mutateReplica((part) => ({
       ...part,
       on: {
@@ -189,7 +200,7 @@ describe("Chubby’s checkers", () => {
     expect(evaluate(scenario).get('C3')).toMatchObject({ breach: null });
   });
 
-  it("C7: detects a skipped lock-delay", () => {
+  it('C7: detects a skipped lock-delay', () => {
     const mutant = mutateReplica((part) => ({
       ...part,
       timeouts: {
@@ -208,7 +219,7 @@ describe("Chubby’s checkers", () => {
     expect(evaluate(scenario).get('C7')).toMatchObject({ breach: null, assumed: true });
   });
 
-  it("C6: detects replicas that never request votes", () => {
+  it('C6: detects replicas that never request votes', () => {
     const silent = mutateReplica((part) => ({
       ...part,
       timeouts: { ...part.timeouts, backoff: () => undefined },

@@ -5,7 +5,11 @@
 import type { ClientState, ConsulParams, ServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
-import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
+import {
+  believesItIsLeader,
+  getNodeSnapshot,
+  getRecipients,
+} from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
 const S = String.raw`(s\d+)`;
@@ -16,10 +20,12 @@ const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.mes
 const clientAfter = ({ step }: ClaimContext): ClientState => step?.after as ClientState;
 const clientBefore = ({ step }: ClaimContext): ClientState => step?.before as ClientState;
 const serverAfter = ({ step }: ClaimContext): ServerState => step?.after as unknown as ServerState;
-const serverBefore = ({ step }: ClaimContext): ServerState => step?.before as unknown as ServerState;
+const serverBefore = ({ step }: ClaimContext): ServerState =>
+  step?.before as unknown as ServerState;
 const params = ({ step }: ClaimContext): ConsulParams => step?.params as ConsulParams;
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
-const now = ({ step }: ClaimContext): number => step?.world.node(step.node ?? '').clock.localUs ?? 0;
+const now = ({ step }: ClaimContext): number =>
+  step?.world.node(step.node ?? '').clock.localUs ?? 0;
 const isStepOf = ({ step }: ClaimContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
 const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
@@ -32,7 +38,9 @@ const serverClaims: readonly CaptionClaim[] = [
       isStepOf(context, node, from) && getNodeSnapshot(context.now, node).leader === null,
   },
   {
-    words: globalRegex(`^${N}’s request was rejected because ${S} was not (the Raft leader|ready yet)`),
+    words: globalRegex(
+      `^${N}’s request was rejected because ${S} was not (the Raft leader|ready yet)`,
+    ),
     holds: (context, node = '', from = '', why = '') =>
       isStepOf(context, node, from) &&
       receivedMessage(context)?.type === 'NotLeader' &&
@@ -44,7 +52,8 @@ const serverClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${S} restarts and will rebuild its state from the log`),
-    holds: (context, node = '') => isStepOf(context, node) && context.step?.event.kind === 'restart',
+    holds: (context, node = '') =>
+      isStepOf(context, node) && context.step?.event.kind === 'restart',
   },
   {
     words: globalRegex(`^${S} is now the Raft leader and resets every session timer to ${MS}`),
@@ -61,7 +70,8 @@ const serverClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${S} is no longer the Raft leader`),
-    holds: (context, node = '') => isStepOf(context, node) && serverAfter(context).role !== 'leader',
+    holds: (context, node = '') =>
+      isStepOf(context, node) && serverAfter(context).role !== 'leader',
   },
   {
     words: globalRegex(`^${S} is not the Raft leader, so it redirects ${N} to ${S}`),
@@ -72,19 +82,24 @@ const serverClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${S} receives (\\w+) from ${N} and appends it to the Raft log`),
     holds: (context, node = '', type = '', from = '') =>
-      isStepOf(context, node, from) && receivedMessage(context)?.type === type && serverBefore(context).role === 'leader',
+      isStepOf(context, node, from) &&
+      receivedMessage(context)?.type === type &&
+      serverBefore(context).role === 'leader',
   },
   {
     words: globalRegex(`^${S} records that ${N} holds the lock`),
-    holds: (context, node = '', holder = '') => isStepOf(context, node) && key(context)?.holder === holder,
+    holds: (context, node = '', holder = '') =>
+      isStepOf(context, node) && key(context)?.holder === holder,
   },
   {
     words: globalRegex(`^${S} records that ${N} has released the lock`),
-    holds: (context, node = '') => isStepOf(context, node) && (key(context)?.holder ?? null) === null,
+    holds: (context, node = '') =>
+      isStepOf(context, node) && (key(context)?.holder ?? null) === null,
   },
   {
     words: globalRegex(`^${S} records that ${N}’s session has ended, which frees the lock`),
-    holds: (context, node = '') => isStepOf(context, node) && (key(context)?.holder ?? null) === null,
+    holds: (context, node = '') =>
+      isStepOf(context, node) && (key(context)?.holder ?? null) === null,
   },
   {
     words: globalRegex(`^${S} denies ${N} the lock because the lock-delay`),
@@ -94,7 +109,9 @@ const serverClaims: readonly CaptionClaim[] = [
       getRecipients(context, 'AcquireReply', (m) => m['done'] === false).includes(from),
   },
   {
-    words: globalRegex(`^The lock holder’s session has ended, so ${S} starts a lock-delay of ${MS}`),
+    words: globalRegex(
+      `^The lock holder’s session has ended, so ${S} starts a lock-delay of ${MS}`,
+    ),
     holds: (context, node = '', ms = '') =>
       isStepOf(context, node) && params(context).lockDelayUs === parseMsToUs(ms),
   },
@@ -103,7 +120,8 @@ const serverClaims: readonly CaptionClaim[] = [
     holds: (context, node = '', from = '', ms = '') =>
       isStepOf(context, node, from) &&
       serverAfter(context).timers.some(
-        (one) => one.session === field(context, 'session') && one.endUs === now(context) + parseMsToUs(ms),
+        (one) =>
+          one.session === field(context, 'session') && one.endUs === now(context) + parseMsToUs(ms),
       ),
   },
   {
@@ -132,11 +150,13 @@ const serverClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${S} holds ${N}’s blocking query`),
     holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) && serverAfter(context).blocked.some((one) => one.client === from),
+      isStepOf(context, node, from) &&
+      serverAfter(context).blocked.some((one) => one.client === from),
   },
   {
     words: globalRegex(`^A blocking query times out, so ${S} replies`),
-    holds: (context, node = '') => isStepOf(context, node) && getRecipients(context, 'QueryReply').length === 1,
+    holds: (context, node = '') =>
+      isStepOf(context, node) && getRecipients(context, 'QueryReply').length === 1,
   },
 ];
 
@@ -151,7 +171,8 @@ const leadsWithoutRenewal = (context: ClaimContext, node: string): boolean =>
   clientAfter(context).sessionEnd === null &&
   !params(context).careful;
 
-const sendsOne = (context: ClaimContext, type: string): boolean => getRecipients(context, type).length === 1;
+const sendsOne = (context: ClaimContext, type: string): boolean =>
+  getRecipients(context, type).length === 1;
 
 const clientClaims: readonly CaptionClaim[] = [
   {
@@ -161,23 +182,32 @@ const clientClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} now has a session and sends Acquire`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && clientAfter(context).session !== null && sendsOne(context, 'Acquire'),
+      isStepOf(context, node) &&
+      clientAfter(context).session !== null &&
+      sendsOne(context, 'Acquire'),
   },
   {
     words: globalRegex(`^${N} sends SessionRenew`),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
-      getRecipients(context, 'SessionRenew', (m) => m['session'] === clientAfter(context).session).length === 1,
+      getRecipients(context, 'SessionRenew', (m) => m['session'] === clientAfter(context).session)
+        .length === 1,
   },
   {
-    words: globalRegex(`^${N}’s renewal succeeded, so its session is valid for ${MS} from when it sent`),
+    words: globalRegex(
+      `^${N}’s renewal succeeded, so its session is valid for ${MS} from when it sent`,
+    ),
     holds: (context, node = '', ms = '') =>
-      isStepOf(context, node) && params(context).ttlUs === parseMsToUs(ms) && field(context, 'done') === true,
+      isStepOf(context, node) &&
+      params(context).ttlUs === parseMsToUs(ms) &&
+      field(context, 'done') === true,
   },
   {
     words: globalRegex(`^${N} learns that its session was invalidated and requests a new one`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && clientBefore(context).session !== null && sendsOne(context, 'SessionCreate'),
+      isStepOf(context, node) &&
+      clientBefore(context).session !== null &&
+      sendsOne(context, 'SessionCreate'),
   },
   {
     words: globalRegex(`^${N} has been unable to renew its session for ${MS} by its own clock`),
@@ -190,16 +220,20 @@ const clientClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N}’s request times out, so it retries with ${S}`),
-    holds: (context, node = '', to = '') => isStepOf(context, node) && clientAfter(context).store === to,
+    holds: (context, node = '', to = '') =>
+      isStepOf(context, node) && clientAfter(context).store === to,
   },
   {
     words: globalRegex(`^${N} learns that ${S} is the Raft leader and resends its request there`),
     holds: (context, node = '', to = '') =>
-      isStepOf(context, node) && field(context, 'leader') === to && clientAfter(context).store === to,
+      isStepOf(context, node) &&
+      field(context, 'leader') === to &&
+      clientAfter(context).store === to,
   },
   {
     words: globalRegex(`^${N} acquires the lock and becomes the leader`),
-    holds: (context, node = '') => believesItIsLeader(context.now, node) && field(context, 'done') === true,
+    holds: (context, node = '') =>
+      believesItIsLeader(context.now, node) && field(context, 'done') === true,
   },
   {
     words: globalRegex(`^${N} is denied the lock and sends Query`),
@@ -208,7 +242,8 @@ const clientClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} confirms that its session holds the lock, so it is the leader`),
-    holds: (context, node = '') => believesItIsLeader(context.now, node) && field(context, 'holder') === node,
+    holds: (context, node = '') =>
+      believesItIsLeader(context.now, node) && field(context, 'holder') === node,
   },
   {
     words: globalRegex(`^${N} learns that its previous session still holds the lock`),
@@ -246,7 +281,8 @@ const clientClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N}’s session was invalidated, but .*\\. \\1 keeps acting as leader`),
-    holds: (context, node = '') => leadsWithoutRenewal(context, node) && field(context, 'done') === false,
+    holds: (context, node = '') =>
+      leadsWithoutRenewal(context, node) && field(context, 'done') === false,
   },
   {
     words: globalRegex(`^${S} has crashed, so ${N} retries with ${S}`),
@@ -260,39 +296,54 @@ const clientClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${S} has crashed, so ${N}’s blocking query fails\\. \\2 steps down`),
     holds: (context, from = '', node = '') =>
-      isStepOf(context, node, from) && receivedMessage(context)?.type === 'Closed' && stopsLeading(context, node),
+      isStepOf(context, node, from) &&
+      receivedMessage(context)?.type === 'Closed' &&
+      stopsLeading(context, node),
   },
   {
-    words: globalRegex(`^The reply to ${N}’s blocking query is ${MS} overdue\\. .* \\1 finally steps down`),
+    words: globalRegex(
+      `^The reply to ${N}’s blocking query is ${MS} overdue\\. .* \\1 finally steps down`,
+    ),
     holds: (context, node = '', ms = '') =>
-      isStepOf(context, node) && params(context).tcpUs === parseMsToUs(ms) && stopsLeading(context, node),
+      isStepOf(context, node) &&
+      params(context).tcpUs === parseMsToUs(ms) &&
+      stopsLeading(context, node),
   },
   {
     words: globalRegex(`^${N} learns that it has lost the lock and steps down`),
     holds: (context, node = '') =>
       believesItIsLeader(context.was, node) &&
-      (field(context, 'session') === null || field(context, 'session') !== clientAfter(context).session),
+      (field(context, 'session') === null ||
+        field(context, 'session') !== clientAfter(context).session),
   },
   {
     words: globalRegex(`^The lock is free, but ${N} waits ${MS} before`),
     holds: (context, node = '', ms = '') =>
-      isStepOf(context, node) && field(context, 'session') === null && params(context).retryUs === parseMsToUs(ms),
+      isStepOf(context, node) &&
+      field(context, 'session') === null &&
+      params(context).retryUs === parseMsToUs(ms),
   },
   {
     words: globalRegex(`^${N} steps down and sends Release`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && !believesItIsLeader(context.now, node) && sendsOne(context, 'Release'),
+      isStepOf(context, node) &&
+      !believesItIsLeader(context.now, node) &&
+      sendsOne(context, 'Release'),
   },
   {
     words: globalRegex(`^${N} sends SessionDestroy`),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
-      getRecipients(context, 'SessionDestroy', (m) => m['session'] === clientBefore(context).session).length ===
-        1,
+      getRecipients(
+        context,
+        'SessionDestroy',
+        (m) => m['session'] === clientBefore(context).session,
+      ).length === 1,
   },
   {
     words: globalRegex(`^${N} receives ReleaseReply`),
-    holds: (context, node = '') => isStepOf(context, node) && receivedMessage(context)?.type === 'ReleaseReply',
+    holds: (context, node = '') =>
+      isStepOf(context, node) && receivedMessage(context)?.type === 'ReleaseReply',
   },
   {
     words: globalRegex(`^${N} learns that its session has been destroyed and requests`),

@@ -43,13 +43,19 @@ function createScenario(
 }
 
 /** Runs a scenario and returns the results by property ID. */
-function checkProperties(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+function checkProperties(
+  scenario: Scenario,
+  played: Algorithm = algorithm,
+): ReadonlyMap<string, PropertyResult> {
   const findings = runToEnd(scenario, played, getLoadedProperties).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
 
 /** Returns Consul with the top protocol layer of its candidates or servers changed. */
-function withChangedLayer(kind: 'candidate' | 'replica', change: (part: ProtocolLayer) => ProtocolLayer): Algorithm {
+function withChangedLayer(
+  kind: 'candidate' | 'replica',
+  change: (part: ProtocolLayer) => ProtocolLayer,
+): Algorithm {
   const nodeKind = algorithm.kinds[kind];
   const name = nodeKind?.order[0] ?? '';
   const part = nodeKind?.parts[name];
@@ -59,10 +65,12 @@ function withChangedLayer(kind: 'candidate' | 'replica', change: (part: Protocol
 }
 
 const CRASH_LEADER: readonly Command[] = [{ atMs: 2500, do: 'crash', node: 'leader' }];
-const DESTROY_SESSION: readonly Command[] = [{ atMs: 2500, do: 'act', node: 'leader', action: 'destroy' }];
+const DESTROY_SESSION: readonly Command[] = [
+  { atMs: 2500, do: 'act', node: 'leader', action: 'destroy' },
+];
 
-describe("Consul properties", () => {
-  it("hold with their assumptions met in fault-free runs and across client and Raft failovers", () => {
+describe('Consul properties', () => {
+  it('hold with their assumptions met in fault-free runs and across client and Raft failovers', () => {
     const store: readonly Command[] = [{ atMs: 2500, do: 'crash', node: 'store-leader' }];
     for (const [commands, replicas] of [
       [[], 1],
@@ -79,7 +87,7 @@ describe("Consul properties", () => {
     }
   });
 
-  it("K7: reports split brain after a long pause as an expected violation", () => {
+  it('K7: reports split brain after a long pause as an expected violation', () => {
     const pause: Command = { atMs: 2500, do: 'pause', node: 'leader', forMs: 4000 };
     const finding = checkProperties(createScenario([pause], { lockDelayMs: 0 })).get('K7');
     expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
@@ -90,22 +98,25 @@ describe('K7 without careful', () => {
   const evaluateK7 = (commands: readonly Command[]): PropertyResult | undefined =>
     checkProperties(createScenario(commands, { careful: false })).get('K7');
 
-  it("reports an expected violation when a partitioned leader is never notified", () => {
+  it('reports an expected violation when a partitioned leader is never notified', () => {
     const partition: Command = { atMs: 2500, do: 'partition', groups: [['leader'], ['rest']] };
     const finding = evaluateK7([partition]);
     expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
     expect(finding?.why).toContain('“careful” is off');
-    expect(checkProperties(createScenario([partition])).get('K7')).toMatchObject({ verdict: 'holds', assumed: true });
+    expect(checkProperties(createScenario([partition])).get('K7')).toMatchObject({
+      verdict: 'holds',
+      assumed: true,
+    });
   });
 
-  it("still applies when no message is lost", () => {
+  it('still applies when no message is lost', () => {
     expect(evaluateK7([])).toMatchObject({ verdict: 'holds', assumed: true });
     expect(evaluateK7(DESTROY_SESSION)).toMatchObject({ verdict: 'holds', assumed: true });
   });
 });
 
-describe("K7 re-evaluated for a subset of the candidates", () => {
-  it("ignores an excluded leader that was already paused", () => {
+describe('K7 re-evaluated for a subset of the candidates', () => {
+  it('ignores an excluded leader that was already paused', () => {
     const pause: Command = { atMs: 2500, do: 'pause', node: 'leader' };
     const run = new ObservedRun(
       buildRunSpec({ ...createScenario([pause]), untilMs: 8000 }, algorithm),
@@ -125,8 +136,8 @@ describe("K7 re-evaluated for a subset of the candidates", () => {
   });
 });
 
-describe("bug detection", () => {
-  it("K2 and K7: detects a server that expires sessions before their TTL", () => {
+describe('bug detection', () => {
+  it('K2 and K7: detects a server that expires sessions before their TTL', () => {
     const mutated = withChangedLayer('replica', (part) => ({
       ...part,
       timeouts: {
@@ -153,7 +164,7 @@ describe("bug detection", () => {
     expect(findings.get('K7')).toMatchObject({ verdict: 'bug', assumed: true });
   });
 
-  it("K3: detects a server without a lock-delay", () => {
+  it('K3: detects a server without a lock-delay', () => {
     const mutated = withChangedLayer('replica', (part) => ({
       ...part,
       on: {
@@ -164,11 +175,15 @@ describe("bug detection", () => {
         },
       },
     }));
-    expect(checkProperties(createScenario(DESTROY_SESSION), mutated).get('K3')).toMatchObject({ verdict: 'bug' });
-    expect(checkProperties(createScenario(DESTROY_SESSION)).get('K3')).toMatchObject({ breach: null });
+    expect(checkProperties(createScenario(DESTROY_SESSION), mutated).get('K3')).toMatchObject({
+      verdict: 'bug',
+    });
+    expect(checkProperties(createScenario(DESTROY_SESSION)).get('K3')).toMatchObject({
+      breach: null,
+    });
   });
 
-  it("K5: detects a client that trusts its session as long as the servers keep it", () => {
+  it('K5: detects a client that trusts its session as long as the servers keep it', () => {
     const trusting = withChangedLayer('candidate', (part) => ({
       ...part,
       on: {
@@ -183,11 +198,13 @@ describe("bug detection", () => {
     const partition: readonly Command[] = [
       { atMs: 2500, do: 'partition', groups: [['leader'], ['rest']] },
     ];
-    expect(checkProperties(createScenario(partition), trusting).get('K5')).toMatchObject({ verdict: 'bug' });
+    expect(checkProperties(createScenario(partition), trusting).get('K5')).toMatchObject({
+      verdict: 'bug',
+    });
     expect(checkProperties(createScenario(partition)).get('K5')).toMatchObject({ breach: null });
   });
 
-  it("K6: detects clients that never retry", () => {
+  it('K6: detects clients that never retry', () => {
     const once = withChangedLayer('candidate', (part) => ({
       ...part,
       timeouts: {
@@ -195,7 +212,11 @@ describe("bug detection", () => {
         retry: (_s, ctx) => ctx.setTimer('retry', 5_000_000),
       },
     }));
-    const scenario = createScenario(CRASH_LEADER, {}, { untilMs: 60_000, network: { delayMs: [1, 5] } });
+    const scenario = createScenario(
+      CRASH_LEADER,
+      {},
+      { untilMs: 60_000, network: { delayMs: [1, 5] } },
+    );
     expect(checkProperties(scenario, once).get('K6')).toMatchObject({ verdict: 'stalled' });
     expect(checkProperties(scenario).get('K6')).toMatchObject({ verdict: 'holds' });
   });

@@ -5,7 +5,11 @@
 import type { ClientState, EtcdParams, LeaseExpiry, Key, StoreState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
-import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
+import {
+  believesItIsLeader,
+  getNodeSnapshot,
+  getRecipients,
+} from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
 const S = String.raw`(s\d+)`;
@@ -43,7 +47,9 @@ const notifiesAllObservers = (context: ClaimContext, rev: number): boolean =>
   );
 /** Returns true if the node has dropped its lease, requests a new one, and knows no leader. */
 const endsLease = (context: ClaimContext, node: string): boolean =>
-  isStepOf(context, node) && asksForLease(context) && getNodeSnapshot(context.now, node).leader === null;
+  isStepOf(context, node) &&
+  asksForLease(context) &&
+  getNodeSnapshot(context.now, node).leader === null;
 
 /**
  * Returns true if the store no longer knows the client's lease, or no reply arrived for a full
@@ -73,7 +79,9 @@ const replicaClaims: readonly CaptionClaim[] = [
       (context.step?.effects ?? []).some((effect) => effect.do === 'send' && effect.to === to),
   },
   {
-    words: globalRegex(`^${N}’s request was rejected because ${S} was not (the Raft leader|ready yet)`),
+    words: globalRegex(
+      `^${N}’s request was rejected because ${S} was not (the Raft leader|ready yet)`,
+    ),
     holds: (context, node = '', from = '', why = '') =>
       isStepOf(context, node, from) &&
       context.step?.message?.type === 'NotLeader' &&
@@ -87,7 +95,8 @@ const replicaClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${S} checks for newly expired leases and finds none`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && !(context.step?.effects ?? []).some((effect) => effect.do === 'send'),
+      isStepOf(context, node) &&
+      !(context.step?.effects ?? []).some((effect) => effect.do === 'send'),
   },
   {
     words: globalRegex(`^${S} is no longer the Raft leader`),
@@ -98,7 +107,9 @@ const replicaClaims: readonly CaptionClaim[] = [
       storeAfter(context).expiries.length === 0,
   },
   {
-    words: globalRegex(`^${S} is not the Raft leader(?: and does not know|, so it redirects ${N} to ${S})`),
+    words: globalRegex(
+      `^${S} is not the Raft leader(?: and does not know|, so it redirects ${N} to ${S})`,
+    ),
     holds: (context, node = '', _from = '', leader = '') =>
       isStepOf(context, node) &&
       storeAfter(context).role !== 'leader' &&
@@ -114,7 +125,8 @@ const replicaClaims: readonly CaptionClaim[] = [
     holds: (context, node = '', from = '') =>
       isStepOf(context, node, from) &&
       storeAfter(context).expiries.some(
-        (one) => one.lease === field(context, 'lease') && one.fromUs === now(context) && !one.revoking,
+        (one) =>
+          one.lease === field(context, 'lease') && one.fromUs === now(context) && !one.revoking,
       ) &&
       getRecipients(context, 'LeaseKeepAliveReply', ({ ttl }) => Number(ttl) > 0).includes(from),
   },
@@ -132,14 +144,16 @@ const replicaClaims: readonly CaptionClaim[] = [
       storeBefore(context).expiries.some(
         (one) => one.lease === field(context, 'lease') && isExpired(context, one),
       ) &&
-      storeAfter(context).parked.some((one) => one.lease === field(context, 'lease') && one.from === from),
+      storeAfter(context).parked.some(
+        (one) => one.lease === field(context, 'lease') && one.from === from,
+      ),
   },
   {
     words: globalRegex(`^${S} finds (?:(an)|${COUNT}) expired leases? and starts revoking`),
     holds: (context, node = '', one = '', count = '') =>
       isStepOf(context, node) &&
-      storeBefore(context).expiries.filter((known) => !known.revoking && isExpired(context, known)).length ===
-        (one === '' ? Number(count) : 1),
+      storeBefore(context).expiries.filter((known) => !known.revoking && isExpired(context, known))
+        .length === (one === '' ? Number(count) : 1),
   },
   {
     words: globalRegex(`^The key that ${N} wants to watch has already been deleted`),
@@ -191,12 +205,18 @@ const sessionClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} sends LeaseKeepAlive to ${S} to renew its lease`),
     holds: (context, node = '', to = '') =>
       isStepOf(context, node) &&
-      getRecipients(context, 'LeaseKeepAlive', (one) => one['lease'] === clientAfter(context).lease).join() === to,
+      getRecipients(
+        context,
+        'LeaseKeepAlive',
+        (one) => one['lease'] === clientAfter(context).lease,
+      ).join() === to,
   },
   {
     words: globalRegex(`^${N} receives confirmation that its lease was renewed`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && clientAfter(context).lease !== null && Number(field(context, 'ttl')) > 0,
+      isStepOf(context, node) &&
+      clientAfter(context).lease !== null &&
+      Number(field(context, 'ttl')) > 0,
   },
   {
     words: globalRegex(
@@ -223,7 +243,9 @@ const sessionClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') => endsLease(context, node) && clientBefore(context).lease !== null,
   },
   {
-    words: globalRegex(`^${N} loses its connection to ${S} and (?:switches to ${S}|has no other server)`),
+    words: globalRegex(
+      `^${N} loses its connection to ${S} and (?:switches to ${S}|has no other server)`,
+    ),
     holds: (context, node = '', from = '', to = '') =>
       isStepOf(context, node, from) &&
       receivedMessage(context)?.type === 'Closed' &&
@@ -241,7 +263,9 @@ const sessionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${S} is not the Raft leader, so ${N} switches to ${S}`),
     holds: (context, from = '', node = '', to = '') =>
-      isStepOf(context, node, from) && field(context, 'leader') === to && clientAfter(context).store === to,
+      isStepOf(context, node, from) &&
+      field(context, 'leader') === to &&
+      clientAfter(context).store === to,
   },
 ];
 
@@ -249,7 +273,9 @@ const campaignClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} now has a key in the queue`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && clientAfter(context).rev !== null && field(context, 'rev') === clientAfter(context).rev,
+      isStepOf(context, node) &&
+      clientAfter(context).rev !== null &&
+      field(context, 'rev') === clientAfter(context).rev,
   },
   {
     words: globalRegex(`^${N} is behind ${N} in the queue, so it watches \\2’s key`),
@@ -262,16 +288,24 @@ const campaignClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N}’s key has the lowest create revision, so \\1 becomes the leader`),
     holds: (context, node = '') =>
-      believesItIsLeader(context.now, node) && field(context, 'before') === 0 && field(context, 'mine') === true,
+      believesItIsLeader(context.now, node) &&
+      field(context, 'before') === 0 &&
+      field(context, 'mine') === true,
   },
   {
-    words: globalRegex(`^${N} finds that its own key was deleted, so it requests a new lease instead`),
+    words: globalRegex(
+      `^${N} finds that its own key was deleted, so it requests a new lease instead`,
+    ),
     holds: (context, node = '') => endsLease(context, node) && field(context, 'mine') === false,
   },
   {
-    words: globalRegex(`^${N} finds no older key and believes it is the leader\\. It has not noticed`),
+    words: globalRegex(
+      `^${N} finds no older key and believes it is the leader\\. It has not noticed`,
+    ),
     holds: (context, node = '') =>
-      believesItIsLeader(context.now, node) && field(context, 'before') === 0 && field(context, 'mine') === false,
+      believesItIsLeader(context.now, node) &&
+      field(context, 'before') === 0 &&
+      field(context, 'mine') === false,
   },
   {
     words: globalRegex(`^${N} sends Proclaim to set the value of its key to "([^"]*)"`),
@@ -281,12 +315,16 @@ const campaignClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N}’s key now has the value "([^"]*)"`),
     holds: (context, node = '', value = '') =>
-      isStepOf(context, node) && field(context, 'done') === true && clientBefore(context).wanted === value,
+      isStepOf(context, node) &&
+      field(context, 'done') === true &&
+      clientBefore(context).wanted === value,
   },
   {
     words: globalRegex(`^${N}’s Proclaim is rejected because its key no longer exists`),
     holds: (context, node = '') =>
-      endsLease(context, node) && clientBefore(context).rev !== null && field(context, 'done') === false,
+      endsLease(context, node) &&
+      clientBefore(context).rev !== null &&
+      field(context, 'done') === false,
   },
   {
     words: globalRegex(`^${N} (steps down as leader|stops waiting) and asks etcd to remove it`),
@@ -298,8 +336,13 @@ const campaignClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} learns that ${N} is first in the queue`),
-    holds: (context, node = '', owner = '') => isStepOf(context, node) && field(context, 'owner') === owner,
+    holds: (context, node = '', owner = '') =>
+      isStepOf(context, node) && field(context, 'owner') === owner,
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [...replicaClaims, ...sessionClaims, ...campaignClaims];
+export const claims: readonly CaptionClaim[] = [
+  ...replicaClaims,
+  ...sessionClaims,
+  ...campaignClaims,
+];

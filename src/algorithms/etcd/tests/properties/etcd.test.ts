@@ -14,12 +14,15 @@ import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 beforeAll(() => loadProperties('etcd'), 60_000);
 
 const IDS = ['K1', 'K2', 'K3', 'K4', 'K5', 'K6', 'K7', 'K8', 'K9'];
-const RAFT_PROPERTY_IDS = ['raft:R1', 'raft:R2', 'raft:R3', 'raft:R4', 'raft:R5', 'raft:R6', 'raft:R7'].concat([
-  'raft:R8',
-  'raft:R9',
-  'raft:R10',
-  'raft:R11',
-]);
+const RAFT_PROPERTY_IDS = [
+  'raft:R1',
+  'raft:R2',
+  'raft:R3',
+  'raft:R4',
+  'raft:R5',
+  'raft:R6',
+  'raft:R7',
+].concat(['raft:R8', 'raft:R9', 'raft:R10', 'raft:R11']);
 
 function createScenario(commands: readonly Command[], overrides: Partial<Scenario> = {}): Scenario {
   return {
@@ -35,13 +38,20 @@ function createScenario(commands: readonly Command[], overrides: Partial<Scenari
 }
 
 /** Runs a scenario and returns the results by property ID. */
-function checkProperties(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+function checkProperties(
+  scenario: Scenario,
+  played: Algorithm = algorithm,
+): ReadonlyMap<string, PropertyResult> {
   const findings = runToEnd(scenario, played, getLoadedProperties).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
 
 /** Returns etcd with one protocol layer of a node kind changed. */
-function withChangedLayer(kind: string, name: string, change: (part: ProtocolLayer) => ProtocolLayer): Algorithm {
+function withChangedLayer(
+  kind: string,
+  name: string,
+  change: (part: ProtocolLayer) => ProtocolLayer,
+): Algorithm {
   const node = algorithm.kinds[kind];
   const part = node?.parts[name];
   if (node === undefined || part === undefined) throw new Error('there is no such part');
@@ -56,8 +66,8 @@ function getPresetScenario(id: string, params: Scenario['params'] = {}): Scenari
   return { ...example, params: { ...example.params, ...params }, untilMs: 13_000 };
 }
 
-describe("etcd properties", () => {
-  it("hold with their assumptions met across client and Raft failovers", () => {
+describe('etcd properties', () => {
+  it('hold with their assumptions met across client and Raft failovers', () => {
     const both: readonly Command[] = [
       { atMs: 4000, do: 'act', node: 'leader', action: 'resign' },
       { atMs: 5000, do: 'crash', node: 'store-leader' },
@@ -72,7 +82,7 @@ describe("etcd properties", () => {
     }
   });
 
-  it("K7: reports split brain as an expected violation and names the cause", () => {
+  it('K7: reports split brain as an expected violation and names the cause', () => {
     for (const [id, why] of [
       ['pause', 'a node was paused or its disk stalled'],
       ['drift', 'the application on n2 did not watch session.Done()'],
@@ -85,20 +95,29 @@ describe("etcd properties", () => {
     }
   });
 
-  it("K8: reports leading after the session ends as an expected violation, and holds with `careful`", () => {
-    expect(checkProperties(getPresetScenario('pause')).get('K8')).toMatchObject({ verdict: 'lesson', assumed: false });
+  it('K8: reports leading after the session ends as an expected violation, and holds with `careful`', () => {
+    expect(checkProperties(getPresetScenario('pause')).get('K8')).toMatchObject({
+      verdict: 'lesson',
+      assumed: false,
+    });
     const careful = checkProperties(getPresetScenario('pause', { careful: true })).get('K8');
     expect(careful).toMatchObject({ verdict: 'holds', assumed: true });
   });
 
-  it("K5: reports leading without a key as an expected violation, and holds with `checkKey`", () => {
-    expect(checkProperties(getPresetScenario('drift')).get('K5')).toMatchObject({ verdict: 'lesson', assumed: false });
-    expect(checkProperties(getPresetScenario('own-key')).get('K5')).toMatchObject({ verdict: 'holds', assumed: true });
+  it('K5: reports leading without a key as an expected violation, and holds with `checkKey`', () => {
+    expect(checkProperties(getPresetScenario('drift')).get('K5')).toMatchObject({
+      verdict: 'lesson',
+      assumed: false,
+    });
+    expect(checkProperties(getPresetScenario('own-key')).get('K5')).toMatchObject({
+      verdict: 'holds',
+      assumed: true,
+    });
   });
 });
 
-describe("bug detection", () => {
-  it("K5: detects a candidate that does not check its own key", () => {
+describe('bug detection', () => {
+  it('K5: detects a candidate that does not check its own key', () => {
     const trusting = withChangedLayer('candidate', 'client', (part) => ({
       ...part,
       on: {
@@ -106,10 +125,12 @@ describe("bug detection", () => {
         RangeReply: (s, m, ctx) => part.on['RangeReply']?.(s, { ...m, mine: true }, ctx),
       },
     }));
-    expect(checkProperties(getPresetScenario('own-key'), trusting).get('K5')).toMatchObject({ verdict: 'bug' });
+    expect(checkProperties(getPresetScenario('own-key'), trusting).get('K5')).toMatchObject({
+      verdict: 'bug',
+    });
   });
 
-  it("raft:R6: detects a server that forgets its vote", () => {
+  it('raft:R6: detects a server that forgets its vote', () => {
     const withoutPersist = (ctx: Context): Context =>
       Object.create(ctx, { persist: { value: () => undefined } }) as Context;
     const forgetful = withChangedLayer('replica', 'raft', (part) => ({
@@ -137,6 +158,8 @@ describe("bug detection", () => {
       .map(({ id }) => id);
     expect(broken).toContain('raft:R6');
     for (const id of broken) expect(id).toMatch(/^raft:/);
-    expect(checkProperties(createScenario(forgets, slow)).get('raft:R6')).toMatchObject({ verdict: 'holds' });
+    expect(checkProperties(createScenario(forgets, slow)).get('raft:R6')).toMatchObject({
+      verdict: 'holds',
+    });
   });
 });

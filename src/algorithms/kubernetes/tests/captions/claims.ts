@@ -5,7 +5,11 @@
 import type { CandidateState, KubernetesParams, ServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
-import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
+import {
+  believesItIsLeader,
+  getNodeSnapshot,
+  getRecipients,
+} from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
 const S = String.raw`(s\d+)`;
@@ -18,7 +22,8 @@ const before = ({ step }: ClaimContext): CandidateState => step?.before as Candi
 const stored = ({ step }: ClaimContext) => (step!.after as unknown as ServerState).stable;
 const params = ({ step }: ClaimContext): KubernetesParams => step?.params as KubernetesParams;
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
-const now = ({ step }: ClaimContext): number => step?.world.node(step.node ?? '').clock.localUs ?? 0;
+const now = ({ step }: ClaimContext): number =>
+  step?.world.node(step.node ?? '').clock.localUs ?? 0;
 const isStepOf = ({ step }: ClaimContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
 const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
@@ -39,7 +44,9 @@ function matchesRemainingTime(context: ClaimContext, span: string, unit: string)
   const { retryUs, deadlineUs } = params(context);
   const until = (before(context).pending?.sentUs ?? 0) + retryUs + deadlineUs;
   const [usPerUnit, toleranceUs] = unit === 's' ? [1_000_000, 50_000] : [1000, 500];
-  return deadline === until && Math.abs(until - now(context) - Number(span) * usPerUnit) <= toleranceUs;
+  return (
+    deadline === until && Math.abs(until - now(context) - Number(span) * usPerUnit) <= toleranceUs
+  );
 }
 
 const candidateClaims: readonly CaptionClaim[] = [
@@ -55,11 +62,13 @@ const candidateClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       before(context).observed?.holder === before(context).identity &&
-      getRecipients(context, 'Update', (m) => m['holder'] === before(context).identity).length === 1,
+      getRecipients(context, 'Update', (m) => m['holder'] === before(context).identity).length ===
+        1,
   },
   {
     words: globalRegex(`^${N} sends Get to check who holds the lease`),
-    holds: (context, node = '') => isStepOf(context, node) && getRecipients(context, 'Get').length === 1,
+    holds: (context, node = '') =>
+      isStepOf(context, node) && getRecipients(context, 'Get').length === 1,
   },
   {
     words: globalRegex(`^The Lease object does not exist yet, so ${N} sends Create`),
@@ -69,7 +78,9 @@ const candidateClaims: readonly CaptionClaim[] = [
       getRecipients(context, 'Create', (m) => m['holder'] === after(context).identity).length === 1,
   },
   {
-    words: globalRegex(`^${N} learns from ${S} that ${N} holds the lease, so it remains on standby`),
+    words: globalRegex(
+      `^${N} learns from ${S} that ${N} holds the lease, so it remains on standby`,
+    ),
     holds: (context, node = '', from = '', holder = '') =>
       isStepOf(context, node, from) &&
       getHolderNode(field(context, 'holder')) === holder &&
@@ -140,14 +151,18 @@ const candidateClaims: readonly CaptionClaim[] = [
       `^${N} acquires the lease and becomes the leader\\. Unless .*, it will step down in ${SPAN}`,
     ),
     holds: (context, node = '', span = '', unit = '') =>
-      believesItIsLeader(context.now, node) && field(context, 'done') === true && matchesRemainingTime(context, span, unit),
+      believesItIsLeader(context.now, node) &&
+      field(context, 'done') === true &&
+      matchesRemainingTime(context, span, unit),
   },
   {
     words: globalRegex(
       `^${N} has renewed its lease\\. Unless it renews again, it will step down in ${SPAN}`,
     ),
     holds: (context, node = '', span = '', unit = '') =>
-      believesItIsLeader(context.now, node) && believesItIsLeader(context.was, node) && matchesRemainingTime(context, span, unit),
+      believesItIsLeader(context.now, node) &&
+      believesItIsLeader(context.was, node) &&
+      matchesRemainingTime(context, span, unit),
   },
   {
     words: globalRegex(
@@ -189,7 +204,9 @@ const serverClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') => isStepOf(context, node),
   },
   {
-    words: globalRegex(`^${S} replies to ${N} that (?:${N} holds the lease|the lease has no holder)`),
+    words: globalRegex(
+      `^${S} replies to ${N} that (?:${N} holds the lease|the lease has no holder)`,
+    ),
     holds: (context, node = '', from = '', holder = '') =>
       isStepOf(context, node, from) &&
       (holder === ''
@@ -209,7 +226,8 @@ const serverClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${S} records that the lease has been released`),
-    holds: (context, node = '') => isStepOf(context, node) && stored(context).record?.holder === null,
+    holds: (context, node = '') =>
+      isStepOf(context, node) && stored(context).record?.holder === null,
   },
   {
     words: globalRegex(`^${S} rejects ${N}’s Create, because the Lease object already exists`),

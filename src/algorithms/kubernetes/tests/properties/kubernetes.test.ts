@@ -15,7 +15,10 @@ beforeAll(() => loadProperties('kubernetes'));
 
 const PROPERTY_IDS = ['K1', 'K2', 'K4', 'K5', 'K6', 'K7'];
 
-function createThreeNodeScenario(commands: readonly Command[], overrides: Partial<Scenario> = {}): Scenario {
+function createThreeNodeScenario(
+  commands: readonly Command[],
+  overrides: Partial<Scenario> = {},
+): Scenario {
   return {
     v: 2,
     algorithm: 'kubernetes',
@@ -29,13 +32,19 @@ function createThreeNodeScenario(commands: readonly Command[], overrides: Partia
 }
 
 /** Runs a scenario and returns the results by property ID. */
-function checkProperties(scenario: Scenario, testedAlgorithm: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+function checkProperties(
+  scenario: Scenario,
+  testedAlgorithm: Algorithm = algorithm,
+): ReadonlyMap<string, PropertyResult> {
   const results = runToEnd(scenario, testedAlgorithm, getLoadedProperties).findings();
   return new Map(results.map((one) => [one.id, one]));
 }
 
 /** Returns the algorithm with a modified protocol layer for the candidates or the API server. */
-function mutateLayer(kind: 'candidate' | 'replica', change: (part: ProtocolLayer) => ProtocolLayer): Algorithm {
+function mutateLayer(
+  kind: 'candidate' | 'replica',
+  change: (part: ProtocolLayer) => ProtocolLayer,
+): Algorithm {
   const of = algorithm.kinds[kind];
   const name = of?.order[0] ?? '';
   const part = of?.parts[name];
@@ -50,8 +59,8 @@ const PARTITION_LEADER: readonly Command[] = [
   { atMs: 6000, do: 'heal' },
 ];
 
-describe("Kubernetes properties", () => {
-  it("hold with their assumptions met in a fault-free run, after a crash and after a partition", () => {
+describe('Kubernetes properties', () => {
+  it('hold with their assumptions met in a fault-free run, after a crash and after a partition', () => {
     for (const commands of [[], CRASH_LEADER, PARTITION_LEADER]) {
       const results = checkProperties(createThreeNodeScenario(commands));
       for (const id of PROPERTY_IDS) {
@@ -60,7 +69,7 @@ describe("Kubernetes properties", () => {
     }
   });
 
-  it("K7: reports two leaders as an expected violation after a long pause or with a slow clock", () => {
+  it('K7: reports two leaders as an expected violation after a long pause or with a slow clock', () => {
     const pause: Command = { atMs: 2000, do: 'pause', node: 'leader', forMs: 6000 };
     const slow: Command = { atMs: 1000, do: 'clock', node: 'leader', ppm: -500_000 };
     for (const commands of [[pause], [slow, ...PARTITION_LEADER]]) {
@@ -69,30 +78,34 @@ describe("Kubernetes properties", () => {
     }
   });
 
-  it("K7: blames the settings rather than the clocks when the settings allow two leaders", () => {
+  it('K7: blames the settings rather than the clocks when the settings allow two leaders', () => {
     const params = { leaseDurationMs: 2000, renewDeadlineMs: 4000, retryPeriodMs: 200 };
     const result = checkProperties(createThreeNodeScenario(PARTITION_LEADER, { params })).get('K7');
     expect(result).toMatchObject({ verdict: 'lesson', assumed: false });
     expect(result?.why).toMatch(/both believe they are the leader.* these settings let/);
   });
 
-  it("K7: reports an expected violation if the lease is between the deadline and the deadline plus a retry period", () => {
+  it('K7: reports an expected violation if the lease is between the deadline and the deadline plus a retry period', () => {
     const params = { leaseDurationMs: 3000, renewDeadlineMs: 2900, retryPeriodMs: 2000 };
     const cut: Command = { atMs: 100, do: 'partition', groups: [['leader'], ['rest']] };
     const poll: Command = { atMs: 200, do: 'timeout', node: ['n1', 'n3'] };
-    const results = checkProperties(createThreeNodeScenario([cut, poll, { ...poll, atMs: 3500 }], { params }));
+    const results = checkProperties(
+      createThreeNodeScenario([cut, poll, { ...poll, atMs: 3500 }], { params }),
+    );
     expect(results.get('K5')).toMatchObject({ breach: null });
     expect(results.get('K7')).toMatchObject({ verdict: 'lesson', assumed: false });
   });
 
-  it("K6: does not require a leader while the API server is down", () => {
-    const results = checkProperties(createThreeNodeScenario([{ atMs: 2000, do: 'crash', node: 's1' }], { untilMs: 60_000 }));
+  it('K6: does not require a leader while the API server is down', () => {
+    const results = checkProperties(
+      createThreeNodeScenario([{ atMs: 2000, do: 'crash', node: 's1' }], { untilMs: 60_000 }),
+    );
     expect(results.get('K6')).toMatchObject({ verdict: 'holds', assumed: false });
   });
 });
 
-describe("detection of injected bugs", () => {
-  it("K1: detects an API server that ignores resourceVersion", () => {
+describe('detection of injected bugs', () => {
+  it('K1: detects an API server that ignores resourceVersion', () => {
     const ignoresVersion = mutateLayer('replica', (part) => ({
       ...part,
       on: {
@@ -112,7 +125,7 @@ describe("detection of injected bugs", () => {
     expect(checkProperties(scenario).get('K1')).toMatchObject({ breach: null });
   });
 
-  it("K2 and K7: detect a candidate that takes over before the lease expires", () => {
+  it('K2 and K7: detect a candidate that takes over before the lease expires', () => {
     const takesOverEarly = mutateLayer('candidate', (part) => ({
       ...part,
       on: {
@@ -129,7 +142,7 @@ describe("detection of injected bugs", () => {
     expect(results.get('K7')).toMatchObject({ verdict: 'bug', assumed: true });
   });
 
-  it("K4: detects a takeover that does not increment the transition count", () => {
+  it('K4: detects a takeover that does not increment the transition count', () => {
     const keepsCount = mutateLayer('candidate', (part) => ({
       ...part,
       on: {
@@ -140,10 +153,12 @@ describe("detection of injected bugs", () => {
         },
       },
     }));
-    expect(checkProperties(createThreeNodeScenario(CRASH_LEADER), keepsCount).get('K4')).toMatchObject({ verdict: 'bug' });
+    expect(
+      checkProperties(createThreeNodeScenario(CRASH_LEADER), keepsCount).get('K4'),
+    ).toMatchObject({ verdict: 'bug' });
   });
 
-  it("K5 and K7: detect a leader that ignores its renew deadline", () => {
+  it('K5 and K7: detect a leader that ignores its renew deadline', () => {
     const ignoresDeadline = mutateLayer('candidate', (part) => ({
       ...part,
       on: {
@@ -160,7 +175,7 @@ describe("detection of injected bugs", () => {
     expect(results.get('K7')).toMatchObject({ verdict: 'bug' });
   });
 
-  it("K6: detects candidates that poll only once", () => {
+  it('K6: detects candidates that poll only once', () => {
     const stopsPolling = mutateLayer('candidate', (part) => ({
       ...part,
       timeouts: {

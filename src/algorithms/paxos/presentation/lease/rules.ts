@@ -85,7 +85,10 @@ export const leaseRuleTable = {
       true: '{{node}} starts and sends Prepare to all acceptors to find out whether the lease is free.',
       false: '{{node}} starts and will request the lease in {{waitMs}} ms.',
     },
-    getValues: (input) => ({ ...getStartsRoundValue(input), waitMs: findTimerMs(input.step, 'retry') }),
+    getValues: (input) => ({
+      ...getStartsRoundValue(input),
+      waitMs: findTimerMs(input.step, 'retry'),
+    }),
   },
   LST3: {
     group: START,
@@ -114,7 +117,10 @@ export const leaseRuleTable = {
       true: 'The run starts with {{node}} already holding the lease.',
       false: 'At the start of the run, {{node}} has already accepted {{owner}} as the leaseholder.',
     },
-    getValues: ({ after }) => ({ isHolder: after.held !== null, owner: after.accepted?.owner ?? null }),
+    getValues: ({ after }) => ({
+      isHolder: after.held !== null,
+      owner: after.accepted?.owner ?? null,
+    }),
   },
   LRT1: {
     group: START_ROUND,
@@ -160,7 +166,10 @@ export const leaseRuleTable = {
       false:
         '{{from}} reports to {{whom}} that there is no competing lease. The proposer has {{open}} of the {{needed}} replies it needs.',
     },
-    getValues: ({ after, message }) => ({ isEmpty: message['owner'] === null, open: after.open.length }),
+    getValues: ({ after, message }) => ({
+      isEmpty: message['owner'] === null,
+      open: after.open.length,
+    }),
   },
   LPR3: {
     group: PREPARED,
@@ -215,7 +224,8 @@ export const leaseRuleTable = {
       'the reply is current, not a duplicate, and at least T/14 is left',
       formatAcceptance,
     ),
-    caption: '{{from}} has accepted {{whom}} as the leaseholder. The proposer has {{accepts}} of the {{needed}} acceptances it needs.',
+    caption:
+      '{{from}} has accepted {{whom}} as the leaseholder. The proposer has {{accepts}} of the {{needed}} acceptances it needs.',
     getValues: ({ after }) => ({ accepts: after.accepts.length }),
   },
   LPP2: {
@@ -291,7 +301,8 @@ export const leaseRuleTable = {
     source: BASIC,
     lines: ['during the restart wait: do not reply to any message'],
     if: 'i is in its restart wait',
-    caption: '{{node}} does not reply to {{asker}} because it restarted recently and may have forgotten a promise.',
+    caption:
+      '{{node}} does not reply to {{asker}} because it restarted recently and may have forgotten a promise.',
   },
   LAC1: {
     group: ACCEPT,
@@ -339,7 +350,8 @@ export const leaseRuleTable = {
     source: BASIC,
     lines: ['when timer T expires: accepted := empty; keep promised'],
     if: 'a proposal is accepted',
-    caption: 'The lease that {{node}} granted to {{owner}} expires. This acceptor now considers the lease free.',
+    caption:
+      'The lease that {{node}} granted to {{owner}} expires. This acceptor now considers the lease free.',
   },
   LAC8: {
     group: ACCEPT,
@@ -362,7 +374,8 @@ export const leaseRuleTable = {
         formatLearn,
       ),
     },
-    caption: '{{node}} learns that {{from}} holds the lease, so it follows {{from}} and does not request the lease.',
+    caption:
+      '{{node}} learns that {{from}} holds the lease, so it follows {{from}} and does not request the lease.',
   },
   LLN2: {
     group: LEARN,

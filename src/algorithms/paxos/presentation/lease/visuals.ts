@@ -30,7 +30,12 @@ const PREPARE: MessageStyle = {
   color: 'ask',
 };
 const PREPARE_EXTENSION: MessageStyle = { ...PREPARE, word: 'word.lease.prepareMore' };
-const REPLY_FREE: MessageStyle = { word: 'word.lease.open', initial: 'PR', shape: 'grant', color: 'yes' };
+const REPLY_FREE: MessageStyle = {
+  word: 'word.lease.open',
+  initial: 'PR',
+  shape: 'grant',
+  color: 'yes',
+};
 const REPLY_TAKEN: MessageStyle = {
   word: 'word.lease.held',
   initial: 'PR',
@@ -75,7 +80,8 @@ const withBallot =
 const messages: Presentation['messages'] = {
   Prepare: (m) => withBallot(m['extends'] === true ? PREPARE_EXTENSION : PREPARE)(m),
   PrepareReply: (m) =>
-    m['owner'] === null || getProposerPosition(Number(m['accepted'])) === getProposerPosition(Number(m['b']))
+    m['owner'] === null ||
+    getProposerPosition(Number(m['accepted'])) === getProposerPosition(Number(m['b']))
       ? withBallot(REPLY_FREE)(m)
       : withBallot(REPLY_TAKEN)(m),
   Propose: withBallot(PROPOSE),
@@ -179,7 +185,8 @@ function describeVariable(name: string, value: Json, durable = false, help = nam
  */
 function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as LeaseState;
-  const ballot = (b: number | undefined): Json => (b === undefined || b === 0 ? null : formatShortBallot(b));
+  const ballot = (b: number | undefined): Json =>
+    b === undefined || b === 0 ? null : formatShortBallot(b);
   return [
     describeVariable('restarts', s.stable.restarts, true),
     describeVariable('run', s.run),

@@ -22,7 +22,9 @@ const LEARN = 'Learner';
 const HEARTBEATS = 'Heartbeats';
 
 const UNANSWERED = defineCondition('b >= maxBal, or nack is off', ({ b, maxBal, nack }) =>
-  Number(b) >= Number(maxBal) ? `${formatPseudocodeValue(b)} >= ${formatPseudocodeValue(maxBal)}` : formatNack(nack),
+  Number(b) >= Number(maxBal)
+    ? `${formatPseudocodeValue(b)} >= ${formatPseudocodeValue(maxBal)}`
+    : formatNack(nack),
 );
 
 const formatPending = ({ role, pending }: ConditionValues): string =>
@@ -63,8 +65,12 @@ export const multiPaxosRuleTable = {
     group: START,
     source: DESIGN_CHOICE,
     do: 'on restart: reload the persistent state, then do the same',
-    caption: '{{node}} restarts and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
-    getValues: ({ after }) => ({ maxBal: after.stable.maxBal, chosen: after.stable.ledger.length }),
+    caption:
+      '{{node}} restarts and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
+    getValues: ({ after }) => ({
+      maxBal: after.stable.maxBal,
+      chosen: after.stable.ledger.length,
+    }),
   },
   MST3: {
     group: START,
@@ -138,7 +144,8 @@ export const multiPaxosRuleTable = {
     source: PROMISES,
     lines: ['on Prepare(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
-    caption: '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+    caption:
+      '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   },
   MPP3: {
     group: PHASE_1B,
@@ -146,7 +153,8 @@ export const multiPaxosRuleTable = {
     lines: ['on any other Prepare: ignore it'],
     else: { of: 'MPP1', if: 'b <= maxBal' },
     if: UNANSWERED,
-    caption: '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+    caption:
+      '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   },
   MPM1: {
     group: PHASE_1A,
@@ -161,7 +169,8 @@ export const multiPaxosRuleTable = {
     source: LOG,
     lines: ['  if a majority has promised: become leader; send Heartbeat to all'],
     if: 'promises >= majority',
-    caption: 'A majority has promised ballot {{b}}, so {{node}} is the leader. There is nothing to recover from earlier ballots.',
+    caption:
+      'A majority has promised ballot {{b}}, so {{node}} is the leader. There is nothing to recover from earlier ballots.',
   },
   MPM3: {
     group: PHASE_1A,
@@ -171,7 +180,10 @@ export const multiPaxosRuleTable = {
       '      with the value of the highest ballot reported for it;',
       '      fill any gaps with no-ops',
     ],
-    if: defineCondition('some slots are reported', ({ reported }) => `${formatPseudocodeValue(reported)} reported`),
+    if: defineCondition(
+      'some slots are reported',
+      ({ reported }) => `${formatPseudocodeValue(reported)} reported`,
+    ),
     caption: {
       by: 'hasGaps',
       false:
@@ -201,7 +213,8 @@ export const multiPaxosRuleTable = {
     source: PROMISES,
     lines: ['on Nack(b, maxBal) for the current phase 1: count it'],
     if: ['b = ballot', defineEquality('role', 'preparing')],
-    caption: '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
+    caption:
+      '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
   },
   MNK2: {
     group: PHASE_1A,
@@ -215,14 +228,16 @@ export const multiPaxosRuleTable = {
     source: PROMISES,
     lines: ['on Nack(b, maxBal), if i is the leader of ballot b: step down'],
     if: [defineEquality('role', 'leader'), 'b = ballot'],
-    caption: '{{node}} steps down because a Nack from {{from}} reports ballot {{maxBal}}, which is higher than its own ballot {{b}}.',
+    caption:
+      '{{node}} steps down because a Nack from {{from}} reports ballot {{maxBal}}, which is higher than its own ballot {{b}}.',
   },
   MNK3: {
     group: PHASE_1A,
     source: PROMISES,
     lines: ['on any other Nack: only record maxBal'],
     if: 'i is no longer running that ballot',
-    caption: '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
+    caption:
+      '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
   },
   MCR1: {
     group: PHASE_2A,
@@ -232,7 +247,8 @@ export const multiPaxosRuleTable = {
       '  send Accept(b, next free slot, request) to all',
     ],
     if: defineEquality('role', 'leader'),
-    caption: 'The leader, {{node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
+    caption:
+      'The leader, {{node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
     getValues: ({ before }) => ({ slot: before.nextSlot }),
   },
   MCR2: {
@@ -270,7 +286,8 @@ export const multiPaxosRuleTable = {
     source: PROMISES,
     lines: ['on Accept(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
-    caption: '{{node}} rejects the Accept for slot {{slot}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
+    caption:
+      '{{node}} rejects the Accept for slot {{slot}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
   MAC3: {
     group: PHASE_2B,
@@ -278,7 +295,8 @@ export const multiPaxosRuleTable = {
     lines: ['on Accept(b), if b < maxBal and nack is off: ignore it'],
     else: { of: 'MAC1', if: 'b < maxBal' },
     if: NACK_IS_OFF,
-    caption: '{{node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
+    caption:
+      '{{node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
   MAD1: {
     group: PHASE_2A,
@@ -347,14 +365,16 @@ export const multiPaxosRuleTable = {
     source: DESIGN_CHOICE,
     lines: ['every heartbeatMs, if i is the leader: send Heartbeat(b, ledger) to all'],
     if: defineEquality('role', 'leader'),
-    caption: '{{node}} sends a Heartbeat to the other nodes so that none of them starts a new ballot.',
+    caption:
+      '{{node}} sends a Heartbeat to the other nodes so that none of them starts a new ballot.',
   },
   MHB2: {
     group: HEARTBEATS,
     source: DESIGN_CHOICE,
     lines: ['  resend Accept for slots pending since the previous heartbeat'],
     if: 'slots have been pending since the last heartbeat',
-    caption: '{{node}} sends a Heartbeat to the other nodes and resends Accept for pending {{slots}}.',
+    caption:
+      '{{node}} sends a Heartbeat to the other nodes and resends Accept for pending {{slots}}.',
     getValues: ({ step }) => ({ slots: formatSlotRange(findProposedSlots(step)) }),
   },
   MHB3: {
@@ -365,7 +385,8 @@ export const multiPaxosRuleTable = {
       '  follow the owner of b; restart the retry timer; reply HeartbeatReply(b, ledger)',
     ],
     if: 'b >= maxBal and b >= the leader’s ballot',
-    caption: '{{node}} receives a Heartbeat for ballot {{b}} and recognizes {{leader}} as the leader.',
+    caption:
+      '{{node}} receives a Heartbeat for ballot {{b}} and recognizes {{leader}} as the leader.',
     getValues: ({ after }) => ({ leader: after.leader ?? '' }),
   },
   MHB4: {
@@ -373,7 +394,8 @@ export const multiPaxosRuleTable = {
     source: PROMISES,
     lines: ['on Heartbeat(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
-    caption: '{{node}} rejects the Heartbeat from {{from}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
+    caption:
+      '{{node}} rejects the Heartbeat from {{from}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
   MHB5: {
     group: HEARTBEATS,
@@ -381,7 +403,8 @@ export const multiPaxosRuleTable = {
     lines: ['on any other Heartbeat: ignore it'],
     else: { of: 'MHB3', if: 'b < maxBal or b < the leader’s ballot' },
     if: UNANSWERED,
-    caption: '{{node}} silently ignores the Heartbeat from {{from}} in ballot {{b}}, which is out of date.',
+    caption:
+      '{{node}} silently ignores the Heartbeat from {{from}} in ballot {{b}}, which is out of date.',
   },
   MHR1: {
     group: HEARTBEATS,
@@ -395,14 +418,16 @@ export const multiPaxosRuleTable = {
     source: DESIGN_CHOICE,
     lines: ['on HeartbeatReply, if the follower is missing slots: send Chosen for each'],
     else: { of: 'MHR1', if: 'follower’s ledger < ledger at last heartbeat' },
-    caption: '{{from}}’s ledger is complete only up to slot {{chosen}}, so {{node}} sends Chosen for the missing slots.',
+    caption:
+      '{{from}}’s ledger is complete only up to slot {{chosen}}, so {{node}} sends Chosen for the missing slots.',
   },
   MHR3: {
     group: HEARTBEATS,
     source: DESIGN_CHOICE,
     lines: ['on HeartbeatReply for another ballot: ignore it'],
     if: 'i is not the leader of b',
-    caption: '{{node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
+    caption:
+      '{{node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
   },
 } satisfies TypedRuleTable<MultiState, MultiParams>;
 

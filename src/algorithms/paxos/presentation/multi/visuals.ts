@@ -80,7 +80,10 @@ function describeVariable(name: string, value: Json, durable = false) {
 }
 
 /** Formats each recent slot as `<slot>: <command> (ballot <b>)`. */
-function formatRecentSlots({ length, chunks }: MultiState['stable']['accepted']): readonly string[] {
+function formatRecentSlots({
+  length,
+  chunks,
+}: MultiState['stable']['accepted']): readonly string[] {
   const list = { length, chunks };
   const first = Math.max(1, length - MAX_VISIBLE_SLOTS + 1);
   return Array.from({ length: length - first + 1 }, (_, i) => {

@@ -47,7 +47,8 @@ export const singleDecreeRuleTable = {
     source: DESIGN_CHOICE,
     lines: ['on restart, if i is a proposer: start the retry timer'],
     if: 'i is a proposer',
-    caption: '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms}} ms, it will start a ballot.',
+    caption:
+      '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms}} ms, it will start a ballot.',
     getValues: ({ step }) => ({ ms: findTimerMs(step, 'retry') }),
   },
   ST4: {
@@ -55,7 +56,8 @@ export const singleDecreeRuleTable = {
     source: DESIGN_CHOICE,
     lines: ['on restart, otherwise: act only as acceptor and learner'],
     else: { of: 'ST3', if: 'i is not a proposer' },
-    caption: '{{node}} restarts. It is not a proposer, so it must wait for another node to announce the chosen value.',
+    caption:
+      '{{node}} restarts. It is not a proposer, so it must wait for another node to announce the chosen value.',
   },
   ST5: {
     group: START,
@@ -68,7 +70,10 @@ export const singleDecreeRuleTable = {
       false:
         'At the start of the run, {{node}} already knows that {{leader}} is the chosen leader.',
     },
-    getValues: ({ step, after }) => ({ isChosen: after.chosen === step.node, leader: after.chosen }),
+    getValues: ({ step, after }) => ({
+      isChosen: after.chosen === step.node,
+      leader: after.chosen,
+    }),
   },
   RT1: {
     group: PHASE_1A,
@@ -81,7 +86,8 @@ export const singleDecreeRuleTable = {
     source: PROGRESS,
     lines: ['  if i already knows the chosen value: do nothing'],
     else: { of: 'RT1', if: KNOWS },
-    caption: '{{node}} already knows that {{chosen}} was chosen. The decision is final, so there is nothing to propose.',
+    caption:
+      '{{node}} already knows that {{chosen}} was chosen. The decision is final, so there is nothing to propose.',
   },
   BB1: {
     group: PHASE_1A,
@@ -145,7 +151,8 @@ export const singleDecreeRuleTable = {
     source: SIMPLE,
     lines: ['on Prepare(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
-    caption: '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+    caption:
+      '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   },
   PP3: {
     group: PHASE_1B,
@@ -155,7 +162,8 @@ export const singleDecreeRuleTable = {
     if: defineCondition('b = maxBal, or nack is off', ({ b, maxBal, nack }) =>
       b === maxBal ? 'already promised' : formatNack(nack),
     ),
-    caption: '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+    caption:
+      '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   },
   PM1: {
     group: PHASE_2A,
@@ -173,7 +181,8 @@ export const singleDecreeRuleTable = {
       '    value := i; send Accept(b, value) to all',
     ],
     if: ['promises >= majority', 'no value is reported'],
-    caption: 'A majority has promised ballot {{b}}, and no acceptor reported a value. {{node}} sends Accept with itself as the value.',
+    caption:
+      'A majority has promised ballot {{b}}, and no acceptor reported a value. {{node}} sends Accept with itself as the value.',
   },
   PM3: {
     group: PHASE_2A,
@@ -184,7 +193,8 @@ export const singleDecreeRuleTable = {
       '    send Accept(b, value) to all',
     ],
     if: ['promises >= majority', 'a value is reported'],
-    caption: 'A majority has promised ballot {{b}}. The latest value reported is {{v}}, from ballot {{vBal}}, so {{node}} must propose {{v}}.',
+    caption:
+      'A majority has promised ballot {{b}}. The latest value reported is {{v}}, from ballot {{vBal}}, so {{node}} must propose {{v}}.',
     getValues: ({ after }) => ({
       v: after.value,
       vBal: Math.max(...after.promises.map(({ vBal }) => vBal)),
@@ -213,14 +223,17 @@ export const singleDecreeRuleTable = {
       writes:
         '{{node}} accepts {{v}} in ballot {{b}} and writes the value to disk before replying.',
     },
-    getValues: ({ step, params }) => ({ reply: isWaitingForDisk(step) ? 'writes' : params.learners }),
+    getValues: ({ step, params }) => ({
+      reply: isWaitingForDisk(step) ? 'writes' : params.learners,
+    }),
   },
   AC2: {
     group: PHASE_2B,
     source: SIMPLE,
     lines: ['on Accept(b, v), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
-    caption: '{{node}} rejects the value {{v}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
+    caption:
+      '{{node}} rejects the value {{v}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
   AC3: {
     group: PHASE_2B,
@@ -228,14 +241,16 @@ export const singleDecreeRuleTable = {
     lines: ['on Accept(b, v), if b < maxBal and nack is off: ignore it'],
     else: { of: 'AC1', if: 'b < maxBal' },
     if: NACK_IS_OFF,
-    caption: '{{node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
+    caption:
+      '{{node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
   NK1: {
     group: PHASE_2A,
     source: SIMPLE,
     lines: ['on Nack(b, maxBal) for the current ballot: count it'],
     if: ['b = ballot', 'phase = preparing or accepting'],
-    caption: '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
+    caption:
+      '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
   },
   NK2: {
     group: PHASE_2A,
@@ -245,21 +260,24 @@ export const singleDecreeRuleTable = {
       '    abandon the ballot; wait for the retry timer',
     ],
     if: 'acceptors that have not rejected < majority',
-    caption: 'Ballot {{b}} can no longer win a majority. {{node}} abandons it and waits before retrying with a higher ballot.',
+    caption:
+      'Ballot {{b}} can no longer win a majority. {{node}} abandons it and waits before retrying with a higher ballot.',
   },
   NK3: {
     group: PHASE_2A,
     source: SIMPLE,
     lines: ['on any other Nack: only record maxBal'],
     if: 'i is no longer running that ballot',
-    caption: '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
+    caption:
+      '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
   },
   AD1: {
     group: LEARN,
     source: LEARNING,
     lines: ['on Accepted(b, v), if no value is learned yet: count it for b'],
     if: DOES_NOT_KNOW,
-    caption: '{{node}} has counted {{yes}} of the {{needed}} acceptances needed to choose {{v}} in ballot {{b}}.',
+    caption:
+      '{{node}} has counted {{yes}} of the {{needed}} acceptances needed to choose {{v}} in ballot {{b}}.',
     getValues: ({ after, message }) => ({
       yes: after.acceptances.find(({ ballot }) => ballot === message['b'])?.from.length ?? 0,
     }),

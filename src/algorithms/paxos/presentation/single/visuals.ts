@@ -42,7 +42,8 @@ export const createBallotMessageStyle =
 
 const messages: Presentation['messages'] = {
   Prepare: createBallotMessageStyle('Prepare'),
-  Promise: (message) => createBallotMessageStyle(message['vVal'] === null ? 'Promise' : 'Bound')(message),
+  Promise: (message) =>
+    createBallotMessageStyle(message['vVal'] === null ? 'Promise' : 'Bound')(message),
   Accept: createBallotMessageStyle('Accept'),
   Accepted: createBallotMessageStyle('Accepted'),
   Nack: createBallotMessageStyle('Nack'),
@@ -75,7 +76,8 @@ function getDecorations(state: LayerState, world: WorldView, _node: NodeId): rea
     shown.push(createReplyRing(world.candidates, yes, refusals, 'paxos.promises'));
   }
   if (phase === 'accepting') {
-    const yes = acceptances.find((describeVariable) => describeVariable.ballot === ballot)?.from ?? [];
+    const yes =
+      acceptances.find((describeVariable) => describeVariable.ballot === ballot)?.from ?? [];
     shown.push(createReplyRing(world.candidates, yes, refusals, 'paxos.acceptances'));
   }
   if (stable.maxVal !== null) {
@@ -142,9 +144,14 @@ function explainMissingLeader({ candidates, node }: WorldView): LeaderlessExplan
 /**
  * The decision is final, so nodes that are partitioned from the leader do not start another ballot.
  */
-function describePartitionedNodes({ candidates, node, linked }: WorldView, leader: NodeId): StrandedNodes | null {
+function describePartitionedNodes(
+  { candidates, node, linked }: WorldView,
+  leader: NodeId,
+): StrandedNodes | null {
   const live = candidates.filter((id) => node(id).up);
-  const unreachable = live.filter((id) => id !== leader && !(linked(id, leader) && linked(leader, id)));
+  const unreachable = live.filter(
+    (id) => id !== leader && !(linked(id, leader) && linked(leader, id)),
+  );
   const isSettled = live.every((id) => node(id).timers.length === 0);
   if (unreachable.length === 0 || !isSettled) return null;
   if (unreachable.some((id) => node(id).belief.leader !== leader)) return null;

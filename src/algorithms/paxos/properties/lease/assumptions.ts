@@ -51,13 +51,17 @@ export function createAssumptionTracker(given: LeaseParams): AssumptionTracker {
       const { restartWaitUs } = given;
       const neededUs = leaseUs.now + retryUs.now;
       if (restartWaitUs !== null && restartWaitUs >= neededUs) return '';
-      const found = restartWaitUs === null ? 'does not wait' : `waits only ${usToMs(restartWaitUs)} ms`;
+      const found =
+        restartWaitUs === null ? 'does not wait' : `waits only ${usToMs(restartWaitUs)} ms`;
       return `a restarted acceptor ${found}, but a lease plus the retry timeout can last ${usToMs(neededUs)} ms`;
     },
   };
 }
 
-export function evaluateAssumptions(tracker: AssumptionTracker, ledger: FaultStats): AssumptionStatus {
+export function evaluateAssumptions(
+  tracker: AssumptionTracker,
+  ledger: FaultStats,
+): AssumptionStatus {
   const why = tracker.unsafe(ledger);
   return { held: why === '', why };
 }

@@ -4,10 +4,19 @@
  */
 import type { LeaseParams } from '../../protocol/types';
 import type { Fact, NodeId } from '../../../../engine/protocol';
-import { createViolation, createRewindableValue, createStatefulChecker } from '../../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableValue,
+  createStatefulChecker,
+} from '../../../../properties/rewindable';
 import type { Violation, Property } from '../../../../properties/types';
 import { LEASE_ASSUMPTIONS, evaluateAssumptions, createAssumptionTracker } from './assumptions';
-import { usToMs, restrictToLeaseVariant, findRunningLeaseTimer, getLeaseTransition } from './stateAccessors';
+import {
+  usToMs,
+  restrictToLeaseVariant,
+  findRunningLeaseTimer,
+  getLeaseTransition,
+} from './stateAccessors';
 
 export const singleLeaseholderProperty: Property = restrictToLeaseVariant({
   id: 'PL1',
@@ -26,7 +35,8 @@ export const singleLeaseholderProperty: Property = restrictToLeaseVariant({
         const timer = findRunningLeaseTimer(step.world, transition.node);
         if (timer === null) return null;
         for (const other of run.candidates) {
-          const otherTimer = other === transition.node ? null : findRunningLeaseTimer(step.world, other);
+          const otherTimer =
+            other === transition.node ? null : findRunningLeaseTimer(step.world, other);
           if (otherTimer === null) continue;
           const leftUs = Math.min(timer.dueUs, otherTimer.dueUs) - step.event.us;
           const why = `${transition.node} and ${other} both hold the lease for another ${usToMs(leftUs)} ms`;
@@ -69,7 +79,11 @@ export const singleSelfBelievedHolderProperty: Property = restrictToLeaseVariant
         believers.now = updateBelievers(believers.now, facts);
         if (believers.now.length < 2) return null;
         const names = believers.now.join(' and ');
-        return createViolation(step, `${names} both believe that they hold the lease`, believers.now);
+        return createViolation(
+          step,
+          `${names} both believe that they hold the lease`,
+          believers.now,
+        );
       },
       assumed: (ledger) => {
         const unsafe = assumptions.unsafe(ledger);

@@ -3,7 +3,12 @@
  * checked against timers, states and messages, not against the rules that the node reports.
  */
 import type { NodeId, Step, Micros } from '../../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../../properties/rewindable';
+import {
+  createViolation,
+  createRewindableMap,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../../properties/rewindable';
 import type { Violation, Property } from '../../../../properties/types';
 import {
   getHandledMessage,
@@ -38,7 +43,10 @@ function checkTimerStartsBeforePropose(step: Step, { node }: LeaseTransition): V
  * A node may acquire the lease only while its lease timer is running, and must give it up when the
  * timer fires.
  */
-function checkLeaseEndsWithTimer(step: Step, { node, before, after }: LeaseTransition): Violation | null {
+function checkLeaseEndsWithTimer(
+  step: Step,
+  { node, before, after }: LeaseTransition,
+): Violation | null {
   if (after.held === null) return null;
   const { event, world } = step;
   const isEnd =
@@ -46,10 +54,16 @@ function checkLeaseEndsWithTimer(step: Step, { node, before, after }: LeaseTrans
     event.timer?.name === 'lease' &&
     event.timer.key === before.held?.timer;
   if (isEnd && after.held === before.held) {
-    return createViolation(step, `${node} still holds the lease after its lease timer has expired`, [node]);
+    return createViolation(
+      step,
+      `${node} still holds the lease after its lease timer has expired`,
+      [node],
+    );
   }
   if (after.held === before.held || findRunningLeaseTimer(world, node) !== null) return null;
-  return createViolation(step, `${node} acquires the lease while its lease timer is not running`, [node]);
+  return createViolation(step, `${node} acquires the lease while its lease timer is not running`, [
+    node,
+  ]);
 }
 
 export const leaseTimerProperty: Property = restrictToLeaseVariant({
@@ -62,7 +76,10 @@ export const leaseTimerProperty: Property = restrictToLeaseVariant({
   start: () =>
     createStatelessChecker((step) => {
       const transition = getLeaseTransition(step);
-      return transition === null ? null : (checkTimerStartsBeforePropose(step, transition) ?? checkLeaseEndsWithTimer(step, transition));
+      return transition === null
+        ? null
+        : (checkTimerStartsBeforePropose(step, transition) ??
+            checkLeaseEndsWithTimer(step, transition));
     }),
 });
 
@@ -111,7 +128,9 @@ function checkPromiseKept(step: Step, { node, before, after }: LeaseTransition):
   const asked = getHandledMessage(step, 'Prepare') ?? getHandledMessage(step, 'Propose');
   const answer = findSentMessage(step, 'PrepareReply') ?? findSentMessage(step, 'ProposeReply');
   if (asked !== null && answer !== null && Number(asked['b']) < before.promised) {
-    return createViolation(step, `${node} agrees to a ballot lower than the one it promised`, [node]);
+    return createViolation(step, `${node} agrees to a ballot lower than the one it promised`, [
+      node,
+    ]);
   }
   if (findSentMessage(step, 'ProposeReply') !== null && after.promised < Number(asked?.['b'])) {
     return createViolation(step, `${node} accepts a ballot without promising it`, [node]);
@@ -146,7 +165,9 @@ export const acceptorKeepsPromisesProperty: Property = restrictToLeaseVariant({
   start: () =>
     createStatelessChecker((step) => {
       const transition = getLeaseTransition(step);
-      return transition === null ? null : (checkPromiseKept(step, transition) ?? checkGrantDuration(step, transition));
+      return transition === null
+        ? null
+        : (checkPromiseKept(step, transition) ?? checkGrantDuration(step, transition));
     }),
 });
 
@@ -197,7 +218,8 @@ export const majorityRequiredProperty: Property = restrictToLeaseVariant({
      */
     const positiveReplies = createRewindableMap<string, readonly NodeId[]>();
     const current = createRewindableMap<NodeId, number>();
-    const count = (type: string, b: number): number => positiveReplies.get(`${type} ${b}`)?.length ?? 0;
+    const count = (type: string, b: number): number =>
+      positiveReplies.get(`${type} ${b}`)?.length ?? 0;
     const recordReply = (type: string, step: Step): void => {
       const message = getHandledMessage(step, type);
       const { from, node } = step;

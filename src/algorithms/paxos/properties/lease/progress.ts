@@ -34,7 +34,8 @@ export const leaseProgressProperty: Property = restrictToLeaseVariant({
     const tried = createRewindableValue<readonly NodeId[]>([]);
     const first = createRewindableValue<Micros | null>(null);
     const held = createRewindableValue(false);
-    const getMaxDelayUs = (ledger: FaultStats): Micros => Math.max(ledger.delayUsMax, run.delayUs.max);
+    const getMaxDelayUs = (ledger: FaultStats): Micros =>
+      Math.max(ledger.delayUsMax, run.delayUs.max);
     return createStatefulChecker([tried, first, held], {
       see: (step) => {
         const { node, event } = step;
@@ -47,7 +48,8 @@ export const leaseProgressProperty: Property = restrictToLeaseVariant({
       },
       judge: (world, ledger): Violation | null => {
         const since = first.now;
-        if (held.now || since === null || world.us - since <= 4 * getMaxDelayUs(ledger)) return null;
+        if (held.now || since === null || world.us - since <= 4 * getMaxDelayUs(ledger))
+          return null;
         const why = `no node has acquired the lease ${usToMs(world.us - since)} ms after ${tried.now.join(', ')} first requested it`;
         return { event: world.events - 1, us: world.us, why, nodes: tried.now };
       },

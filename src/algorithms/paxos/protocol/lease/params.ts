@@ -1,6 +1,14 @@
 /** PaxosLease parameter definitions and their conversion to the values that handlers read. */
 import type { ParamSpec } from '../../../../engine/protocol';
-import { resolveCommonParams, defineNackParam, defineProposeAtParam, resolveProposeAtUs, defineProposersParam, defineRetryParam, defineDurationParam } from '../params';
+import {
+  resolveCommonParams,
+  defineNackParam,
+  defineProposeAtParam,
+  resolveProposeAtUs,
+  defineProposersParam,
+  defineRetryParam,
+  defineDurationParam,
+} from '../params';
 import type { RawParams } from '../params';
 import type { LeaseParams } from './types';
 
@@ -20,7 +28,11 @@ export const leaseParams: readonly ParamSpec[] = [
   defineNackParam(),
   defineDurationParam('leaseMs', LEASE_MS, 'Keyspace uses a 7000 ms lease'),
   {
-    ...defineDurationParam('restartWaitMs', RESTART_WAIT_MS, 'PaxosLease, section 3: M > T; here M > T + retry'),
+    ...defineDurationParam(
+      'restartWaitMs',
+      RESTART_WAIT_MS,
+      'PaxosLease, section 3: M > T; here M > T + retry',
+    ),
     shape: 'numberOrNull',
     live: false,
     typical: RESTART_WAIT_MS,

@@ -133,7 +133,8 @@ export function onProposeReply(
   const remainingUs = s.untilUs - now;
   const { phase } = s;
   const isCurrent = phase === 'propose' && b === s.ballot;
-  const counts = isCurrent && !s.accepts.includes(from) && remainingUs >= getMinUsableLeaseUs(params.leaseUs);
+  const counts =
+    isCurrent && !s.accepts.includes(from) && remainingUs >= getMinUsableLeaseUs(params.leaseUs);
   if (!ctx.when('LPP1', counts, { b, phase, leftUs: remainingUs })) {
     ctx.rule('LPP3');
     return;
@@ -166,7 +167,8 @@ function acquireLease(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): vo
 export function onNack(s: LeaseState, { b, maxBal }: LeaseNack, ctx: LeaseMessageContext): void {
   s.run = Math.max(s.run, getRunCounter(maxBal));
   const isCurrentRound = s.phase !== 'none' && b === s.ballot;
-  if (ctx.when('LNK1', isCurrentRound && !s.against.includes(ctx.from))) countRejection(s, 'outbid', ctx);
+  if (ctx.when('LNK1', isCurrentRound && !s.against.includes(ctx.from)))
+    countRejection(s, 'outbid', ctx);
   else ctx.rule('LNK2');
 }
 

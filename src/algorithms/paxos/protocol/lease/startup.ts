@@ -5,7 +5,13 @@
 import type { InitialState } from '../../../../engine/protocol';
 import { selectProposers } from '../ballots';
 import { ballotToAttempt, encodeBallot } from './ballot';
-import { startRound, getExtensionDelayUs, getMinUsableLeaseUs, listProposers, startRetryTimer } from './proposer';
+import {
+  startRound,
+  getExtensionDelayUs,
+  getMinUsableLeaseUs,
+  listProposers,
+  startRetryTimer,
+} from './proposer';
 import type { LeaseContext, LeaseState } from './types';
 
 /**

@@ -5,7 +5,13 @@
  */
 import type { MultiRule } from '../../presentation/multi/rules';
 import type { Ballot, MultiAccept, MultiMessageContext, MultiPrepare, MultiState } from '../types';
-import { setKnownLeader, followLeader, isCurrentBallot, stepDown, resetElectionTimer } from './follower';
+import {
+  setKnownLeader,
+  followLeader,
+  isCurrentBallot,
+  stepDown,
+  resetElectionTimer,
+} from './follower';
 import { listAcceptedFromSlot, withSlot } from './slots';
 
 export function onPrepare(s: MultiState, m: MultiPrepare, ctx: MultiMessageContext): void {

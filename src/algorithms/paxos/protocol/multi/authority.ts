@@ -1,5 +1,5 @@
 /**
- * Finds the leader that can still get a command chosen, and its ballot. See `authorityByNumber`.
+ * Finds the leader that can still get a command chosen, and its ballot. See `createQuorumLeaderFinder`.
  */
 import { createQuorumLeaderFinder } from '../../../shared/quorum';
 import type { MultiState } from '../types';

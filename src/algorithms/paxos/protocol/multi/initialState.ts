@@ -10,7 +10,11 @@ import type { MultiContext, MultiState, Slot } from '../types';
 import { setKnownLeader, resetElectionTimer } from './follower';
 import { proposeCommand, sendHeartbeat } from './leader';
 
-export function onInitialState(s: MultiState, { leader, logs }: InitialState, ctx: MultiContext): void {
+export function onInitialState(
+  s: MultiState,
+  { leader, logs }: InitialState,
+  ctx: MultiContext,
+): void {
   ctx.rule('MST3');
   let highest = 0;
   let longest = 0;

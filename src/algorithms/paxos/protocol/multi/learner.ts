@@ -34,7 +34,12 @@ export function recordChosenValue(s: MultiState, chosen: NumberedSlot): void {
 }
 
 export function onChosen(s: MultiState, m: MultiChosen, ctx: MultiMessageContext): void {
-  if (!ctx.when('MCH1', !isSlotLearned(s, m.slot), { slot: m.slot, ledger: s.stable.ledger.length })) {
+  if (
+    !ctx.when('MCH1', !isSlotLearned(s, m.slot), {
+      slot: m.slot,
+      ledger: s.stable.ledger.length,
+    })
+  ) {
     ctx.rule('MCH2');
     return;
   }
@@ -43,7 +48,9 @@ export function onChosen(s: MultiState, m: MultiChosen, ctx: MultiMessageContext
 
 export function onHeartbeat(s: MultiState, m: Heartbeat, ctx: MultiMessageContext): void {
   const { maxBal } = s.stable;
-  if (!ctx.when('MHB3', isCurrentBallot(s, m.b), { b: m.b, maxBal, leaderBallot: s.leaderBallot })) {
+  if (
+    !ctx.when('MHB3', isCurrentBallot(s, m.b), { b: m.b, maxBal, leaderBallot: s.leaderBallot })
+  ) {
     rejectBallot(s, m.b, 'MHB4', 'MHB5', ctx);
     return;
   }

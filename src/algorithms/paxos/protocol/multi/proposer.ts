@@ -113,7 +113,10 @@ export function onNack(s: MultiState, m: Nack, ctx: MultiMessageContext): void {
 /**
  * Creates the handler for a first start or a restart. In both cases the node becomes a follower.
  */
-export function createStartHandler(rule: MultiRule, why: string): (s: MultiState, ctx: MultiContext) => void {
+export function createStartHandler(
+  rule: MultiRule,
+  why: string,
+): (s: MultiState, ctx: MultiContext) => void {
   return (_s, ctx) => {
     ctx.rule(rule);
     ctx.becomes('follower', why);

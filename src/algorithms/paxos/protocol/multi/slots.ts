@@ -15,7 +15,10 @@ export function withSlot(
 }
 
 /** Returns the accepted values in slot `first` and later, with their slot numbers. */
-export function listAcceptedFromSlot(accepted: PersistentList<Slot | null>, first: number): readonly NumberedSlot[] {
+export function listAcceptedFromSlot(
+  accepted: PersistentList<Slot | null>,
+  first: number,
+): readonly NumberedSlot[] {
   const found: NumberedSlot[] = [];
   for (let slot = first; slot <= accepted.length; slot++) {
     const value = getItem(accepted, slot - 1);

@@ -11,7 +11,12 @@ import { onRestart, onInitialState, onStart } from './startup';
 import { SINGLE_DECREE_MESSAGE_SCHEMAS } from '../messages';
 import { copyState, init } from './state';
 
-export const singleDecreeLayer: ProtocolLayer<SingleState, SingleMessages, SingleTimer, SingleParams> = {
+export const singleDecreeLayer: ProtocolLayer<
+  SingleState,
+  SingleMessages,
+  SingleTimer,
+  SingleParams
+> = {
   messages: SINGLE_DECREE_MESSAGE_SCHEMAS,
   timers: ['propose', 'retry'],
   suspect: 'retry',
@@ -28,5 +33,8 @@ export const singleDecreeLayer: ProtocolLayer<SingleState, SingleMessages, Singl
     Nack: onNack,
     Chosen: onChosen,
   },
-  timeouts: { propose: createProposeTimerHandler('turn'), retry: createProposeTimerHandler('timeout') },
+  timeouts: {
+    propose: createProposeTimerHandler('turn'),
+    retry: createProposeTimerHandler('timeout'),
+  },
 };

@@ -55,7 +55,9 @@ export function beginBallot(s: SingleState, why: string, ctx: SingleContext): vo
  * Creates the handler that starts a ballot when the first proposal is due or the previous ballot
  * times out.
  */
-export function createProposeTimerHandler(why: 'turn' | 'timeout'): (s: SingleState, ctx: SingleContext) => void {
+export function createProposeTimerHandler(
+  why: 'turn' | 'timeout',
+): (s: SingleState, ctx: SingleContext) => void {
   return (s, ctx) => {
     if (ctx.when('RT1', s.chosen === null, { chosen: s.chosen })) beginBallot(s, why, ctx);
     else ctx.rule('RT2');

@@ -3,7 +3,12 @@
  * event times are exact.
  */
 import { describe, expect, it } from 'vitest';
-import { ballotToAttempt, formatLeaseBallot, encodeBallot, getRunCounter } from '../../protocol/lease/ballot';
+import {
+  ballotToAttempt,
+  formatLeaseBallot,
+  encodeBallot,
+  getRunCounter,
+} from '../../protocol/lease/ballot';
 import { getExtensionDelayUs, getMinUsableLeaseUs } from '../../protocol/lease/proposer';
 import { createLeaseRun } from './runScenario';
 
@@ -13,7 +18,13 @@ describe('ballots', () => {
   it('compare by run counter, then restart counter, then proposer', () => {
     const encode = (run: number, restarts: number, proposer: string): number =>
       encodeBallot({ run, restarts, proposer }, ALL);
-    const rising = [encode(1, 0, 'n1'), encode(1, 0, 'n3'), encode(1, 1, 'n1'), encode(1, 2, 'n1'), encode(2, 0, 'n1')];
+    const rising = [
+      encode(1, 0, 'n1'),
+      encode(1, 0, 'n3'),
+      encode(1, 1, 'n1'),
+      encode(1, 2, 'n1'),
+      encode(2, 0, 'n1'),
+    ];
     expect([...rising].sort((a, b) => a - b)).toEqual(rising);
     expect(rising.map((one) => formatLeaseBallot(one, ALL))).toEqual([
       '1.n1',
@@ -28,8 +39,11 @@ describe('ballots', () => {
 });
 
 describe('the proposer', () => {
-  it("LPR4, LPR5: waits for the next retry when acceptors report another owner", () => {
-    const run = createLeaseRun({ leader: 'n1', commands: [{ atMs: 100, do: 'timeout', node: 'n2' }] });
+  it('LPR4, LPR5: waits for the next retry when acceptors report another owner', () => {
+    const run = createLeaseRun({
+      leader: 'n1',
+      commands: [{ atMs: 100, do: 'timeout', node: 'n2' }],
+    });
     run.to(130);
     expect(run.rulesAt('n2')).toEqual([
       'LST6',
@@ -44,7 +58,7 @@ describe('the proposer', () => {
     expect(run.holders()).toEqual(['n1']);
   });
 
-  it("LNK1: retries above the promised ballot after a majority rejects it", () => {
+  it('LNK1: retries above the promised ballot after a majority rejects it', () => {
     const commands = [
       { atMs: 5, do: 'timeout', node: 'n1' },
       { atMs: 30, do: 'timeout', node: 'n1' },
@@ -58,14 +72,14 @@ describe('the proposer', () => {
     expect(formatLeaseBallot(run.state('n1').ballot, ALL)).toBe('2.n1');
   });
 
-  it("gives up the lease when its timer expires, even while partitioned", () => {
+  it('gives up the lease when its timer expires, even while partitioned', () => {
     const commands = [{ atMs: 500, do: 'partition', groups: [['n1'], ['rest']] }] as const;
     const run = createLeaseRun({ params: { proposers: ['n1'] }, commands }).to(20_000);
     // The 7000 ms lease timer starts with Propose at 20 ms.
     expect(run.holdings()).toEqual([['n1', 40, 7020]]);
   });
 
-  it("LPR6: ignores a reply that arrives when the next retry is due", () => {
+  it('LPR6: ignores a reply that arrives when the next retry is due', () => {
     const network = { links: { 'n2>n1': { delayMs: 190 }, 'n3>n1': { delayMs: 190 } } };
     const params = { proposers: ['n1'], retryMs: 200 };
     const run = createLeaseRun({ network, params }).to(999);
@@ -77,7 +91,7 @@ describe('the proposer', () => {
     ).toContain('LPR3');
   });
 
-  it("also releases a pending extension when it releases the lease", () => {
+  it('also releases a pending extension when it releases the lease', () => {
     // n1 starts extending at 1000 ms and sends Propose at 1020 ms.
     const commands = [
       { atMs: 1025, do: 'act', node: 'n1', action: 'release', args: null },
@@ -89,19 +103,21 @@ describe('the proposer', () => {
 });
 
 describe('the acceptor', () => {
-  it("LAC7, LAC8: does not reply for M after a restart", () => {
+  it('LAC7, LAC8: does not reply for M after a restart', () => {
     const commands = [
       { atMs: 1000, do: 'crash', node: 'n2' },
       { atMs: 1500, do: 'restart', node: 'n2' },
     ] as const;
-    const run = createLeaseRun({ leader: 'n1', params: { proposers: ['n1'] }, commands }).to(11_499);
+    const run = createLeaseRun({ leader: 'n1', params: { proposers: ['n1'] }, commands }).to(
+      11_499,
+    );
     expect(run.state('n2')).toMatchObject({ silent: true, promised: 0, accepted: null });
     run.to(12_600);
     expect(run.state('n2')).toMatchObject({ silent: false, accepted: { owner: 'n1' } });
     expect(run.state('n2').stable).toEqual({ restarts: 1 });
   });
 
-  it("LAC3: promises the ballot that it accepts", () => {
+  it('LAC3: promises the ballot that it accepts', () => {
     // n3 never receives n1's Prepare.
     const commands = [{ atMs: 0, do: 'block', types: ['Prepare'], to: 'n3' }] as const;
     const run = createLeaseRun({ params: { proposers: ['n1'] }, commands }).to(50);
@@ -110,7 +126,7 @@ describe('the acceptor', () => {
 });
 
 describe('hints', () => {
-  it("LLN3: expire before the lease does, which makes proposers start a round", () => {
+  it('LLN3: expire before the lease does, which makes proposers start a round', () => {
     const commands = [{ atMs: 500, do: 'crash', node: 'n1' }] as const;
     const run = createLeaseRun({ leader: 'n1', commands }).to(6499);
     expect(run.rulesAt('n2')).not.toContain('LLN3');
@@ -124,8 +140,8 @@ describe('hints', () => {
   });
 });
 
-describe("O-P13: Keyspace constants", () => {
-  it("extends a 7000 ms lease after a seventh of the time left and needs 500 ms left to claim it", () => {
+describe('O-P13: Keyspace constants', () => {
+  it('extends a 7000 ms lease after a seventh of the time left and needs 500 ms left to claim it', () => {
     expect(getExtensionDelayUs(7_000_000)).toBe(1_000_000);
     expect(getMinUsableLeaseUs(7_000_000)).toBe(500_000);
     const run = createLeaseRun({ params: { proposers: ['n1'] } }).to(1100);
@@ -135,7 +151,7 @@ describe("O-P13: Keyspace constants", () => {
     expect(asked?.event.us).toBe(40_000 + Math.floor(6_980_000 / 7));
   });
 
-  it("retries every 2000 ms", () => {
+  it('retries every 2000 ms', () => {
     const commands = [{ atMs: 0, do: 'partition', groups: [['n1'], ['rest']] }] as const;
     const run = createLeaseRun({ params: { proposers: ['n1'] }, commands }).to(9000);
     const tries = run.paxos.steps.filter(({ effects }) =>

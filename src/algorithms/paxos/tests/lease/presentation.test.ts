@@ -10,8 +10,8 @@ function getDecorations(run: LeaseTestRun, node: string): readonly Decoration[] 
   return leasePresentation.decorations(run.state(node), view, node);
 }
 
-describe("decorations", () => {
-  it("shows a proposer’s Prepare replies, then its acceptances", () => {
+describe('decorations', () => {
+  it('shows a proposer’s Prepare replies, then its acceptances', () => {
     const run = createLeaseRun({ params: { proposers: ['n1'] } }).to(5);
     const vote = (of: string) => ({
       kind: 'voters',
@@ -23,7 +23,7 @@ describe("decorations", () => {
     expect(getDecorations(run.to(25), 'n1')).toMatchObject([vote('lease.accepts')]);
   });
 
-  it("shows the holder’s timer on the inner ring and the acceptors’ on the outer ring", () => {
+  it('shows the holder’s timer on the inner ring and the acceptors’ on the outer ring', () => {
     const run = createLeaseRun({ params: { proposers: ['n1'] } }).to(45);
     expect(getDecorations(run, 'n1')).toEqual([
       {
@@ -41,17 +41,19 @@ describe("decorations", () => {
     expect(due('n3', 'accepted') - due('n1', 'lease')).toBe(10_000);
   });
 
-  it("omits the outer ring when the acceptors have forgotten the lease", () => {
+  it('omits the outer ring when the acceptors have forgotten the lease', () => {
     const run = runLeasePreset('lease-amnesia').to(2300);
     expect(getDecorations(run, 'n1')).toMatchObject([{ kind: 'lease', service: null }]);
   });
 
-  it("shows the restart wait on a restarted acceptor", () => {
+  it('shows the restart wait on a restarted acceptor', () => {
     const run = runLeasePreset('lease-worst').to(2500);
-    expect(getDecorations(run, 'n2')).toEqual([{ kind: 'window', timer: 'silence', label: 'lease.silence' }]);
+    expect(getDecorations(run, 'n2')).toEqual([
+      { kind: 'window', timer: 'silence', label: 'lease.silence' },
+    ]);
   });
 
-  it("shows the remaining lease time on acceptors after the holder crashes", () => {
+  it('shows the remaining lease time on acceptors after the holder crashes', () => {
     const commands = [{ atMs: 500, do: 'crash', node: 'n1' }] as const;
     const run = createLeaseRun({ leader: 'n1', commands }).to(400);
     expect(getDecorations(run, 'n2')).toEqual([]);
@@ -61,16 +63,20 @@ describe("decorations", () => {
   });
 });
 
-describe("message styles", () => {
-  it("treats extension messages as routine, but not acquisition messages", () => {
+describe('message styles', () => {
+  it('treats extension messages as routine, but not acquisition messages', () => {
     expect(leasePresentation.routine({ type: 'Prepare', b: 640_001, extends: true })).toBe(true);
     expect(leasePresentation.routine({ type: 'Prepare', b: 640_001, extends: false })).toBe(false);
     expect(leasePresentation.routine({ type: 'Learn', b: 640_001, first: 640_001 })).toBe(false);
     expect(leasePresentation.routine({ type: 'Learn', b: 1_280_001, first: 640_001 })).toBe(true);
   });
 
-  it("labels a ballot with its run counter and proposer position", () => {
-    const style = leasePresentation.messages['Prepare']?.({ type: 'Prepare', b: 640_002, extends: false });
+  it('labels a ballot with its run counter and proposer position', () => {
+    const style = leasePresentation.messages['Prepare']?.({
+      type: 'Prepare',
+      b: 640_002,
+      extends: false,
+    });
     expect(style?.carries).toBe('1.2');
   });
 });

@@ -25,7 +25,7 @@ function getHoldersAt(scenario: Scenario, played: Algorithm, atMs: number): read
 }
 
 describe('O-P8: acquisition with a constant delay d', () => {
-  it.each([1, 10, 50, 200])("holds the lease from 4d to 2d + T with d = %i ms", (d) => {
+  it.each([1, 10, 50, 200])('holds the lease from 4d to 2d + T with d = %i ms', (d) => {
     const T = 7000;
     const run = createLeaseRun({
       network: { delayMs: d },
@@ -38,7 +38,7 @@ describe('O-P8: acquisition with a constant delay d', () => {
     expect((to ?? 0) - from).toBe(T - 2 * d);
   });
 
-  it("expires the lease on the other acceptors d later than on the holder", () => {
+  it('expires the lease on the other acceptors d later than on the holder', () => {
     const run = createLeaseRun({
       params: { proposers: ['n1'] },
       commands: [{ atMs: 50, do: 'partition', groups: [['n1'], ['rest']] }],
@@ -51,7 +51,7 @@ describe('O-P8: acquisition with a constant delay d', () => {
     ]);
   });
 
-  it("sends 5(n - 1) messages, including Learn", () => {
+  it('sends 5(n - 1) messages, including Learn', () => {
     for (const nodes of [3, 5, 9]) {
       const run = createLeaseRun({ nodes, params: { proposers: ['n1'] } }).to(900);
       const each = nodes - 1;
@@ -94,11 +94,11 @@ describe('O-P11: the timer is started on acceptance instead of before Propose', 
     variants: { ...algorithm.variants, lease: { ...leaseVariant, kinds: variant.kinds } },
   };
 
-  it("allows two holders even though all clocks run at the same rate", () => {
+  it('allows two holders even though all clocks run at the same rate', () => {
     expect(getHoldersAt(scenario, mutated, 2400)).toEqual(['n1', 'n2']);
   });
 
-  it("expires the lease in time when the timer starts before Propose", () => {
+  it('expires the lease in time when the timer starts before Propose', () => {
     expect(getHoldersAt(scenario, algorithm, 2300)).toEqual(['n1']);
     expect(getHoldersAt(scenario, algorithm, 2400)).toEqual(['n2']);
   });
@@ -116,24 +116,24 @@ describe('O-P12: the naive majority lease', () => {
     params: { variant: 'lease', leaseMs: 2000, retryMs: 2500 },
   };
 
-  it("blocks until T expires, then blocks again", () => {
+  it('blocks until T expires, then blocks again', () => {
     for (const atMs of [100, 1000, 1999, 2600, 4400, 5100, 6900, 8900]) {
       expect(getHoldersAt(scenario, naiveLeaseAlgorithm, atMs), `${atMs} ms`).toEqual([]);
     }
   });
 
-  it("does not affect PaxosLease, which has a holder after four delays", () => {
+  it('does not affect PaxosLease, which has a holder after four delays', () => {
     expect(getHoldersAt(scenario, algorithm, 40)).toEqual(['n3']);
   });
 });
 
 describe('C6: an acceptor restarts', () => {
-  it("allows two holders without the restart wait M", () => {
+  it('allows two holders without the restart wait M', () => {
     const run = runLeasePreset('lease-amnesia').to(12_000);
     expect(run.overlapped()).toBe(true);
   });
 
-  it("never allows two holders with the restart wait, across 100 seeds", () => {
+  it('never allows two holders with the restart wait, across 100 seeds', () => {
     for (let seed = 1; seed <= 100; seed++) {
       const run = createLeaseRun({
         seed: String(seed),
@@ -153,10 +153,10 @@ describe('C6: an acceptor restarts', () => {
   });
 });
 
-describe("O-L1: safety requires equal clock rates", () => {
+describe('O-L1: safety requires equal clock rates', () => {
   const cutOff = [{ atMs: 1200, do: 'partition', groups: [['n1'], ['rest']] }] as const;
 
-  it("measures T on each node’s own clock", () => {
+  it('measures T on each node’s own clock', () => {
     // The extension starts at 1000 ms, is proposed at 1020 and accepted at 1030. n1's clock is 1%
     // slow, and the others are 1% fast.
     const clocks = { n1: { ppm: -10_000 }, n2: { ppm: 10_000 }, n3: { ppm: 10_000 } };
@@ -175,7 +175,7 @@ describe("O-L1: safety requires equal clock rates", () => {
     expect((endsMs ?? 0) - (expired?.event.us ?? 0) / 1000).toBeGreaterThan(100);
   });
 
-  it("expires the lease one delay later on the acceptors when rates are equal, regardless of offsets", () => {
+  it('expires the lease one delay later on the acceptors when rates are equal, regardless of offsets', () => {
     const clocks = { n1: { offsetMs: -4000 }, n2: { offsetMs: 9000 }, n3: { offsetMs: 1 } };
     const run = createLeaseRun({ leader: 'n1', clocks, commands: cutOff }).to(20_000);
     const [[, , endsMs] = ['', 0, 0]] = run.holdings();

@@ -4,7 +4,7 @@ import { findLeaseAuthority } from '../../protocol/lease/authority';
 import { runLeasePreset } from './runScenario';
 
 describe('presets of PaxosLease', () => {
-  it("typical: has no new holder until the lease expires on the acceptors", () => {
+  it('typical: has no new holder until the lease expires on the acceptors', () => {
     const run = runLeasePreset('lease-typical').to(26_000);
     const [[first, , crashedMs] = ['', 0, 0], [second, againMs] = ['', 0, 0]] = run.holdings();
     expect(first).toBe('n5');
@@ -19,12 +19,12 @@ describe('presets of PaxosLease', () => {
     expect(run.overlapped()).toBe(false);
   });
 
-  it("best: acquires the lease in two round trips and keeps it", () => {
+  it('best: acquires the lease in two round trips and keeps it', () => {
     const run = runLeasePreset('lease-best').to(8000);
     expect(run.holdings()).toEqual([['n1', 40, null]]);
   });
 
-  it("worst: has no new holder during the restart wait and never two holders", () => {
+  it('worst: has no new holder during the restart wait and never two holders', () => {
     const run = runLeasePreset('lease-worst').to(20_000);
     const [[, , endsMs] = ['', 0, 0], [next, fromMs] = ['', 0]] = run.holdings();
     expect(endsMs).toBeLessThan(1500 + 7000);
@@ -33,7 +33,7 @@ describe('presets of PaxosLease', () => {
     expect(run.overlapped()).toBe(false);
   });
 
-  it("too-short: never acquires the lease", () => {
+  it('too-short: never acquires the lease', () => {
     const run = runLeasePreset('lease-too-short').to(1000);
     expect(run.holdings()).toEqual([]);
     expect(run.rulesAt('n1')).toContain('LPR3');
@@ -41,7 +41,7 @@ describe('presets of PaxosLease', () => {
     expect(run.rulesAt('n1')).not.toContain('LPP2');
   });
 
-  it("release: has a new holder five delays later and ignores a second release", () => {
+  it('release: has a new holder five delays later and ignores a second release', () => {
     const run = runLeasePreset('lease-release').to(3570);
     expect(run.holdings()).toEqual([
       ['n1', 0, 2500],
@@ -53,7 +53,7 @@ describe('presets of PaxosLease', () => {
     expect(run.rulesAt('n1')).toContain('LRE2');
   });
 
-  it("amnesia: has two holders whose timers are both running", () => {
+  it('amnesia: has two holders whose timers are both running', () => {
     const run = runLeasePreset('lease-amnesia').to(12_000);
     expect(run.overlapped()).toBe(true);
     const [[old, , endsMs] = ['', 0, 0], [other, fromMs] = ['', 0]] = run.holdings();
@@ -62,13 +62,13 @@ describe('presets of PaxosLease', () => {
     expect(endsMs).toBeGreaterThan(7900);
   });
 
-  it("drift: has two holders because their clocks measure the lease differently", () => {
+  it('drift: has two holders because their clocks measure the lease differently', () => {
     const run = runLeasePreset('lease-drift').to(14_000);
     expect(run.overlapped()).toBe(true);
     expect(run.holdings().map(([node]) => node)).toContain('n1');
   });
 
-  it("pause: leaves the old holder believing it leads, without authority", () => {
+  it('pause: leaves the old holder believing it leads, without authority', () => {
     const run = runLeasePreset('lease-pause').to(12_000);
     expect(run.holders()).toHaveLength(2);
     expect(run.holders()).toContain('n1');
@@ -78,7 +78,7 @@ describe('presets of PaxosLease', () => {
     expect(now).not.toContain('n1');
   });
 
-  it("late-answer: has two holders even though M exceeds the lease duration", () => {
+  it('late-answer: has two holders even though M exceeds the lease duration', () => {
     const run = runLeasePreset('lease-late-answer').to(1500);
     expect(run.overlapped()).toBe(true);
     expect(run.holdings()).toEqual([

@@ -4,7 +4,7 @@ import { toArray } from '../../../../lib/persistentList';
 import type { PaxosTestRun } from '../runScenario';
 import { runPreset } from '../runScenario';
 
-function getLedger(run: PaxosTestRun, node: string): readonly (string | null)[] {
+function getFaultStats(run: PaxosTestRun, node: string): readonly (string | null)[] {
   return toArray(run.multi(node).stable.ledger).map(({ command }) => command);
 }
 
@@ -17,15 +17,16 @@ function findNodesApplyingRule(run: PaxosTestRun, rule: string): readonly (strin
 }
 
 describe('presets of Multi-Paxos', () => {
-  it("typical: keeps all three requests in one log across a failover", () => {
+  it('typical: keeps all three requests in one log across a failover', () => {
     const run = runPreset('multi-typical').to(2500);
     const live = run.kernel.view.candidates.filter((id) => run.kernel.view.node(id).up);
     expect(live).toHaveLength(4);
-    for (const id of live) expect(getLedger(run, id)).toEqual([encodePut('1'), encodePut('2'), encodePut('3')]);
+    for (const id of live)
+      expect(getFaultStats(run, id)).toEqual([encodePut('1'), encodePut('2'), encodePut('3')]);
     expect(new Set(run.beliefs()).size).toBe(1);
   });
 
-  it("stable: uses 4 Accept, 4 Accepted and 4 Chosen messages per request and no phase 1", () => {
+  it('stable: uses 4 Accept, 4 Accepted and 4 Chosen messages per request and no phase 1', () => {
     const { Accept, Accepted, Chosen, Prepare } = runPreset('multi-stable').to(700).counts();
     expect([Accept, Accepted, Chosen, Prepare]).toEqual([12, 12, 12, undefined]);
   });
@@ -38,17 +39,20 @@ describe('presets of Multi-Paxos', () => {
     ]);
     run.to(500);
     expect(findNodesApplyingRule(run, 'MPM3')).toEqual(['n2']);
-    for (const id of ['n2', 'n3', 'n4', 'n5']) expect(getLedger(run, id)).toEqual([null, encodePut('kept')]);
+    for (const id of ['n2', 'n3', 'n4', 'n5'])
+      expect(getFaultStats(run, id)).toEqual([null, encodePut('kept')]);
   });
 
-  it("impatient: replaces the leader repeatedly without any crash", () => {
+  it('impatient: replaces the leader repeatedly without any crash', () => {
     const run = runPreset('multi-impatient').to(10_000);
     expect(findNodesApplyingRule(run, 'MPM2').length).toBeGreaterThan(100);
-    expect(findNodesApplyingRule(run, 'MHB1').length).toBeLessThanOrEqual(findNodesApplyingRule(run, 'MPM2').length);
+    expect(findNodesApplyingRule(run, 'MHB1').length).toBeLessThanOrEqual(
+      findNodesApplyingRule(run, 'MPM2').length,
+    );
     expect(run.facts.filter(({ fact }) => fact === 'crashed')).toEqual([]);
   });
 
-  it("silent: ignores the stale leader without Nacks until it steps down", () => {
+  it('silent: ignores the stale leader without Nacks until it steps down', () => {
     const run = runPreset('multi-silent').to(1011);
     expect(findNodesApplyingRule(run, 'MAC3')).toEqual(['n3', 'n4', 'n5']);
     expect(run.counts()['Nack']).toBeUndefined();
@@ -57,12 +61,13 @@ describe('presets of Multi-Paxos', () => {
     expect(new Set(run.beliefs()).size).toBe(1);
   });
 
-  it("cut-off: loses the partitioned leader’s request, and the logs converge", () => {
+  it('cut-off: loses the partitioned leader’s request, and the logs converge', () => {
     const run = runPreset('multi-cut-off').to(1990);
     expect(run.multi('n1').role).toBe('leader');
-    expect(getLedger(run, 'n1')).toEqual([]);
+    expect(getFaultStats(run, 'n1')).toEqual([]);
     run.to(3000);
-    for (const id of run.kernel.view.candidates) expect(getLedger(run, id)).toEqual([encodePut('kept')]);
+    for (const id of run.kernel.view.candidates)
+      expect(getFaultStats(run, id)).toEqual([encodePut('kept')]);
     expect(findNodesApplyingRule(run, 'MNK2')).toEqual(['n2']);
     expect(run.multi('n1').role).toBe('follower');
   });

@@ -15,7 +15,10 @@ import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
 beforeAll(() => loadProperties('paxos'));
 
-function checkProperties(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+function checkProperties(
+  scenario: Scenario,
+  played: Algorithm = algorithm,
+): ReadonlyMap<string, PropertyResult> {
   const results = runToEnd(scenario, played, getLoadedProperties).findings();
   return new Map(results.map((one) => [one.id, one]));
 }
@@ -25,7 +28,10 @@ function getPresetScenario(id: string): Scenario {
   return scenario as unknown as Scenario;
 }
 
-function createFaultFreeScenario(seed: string, params: { readonly [name: string]: Json } = {}): Scenario {
+function createFaultFreeScenario(
+  seed: string,
+  params: { readonly [name: string]: Json } = {},
+): Scenario {
   return {
     v: 2,
     algorithm: 'paxos',
@@ -39,8 +45,8 @@ function createFaultFreeScenario(seed: string, params: { readonly [name: string]
 
 const ALL = ['PL1', 'PL2', 'PL3', 'PL4', 'PL5', 'PL6', 'PL7'];
 
-describe("a fault-free run", () => {
-  it("violates no property and meets the safety assumptions", () => {
+describe('a fault-free run', () => {
+  it('violates no property and meets the safety assumptions', () => {
     for (const seed of ['1', '2', '3']) {
       const results = checkProperties(createFaultFreeScenario(seed));
       for (const id of ALL) {
@@ -53,18 +59,21 @@ describe("a fault-free run", () => {
     expect(alone).toMatchObject({ breach: null, assumed: true, verdict: 'holds' });
   });
 
-  it("skips the lease properties for another variant", () => {
-    const results = checkProperties({ ...createFaultFreeScenario('1'), params: { variant: 'single' } });
+  it('skips the lease properties for another variant', () => {
+    const results = checkProperties({
+      ...createFaultFreeScenario('1'),
+      params: { variant: 'single' },
+    });
     expect([...results.keys()].filter((id) => id.startsWith('PL'))).toEqual([]);
   });
 });
 
-describe("failure modes", () => {
+describe('failure modes', () => {
   it.each([
     ['lease-amnesia', 'does not wait'],
     ['lease-drift', 'clocks ran at different rates'],
     ['lease-late-answer', 'waits only 1100 ms'],
-  ])("%s: reports overlapping leases and the assumption that failed", (id, why) => {
+  ])('%s: reports overlapping leases and the assumption that failed', (id, why) => {
     const results = checkProperties(getPresetScenario(id));
     expect(results.get('PL1')).toMatchObject({ verdict: 'lesson', assumed: false });
     expect(results.get('PL1')?.why).toContain(why);
@@ -73,14 +82,14 @@ describe("failure modes", () => {
     }
   });
 
-  it("lease-pause: reports two self-believed holders but no overlapping leases", () => {
+  it('lease-pause: reports two self-believed holders but no overlapping leases', () => {
     const results = checkProperties(getPresetScenario('lease-pause'));
     expect(results.get('PL1')).toMatchObject({ verdict: 'holds', assumed: true });
     expect(results.get('PL2')).toMatchObject({ verdict: 'lesson', assumed: false });
     expect(results.get('PL2')?.why).toContain('a node paused');
   });
 
-  it("lease-worst: stays safe because of the restart wait", () => {
+  it('lease-worst: stays safe because of the restart wait', () => {
     const results = checkProperties(getPresetScenario('lease-worst'));
     for (const id of ALL) expect(results.get(id)?.verdict, id).toBe('holds');
   });
@@ -109,7 +118,7 @@ describe('O-P11: the timer is started on acceptance', () => {
     ],
   };
 
-  it("violates PL1, PL2 and PL3, unlike the correct implementation", () => {
+  it('violates PL1, PL2 and PL3, unlike the correct implementation', () => {
     const exhibit = mutateVariants(['lease'], startLeaseTimerOnAcceptance);
     const wrong = exhibit(algorithm, (mutated) => checkProperties(scenario, mutated));
     for (const id of ['PL1', 'PL2', 'PL3']) expect(wrong.get(id)?.verdict, id).toBe('bug');
@@ -145,7 +154,7 @@ describe('an acceptor that accepts a ballot without promising it', () => {
     ],
   };
 
-  it("lets an old message overwrite a newer acceptance, so two leases overlap", () => {
+  it('lets an old message overwrite a newer acceptance, so two leases overlap', () => {
     const exhibit = mutateVariants(['lease'], acceptWithoutPromising);
     const wrong = exhibit(algorithm, (mutated) => checkProperties(scenario, mutated));
     expect(wrong.get('PL1')).toMatchObject({ verdict: 'bug', assumed: true });

@@ -12,7 +12,9 @@ import type { PropertyResult } from '../../../../properties/types';
 
 beforeAll(() => loadProperties('paxos'));
 
-type ScenarioOverrides = Omit<Partial<Scenario>, 'params'> & { readonly params?: Scenario['params'] };
+type ScenarioOverrides = Omit<Partial<Scenario>, 'params'> & {
+  readonly params?: Scenario['params'];
+};
 
 function createScenario({ params, ...rest }: ScenarioOverrides): Scenario {
   return {
@@ -32,8 +34,12 @@ function checkProperties(scenario: Scenario, mutant?: string): ReadonlyMap<strin
   const findings = (played: typeof algorithm): readonly PropertyResult[] =>
     runToEnd(scenario, played, getLoadedProperties).findings();
   const selectedMutant = mutants.find(({ id }) => id === `paxos-${mutant}`);
-  if (mutant !== undefined && selectedMutant === undefined) throw new Error(`there is no ${mutant}`);
-  const all = selectedMutant === undefined ? findings(algorithm) : selectedMutant.exhibit(algorithm, findings);
+  if (mutant !== undefined && selectedMutant === undefined)
+    throw new Error(`there is no ${mutant}`);
+  const all =
+    selectedMutant === undefined
+      ? findings(algorithm)
+      : selectedMutant.exhibit(algorithm, findings);
   return new Map(all.map((one) => [one.id, one]));
 }
 
@@ -59,7 +65,7 @@ const ACCEPTED_BUT_NOT_LEARNED: ScenarioOverrides = {
   commands: [{ atMs: 0, do: 'block', types: ['Accepted'] }],
 };
 
-describe("the correct implementation", () => {
+describe('the correct implementation', () => {
   it.each<[string, ScenarioOverrides]>([
     ['five proposers at once', { nodes: 5 }],
     ['one proposer', { params: { proposers: 'one' } }],
@@ -68,7 +74,7 @@ describe("the correct implementation", () => {
     ['slow disks', { nodes: 5, disk: { writeMs: [1, 20] } }],
     ['loss and copies', { nodes: 5, network: { delayMs: [1, 40], loss: 0.2, duplicate: 0.2 } }],
     ['a log, its leader crashes', MULTI_PAXOS_FAILOVER],
-  ])("violates no property: %s", (_, given) => {
+  ])('violates no property: %s', (_, given) => {
     for (const seed of ['1', '2', '3']) {
       const findings = checkProperties(createScenario({ ...given, seed }));
       for (const id of SAFETY) expect(findings.get(id), id).toMatchObject({ breach: null });
@@ -76,14 +82,20 @@ describe("the correct implementation", () => {
     }
   });
 
-  it("P7: applies to a lone proposer, but not when the retry timeout is too short", () => {
-    expect(checkProperties(createScenario({ params: { proposers: ['n1'] } })).get('P7')?.assumed).toBe(true);
+  it('P7: applies to a lone proposer, but not when the retry timeout is too short', () => {
+    expect(
+      checkProperties(createScenario({ params: { proposers: ['n1'] } })).get('P7')?.assumed,
+    ).toBe(true);
     const short = { params: { ...OVERLAP.params, retryMs: 30 } };
     expect(checkProperties(createScenario(short)).get('P7')?.assumed).toBe(false);
-    expect(checkProperties(createScenario({ ...MULTI_PAXOS_FAILOVER, params: { variant: 'multi' } })).get('P7')?.assumed).toBe(true);
+    expect(
+      checkProperties(
+        createScenario({ ...MULTI_PAXOS_FAILOVER, params: { variant: 'multi' } }),
+      ).get('P7')?.assumed,
+    ).toBe(true);
   });
 
-  it("reports broken agreement after a disk wipe as an expected violation", () => {
+  it('reports broken agreement after a disk wipe as an expected violation', () => {
     const findings = checkProperties(
       createScenario({
         params: { proposers: ['n1', 'n3'], proposeAtMs: [0, 400] },
@@ -103,7 +115,7 @@ describe("the correct implementation", () => {
   });
 });
 
-describe("mutant detection", () => {
+describe('mutant detection', () => {
   it.each<[string, string, ScenarioOverrides]>([
     // The two classic Paxos bugs. Both allow two values to be chosen.
     ['forgets-promise', 'P1', OVERLAP],
@@ -158,15 +170,18 @@ describe("mutant detection", () => {
         ],
       },
     ],
-  ])("detects %s with %s", (mutant, id, given) => {
+  ])('detects %s with %s', (mutant, id, given) => {
     expect(checkProperties(createScenario(given)).get(id)?.breach).toBeNull();
     const finding = checkProperties(createScenario(given), mutant).get(id);
     expect(finding?.breach, `${mutant} is not seen by ${id}`).not.toBeNull();
     expect(['bug', 'stalled']).toContain(finding?.verdict);
   });
 
-  it("P7: detects a Multi-Paxos cluster that never elects a leader", () => {
-    const never = checkProperties(createScenario({ ...MULTI_PAXOS_FAILOVER, untilMs: 30_000 }), 'gives-up').get('P7');
+  it('P7: detects a Multi-Paxos cluster that never elects a leader', () => {
+    const never = checkProperties(
+      createScenario({ ...MULTI_PAXOS_FAILOVER, untilMs: 30_000 }),
+      'gives-up',
+    ).get('P7');
     expect(never).toMatchObject({ verdict: 'stalled' });
     expect(never?.breach?.why).toMatch(
       /^There has been no leader for [\d.]+ ms, even though a majority is running and connected$/,

@@ -1,8 +1,20 @@
 /** Test checks that verify Raft's captions against messages, votes and logs. */
 import type { RaftState } from '../../protocol/types';
 import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
-import { believesItIsLeader, getNodeSnapshot, haveSameMembers, getRecipients, hasPendingDiskWrite } from '../../../../narration/testing/captionClaim';
-import { getOtherVoters, getVoterMajoritySize as majority, membershipClaims, snapshotClaims, getVotersBeforeStep } from './membershipClaims';
+import {
+  believesItIsLeader,
+  getNodeSnapshot,
+  haveSameMembers,
+  getRecipients,
+  hasPendingDiskWrite,
+} from '../../../../narration/testing/captionClaim';
+import {
+  getOtherVoters,
+  getVoterMajoritySize as majority,
+  membershipClaims,
+  snapshotClaims,
+  getVotersBeforeStep,
+} from './membershipClaims';
 import { raftExtensionClaims } from './extensionClaims';
 
 const N = String.raw`(n\d+)`;
@@ -11,11 +23,14 @@ const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 const after = ({ step }: ClaimContext): RaftState => step?.after as RaftState;
 const before = ({ step }: ClaimContext): RaftState => step?.before as RaftState;
 const self = ({ step }: ClaimContext): string => step?.node ?? '';
-const message = ({ step }: ClaimContext): { readonly [field: string]: unknown } => step?.message ?? {};
+const message = ({ step }: ClaimContext): { readonly [field: string]: unknown } =>
+  step?.message ?? {};
 const term = (context: ClaimContext): number => after(context).stable.currentTerm;
 
 function countVotes(context: ClaimContext, granted: boolean): number {
-  const ballot = context.record.ballots.get(`${self(context)} ${before(context).stable.currentTerm}`);
+  const ballot = context.record.ballots.get(
+    `${self(context)} ${before(context).stable.currentTerm}`,
+  );
   return getVotersBeforeStep(context).filter((id) => ballot?.get(id) === granted).length;
 }
 
@@ -92,14 +107,20 @@ const votingClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`has already voted for ${N} in term (\\d+), so it grants`),
     holds: (context, whom, inTerm) =>
-      before(context).stable.votedFor === whom && before(context).stable.currentTerm === Number(inTerm),
+      before(context).stable.votedFor === whom &&
+      before(context).stable.currentTerm === Number(inTerm),
   },
   {
-    words: globalRegex(`^${N} (?:.*It )?rejects (?:AppendEntries from |(?=n\\d+'s vote request))${N}`),
+    words: globalRegex(
+      `^${N} (?:.*It )?rejects (?:AppendEntries from |(?=n\\d+'s vote request))${N}`,
+    ),
     holds: (context, node, whom = '') => {
       const no = getRecipients(context, 'RequestVoteReply', (m) => m['granted'] === false);
       const late = getRecipients(context, 'AppendEntriesReply', (m) => m['success'] === false);
-      return self(context) === node && (hasPendingDiskWrite(context) || no.includes(whom) || late.includes(whom));
+      return (
+        self(context) === node &&
+        (hasPendingDiskWrite(context) || no.includes(whom) || late.includes(whom))
+      );
     },
   },
   {
@@ -115,7 +136,9 @@ const votingClaims: readonly CaptionClaim[] = [
       message(context)['term'] === Number(requestTerm) && term(context) === Number(own),
   },
   {
-    words: globalRegex('more up-to-date \\(term (\\d+), index (\\d+) vs\\. term (\\d+), index (\\d+)\\)'),
+    words: globalRegex(
+      'more up-to-date \\(term (\\d+), index (\\d+) vs\\. term (\\d+), index (\\d+)\\)',
+    ),
     holds: (context, ownTerm, ownIndex, requestTerm, index) => {
       const { log } = before(context).stable;
       const last = log.chunks.at(-1)?.at(-1);
@@ -199,7 +222,9 @@ const termClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex('steps down'),
-    holds: (context) => believesItIsLeader(context.was, self(context)) && !believesItIsLeader(context.now, self(context)),
+    holds: (context) =>
+      believesItIsLeader(context.was, self(context)) &&
+      !believesItIsLeader(context.now, self(context)),
   },
   {
     words: globalRegex('abandons its election'),
@@ -214,7 +239,9 @@ const termClaims: readonly CaptionClaim[] = [
       getNodeSnapshot(context.now, self(context)).leader === leader,
   },
   {
-    words: globalRegex(`(?:recognizes ${N} as the leader of term (\\d+)|hears from the leader, ${N})`),
+    words: globalRegex(
+      `(?:recognizes ${N} as the leader of term (\\d+)|hears from the leader, ${N})`,
+    ),
     holds: (context, a = '', inTerm = '', b = '') =>
       getNodeSnapshot(context.now, self(context)).leader === (a || b) &&
       (inTerm === '' || term(context) === Number(inTerm)),
@@ -273,7 +300,9 @@ const logClaims: readonly CaptionClaim[] = [
       has !== wanted,
   },
   {
-    words: globalRegex("stores (?:the entries from the leader, n\\d+,|n\\d+'s entries) up to index (\\d+)"),
+    words: globalRegex(
+      "stores (?:the entries from the leader, n\\d+,|n\\d+'s entries) up to index (\\d+)",
+    ),
     holds: (context, last) => after(context).stable.log.length >= Number(last),
   },
   {
@@ -290,11 +319,14 @@ const logClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} receives an acknowledgment from its follower ${N}`),
     holds: (context, node = '', whom) =>
-      believesItIsLeader(context.now, node) && context.step?.from === whom && message(context)['success'] === true,
+      believesItIsLeader(context.now, node) &&
+      context.step?.from === whom &&
+      message(context)['success'] === true,
   },
   {
     words: globalRegex('is the leader of a single-node cluster'),
-    holds: (context) => getOtherVoters(context).length === 0 && believesItIsLeader(context.now, self(context)),
+    holds: (context) =>
+      getOtherVoters(context).length === 0 && believesItIsLeader(context.now, self(context)),
   },
   {
     words: globalRegex('The rejection from n\\d+ is out of date'),

@@ -4,8 +4,17 @@
  */
 import type { RaftState } from '../../protocol/types';
 import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
-import { believesItIsLeader, getNodeSnapshot, haveSameMembers, getRecipients } from '../../../../narration/testing/captionClaim';
-import { getOtherVoters, getVoterMajoritySize as majority, getVotersBeforeStep } from './membershipClaims';
+import {
+  believesItIsLeader,
+  getNodeSnapshot,
+  haveSameMembers,
+  getRecipients,
+} from '../../../../narration/testing/captionClaim';
+import {
+  getOtherVoters,
+  getVoterMajoritySize as majority,
+  getVotersBeforeStep,
+} from './membershipClaims';
 
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
@@ -13,13 +22,17 @@ const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 const after = ({ step }: ClaimContext): RaftState => step?.after as RaftState;
 const before = ({ step }: ClaimContext): RaftState => step?.before as RaftState;
 const self = ({ step }: ClaimContext): string => step?.node ?? '';
-const message = ({ step }: ClaimContext): { readonly [field: string]: unknown } => step?.message ?? {};
+const message = ({ step }: ClaimContext): { readonly [field: string]: unknown } =>
+  step?.message ?? {};
 const clockUs = ({ step }: ClaimContext): number =>
   step?.world.node(step.node ?? '').clock.localUs ?? Number.NaN;
 
 /** Counts the granted (or denied) pre-votes, including the reply just received. */
 function countPreVotes(context: ClaimContext, granted: boolean): number {
-  const votes = { [context.step?.from ?? '']: message(context)['granted'], ...before(context).votes };
+  const votes = {
+    [context.step?.from ?? '']: message(context)['granted'],
+    ...before(context).votes,
+  };
   return getVotersBeforeStep(context).filter((id) => votes[id] === granted).length;
 }
 
@@ -28,7 +41,8 @@ const isPreVoteReply = (context: ClaimContext, granted: boolean): boolean =>
 
 /** True if a caption names the pre-candidate, the voter, the pre-votes so far and the number needed. */
 const isTally = (context: ClaimContext, stated: readonly (string | undefined)[]): boolean =>
-  [self(context), context.step?.from, countPreVotes(context, true), majority(context)].join() === stated.join();
+  [self(context), context.step?.from, countPreVotes(context, true), majority(context)].join() ===
+  stated.join();
 
 const preVoteClaims: readonly CaptionClaim[] = [
   {
@@ -47,7 +61,9 @@ const preVoteClaims: readonly CaptionClaim[] = [
       self(context) === voter &&
       message(context)['type'] === 'PreVote' &&
       (requestTerm === '' || message(context)['term'] === Number(requestTerm)) &&
-      getRecipients(context, 'PreVoteReply', (m) => m['granted'] === (verb === 'grants')).includes(whom),
+      getRecipients(context, 'PreVoteReply', (m) => m['granted'] === (verb === 'grants')).includes(
+        whom,
+      ),
   },
   {
     words: globalRegex('PreVote for term (\\d+) because it is already in term (\\d+)'),
@@ -114,7 +130,9 @@ const preVoteClaims: readonly CaptionClaim[] = [
       after(context).stable.currentTerm === Number(own),
   },
   {
-    words: globalRegex(`learns that ${N} is the leader of term (\\d+), so it abandons its pre-vote`),
+    words: globalRegex(
+      `learns that ${N} is the leader of term (\\d+), so it abandons its pre-vote`,
+    ),
     holds: (context, leader, term) =>
       getNodeSnapshot(context.was, self(context)).role === 'precandidate' &&
       getNodeSnapshot(context.now, self(context)).leader === leader &&
@@ -135,12 +153,15 @@ const quorumCheckClaims: readonly CaptionClaim[] = [
       const present = getVotersBeforeStep(context).filter(
         (id) => id === self(context) || before(context).active[id],
       );
-      return present.length === Number(active) && getVotersBeforeStep(context).length === Number(total);
+      return (
+        present.length === Number(active) && getVotersBeforeStep(context).length === Number(total)
+      );
     },
   },
   {
     words: globalRegex('quorum check(?:\\. It| and|, so n\\d+) (remains|steps down)'),
-    holds: (context, what) => believesItIsLeader(context.now, self(context)) === (what === 'remains'),
+    holds: (context, what) =>
+      believesItIsLeader(context.now, self(context)) === (what === 'remains'),
   },
   {
     words: globalRegex(`${N} ignores ${N}'s vote request`),
@@ -211,10 +232,13 @@ const transferClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex('remains the leader\\. It can only transfer leadership'),
-    holds: (context) => after(context).transferee === null && believesItIsLeader(context.now, self(context)),
+    holds: (context) =>
+      after(context).transferee === null && believesItIsLeader(context.now, self(context)),
   },
   {
-    words: globalRegex(`is already transferring leadership to ${N}|starts transferring leadership to ${N}`),
+    words: globalRegex(
+      `is already transferring leadership to ${N}|starts transferring leadership to ${N}`,
+    ),
     holds: (context, a = '', b = '') => after(context).transferee === (a || b),
   },
   {
@@ -222,7 +246,8 @@ const transferClaims: readonly CaptionClaim[] = [
       `transfers leadership to ${N}, whose log is up-to-date|^${N}'s log is now up-to-date`,
     ),
     holds: (context, a = '', b = '') =>
-      after(context).transferee === (a || b) && getRecipients(context, 'TimeoutNow').includes(a || b),
+      after(context).transferee === (a || b) &&
+      getRecipients(context, 'TimeoutNow').includes(a || b),
   },
   {
     words: globalRegex(`${N} has not taken over in time, so ${N} aborts the transfer`),
@@ -249,4 +274,9 @@ const transferClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const raftExtensionClaims: readonly CaptionClaim[] = [...preVoteClaims, ...quorumCheckClaims, ...readClaims, ...transferClaims];
+export const raftExtensionClaims: readonly CaptionClaim[] = [
+  ...preVoteClaims,
+  ...quorumCheckClaims,
+  ...readClaims,
+  ...transferClaims,
+];

@@ -4,7 +4,11 @@
  */
 import type { ClusterConfiguration, LogEntry, RaftState } from '../../protocol/types';
 import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
-import { believesItIsLeader, listMatchesNodes, getRecipients } from '../../../../narration/testing/captionClaim';
+import {
+  believesItIsLeader,
+  listMatchesNodes,
+  getRecipients,
+} from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
@@ -47,7 +51,8 @@ export function getOtherVoters(context: ClaimContext): readonly string[] {
   return [...new Set([...voters, ...(old ?? [])])].filter((id) => id !== self(context));
 }
 
-export const getVoterMajoritySize = (context: ClaimContext): number => majoritySize(getVotersBeforeStep(context));
+export const getVoterMajoritySize = (context: ClaimContext): number =>
+  majoritySize(getVotersBeforeStep(context));
 
 const isLeader = (context: ClaimContext): boolean => after(context).role === 'leader';
 
@@ -67,7 +72,9 @@ export const membershipClaims: readonly CaptionClaim[] = [
       'membership change because (?:the configuration would stay|it would leave the cluster with no)',
     ),
     holds: (context) =>
-      isLeader(context) && after(context).members === before(context).members && !sendsAnyRequest(context),
+      isLeader(context) &&
+      after(context).members === before(context).members &&
+      !sendsAnyRequest(context),
   },
   {
     words: globalRegex('because the previous one is not committed yet'),
@@ -104,7 +111,8 @@ export const membershipClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`demotes ${N} to learner`),
-    holds: (context, who = '') => getMemberStatus(context, who) === 'learner' && getVotersBeforeStep(context).includes(who),
+    holds: (context, who = '') =>
+      getMemberStatus(context, who) === 'learner' && getVotersBeforeStep(context).includes(who),
   },
   {
     words: globalRegex(`removes (?:the learner )?${N} from the cluster`),
@@ -114,15 +122,20 @@ export const membershipClaims: readonly CaptionClaim[] = [
     words: globalRegex('A majority is now (\\d+) of (\\d+) voters'),
     holds: (context, majority, count) => {
       const { voters, old } = getLatestConfiguration(after(context), context);
-      return old === null && voters.length === Number(count) && majoritySize(voters) === Number(majority);
+      return (
+        old === null && voters.length === Number(count) && majoritySize(voters) === Number(majority)
+      );
     },
   },
   {
     words: globalRegex(`leaving ${N} as the only voter`),
-    holds: (context, who = '') => getLatestConfiguration(after(context), context).voters.join() === who,
+    holds: (context, who = '') =>
+      getLatestConfiguration(after(context), context).voters.join() === who,
   },
   {
-    words: globalRegex('(\\d+) of the (\\d+) old voters and (\\d+) of the (\\d+) new voters \\((.*)\\)'),
+    words: globalRegex(
+      '(\\d+) of the (\\d+) old voters and (\\d+) of the (\\d+) new voters \\((.*)\\)',
+    ),
     holds: (context, oldNeeded, oldAll, needed, all, names = '') => {
       const { voters, old } = getLatestConfiguration(after(context), context);
       return (
@@ -151,12 +164,15 @@ export const membershipClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`is committed and ${N} is no longer a voter, so it steps down`),
     holds: (context, node = '') =>
-      !getVotersBeforeStep(context).includes(node) && believesItIsLeader(context.was, node) && !believesItIsLeader(context.now, node),
+      !getVotersBeforeStep(context).includes(node) &&
+      believesItIsLeader(context.was, node) &&
+      !believesItIsLeader(context.now, node),
   },
   {
     words: globalRegex(`^${N} .* Its list of voters is now (.*)\\.`),
     holds: (context, node, names = '') =>
-      self(context) === node && listMatchesNodes(names, getLatestConfiguration(after(context), context).voters),
+      self(context) === node &&
+      listMatchesNodes(names, getLatestConfiguration(after(context), context).voters),
   },
   {
     words: globalRegex(`${N} stores a joint configuration`),
@@ -166,20 +182,28 @@ export const membershipClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`${N} is not a voter, so it does not start an election`),
     holds: (context, node = '') =>
-      self(context) === node && !getVotersBeforeStep(context).includes(node) && !sendsAnyRequest(context),
+      self(context) === node &&
+      !getVotersBeforeStep(context).includes(node) &&
+      !sendsAnyRequest(context),
   },
   {
-    words: globalRegex('has votes from (\\d+) of (\\d+) old voters and (\\d+) of (\\d+) new voters'),
+    words: globalRegex(
+      'has votes from (\\d+) of (\\d+) old voters and (\\d+) of (\\d+) new voters',
+    ),
     holds: (context, oldYes, oldAll, yes, all) =>
       matchesJointTally(context, 'RequestVote', [oldYes, oldAll, yes, all]),
   },
   {
-    words: globalRegex('has pre-votes from (\\d+) of (\\d+) old voters and (\\d+) of (\\d+) new voters'),
+    words: globalRegex(
+      'has pre-votes from (\\d+) of (\\d+) old voters and (\\d+) of (\\d+) new voters',
+    ),
     holds: (context, oldYes, oldAll, yes, all) =>
       matchesJointTally(context, 'PreVote', [oldYes, oldAll, yes, all]),
   },
   {
-    words: globalRegex('(?<!requires )[Mm]ajorities of both the old and the new voters|both majorities'),
+    words: globalRegex(
+      '(?<!requires )[Mm]ajorities of both the old and the new voters|both majorities',
+    ),
     holds: (context) => getLatestConfiguration(before(context), context).old !== null,
   },
 ];
@@ -192,7 +216,8 @@ export const snapshotClaims: readonly CaptionClaim[] = [
     ),
     holds: (context, whom, node, first) =>
       self(context) === node &&
-      getRecipients(context, 'InstallSnapshot', (m) => m['lastIndex'] === Number(first)).join() === whom,
+      getRecipients(context, 'InstallSnapshot', (m) => m['lastIndex'] === Number(first)).join() ===
+        whom,
   },
   {
     words: globalRegex(`installs ${N}'s snapshot, which covers the log up to index (\\d+)`),
@@ -210,13 +235,19 @@ export const snapshotClaims: readonly CaptionClaim[] = [
 ];
 
 const sendsAnyRequest = (context: ClaimContext): boolean =>
-  ['RequestVote', 'PreVote', 'AppendEntries'].some((type) => getRecipients(context, type).length > 0);
+  ['RequestVote', 'PreVote', 'AppendEntries'].some(
+    (type) => getRecipients(context, type).length > 0,
+  );
 
 /**
  * Returns true if the stated counts match the granted votes among the old and the new voters,
  * including the reply just received.
  */
-function matchesJointTally(context: ClaimContext, type: string, stated: readonly (string | undefined)[]): boolean {
+function matchesJointTally(
+  context: ClaimContext,
+  type: string,
+  stated: readonly (string | undefined)[],
+): boolean {
   const { voters, old } = getLatestConfiguration(before(context), context);
   const { step } = context;
   const answer = step?.message as { readonly granted?: boolean; readonly type?: string } | null;

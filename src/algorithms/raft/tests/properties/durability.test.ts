@@ -15,10 +15,20 @@ import type { Command, Scenario } from '../../../../scenario/types';
 import { PropertyMonitor } from '../../../../properties/propertyMonitor';
 import { properties } from '../../properties/index';
 import type { PropertyResult } from '../../../../properties/types';
-import { withoutPersistence, createElectionTimeoutCommand, createPutCommand, createScriptedScenario, withMessageHandlers } from './mutants';
+import {
+  withoutPersistence,
+  createElectionTimeoutCommand,
+  createPutCommand,
+  createScriptedScenario,
+  withMessageHandlers,
+} from './mutants';
 import { raftLayer as part } from '../../protocol/layer';
 
-function checkProperties(scenario: Scenario, algorithm: Algorithm = raft, ms = 3000): readonly PropertyResult[] {
+function checkProperties(
+  scenario: Scenario,
+  algorithm: Algorithm = raft,
+  ms = 3000,
+): readonly PropertyResult[] {
   const spec = buildRunSpec(scenario, algorithm);
   const kernel = new Kernel(spec);
   const trace = new Trace(spec.actors.map(({ id }) => id));
@@ -29,7 +39,8 @@ function checkProperties(scenario: Scenario, algorithm: Algorithm = raft, ms = 3
   return monitor.findings(kernel.view, ms * 1000, kernel.oldestFlightUs());
 }
 
-const filterViolated = (all: readonly PropertyResult[]) => all.filter(({ breach }) => breach !== null);
+const filterViolated = (all: readonly PropertyResult[]) =>
+  all.filter(({ breach }) => breach !== null);
 
 /**
  * n3 votes for n1 and restarts, then n2 requests its vote in the same term. After a wipe, n3 votes
@@ -63,8 +74,8 @@ const LOST_ENTRY_SCENARIO = createScriptedScenario(
   { initial: { leader: 'n1' } },
 );
 
-describe("a wiped disk", () => {
-  it("allows two leaders in one term, reported as an expected violation with its reason", () => {
+describe('a wiped disk', () => {
+  it('allows two leaders in one term, reported as an expected violation with its reason', () => {
     expect(filterViolated(checkProperties(createDoubleVoteScenario('crash')))).toEqual([]);
     const found = filterViolated(checkProperties(createDoubleVoteScenario('wipe')));
     expect(found.map(({ id }) => id)).toEqual(expect.arrayContaining(['R1', 'R6']));
@@ -75,13 +86,13 @@ describe("a wiped disk", () => {
     }
   });
 
-  it("can lose a committed entry, reported as an expected violation", () => {
+  it('can lose a committed entry, reported as an expected violation', () => {
     const found = filterViolated(checkProperties(LOST_ENTRY_SCENARIO));
     expect(found.map(({ id }) => id)).toEqual(expect.arrayContaining(['R4', 'R5']));
     expect(found.filter(({ verdict }) => verdict !== 'lesson')).toEqual([]);
   });
 
-  it("blames the leader that lacks the entry, not a leader from before the terms were lost", () => {
+  it('blames the leader that lacks the entry, not a leader from before the terms were lost', () => {
     const { scenario } = diskFaultScenarios['forgotten-terms'] ?? {};
     const r4 = checkProperties({ v: 2, ...scenario } as Scenario).find(({ id }) => id === 'R4');
     expect(r4?.breach?.why).toBe(
@@ -89,7 +100,7 @@ describe("a wiped disk", () => {
     );
   });
 
-  it("detects an entry lost by a later leader with a lower term", () => {
+  it('detects an entry lost by a later leader with a lower term', () => {
     const all = ['n1', 'n2', 'n3'];
     const scenario = createScriptedScenario(
       3,
@@ -129,7 +140,7 @@ describe("a wiped disk", () => {
     });
   });
 
-  it("does not excuse a violation that happened before the wipe", () => {
+  it('does not excuse a violation that happened before the wipe', () => {
     const skipsPersist = withMessageHandlers({
       RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, withoutPersistence(ctx)),
     });
@@ -139,7 +150,7 @@ describe("a wiped disk", () => {
     expect(found).toMatchObject({ verdict: 'bug', assumed: true });
   });
 
-  it("never violates properties that do not depend on disks, even after repeated wipes", () => {
+  it('never violates properties that do not depend on disks, even after repeated wipes', () => {
     const unaffectedIds = ['R2', 'R7', 'R8', 'R10', 'R13'];
     for (let seed = 1; seed <= 40; seed++) {
       const wipes = [500, 800, 1100, 1400, 1700].flatMap((atMs, i): Command[] => [

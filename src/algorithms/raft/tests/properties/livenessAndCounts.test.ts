@@ -11,7 +11,12 @@ import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../../scenario/types';
 import { properties } from '../../properties/index';
 import type { FaultStats } from '../../../../properties/types';
-import { withoutPersistence, createRaftMutant, createPutCommand, withMessageHandlers } from './mutants';
+import {
+  withoutPersistence,
+  createRaftMutant,
+  createPutCommand,
+  withMessageHandlers,
+} from './mutants';
 
 /** The fault statistics of a run without faults. */
 const NO_FAULTS: FaultStats = {
@@ -58,7 +63,7 @@ describe('R11', () => {
   const quiet: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '3' };
   const request: Scenario = { ...quiet, commands: [createPutCommand(1000, 'leader', 'a')] };
 
-  it("holds for the correct algorithm, which elects a leader, keeps it and commits", () => {
+  it('holds for the correct algorithm, which elects a leader, keeps it and commits', () => {
     expect(evaluateProperty('R11', request, raft, 30_000)).toEqual({
       found: [],
       breach: null,
@@ -68,7 +73,7 @@ describe('R11', () => {
     });
   });
 
-  it("detects that no leader is elected when servers never vote", () => {
+  it('detects that no leader is elected when servers never vote', () => {
     const neverVotes = withMessageHandlers({ RequestVote: () => undefined });
 
     expect(evaluateProperty('R11', quiet, neverVotes, 14_000).breach).toBeNull();
@@ -77,21 +82,25 @@ describe('R11', () => {
     );
   });
 
-  it("detects that a leader without heartbeats is deposed", () => {
-    const noHeartbeats = createRaftMutant({ timeouts: { ...part.timeouts, heartbeat: () => undefined } });
+  it('detects that a leader without heartbeats is deposed', () => {
+    const noHeartbeats = createRaftMutant({
+      timeouts: { ...part.timeouts, heartbeat: () => undefined },
+    });
 
     expect(evaluateProperty('R11', quiet, noHeartbeats, 5000).breach?.why).toMatch(
       /deposed after [\d.]+ ms as the leader of term/,
     );
   });
 
-  it("detects that a leader that ignores replies never commits", () => {
+  it('detects that a leader that ignores replies never commits', () => {
     const ignoresReplies = withMessageHandlers({ AppendEntriesReply: () => undefined });
 
-    expect(evaluateProperty('R11', request, ignoresReplies, 5000).breach?.why).toMatch(/has still not committed entry 1/);
+    expect(evaluateProperty('R11', request, ignoresReplies, 5000).breach?.why).toMatch(
+      /has still not committed entry 1/,
+    );
   });
 
-  it("reports an unmet assumption instead of a violation when there is no majority", () => {
+  it('reports an unmet assumption instead of a violation when there is no majority', () => {
     const lost: Scenario = {
       ...quiet,
       commands: [{ atMs: 1000, do: 'crash', node: ['n1', 'n2', 'n3'] }],
@@ -105,7 +114,7 @@ describe('R11', () => {
     });
   });
 
-  it("assumes that no events are held or controlled manually", () => {
+  it('assumes that no events are held or controlled manually', () => {
     const held: Scenario = { ...quiet, commands: [{ atMs: 1000, do: 'hold', kinds: ['timers'] }] };
     expect(evaluateProperty('R11', held, raft, 40_000)).toMatchObject({
       assumed: { held: false, why: 'events are being held for manual control' },
@@ -123,7 +132,7 @@ describe('R11', () => {
     expect(checker?.assumed?.({ ...NO_FAULTS, jumpUsMax: 5_000_000 }, view).held).toBe(true);
   });
 
-  it("checks its assumptions against every parameter set used in the run", () => {
+  it('checks its assumptions against every parameter set used in the run', () => {
     const changed: Scenario = {
       ...quiet,
       commands: [
@@ -140,7 +149,7 @@ describe('R11', () => {
     });
   });
 
-  it("reports an unmet assumption when a server can send but not receive", () => {
+  it('reports an unmet assumption when a server can send but not receive', () => {
     const oneWay: Scenario = {
       ...quiet,
       commands: [{ atMs: 1000, do: 'cut', from: 'rest', to: 'n5', oneWay: true }],
@@ -149,7 +158,7 @@ describe('R11', () => {
     expect(evaluateProperty('R11', oneWay, raft, 3000).assumed.held).toBe(false);
   });
 
-  it("treats its assumptions as met once a one-way link failure has healed", () => {
+  it('treats its assumptions as met once a one-way link failure has healed', () => {
     const healed: Scenario = {
       ...quiet,
       commands: [
@@ -203,16 +212,20 @@ describe('R13', () => {
         },
       }),
     ],
-  ])("detects a server that %s", (_, algorithm) => {
+  ])('detects a server that %s', (_, algorithm) => {
     expect(evaluateProperty('R13', quiet, algorithm, 1000).found.length).toBeGreaterThan(0);
   });
 });
 
 describe('mark and rewind', () => {
-  it("every checker reports the same violations after being rewound to an earlier event", () => {
+  it('every checker reports the same violations after being rewound to an earlier event', () => {
     const buggyRaft = withMessageHandlers({
       RequestVote: (s, m, ctx) =>
-        part.on.RequestVote(s, { ...m, lastLogIndex: 1000, lastLogTerm: 1000 }, withoutPersistence(ctx)),
+        part.on.RequestVote(
+          s,
+          { ...m, lastLogIndex: 1000, lastLogTerm: 1000 },
+          withoutPersistence(ctx),
+        ),
       AppendEntries: (s, m, ctx) => part.on.AppendEntries(s, m, withoutPersistence(ctx)),
     });
     const scenario: Scenario = {

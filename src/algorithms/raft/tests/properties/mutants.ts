@@ -60,7 +60,11 @@ export const createPutCommand = (atMs: number, node: string, value: string): Com
   node,
   op: { put: ['x', value] },
 });
-export const createElectionTimeoutCommand = (atMs: number, node: string): Command => ({ atMs, do: 'timeout', node });
+export const createElectionTimeoutCommand = (atMs: number, node: string): Command => ({
+  atMs,
+  do: 'timeout',
+  node,
+});
 export const createHeartbeatCommand = (atMs: number, node: string): Command => {
   return { atMs, do: 'timeout', node, timer: 'heartbeat' };
 };

@@ -45,18 +45,27 @@ const skipsLeadershipCheck = createRaftMutant({
 
 describe('R14', () => {
   it.each(['log', 'readIndex', 'lease'])(
-    "holds with reads: %s while the old leader is partitioned",
+    'holds with reads: %s while the old leader is partitioned',
     (reads) => {
-      expect(findViolatedProperties(createStaleReadScenario({ reads, leaderLease: reads === 'lease' }), raft)).toEqual([]);
+      expect(
+        findViolatedProperties(
+          createStaleReadScenario({ reads, leaderLease: reads === 'lease' }),
+          raft,
+        ),
+      ).toEqual([]);
     },
   );
 
-  it("detects a leader that serves a read without confirming its leadership", () => {
-    expect(findViolatedProperties(createStaleReadScenario({ reads: 'readIndex' }), skipsLeadershipCheck)).toEqual(['R14']);
-    expect(findViolatedProperties(createStaleReadScenario({ reads: 'leader' }), raft)).toEqual(['R14']);
+  it('detects a leader that serves a read without confirming its leadership', () => {
+    expect(
+      findViolatedProperties(createStaleReadScenario({ reads: 'readIndex' }), skipsLeadershipCheck),
+    ).toEqual(['R14']);
+    expect(findViolatedProperties(createStaleReadScenario({ reads: 'leader' }), raft)).toEqual([
+      'R14',
+    ]);
   });
 
-  it("detects a server that serves a read before it learns of a commit", () => {
+  it('detects a server that serves a read before it learns of a commit', () => {
     const scenario = createStaleReadScenario({ reads: 'local' });
     const commands = [...(scenario.commands ?? []).slice(0, 1), get(205, 'n3'), get(222, 'n3')];
     const late = { ...scenario, network: { delayMs: 10 }, commands };

@@ -13,7 +13,16 @@ import { runRaftScenario } from '../runScenario';
 import type { RaftMessageContext } from '../../protocol/types';
 import { getHighestReachedByMajority } from '../../../shared/quorum';
 import type { Scenario } from '../../../../scenario/types';
-import { createHeartbeatCommand, findViolatedProperties, withoutPersistence, createElectionTimeoutCommand, createRaftMutant, createPutCommand, createScriptedScenario, withMessageHandlers } from './mutants';
+import {
+  createHeartbeatCommand,
+  findViolatedProperties,
+  withoutPersistence,
+  createElectionTimeoutCommand,
+  createRaftMutant,
+  createPutCommand,
+  createScriptedScenario,
+  withMessageHandlers,
+} from './mutants';
 import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
 /** n3 votes for n1, restarts, and receives a vote request from n2 in the same term. */
@@ -92,7 +101,7 @@ const SPLIT_VOTE_SCENARIO = getAlgorithmPresets(raft).find((preset) => preset.id
   ?.scenario as unknown as Scenario;
 
 describe('R1 and R6', () => {
-  it("detect two leaders in one term when a vote is not persisted", () => {
+  it('detect two leaders in one term when a vote is not persisted', () => {
     const forgetsVotes = withMessageHandlers({
       RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, withoutPersistence(ctx)),
     });
@@ -104,7 +113,7 @@ describe('R1 and R6', () => {
     expect(findViolatedProperties(DOUBLE_VOTE_SCENARIO, raft, 100)).toEqual([]);
   });
 
-  it("detect two leaders in one term, as does R10, when the majority is one vote too small", () => {
+  it('detect two leaders in one term, as does R10, when the majority is one vote too small', () => {
     const countsWrong = withMessageHandlers({
       RequestVoteReply: (s, m, ctx) => {
         part.on.RequestVoteReply(s, m, ctx);
@@ -115,11 +124,13 @@ describe('R1 and R6', () => {
       },
     });
 
-    expect(findViolatedProperties(SPLIT_VOTE_SCENARIO, countsWrong, 500)).toEqual(expect.arrayContaining(['R1', 'R10']));
+    expect(findViolatedProperties(SPLIT_VOTE_SCENARIO, countsWrong, 500)).toEqual(
+      expect.arrayContaining(['R1', 'R10']),
+    );
     expect(findViolatedProperties(SPLIT_VOTE_SCENARIO, raft, 500)).toEqual([]);
   });
 
-  it("R6 detects a term that decreases after a restart", () => {
+  it('R6 detects a term that decreases after a restart', () => {
     const startsOver = createRaftMutant({
       onRestart: (s, ctx) => {
         s.stable = { currentTerm: 0, votedFor: null, log: createLogFromTerms(), snapshot: null };
@@ -131,7 +142,7 @@ describe('R1 and R6', () => {
     expect(findViolatedProperties(DOUBLE_VOTE_SCENARIO, startsOver, 100)).toContain('R6');
   });
 
-  it("detect two leaders of the same term at different times", () => {
+  it('detect two leaders of the same term at different times', () => {
     const sequentialLeaders = createScriptedScenario(3, [
       createElectionTimeoutCommand(10, 'n1'),
       { atMs: 30, do: 'crash', node: 'n1' },
@@ -151,16 +162,20 @@ describe('R1 and R6', () => {
 });
 
 describe('R2', () => {
-  it("detects a leader that rewrites its log", () => {
+  it('detects a leader that rewrites its log', () => {
     const rewrites = createRaftMutant({
       onRequest: (s, op, ctx) => {
         part.onRequest?.(s, op, ctx);
         if (getLastLogIndex(s.stable.log) === 2) s.stable.log = createLogFromTerms(1, 1);
       },
     });
-    const twoRequests = createScriptedScenario(3, [createPutCommand(10, 'n1', 'a'), createPutCommand(20, 'n1', 'b')], {
-      initial: { leader: 'n1' },
-    });
+    const twoRequests = createScriptedScenario(
+      3,
+      [createPutCommand(10, 'n1', 'a'), createPutCommand(20, 'n1', 'b')],
+      {
+        initial: { leader: 'n1' },
+      },
+    );
 
     expect(findViolatedProperties(twoRequests, rewrites, 100)).toContain('R2');
     expect(findViolatedProperties(twoRequests, raft, 100)).toEqual([]);
@@ -168,7 +183,7 @@ describe('R2', () => {
 });
 
 describe('R3', () => {
-  it("detects a follower that skips the consistency check", () => {
+  it('detects a follower that skips the consistency check', () => {
     const skipsConsistencyCheck = withMessageHandlers({
       AppendEntries: (s, m, ctx) => {
         const prevIndex = Math.min(m.prevIndex, getLastLogIndex(s.stable.log));
@@ -183,7 +198,7 @@ describe('R3', () => {
 });
 
 describe('R4 and R5', () => {
-  it("detect a leader that lacks a committed entry when voters do not compare logs", () => {
+  it('detect a leader that lacks a committed entry when voters do not compare logs', () => {
     const skipsLogCheck = withMessageHandlers({
       RequestVote: (s, m, ctx) =>
         part.on.RequestVote(s, { ...m, lastLogIndex: 1000, lastLogTerm: 1000 }, ctx),
@@ -195,7 +210,7 @@ describe('R4 and R5', () => {
     expect(findViolatedProperties(STALE_CANDIDATE_SCENARIO, raft, 200)).toEqual([]);
   });
 
-  it("detect the Figure 8 bug, after R8 reports a commit by counting replicas of an old entry", () => {
+  it('detect the Figure 8 bug, after R8 reports a commit by counting replicas of an old entry', () => {
     const countsAll = withMessageHandlers({
       AppendEntriesReply: (s, m, ctx: RaftMessageContext) => {
         part.on.AppendEntriesReply(s, m, ctx);
@@ -213,7 +228,7 @@ describe('R4 and R5', () => {
     expect(findViolatedProperties(FIGURE_8, raft, 300)).toEqual([]);
   });
 
-  it("allow a partitioned leader from a term between an entry and its commit to lack the entry", () => {
+  it('allow a partitioned leader from a term between an entry and its commit to lack the entry', () => {
     // n1 appends an entry in term 1. n2 becomes the leader of term 2 and is partitioned. n1 becomes
     // the leader of term 3, replicates its old entry and a new one to n3, and commits both. n2
     // still leads term 2 without the old entry.
@@ -245,19 +260,24 @@ describe('R4 and R5', () => {
 });
 
 describe('R7', () => {
-  const commits = createScriptedScenario(3, [createPutCommand(10, 'n1', 'a')], { initial: { leader: 'n1' } });
+  const commits = createScriptedScenario(3, [createPutCommand(10, 'n1', 'a')], {
+    initial: { leader: 'n1' },
+  });
 
   it.each([
     ['beyond the log', 5],
     ['back', -1],
-  ])("detects a follower that moves its commit index %s", (_, by) => {
+  ])('detects a follower that moves its commit index %s', (_, by) => {
     const drifts = withMessageHandlers({
       AppendEntries: (s, m, ctx) => {
         part.on.AppendEntries(s, m, ctx);
         if (s.commitIndex > 0) s.commitIndex += by;
       },
     });
-    const scenario = { ...commits, commands: [...(commits.commands ?? []), createHeartbeatCommand(30, 'n1')] };
+    const scenario = {
+      ...commits,
+      commands: [...(commits.commands ?? []), createHeartbeatCommand(30, 'n1')],
+    };
 
     expect(findViolatedProperties(scenario, drifts, 100)).toContain('R7');
     expect(findViolatedProperties(scenario, raft, 100)).toEqual([]);
@@ -265,9 +285,11 @@ describe('R7', () => {
 });
 
 describe('R9', () => {
-  const commits = createScriptedScenario(3, [createPutCommand(10, 'n1', 'a')], { initial: { leader: 'n1' } });
+  const commits = createScriptedScenario(3, [createPutCommand(10, 'n1', 'a')], {
+    initial: { leader: 'n1' },
+  });
 
-  it("detects a follower that replies without persisting", () => {
+  it('detects a follower that replies without persisting', () => {
     const volatile = withMessageHandlers({
       AppendEntries: (s, m, ctx) => part.on.AppendEntries(s, m, withoutPersistence(ctx)),
     });
@@ -276,7 +298,7 @@ describe('R9', () => {
     expect(findViolatedProperties(commits, raft, 100)).toEqual([]);
   });
 
-  it("detects a leader that commits before persisting its own copy", () => {
+  it('detects a leader that commits before persisting its own copy', () => {
     const commitsBeforePersisting = createRaftMutant({
       onRequest: (s, op, ctx) => part.onRequest?.(s, op, withoutPersistence(ctx)),
     });

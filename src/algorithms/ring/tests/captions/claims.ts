@@ -2,7 +2,11 @@
 import type { RingParams, RingState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
-import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
+import {
+  believesItIsLeader,
+  getNodeSnapshot,
+  getRecipients,
+} from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
 const ID = String.raw`(\d+)`;
@@ -51,11 +55,13 @@ const startClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} (starts|restarts)`),
     holds: (context, node, how) =>
-      self(context) === node && context.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
+      self(context) === node &&
+      context.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
   },
   {
     words: globalRegex(`initiates (?:an|a new) election|as an initiator`),
-    holds: (context) => after(context).status === 'running' && !believesItIsLeader(context.now, self(context)),
+    holds: (context) =>
+      after(context).status === 'running' && !believesItIsLeader(context.now, self(context)),
   },
   {
     words: globalRegex(`sends ELECTION\\(${ID}\\) to its successor, ${N}`),
@@ -78,7 +84,8 @@ const startClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} gets no PONG from ${N} in time`),
     holds: (context, node = '', leader) =>
-      getNodeSnapshot(context.was, node).leader === leader && context.step?.event.timer?.name === 'pingWait',
+      getNodeSnapshot(context.was, node).leader === leader &&
+      context.step?.event.timer?.name === 'pingWait',
   },
   {
     words: globalRegex(`^${N} suspects that ${N} has crashed`),
@@ -98,7 +105,8 @@ const startClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} is already (?:the coordinator|following ${N}) when`),
-    holds: (context, node = '', leader = '') => getNodeSnapshot(context.now, node).leader === (leader || node),
+    holds: (context, node = '', leader = '') =>
+      getNodeSnapshot(context.now, node).leader === (leader || node),
   },
 ];
 
@@ -150,7 +158,8 @@ const deliveryClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} sends PING to its coordinator, ${N}`),
     holds: (context, node = '', leader = '') =>
-      getNodeSnapshot(context.now, node).leader === leader && getRecipients(context, 'PING').includes(leader),
+      getNodeSnapshot(context.now, node).leader === leader &&
+      getRecipients(context, 'PING').includes(leader),
   },
   {
     words: globalRegex(`^${N} replies to ${N} with PONG`),
@@ -178,14 +187,18 @@ const comparisonClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} forwards .* because ${ID} is ${BETTER} than its own ID, ${ID}`),
     holds: (context, node = '', other = '', word = '', id = '') =>
-      context.rank(node) === Number(id) && carriesId(context, other) && isBetter(context, other, word, id),
+      context.rank(node) === Number(id) &&
+      carriesId(context, other) &&
+      isBetter(context, other, word, id),
   },
   {
     words: globalRegex(
       `its own ID is ${BETTER}\\. It replaces ELECTION\\(${ID}\\) with ELECTION\\(${ID}\\)`,
     ),
     holds: (context, word = '', other = '', id = '') =>
-      ownId(context) === Number(id) && carriesId(context, other) && isBetter(context, id, word, other),
+      ownId(context) === Number(id) &&
+      carriesId(context, other) &&
+      isBetter(context, id, word, other),
   },
   {
     words: globalRegex(`discards (\\w+)\\(${ID}\\), because its own ID, ${ID}, is ${BETTER}`),
@@ -198,7 +211,9 @@ const comparisonClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`at ${N}\\. Since ${ID} is ${BETTER} than ${ID}`),
     holds: (context, node = '', other = '', word = '', id = '') =>
-      context.rank(node) === Number(id) && carriesId(context, other) && isBetter(context, other, word, id),
+      context.rank(node) === Number(id) &&
+      carriesId(context, other) &&
+      isBetter(context, other, word, id),
   },
   {
     words: globalRegex('is not yet a participant'),
@@ -206,12 +221,17 @@ const comparisonClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} discards .* It is already the coordinator`),
-    holds: (context, node = '') => believesItIsLeader(context.was, node) && believesItIsLeader(context.now, node),
+    holds: (context, node = '') =>
+      believesItIsLeader(context.was, node) && believesItIsLeader(context.now, node),
   },
   {
-    words: globalRegex(`^${N} receives its own ID back in \\w+\\(${ID}\\), so it becomes the coordinator`),
+    words: globalRegex(
+      `^${N} receives its own ID back in \\w+\\(${ID}\\), so it becomes the coordinator`,
+    ),
     holds: (context, node = '', id = '') =>
-      context.rank(node) === Number(id) && carriesId(context, id) && believesItIsLeader(context.now, node),
+      context.rank(node) === Number(id) &&
+      carriesId(context, id) &&
+      believesItIsLeader(context.now, node),
   },
   {
     words: globalRegex(`is not a candidate, so it forwards ELECTION\\(${ID}\\)`),
@@ -224,7 +244,9 @@ const comparisonClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`(?:sends|forwards) (${TOKENS.join('|')})(?:\\(${ID}\\))? to ${N}`),
     holds: (context, type = '', id = '', to = '') =>
-      getRecipients(context, type, (message) => id === '' || message['id'] === Number(id)).includes(to),
+      getRecipients(context, type, (message) => id === '' || message['id'] === Number(id)).includes(
+        to,
+      ),
   },
   {
     words: globalRegex(`^${N} learns that ${N} is the coordinator`),
@@ -243,7 +265,8 @@ const comparisonClaims: readonly CaptionClaim[] = [
 const listClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`does not yet know that ${N} is down`),
-    holds: (context, next = '') => !getNodeSnapshot(context.now, next).up && forwardsTo(context, next),
+    holds: (context, next = '') =>
+      !getNodeSnapshot(context.now, next).up && forwardsTo(context, next),
   },
   {
     words: globalRegex(`^${N} adds itself to the list started by ${N}`),
@@ -277,7 +300,9 @@ const phaseClaims: readonly CaptionClaim[] = [
     holds: (context, node, whom = '') =>
       self(context) === node &&
       Number(receivedMessage(context)?.['hopsLeft']) <= 1 &&
-      getRecipients(context, 'REPLY', ({ id }) => id === context.rank(whom)).includes(from(context)),
+      getRecipients(context, 'REPLY', ({ id }) => id === context.rank(whom)).includes(
+        from(context),
+      ),
   },
   {
     words: globalRegex(`forwards the REPLY for ${N}`),
@@ -316,13 +341,17 @@ const phaseClaims: readonly CaptionClaim[] = [
       (how === 'is') !== (outranks(context, id, first) || outranks(context, second, first)),
   },
   {
-    words: globalRegex(`so ${N} (?:adopts it as its temporary ID and sends ELECTION\\(${ID}\\)|drops out)`),
+    words: globalRegex(
+      `so ${N} (?:adopts it as its temporary ID and sends ELECTION\\(${ID}\\)|drops out)`,
+    ),
     holds: (context, _node, id = '') =>
       after(context).tid === (id === '' ? null : Number(id)) &&
       (after(context).status === 'running') === (id !== ''),
   },
   {
-    words: globalRegex(`^${N} receives its temporary ID back in ELECTION\\(${ID}\\), so ${N} has won`),
+    words: globalRegex(
+      `^${N} receives its temporary ID back in ELECTION\\(${ID}\\), so ${N} has won`,
+    ),
     holds: (context, node = '', id = '', leader = '') =>
       carriesId(context, id) &&
       context.rank(leader) === Number(id) &&

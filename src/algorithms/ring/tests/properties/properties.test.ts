@@ -27,40 +27,56 @@ function createRingScenario(params: { readonly [name: string]: Json }, seed = '7
 }
 
 /** Runs the scenario and returns its property results by property ID. */
-function getResultsById(scenario: Scenario, implementation: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+function getResultsById(
+  scenario: Scenario,
+  implementation: Algorithm = algorithm,
+): ReadonlyMap<string, PropertyResult> {
   const findings = runToEnd(scenario, implementation, getLoadedProperties).findings();
   return new Map(findings.map((result) => [result.id, result]));
 }
 
 /** Returns Chang-Roberts with the handler for one message type replaced. */
-function createMutant(type: string, handle: (layer: ProtocolLayer) => ProtocolLayer['on'][string]): Algorithm {
+function createMutant(
+  type: string,
+  handle: (layer: ProtocolLayer) => ProtocolLayer['on'][string],
+): Algorithm {
   const variant = algorithm.variants?.['chang-roberts'];
   const layer = variant?.kinds?.['replica']?.parts['ring'];
   if (layer === undefined) throw new Error('there is no such form');
   const parts = { ring: { ...layer, on: { ...layer.on, [type]: handle(layer) } } };
   const kinds = { replica: { parts, order: ['ring'] } };
-  return { ...algorithm, variants: { ...algorithm.variants, 'chang-roberts': { ...variant, kinds } } };
+  return {
+    ...algorithm,
+    variants: { ...algorithm.variants, 'chang-roberts': { ...variant, kinds } },
+  };
 }
 
-describe("a fault-free election", () => {
-  it.each(algorithm.variantNames)("%s: meets all assumptions and violates no property", (variant) => {
-    for (const seed of ['1', '2', '3']) {
-      const findings = getResultsById(createRingScenario({ variant }, seed));
-      for (const id of ['G1', 'G2', 'G3', 'G5']) {
-        expect(findings.get(id), `${id}, seed ${seed}`).toMatchObject({
-          breach: null,
-          assumed: true,
-        });
+describe('a fault-free election', () => {
+  it.each(algorithm.variantNames)(
+    '%s: meets all assumptions and violates no property',
+    (variant) => {
+      for (const seed of ['1', '2', '3']) {
+        const findings = getResultsById(createRingScenario({ variant }, seed));
+        for (const id of ['G1', 'G2', 'G3', 'G5']) {
+          expect(findings.get(id), `${id}, seed ${seed}`).toMatchObject({
+            breach: null,
+            assumed: true,
+          });
+        }
       }
-    }
-  });
+    },
+  );
 
-  it("G4 applies when all nodes or exactly one node initiate the election", () => {
+  it('G4 applies when all nodes or exactly one node initiate the election', () => {
     for (const initiators of ['all', ['n2']] as const) {
-      const counted = getResultsById(createRingScenario({ initiators: initiators as Json })).get('G4');
+      const counted = getResultsById(createRingScenario({ initiators: initiators as Json })).get(
+        'G4',
+      );
       expect(counted).toMatchObject({ breach: null, assumed: true, verdict: 'holds' });
     }
-    expect(getResultsById(createRingScenario({ initiators: ['n1', 'n2'] })).get('G4')?.verdict).not.toBe('holds');
+    expect(
+      getResultsById(createRingScenario({ initiators: ['n1', 'n2'] })).get('G4')?.verdict,
+    ).not.toBe('holds');
   });
 });
 
@@ -91,15 +107,18 @@ function listViolations(scenario: Scenario): readonly string[] {
 }
 
 describe('a ring with crashed nodes', () => {
-  it.each(['list', 'chang-roberts', 'passive'])("%s: skipping crashed nodes violates no property", (variant) => {
-    for (const down of [['n4'], ['n2'], ['n3', 'n4'], ['n2', 'n3', 'n4']]) {
-      for (const winner of ['max', 'min']) {
-        const commands = [crash(50, ...down), timeout(100, 'n1')];
-        const scenario = createIdleRing(4, { variant, winner, ackWaitMs: 50 }, commands);
-        expect(listViolations(scenario), `${down.join()} down, ${winner}`).toEqual([]);
+  it.each(['list', 'chang-roberts', 'passive'])(
+    '%s: skipping crashed nodes violates no property',
+    (variant) => {
+      for (const down of [['n4'], ['n2'], ['n3', 'n4'], ['n2', 'n3', 'n4']]) {
+        for (const winner of ['max', 'min']) {
+          const commands = [crash(50, ...down), timeout(100, 'n1')];
+          const scenario = createIdleRing(4, { variant, winner, ackWaitMs: 50 }, commands);
+          expect(listViolations(scenario), `${down.join()} down, ${winner}`).toEqual([]);
+        }
       }
-    }
-  });
+    },
+  );
 
   it('G2 holds if the winner crashes after every node has learned the result', () => {
     // n3 wins at 130 ms, and its announcement reaches n2 at 150 ms.
@@ -107,7 +126,7 @@ describe('a ring with crashed nodes', () => {
     expect(listViolations(scenario)).toEqual([]);
   });
 
-  it("G2 and G3 report a live node when the election stalls", () => {
+  it('G2 and G3 report a live node when the election stalls', () => {
     const commands = [timeout(100, 'n1'), crash(115, 'n1'), timeout(900, 'n2')];
     const scenario = createIdleRing(3, {}, commands);
     expect(listViolations(scenario)).toEqual([
@@ -129,13 +148,13 @@ describe('a ring with crashed nodes', () => {
 });
 
 describe('overlapping elections', () => {
-  it("G4 does not add an election that starts during an announcement to the previous count", () => {
+  it('G4 does not add an election that starts during an announcement to the previous count', () => {
     // n2 wins at 130 ms, and its announcement returns at 150 ms.
     const scenario = createIdleRing(2, {}, [timeout(100, 'n1'), timeout(135, 'n2')]);
     expect(listViolations(scenario)).toEqual([]);
   });
 
-  it("may stall without FIFO channels, which is an expected violation", () => {
+  it('may stall without FIFO channels, which is an expected violation', () => {
     // n1 forwards the announcement at 140 ms. Its own ELECTION reaches n2 first and is discarded.
     const scenario = createIdleRing(3, {}, [
       timeout(100, 'n3'),
@@ -148,14 +167,14 @@ describe('overlapping elections', () => {
     });
   });
 
-  it("G4 does not add a retry to the count of the first attempt", () => {
+  it('G4 does not add a retry to the count of the first attempt', () => {
     const scenario = createIdleRing(2, { restartMs: 15 }, [timeout(100, 'n2')]);
     expect(getResultsById(scenario).get('G4')?.breach ?? null).toBeNull();
   });
 });
 
-describe("each checker detects a bug", () => {
-  it("G4 and G2: nodes do not forward the announcement", () => {
+describe('each checker detects a bug', () => {
+  it('G4 and G2: nodes do not forward the announcement', () => {
     const silent = createMutant('ELECTED', () => () => undefined);
     const findings = getResultsById(createRingScenario({}), silent);
     expect(findings.get('G4')?.breach?.why).toBe(
@@ -164,15 +183,17 @@ describe("each checker detects a bug", () => {
     expect(findings.get('G2')?.breach?.why).toContain('without a coordinator');
   });
 
-  it("G3: an ELECTION message circulates forever", () => {
+  it('G3: an ELECTION message circulates forever', () => {
     const endless = createMutant('ELECTION', () => (_s, m, ctx) => {
       const next = ctx.all[(ctx.all.indexOf(ctx.self) + 1) % ctx.all.length] ?? ctx.self;
       ctx.send(next, { type: 'ELECTION', ...m });
     });
-    expect(getResultsById(createRingScenario({}), endless).get('G3')?.breach?.why).toContain('still has no coordinator');
+    expect(getResultsById(createRingScenario({}), endless).get('G3')?.breach?.why).toContain(
+      'still has no coordinator',
+    );
   });
 
-  it("G1: a node treats the first ID it receives as its own", () => {
+  it('G1: a node treats the first ID it receives as its own', () => {
     const winsOnAnyId = createMutant('ELECTION', ({ on }) => (s, m, ctx) => {
       on['ELECTION']?.(s, { ...m, id: ctx.rank(ctx.self) }, ctx);
     });

@@ -15,10 +15,13 @@ export const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 export const getSteppingNode = ({ step }: ClaimContext): string => step?.node ?? '';
 export const getSender = ({ step }: ClaimContext): string => step?.from ?? '';
 export const getFleParams = ({ step }: ClaimContext): FleParams => step?.params as FleParams;
-export const getStateBefore = ({ step }: ClaimContext): FleState => (step?.before ?? step?.after) as FleState;
+export const getStateBefore = ({ step }: ClaimContext): FleState =>
+  (step?.before ?? step?.after) as FleState;
 export const getStateAfter = ({ step }: ClaimContext): FleState => step?.after as FleState;
-export const getReceivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
-export const isReceivedMessageType = (context: ClaimContext, type: string): boolean => getReceivedMessage(context)?.type === type;
+export const getReceivedMessage = ({ step }: ClaimContext): AnyMessage | null =>
+  step?.message ?? null;
+export const isReceivedMessageType = (context: ClaimContext, type: string): boolean =>
+  getReceivedMessage(context)?.type === type;
 
 /** Formats a transaction ID as captions do: "epoch.counter", or "none". */
 export function formatZxid(zxid: number): string {

@@ -36,7 +36,10 @@ function createScenario(seed: string, commands: readonly Command[] = CRASHES): S
 }
 
 /** Runs the scenario and returns the results by property ID. */
-function checkProperties(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+function checkProperties(
+  scenario: Scenario,
+  played: Algorithm = algorithm,
+): ReadonlyMap<string, PropertyResult> {
   const results = runToEnd(scenario, played, getLoadedProperties).findings();
   return new Map(results.map((one) => [one.id, one]));
 }
@@ -64,8 +67,8 @@ function corruptOnActivation(corrupt: (s: FleState) => void): Algorithm {
   }));
 }
 
-describe("a leader crashes and restarts", () => {
-  it.each(['1', '2', '3'])("seed %s: all properties hold", (seed) => {
+describe('a leader crashes and restarts', () => {
+  it.each(['1', '2', '3'])('seed %s: all properties hold', (seed) => {
     const results = checkProperties(createScenario(seed));
     expect(PROPERTY_IDS.map((id) => [id, results.get(id)?.verdict])).toEqual(
       PROPERTY_IDS.map((id) => [id, 'holds']),
@@ -74,15 +77,17 @@ describe("a leader crashes and restarts", () => {
   });
 });
 
-describe("property checkers", () => {
-  it("F1: detects a leader that reuses another leader’s epoch", () => {
+describe('property checkers', () => {
+  it('F1: detects a leader that reuses another leader’s epoch', () => {
     const again = corruptOnActivation((s) => {
       s.epoch = 1;
     });
-    expect(checkProperties(createScenario('1'), again).get('F1')?.breach?.why).toContain('in which');
+    expect(checkProperties(createScenario('1'), again).get('F1')?.breach?.why).toContain(
+      'in which',
+    );
   });
 
-  it("F2: detects a decreasing epoch on disk", () => {
+  it('F2: detects a decreasing epoch on disk', () => {
     const forgetful = withModifiedLayer(({ onRestart }) => ({
       onRestart: (state, ctx) => {
         (state as FleState).stable.acceptedEpoch = 0;
@@ -95,27 +100,33 @@ describe("property checkers", () => {
     );
   });
 
-  it("F8: detects a leader that is missing a committed transaction", () => {
+  it('F8: detects a leader that is missing a committed transaction', () => {
     const empty = corruptOnActivation((s) => {
       if (s.epoch > 1) s.stable.log = { length: 0, chunks: [] };
     });
-    expect(checkProperties(createScenario('1'), empty).get('F8')?.breach?.why).toContain('without transaction 1.1');
+    expect(checkProperties(createScenario('1'), empty).get('F8')?.breach?.why).toContain(
+      'without transaction 1.1',
+    );
   });
 
-  it("F10: detects a committed zxid that is not in the log", () => {
+  it('F10: detects a committed zxid that is not in the log', () => {
     const commitsTooEarly = corruptOnActivation((s) => {
       s.committed += 1;
     });
-    expect(checkProperties(createScenario('1'), commitsTooEarly).get('F10')?.breach?.why).toContain('missing from the log');
+    expect(checkProperties(createScenario('1'), commitsTooEarly).get('F10')?.breach?.why).toContain(
+      'missing from the log',
+    );
   });
 
-  it("F12: reports a stall when no leader is ever established", () => {
-    const silent = withModifiedLayer(({ on }) => ({ on: { ...on, FOLLOWERINFO: () => undefined } }));
+  it('F12: reports a stall when no leader is ever established', () => {
+    const silent = withModifiedLayer(({ on }) => ({
+      on: { ...on, FOLLOWERINFO: () => undefined },
+    }));
     const run = { ...createScenario('1', []), untilMs: 40_000 };
     expect(checkProperties(run, silent).get('F12')).toMatchObject({ verdict: 'stalled' });
   });
 
-  it("F12: holds while the follower needed for the quorum is still joining (swarm, seed 1856)", () => {
+  it('F12: holds while the follower needed for the quorum is still joining (swarm, seed 1856)', () => {
     // n1 recognizes the leader at 40 ms and its ACK arrives at 50 ms. In between, a ping is due and
     // n2 counts its responsive followers.
     const run: Scenario = {
@@ -128,7 +139,7 @@ describe("property checkers", () => {
     expect(checkProperties(run).get('F12')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 
-  it("reports data loss after a disk wipe as an expected violation", () => {
+  it('reports data loss after a disk wipe as an expected violation', () => {
     const preset = getAlgorithmPresets(algorithm).find(({ id }) => id === 'forgetful')?.scenario;
     const result = checkProperties(preset as unknown as Scenario).get('F8');
     expect(result).toMatchObject({ verdict: 'lesson' });

@@ -7,7 +7,12 @@ import { FLE_EMBEDDING } from '../../presentation/visuals';
 import { getEmbeddedStep, getEmbeddedWorld } from '../../../../engine/embeddedView';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
-import { believesItIsLeader, getNodeSnapshot, haveSameMembers, getRecipients } from '../../../../narration/testing/captionClaim';
+import {
+  believesItIsLeader,
+  getNodeSnapshot,
+  haveSameMembers,
+  getRecipients,
+} from '../../../../narration/testing/captionClaim';
 import { claims as claimsOfElection } from '../../../zookeeper-fle/tests/captions/claims';
 import type { ClusterSnapshot } from '../../../../narration/testing/independentRunRecord';
 
@@ -17,19 +22,25 @@ const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
-const isReceived = (context: ClaimContext, type: string): boolean => receivedMessage(context)?.type === type;
+const isReceived = (context: ClaimContext, type: string): boolean =>
+  receivedMessage(context)?.type === type;
 const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
 const clientAfter = ({ step }: ClaimContext): ClientState => step?.after as ClientState;
 const clientBefore = ({ step }: ClaimContext): ClientState => step?.before as ClientState;
 const serverAfter = ({ step }: ClaimContext): ServerState => step?.after as unknown as ServerState;
-const serverBefore = ({ step }: ClaimContext): ServerState => step?.before as unknown as ServerState;
+const serverBefore = ({ step }: ClaimContext): ServerState =>
+  step?.before as unknown as ServerState;
 const params = ({ step }: ClaimContext): ZooKeeperParams => step?.params as ZooKeeperParams;
 const kind = ({ step }: ClaimContext): string => step?.event.kind ?? '';
 const timerName = ({ step }: ClaimContext): string => step?.event.timer?.name ?? '';
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
 const isStepOf = ({ step }: ClaimContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
-const recipientsOf = (context: ClaimContext, type: string, fields: object = {}): readonly string[] =>
+const recipientsOf = (
+  context: ClaimContext,
+  type: string,
+  fields: object = {},
+): readonly string[] =>
   getRecipients(context, type, (message) =>
     Object.entries(fields).every(([name, value]) => message[name] === value),
   );
@@ -50,7 +61,9 @@ const routineClaims: readonly CaptionClaim[] = [
       isStepOf(context, node) && recipientsOf(context, type).includes(to),
   },
   {
-    words: globalRegex(`^${N} receives PingReply from ${S}, which confirms that it is still connected`),
+    words: globalRegex(
+      `^${N} receives PingReply from ${S}, which confirms that it is still connected`,
+    ),
     holds: (context, node = '', from = '') =>
       isStepOf(context, node, from) && clientAfter(context).link === 'connected',
   },
@@ -66,10 +79,13 @@ const routineClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${S} receives Ping from ${N} and extends its session`),
-    holds: (context, node = '', from = '') => isStepOf(context, node, from) && isReceived(context, 'Ping'),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) && isReceived(context, 'Ping'),
   },
   {
-    words: globalRegex(`^${S} receives Ping from ${N} and must report it to the ensemble leader, ${S},`),
+    words: globalRegex(
+      `^${S} receives Ping from ${N} and must report it to the ensemble leader, ${S},`,
+    ),
     holds: (context, node = '', from = '', head = '') =>
       isStepOf(context, node, from) &&
       isReceived(context, 'Ping') &&
@@ -84,11 +100,14 @@ const routineClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${S} sends Touch to the ensemble leader, ${S},`),
     holds: (context, node = '', to = '') =>
-      isStepOf(context, node) && recipientsOf(context, 'Touch').includes(to) && serverAfter(context).leader === to,
+      isStepOf(context, node) &&
+      recipientsOf(context, 'Touch').includes(to) &&
+      serverAfter(context).leader === to,
   },
   {
     words: globalRegex(`^${S} receives Touch from ${S} and extends`),
-    holds: (context, node = '', from = '') => isStepOf(context, node, from) && isReceived(context, 'Touch'),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) && isReceived(context, 'Touch'),
   },
   {
     words: globalRegex(`^${S} checks for expired sessions and finds none`),
@@ -99,7 +118,8 @@ const routineClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${S} has no session activity to report`),
-    holds: (context, node = '') => isStepOf(context, node) && serverBefore(context).touched.length === 0,
+    holds: (context, node = '') =>
+      isStepOf(context, node) && serverBefore(context).touched.length === 0,
   },
 ];
 
@@ -148,11 +168,14 @@ const connectionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N}’s request times out, so it disconnects`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && clientBefore(context).asked.length > 0 && clientAfter(context).link === 'apart',
+      isStepOf(context, node) &&
+      clientBefore(context).asked.length > 0 &&
+      clientAfter(context).link === 'apart',
   },
   {
     words: globalRegex(`^${S} has closed its connection to ${N}`),
-    holds: (context, from, node = '') => isStepOf(context, node, from) && isReceived(context, 'Closed'),
+    holds: (context, from, node = '') =>
+      isStepOf(context, node, from) && isReceived(context, 'Closed'),
   },
   {
     words: globalRegex(`^${S} has crashed, and ${N} has lost its connection`),
@@ -163,7 +186,9 @@ const connectionClaims: readonly CaptionClaim[] = [
       clientAfter(context).link === 'apart',
   },
   {
-    words: globalRegex(`^${N} has not heard from any server for ${MS}\\. It treats its session as expired`),
+    words: globalRegex(
+      `^${N} has not heard from any server for ${MS}\\. It treats its session as expired`,
+    ),
     holds: (context, node = '', ms = '') =>
       isStepOf(context, node) &&
       timerName(context) === 'expiry' &&
@@ -175,7 +200,9 @@ const connectionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} is forced to abandon its session`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && context.step?.byHand === true && clientAfter(context).session === null,
+      isStepOf(context, node) &&
+      context.step?.byHand === true &&
+      clientAfter(context).session === null,
   },
   {
     words: globalRegex(`^A message from ${S} to ${N} was lost, which breaks`),
@@ -207,7 +234,9 @@ const queueClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} now has a session and sends Create`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && clientAfter(context).session !== null && recipientsOf(context, 'Create').length === 1,
+      isStepOf(context, node) &&
+      clientAfter(context).session !== null &&
+      recipientsOf(context, 'Create').length === 1,
   },
   {
     words: globalRegex(`^${N} now has a znode and sends GetChildren`),
@@ -234,7 +263,8 @@ const queueClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N}’s znode has the lowest sequence number, so \\1 becomes the leader`),
     holds: (context, node = '') =>
-      believesItIsLeader(context.now, node) && getZnodeOwners(context).get(Math.min(...getZnodeOwners(context).keys())) === node,
+      believesItIsLeader(context.now, node) &&
+      getZnodeOwners(context).get(Math.min(...getZnodeOwners(context).keys())) === node,
   },
   {
     words: globalRegex(
@@ -274,18 +304,23 @@ const queueClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} resigns and sends Delete`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && recipientsOf(context, 'Delete', { node: clientBefore(context).node }).length === 1,
+      isStepOf(context, node) &&
+      recipientsOf(context, 'Delete', { node: clientBefore(context).node }).length === 1,
   },
   {
     words: globalRegex(`^${N}’s znode has been deleted\\. It sends Create`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && isReceived(context, 'DeleteReply') && recipientsOf(context, 'Create').length === 1,
+      isStepOf(context, node) &&
+      isReceived(context, 'DeleteReply') &&
+      recipientsOf(context, 'Create').length === 1,
   },
 ];
 
 const serverClaims: readonly CaptionClaim[] = [
   {
-    words: globalRegex(`^${S} (?:(?:re)?starts and accepts|starts\\. It cannot serve|restarts and looks)`),
+    words: globalRegex(
+      `^${S} (?:(?:re)?starts and accepts|starts\\. It cannot serve|restarts and looks)`,
+    ),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       ['start', 'restart'].includes(kind(context)) &&
@@ -312,7 +347,9 @@ const serverClaims: readonly CaptionClaim[] = [
       isStepOf(context, node, from) && recipientsOf(context, 'Closed').includes(from),
   },
   {
-    words: globalRegex(`^${S} confirms ${N}’s session\\. The session expires if ${N} is silent for ${MS}`),
+    words: globalRegex(
+      `^${S} confirms ${N}’s session\\. The session expires if ${N} is silent for ${MS}`,
+    ),
     holds: (context, node = '', to = '', _again = '', ms = '') =>
       isStepOf(context, node) &&
       getRecipients(context, 'ConnectReply', ({ session }) => session !== null).includes(to) &&
@@ -321,7 +358,8 @@ const serverClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${S} notifies ${N} that its session has expired`),
     holds: (context, node = '', to = '') =>
-      isStepOf(context, node) && recipientsOf(context, 'ConnectReply', { session: null }).includes(to),
+      isStepOf(context, node) &&
+      recipientsOf(context, 'ConnectReply', { session: null }).includes(to),
   },
   {
     words: globalRegex(`^A message from ${N} was lost or is out of date, so ${S} closes`),
@@ -329,7 +367,9 @@ const serverClaims: readonly CaptionClaim[] = [
       isStepOf(context, node, from) && recipientsOf(context, 'Closed').includes(from),
   },
   {
-    words: globalRegex(`^${N} has crashed, so ${S} closes the connection\\. The session stays open`),
+    words: globalRegex(
+      `^${N} has crashed, so ${S} closes the connection\\. The session stays open`,
+    ),
     holds: (context, from = '', node = '') =>
       isStepOf(context, node, from) &&
       isReceived(context, 'Gone') &&
@@ -339,21 +379,26 @@ const serverClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${S} registers ${N}’s watch`),
     holds: (context, node = '', from = '') =>
       isStepOf(context, node, from) &&
-      serverAfter(context).watches.some((one) => one.client === from && one.node === field(context, 'node')),
+      serverAfter(context).watches.some(
+        (one) => one.client === from && one.node === field(context, 'node'),
+      ),
   },
   {
     words: globalRegex(`^${S} replies that the znode ${N} wants to watch no longer exists`),
     holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) && recipientsOf(context, 'ExistsReply', { exists: false }).includes(from),
+      isStepOf(context, node, from) &&
+      recipientsOf(context, 'ExistsReply', { exists: false }).includes(from),
   },
   {
     words: globalRegex(`^${S} forwards ${N}’s write to the ensemble leader, ${S}`),
     holds: (context, node = '', from = '', to = '') =>
-      isStepOf(context, node, from) && recipientsOf(context, 'Request', { client: from }).includes(to),
+      isStepOf(context, node, from) &&
+      recipientsOf(context, 'Request', { client: from }).includes(to),
   },
   {
     words: globalRegex(`^${S} drops a stale request`),
-    holds: (context, node = '') => isStepOf(context, node) && serverAfter(context).tree === serverBefore(context).tree,
+    holds: (context, node = '') =>
+      isStepOf(context, node) && serverAfter(context).tree === serverBefore(context).tree,
   },
   {
     words: globalRegex(`^${S} creates ${N}’s znode`),
@@ -365,7 +410,8 @@ const serverClaims: readonly CaptionClaim[] = [
       `^A watched znode has been deleted, so ${S} sends NodeDeleted to (n\\d+(?:, n\\d+)*)`,
     ),
     holds: (context, node = '', list = '') =>
-      isStepOf(context, node) && haveSameMembers(list.split(', '), recipientsOf(context, 'NodeDeleted')),
+      isStepOf(context, node) &&
+      haveSameMembers(list.split(', '), recipientsOf(context, 'NodeDeleted')),
   },
   {
     words: globalRegex(`^${S} has not heard from (n\\d+(?:, n\\d+)*) for ${MS}`),
@@ -376,12 +422,16 @@ const serverClaims: readonly CaptionClaim[] = [
         .split(', ')
         .every((id) =>
           serverBefore(context).tracked.some(
-            (one) => isSessionExpired(context, one.session) && getSessionClient(context, one.session) === id,
+            (one) =>
+              isSessionExpired(context, one.session) &&
+              getSessionClient(context, one.session) === id,
           ),
         ),
   },
   {
-    words: globalRegex(`^${S} is now the ensemble leader and resets every session timeout to ${MS}`),
+    words: globalRegex(
+      `^${S} is now the ensemble leader and resets every session timeout to ${MS}`,
+    ),
     holds: (context, node = '', ms = '') =>
       isStepOf(context, node) &&
       serverAfter(context).role === 'leading' &&
@@ -391,12 +441,16 @@ const serverClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${S} follows the ensemble leader, ${S}, and starts serving`),
     holds: (context, node = '', leader) =>
-      isStepOf(context, node) && serverAfter(context).role === 'following' && serverAfter(context).leader === leader,
+      isStepOf(context, node) &&
+      serverAfter(context).role === 'following' &&
+      serverAfter(context).leader === leader,
   },
   {
     words: globalRegex(`^${S} no longer has an ensemble leader, so it closes`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && serverAfter(context).leader === null && serverAfter(context).conns.length === 0,
+      isStepOf(context, node) &&
+      serverAfter(context).leader === null &&
+      serverAfter(context).conns.length === 0,
   },
   {
     words: globalRegex(`^${S} records that ${N} is (now|no longer) connected to ${S}`),
@@ -430,7 +484,11 @@ function isSessionExpired(context: ClaimContext, session: number): boolean {
  * Returns a snapshot in which each server's belief refers to the ensemble leader instead of the
  * leader among the clients.
  */
-function withEnsembleBeliefs(snapshot: ClusterSnapshot, context: ClaimContext, isNow: boolean): ClusterSnapshot {
+function withEnsembleBeliefs(
+  snapshot: ClusterSnapshot,
+  context: ClaimContext,
+  isNow: boolean,
+): ClusterSnapshot {
   const { step } = context;
   if (step === null) return snapshot;
   const world = getEmbeddedWorld(step.world, FLE_EMBEDDING);

@@ -12,8 +12,17 @@ import { buildRunSummary } from '../../../../session/summary';
 import type { Property, RunInfo } from '../../../../properties/types';
 import { loadProperties } from '../../../../properties/registry';
 import { properties } from '../../properties/index';
-import { noSplitBrain, readsQueueBeforeLeading, stepsDownOnSessionLoss } from '../../properties/clients';
-import { oneZnodePerSession, serversAgreeOnQueue, notifiesOnlySuccessor, fencingTokensIncrease } from '../../properties/service';
+import {
+  noSplitBrain,
+  readsQueueBeforeLeading,
+  stepsDownOnSessionLoss,
+} from '../../properties/clients';
+import {
+  oneZnodePerSession,
+  serversAgreeOnQueue,
+  notifiesOnlySuccessor,
+  fencingTokensIncrease,
+} from '../../properties/service';
 import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
 const played = startRunFromDocument({
@@ -39,7 +48,10 @@ const run: RunInfo = {
  * Replays the run through a property's checker and returns the violations. `corrupt` may replace a
  * step, or return null to keep it.
  */
-function findViolations(property: Property, corrupt: (step: Step) => Step | null): readonly string[] {
+function findViolations(
+  property: Property,
+  corrupt: (step: Step) => Step | null,
+): readonly string[] {
   const checker = property.start(run);
   return played.steps.flatMap((step) => {
     const facts: readonly Fact[] = played.facts.filter(({ event }) => event === step.event.number);
@@ -51,7 +63,9 @@ function findViolations(property: Property, corrupt: (step: Step) => Step | null
 const keepStep = (): null => null;
 
 /** Returns a function that corrupts the tree in the server's steps. */
-function withTree(change: (tree: DataTree, before: DataTree) => DataTree): (step: Step) => Step | null {
+function withTree(
+  change: (tree: DataTree, before: DataTree) => DataTree,
+): (step: Step) => Step | null {
   return (step) => {
     if (step.node !== 's1' || step.after === null || step.before === null) return null;
     const after = step.after as ServerState;
@@ -61,29 +75,34 @@ function withTree(change: (tree: DataTree, before: DataTree) => DataTree): (step
   };
 }
 
-describe("property checkers", () => {
-  it("report no violation in a correct run", () => {
-    for (const property of properties) expect(findViolations(property, keepStep), property.id).toEqual([]);
+describe('property checkers', () => {
+  it('report no violation in a correct run', () => {
+    for (const property of properties)
+      expect(findViolations(property, keepStep), property.id).toEqual([]);
   });
 
-  it("Z1: detects a znode of a closed session, unordered sequence numbers and divergent queues", () => {
+  it('Z1: detects a znode of a closed session, unordered sequence numbers and divergent queues', () => {
     const orphan = withTree((tree) => ({ ...tree, sessions: [] }));
-    expect(findViolations(serversAgreeOnQueue, orphan)[0]).toMatch(/belongs to session \d+, which is closed/);
+    expect(findViolations(serversAgreeOnQueue, orphan)[0]).toMatch(
+      /belongs to session \d+, which is closed/,
+    );
     const twice = withTree((tree) => ({ ...tree, nodes: [...tree.nodes, ...tree.nodes] }));
     expect(findViolations(serversAgreeOnQueue, twice)[0]).toMatch(/comes after/);
     const stuck = withTree((tree) => ({ ...tree, zxid: 1 }));
     expect(findViolations(serversAgreeOnQueue, stuck)[0]).toMatch(/another server had/);
   });
 
-  it("Z2: detects a candidate that leads without reading that it is first", () => {
+  it('Z2: detects a candidate that leads without reading that it is first', () => {
     const withEmptyQueue = (step: Step): Step | null =>
       step.message?.type === 'GetChildrenReply'
         ? { ...step, message: { ...step.message, children: [] } }
         : null;
-    expect(findViolations(readsQueueBeforeLeading, withEmptyQueue)[0]).toMatch(/became the leader without reading/);
+    expect(findViolations(readsQueueBeforeLeading, withEmptyQueue)[0]).toMatch(
+      /became the leader without reading/,
+    );
   });
 
-  it("Z3: detects a leader that is disconnected or has no session", () => {
+  it('Z3: detects a leader that is disconnected or has no session', () => {
     const corrupt =
       (more: object) =>
       (step: Step): Step | null => {
@@ -99,7 +118,7 @@ describe("property checkers", () => {
     );
   });
 
-  it("Z4: detects a znode deletion that notifies several candidates", () => {
+  it('Z4: detects a znode deletion that notifies several candidates', () => {
     const watching = (step: Step): Step | null => {
       const notification = step.effects.find(
         (effect) => effect.do === 'send' && effect.message.type === 'NodeDeleted',
@@ -117,10 +136,12 @@ describe("property checkers", () => {
         world: { ...step.world, ids: step.world.ids, params: run.params, node },
       };
     };
-    expect(findViolations(notifiesOnlySuccessor, watching)[0]).toMatch(/notified several candidates/);
+    expect(findViolations(notifiesOnlySuccessor, watching)[0]).toMatch(
+      /notified several candidates/,
+    );
   });
 
-  it("Z5: detects a session with two znodes", () => {
+  it('Z5: detects a session with two znodes', () => {
     const doubled = withTree((tree) => ({
       ...tree,
       nodes: tree.nodes.map((node) => ({ ...node, session: tree.nodes[0]?.session ?? 0 })),
@@ -128,7 +149,7 @@ describe("property checkers", () => {
     expect(findViolations(oneZnodePerSession, doubled)[0]).toMatch(/owns both znode/);
   });
 
-  it("Z6: detects a decreasing fencing token", () => {
+  it('Z6: detects a decreasing fencing token', () => {
     const older = withTree((tree) => ({
       ...tree,
       nodes: tree.nodes.map((child) => ({ ...child, czxid: 100 - tree.zxid })),
@@ -151,11 +172,11 @@ async function getVerdict(
   return found === undefined ? null : { verdict: found.verdict, assumed: found.assumed };
 }
 
-describe("property verdicts", () => {
+describe('property verdicts', () => {
   const preset = (id: string): Partial<Scenario> =>
     getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario as Partial<Scenario>;
 
-  it("Z8: split brain is an expected violation if the leader pauses or careful is off, and otherwise does not occur", async () => {
+  it('Z8: split brain is an expected violation if the leader pauses or careful is off, and otherwise does not occur', async () => {
     const cut: Partial<Scenario> = {
       params: { careful: true },
       commands: [{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }],
@@ -170,7 +191,7 @@ describe("property verdicts", () => {
     expect(noSplitBrain.kind).toBe('IF');
   });
 
-  it("checks the FLE properties when there are several servers", async () => {
+  it('checks the FLE properties when there are several servers', async () => {
     expect(await getVerdict(preset('store-leader'), 'fle:F1')).toEqual({
       verdict: 'holds',
       assumed: true,

@@ -2,7 +2,12 @@
 import type { LeaseParams, LeaseState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
 import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/captionClaim';
-import { believesItIsLeader, getMajoritySize, getNodeSnapshot, getRecipients } from '../../../../../narration/testing/captionClaim';
+import {
+  believesItIsLeader,
+  getMajoritySize,
+  getNodeSnapshot,
+  getRecipients,
+} from '../../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+|itself)`;
 const COUNT = String.raw`(\d+)`;
@@ -43,7 +48,9 @@ const startClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`restarts and has forgotten .* will not reply to any proposer for ${MS}`),
     holds: (context, ms = '') =>
-      kind(context) === 'restart' && after(context).silent && params(context).restartWaitUs === parseMsToUs(ms),
+      kind(context) === 'restart' &&
+      after(context).silent &&
+      params(context).restartWaitUs === parseMsToUs(ms),
   },
   {
     words: globalRegex('has forgotten its promises, but it will reply to proposers immediately'),
@@ -54,7 +61,9 @@ const startClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') => isHolder(context, node) && after(context).held !== null,
   },
   {
-    words: globalRegex(`^At the start of the run, ${N} has already accepted ${N} as the leaseholder`),
+    words: globalRegex(
+      `^At the start of the run, ${N} has already accepted ${N} as the leaseholder`,
+    ),
     holds: (context, _node, owner) => after(context).accepted?.owner === owner,
   },
   {
@@ -64,12 +73,16 @@ const startClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} has not heard from the leaseholder ${N} in time`),
     holds: (context, _node, owner) =>
-      before(context).hint?.owner === owner && after(context).hint === null && timer(context) === 'hint',
+      before(context).hint?.owner === owner &&
+      after(context).hint === null &&
+      timer(context) === 'hint',
   },
   {
     words: globalRegex(`^${N} has released the lease, so`),
     holds: (context, whom) =>
-      from(context) === whom && receivedMessage(context)?.type === 'Release' && after(context).hint === null,
+      from(context) === whom &&
+      receivedMessage(context)?.type === 'Release' &&
+      after(context).hint === null,
   },
 ];
 
@@ -102,18 +115,25 @@ const proposerClaims: readonly CaptionClaim[] = [
     ),
     holds: (context, node = '', ms = '') =>
       after(context).open.length >= getMajoritySize(context) &&
-      getRecipients(context, 'Propose', ({ owner, forUs }) => owner === node && forUs === parseMsToUs(ms))
-        .length === context.ids.length,
+      getRecipients(
+        context,
+        'Propose',
+        ({ owner, forUs }) => owner === node && forUs === parseMsToUs(ms),
+      ).length === context.ids.length,
   },
   {
     words: globalRegex(`sends Propose to extend its lease`),
     holds: (context) => before(context).held !== null && after(context).held !== null,
   },
   {
-    words: globalRegex(`^${N} (?:reports|replies) to ${N} that it has granted the lease to ${N}\\.`),
+    words: globalRegex(
+      `^${N} (?:reports|replies) to ${N} that it has granted the lease to ${N}\\.`,
+    ),
     holds: (context, one, other, owner) =>
       receivedMessage(context)?.type === 'Prepare'
-        ? self(context) === one && from(context) === other && before(context).accepted?.owner === owner
+        ? self(context) === one &&
+          from(context) === other &&
+          before(context).accepted?.owner === owner
         : from(context) === one &&
           self(context) === other &&
           receivedMessage(context)?.['owner'] === owner &&
@@ -134,7 +154,9 @@ const proposerClaims: readonly CaptionClaim[] = [
       const ballot = Number(receivedMessage(context)?.['b']);
       if (receivedMessage(context)?.type === 'Nack') {
         return (
-          from(context) === other && self(context) === one && Number(receivedMessage(context)?.['maxBal']) > ballot
+          from(context) === other &&
+          self(context) === one &&
+          Number(receivedMessage(context)?.['maxBal']) > ballot
         );
       }
       return from(context) === other && self(context) === one && before(context).promised > ballot;
@@ -142,7 +164,8 @@ const proposerClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} ignores a late PrepareReply from ${N}`),
-    holds: (context, _node, whom) => from(context) === whom && getRecipients(context, 'Propose').length === 0,
+    holds: (context, _node, whom) =>
+      from(context) === whom && getRecipients(context, 'Propose').length === 0,
   },
   {
     words: globalRegex(
@@ -183,7 +206,9 @@ const proposerClaims: readonly CaptionClaim[] = [
       from(context) === whom && self(context) === node && isHolder(context, node),
   },
   {
-    words: globalRegex(`^${N} ignores a ProposeReply from ${N} because it belongs to an earlier round`),
+    words: globalRegex(
+      `^${N} ignores a ProposeReply from ${N} because it belongs to an earlier round`,
+    ),
     holds: (context, node, whom) => {
       const { phase, ballot, held } = before(context);
       const isOpen = phase === 'propose' || held !== null;
@@ -216,7 +241,8 @@ const proposerClaims: readonly CaptionClaim[] = [
 const leaseEndClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N}’s lease timer expires, so it no longer holds`),
-    holds: (context, node = '') => believesItIsLeader(context.was, node) && !isHolder(context, node),
+    holds: (context, node = '') =>
+      believesItIsLeader(context.was, node) && !isHolder(context, node),
   },
   {
     words: globalRegex(`^${N}’s lease timer expires before a majority has accepted`),
@@ -265,7 +291,9 @@ const acceptorClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} receives Release from ${N} and now considers the lease free`),
     holds: (context, _node, whom) =>
-      from(context) === whom && before(context).accepted !== null && after(context).accepted === null,
+      from(context) === whom &&
+      before(context).accepted !== null &&
+      after(context).accepted === null,
   },
   {
     words: globalRegex(`^${N} ignores Release from ${N} because it has no record`),
@@ -295,7 +323,8 @@ const learnerClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} ignores a Learn message in which ${N} claims the lease`),
     holds: (context, node = '', whom) =>
-      from(context) === whom && getNodeSnapshot(context.now, node).leader === getNodeSnapshot(context.was, node).leader,
+      from(context) === whom &&
+      getNodeSnapshot(context.now, node).leader === getNodeSnapshot(context.was, node).leader,
   },
 ];
 

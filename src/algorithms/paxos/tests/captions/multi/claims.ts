@@ -3,8 +3,24 @@
  */
 import type { MultiState } from '../../../protocol/types';
 import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/captionClaim';
-import { getMajoritySize, getNodeSnapshot, getRecipients, hasPendingDiskWrite } from '../../../../../narration/testing/captionClaim';
-import { NUMBER_PATTERN, NODE_PATTERN, NODE_OR_SELF_PATTERN, sharedBallotClaims, messageFieldEquals, getSender, isSender, hasSentNack, globalRegex, countSends } from '../single/claims';
+import {
+  getMajoritySize,
+  getNodeSnapshot,
+  getRecipients,
+  hasPendingDiskWrite,
+} from '../../../../../narration/testing/captionClaim';
+import {
+  NUMBER_PATTERN,
+  NODE_PATTERN,
+  NODE_OR_SELF_PATTERN,
+  sharedBallotClaims,
+  messageFieldEquals,
+  getSender,
+  isSender,
+  hasSentNack,
+  globalRegex,
+  countSends,
+} from '../single/claims';
 
 const stateAfter = ({ step }: ClaimContext): MultiState => step?.after as MultiState;
 const stateBefore = ({ step }: ClaimContext): MultiState => step?.before as MultiState;
@@ -37,7 +53,9 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
     holds: (context) => context.step?.event.kind === 'start' && stateAfter(context).leader === null,
   },
   {
-    words: globalRegex(`^The run starts with ${NODE_PATTERN} as (?:the leader in ballot (\\d+)|a follower of ${NODE_PATTERN})`),
+    words: globalRegex(
+      `^The run starts with ${NODE_PATTERN} as (?:the leader in ballot (\\d+)|a follower of ${NODE_PATTERN})`,
+    ),
     holds: (context, node = '', b = '', leader = '') =>
       getNodeSnapshot(context.now, node).leader === (leader || node) &&
       (b === '' || stateAfter(context).ballot === Number(b)),
@@ -57,7 +75,8 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex('It has no accepted values to report'),
     holds: (context) =>
-      getRecipients(context, 'Promise', ({ slots }) => (slots as unknown[]).length === 0).length > 0,
+      getRecipients(context, 'Promise', ({ slots }) => (slots as unknown[]).length === 0).length >
+      0,
   },
   {
     words: globalRegex(`reports the values? it has accepted for (one|${NUMBER_PATTERN}) slot`),
@@ -71,7 +90,8 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`promised ballot ${NUMBER_PATTERN}, so ${NODE_PATTERN} is the leader`),
     holds: (context, b = '', node = '') =>
-      getNodeSnapshot(context.now, node).leader === node && getNodeSnapshot(context.now, node).attempt === Number(b),
+      getNodeSnapshot(context.now, node).leader === node &&
+      getNodeSnapshot(context.now, node).attempt === Number(b),
   },
   {
     words: globalRegex('There is nothing to recover'),
@@ -90,12 +110,17 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
         .split(', ')
         .every(
           (slot) =>
-            getRecipients(context, 'Accept', (m) => m['slot'] === Number(slot) && m['command'] === null)
-              .length > 0,
+            getRecipients(
+              context,
+              'Accept',
+              (m) => m['slot'] === Number(slot) && m['command'] === null,
+            ).length > 0,
         ),
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} steps down .* reports ballot ${NUMBER_PATTERN}, which is higher than its own ballot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `^${NODE_PATTERN} steps down .* reports ballot ${NUMBER_PATTERN}, which is higher than its own ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, node = '', maxBal = '', b = '') =>
       Number(maxBal) > Number(b) &&
       stateBefore(context).role === 'leader' &&
@@ -103,7 +128,8 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^The leader, n\\d+, assigns the request to slot ${NUMBER_PATTERN}`),
-    holds: (context, slot = '') => stateAfter(context).role === 'leader' && sendsAcceptForSlots(context, slot),
+    holds: (context, slot = '') =>
+      stateAfter(context).role === 'leader' && sendsAcceptForSlots(context, slot),
   },
   {
     words: globalRegex('is not the leader, so it rejects the request'),
@@ -130,18 +156,26 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
     holds: (context) => hasPendingDiskWrite(context) && countSends(context) === 0,
   },
   {
-    words: globalRegex(`(?:rejects|ignores) the Accept for slot ${NUMBER_PATTERN} in ballot ${NUMBER_PATTERN}`),
-    holds: (context, slot = '', b = '') => messageFieldEquals(context, 'slot', slot) && messageFieldEquals(context, 'b', b),
+    words: globalRegex(
+      `(?:rejects|ignores) the Accept for slot ${NUMBER_PATTERN} in ballot ${NUMBER_PATTERN}`,
+    ),
+    holds: (context, slot = '', b = '') =>
+      messageFieldEquals(context, 'slot', slot) && messageFieldEquals(context, 'b', b),
   },
   {
-    words: globalRegex(`in ballot ${NUMBER_PATTERN} with a Nack because it has already promised ballot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `in ballot ${NUMBER_PATTERN} with a Nack because it has already promised ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, b = '', maxBal = '') => hasSentNack(context, b, maxBal),
   },
   {
-    words: globalRegex(`has ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} acceptances it needs for slot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `has ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} acceptances it needs for slot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, yes, needed, slot) =>
       getMajoritySize(context) === Number(needed) &&
-      stateAfter(context).proposals.find((one) => one.slot === Number(slot))?.from.length === Number(yes),
+      stateAfter(context).proposals.find((one) => one.slot === Number(slot))?.from.length ===
+        Number(yes),
   },
   {
     words: globalRegex(`^A majority has accepted .* for slot ${NUMBER_PATTERN}`),
@@ -155,7 +189,8 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`ignores a late Accepted message for slot ${NUMBER_PATTERN}`),
-    holds: (context, slot = '') => messageFieldEquals(context, 'slot', slot) && countSends(context) === 0,
+    holds: (context, slot = '') =>
+      messageFieldEquals(context, 'slot', slot) && countSends(context) === 0,
   },
   {
     words: globalRegex(
@@ -168,7 +203,8 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`already knows the value chosen for slot ${NUMBER_PATTERN}`),
-    holds: (context, slot = '') => messageFieldEquals(context, 'slot', slot) && countSends(context) === 0,
+    holds: (context, slot = '') =>
+      messageFieldEquals(context, 'slot', slot) && countSends(context) === 0,
   },
   {
     words: globalRegex('sends a Heartbeat to the other nodes'),
@@ -182,20 +218,27 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
     },
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} receives a Heartbeat for ballot ${NUMBER_PATTERN} and recognizes ${NODE_PATTERN} as the leader`),
+    words: globalRegex(
+      `^${NODE_PATTERN} receives a Heartbeat for ballot ${NUMBER_PATTERN} and recognizes ${NODE_PATTERN} as the leader`,
+    ),
     holds: (context, node = '', b = '', leader) =>
       getNodeSnapshot(context.now, node).leader === leader && messageFieldEquals(context, 'b', b),
   },
   {
-    words: globalRegex(`(?:rejects|ignores) the Heartbeat from ${NODE_PATTERN} in ballot ${NUMBER_PATTERN}`),
-    holds: (context, whom, b = '') => getSender(context) === whom && messageFieldEquals(context, 'b', b),
+    words: globalRegex(
+      `(?:rejects|ignores) the Heartbeat from ${NODE_PATTERN} in ballot ${NUMBER_PATTERN}`,
+    ),
+    holds: (context, whom, b = '') =>
+      getSender(context) === whom && messageFieldEquals(context, 'b', b),
   },
   {
     words: globalRegex(`learns from a HeartbeatReply that ${NODE_PATTERN}’s ledger is up to date`),
     holds: (context, whom) => getSender(context) === whom && countSends(context) === 0,
   },
   {
-    words: globalRegex(`^${NODE_PATTERN}’s ledger is complete only up to slot ${NUMBER_PATTERN}, so ${NODE_PATTERN} sends Chosen`),
+    words: globalRegex(
+      `^${NODE_PATTERN}’s ledger is complete only up to slot ${NUMBER_PATTERN}, so ${NODE_PATTERN} sends Chosen`,
+    ),
     holds: (context, whom, chosen = '') =>
       getSender(context) === whom &&
       messageFieldEquals(context, 'chosen', chosen) &&

@@ -5,7 +5,12 @@
 import type { CommonParams, SingleState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
 import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/captionClaim';
-import { getMajoritySize, getNodeSnapshot, getRecipients, hasPendingDiskWrite } from '../../../../../narration/testing/captionClaim';
+import {
+  getMajoritySize,
+  getNodeSnapshot,
+  getRecipients,
+  hasPendingDiskWrite,
+} from '../../../../../narration/testing/captionClaim';
 
 export const NODE_PATTERN = String.raw`(n\d+)`;
 export const NODE_OR_SELF_PATTERN = String.raw`(n\d+|itself)`;
@@ -29,7 +34,11 @@ export function messageFieldEquals(context: ClaimContext, field: string, value: 
 }
 
 /** Returns true if the step sends this message type to every node, including the sender. */
-function sendsToAll(context: ClaimContext, type: string, matches?: (message: AnyMessage) => boolean): boolean {
+function sendsToAll(
+  context: ClaimContext,
+  type: string,
+  matches?: (message: AnyMessage) => boolean,
+): boolean {
   const to = getRecipients(context, type, (message) => matches?.(message as AnyMessage) ?? true);
   return context.ids.every((id) => to.includes(id));
 }
@@ -80,26 +89,42 @@ export const sharedBallotClaims: readonly CaptionClaim[] = [
     words: globalRegex('writes it to disk before sending Prepare'),
     holds: (context) => hasPendingDiskWrite(context) && countSends(context) === 0,
   },
-  { words: globalRegex(`^${NODE_PATTERN} restarts`), holds: ({ step }) => step?.event.kind === 'restart' },
   {
-    words: globalRegex(`^${NODE_PATTERN} sends Promise\\(${NUMBER_PATTERN}\\) to ${NODE_OR_SELF_PATTERN}`),
+    words: globalRegex(`^${NODE_PATTERN} restarts`),
+    holds: ({ step }) => step?.event.kind === 'restart',
+  },
+  {
+    words: globalRegex(
+      `^${NODE_PATTERN} sends Promise\\(${NUMBER_PATTERN}\\) to ${NODE_OR_SELF_PATTERN}`,
+    ),
     holds: (context, _node, b = '', whom = '') =>
       isSender(context, whom) &&
-      getRecipients(context, 'Promise', (message) => message['b'] === Number(b)).includes(getSender(context)) &&
+      getRecipients(context, 'Promise', (message) => message['b'] === Number(b)).includes(
+        getSender(context),
+      ) &&
       Number(b) > before(context).stable.maxBal,
   },
   {
-    words: globalRegex(`writes ballot ${NUMBER_PATTERN} to disk before sending a Promise to ${NODE_OR_SELF_PATTERN}`),
+    words: globalRegex(
+      `writes ballot ${NUMBER_PATTERN} to disk before sending a Promise to ${NODE_OR_SELF_PATTERN}`,
+    ),
     holds: (context, b = '', whom = '') =>
-      hasPendingDiskWrite(context) && countSends(context) === 0 && isSender(context, whom) && messageFieldEquals(context, 'b', b),
+      hasPendingDiskWrite(context) &&
+      countSends(context) === 0 &&
+      isSender(context, whom) &&
+      messageFieldEquals(context, 'b', b),
   },
   {
-    words: globalRegex(`rejects Prepare\\(${NUMBER_PATTERN}\\) from ${NODE_OR_SELF_PATTERN} because it has already promised ballot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `rejects Prepare\\(${NUMBER_PATTERN}\\) from ${NODE_OR_SELF_PATTERN} because it has already promised ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, b = '', whom = '', maxBal = '') =>
       isSender(context, whom) && hasSentNack(context, b, maxBal),
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} receives a Nack for ballot ${NUMBER_PATTERN} from ${NODE_OR_SELF_PATTERN}\\. .* promised ballot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `^${NODE_PATTERN} receives a Nack for ballot ${NUMBER_PATTERN} from ${NODE_OR_SELF_PATTERN}\\. .* promised ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, node, b = '', whom = '', maxBal = '') =>
       node === self(context) &&
       isSender(context, whom) &&
@@ -107,7 +132,9 @@ export const sharedBallotClaims: readonly CaptionClaim[] = [
       messageFieldEquals(context, 'maxBal', maxBal),
   },
   {
-    words: globalRegex(`ignores Prepare\\(${NUMBER_PATTERN}\\) from ${NODE_OR_SELF_PATTERN} because it has already promised ballot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `ignores Prepare\\(${NUMBER_PATTERN}\\) from ${NODE_OR_SELF_PATTERN} because it has already promised ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, b = '', whom = '', maxBal = '') =>
       isSender(context, whom) &&
       messageFieldEquals(context, 'b', b) &&
@@ -115,7 +142,9 @@ export const sharedBallotClaims: readonly CaptionClaim[] = [
       before(context).stable.maxBal === Number(maxBal),
   },
   {
-    words: globalRegex(`has ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} promises it needs for ballot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `has ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} promises it needs for ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, yes, needed, b) =>
       after(context).promises.length === Number(yes) &&
       Number(yes) < Number(needed) &&
@@ -125,7 +154,8 @@ export const sharedBallotClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^A majority has promised ballot ${NUMBER_PATTERN}`),
     holds: (context, b) =>
-      after(context).ballot === Number(b) && before(context).promises.length + 1 >= getMajoritySize(context),
+      after(context).ballot === Number(b) &&
+      before(context).promises.length + 1 >= getMajoritySize(context),
   },
   {
     words: globalRegex(`ignores a late Promise for ballot ${NUMBER_PATTERN}`),
@@ -138,9 +168,13 @@ export const sharedBallotClaims: readonly CaptionClaim[] = [
       context.ids.length - before(context).refusals.length - 1 < getMajoritySize(context),
   },
   {
-    words: globalRegex(`Nack from ${NODE_OR_SELF_PATTERN} reporting ballot ${NUMBER_PATTERN}, but it has already abandoned ballot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `Nack from ${NODE_OR_SELF_PATTERN} reporting ballot ${NUMBER_PATTERN}, but it has already abandoned ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, whom = '', maxBal = '', b = '') =>
-      isSender(context, whom) && messageFieldEquals(context, 'b', b) && messageFieldEquals(context, 'maxBal', maxBal),
+      isSender(context, whom) &&
+      messageFieldEquals(context, 'b', b) &&
+      messageFieldEquals(context, 'maxBal', maxBal),
   },
   { words: globalRegex('silently ignores'), holds: (context) => countSends(context) === 0 },
 ];
@@ -167,7 +201,9 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') => !isProposer(context, node) && countSends(context) === 0,
   },
   {
-    words: globalRegex(`without knowing the chosen value\\. Unless it learns the value within ${MS}`),
+    words: globalRegex(
+      `without knowing the chosen value\\. Unless it learns the value within ${MS}`,
+    ),
     holds: (context, ms = '') => after(context).chosen === null && setsTimer(context, 'retry', ms),
   },
   {
@@ -180,7 +216,8 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`already knows that ${NODE_PATTERN} was chosen\\.`),
-    holds: (context, chosen) => before(context).chosen === chosen && after(context).chosen === chosen,
+    holds: (context, chosen) =>
+      before(context).chosen === chosen && after(context).chosen === chosen,
   },
   {
     words: globalRegex('It has not accepted a value yet'),
@@ -196,12 +233,20 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
     holds: (context) => after(context).promises.every(({ vVal }) => vVal === null),
   },
   {
-    words: globalRegex(`${NODE_PATTERN} sends Accept with itself as the value|must propose ${NODE_PATTERN}`),
+    words: globalRegex(
+      `${NODE_PATTERN} sends Accept with itself as the value|must propose ${NODE_PATTERN}`,
+    ),
     holds: (context, own, adopted) =>
-      sendsToAll(context, 'Accept', ({ v, b }) => v === (own || adopted) && b === after(context).ballot),
+      sendsToAll(
+        context,
+        'Accept',
+        ({ v, b }) => v === (own || adopted) && b === after(context).ballot,
+      ),
   },
   {
-    words: globalRegex(`The latest value reported is ${NODE_PATTERN}, from ballot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `The latest value reported is ${NODE_PATTERN}, from ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, value, b) =>
       after(context).promises.every(({ vBal }) => vBal <= Number(b)) &&
       after(context).promises.some(({ vBal, vVal }) => vBal === Number(b) && vVal === value),
@@ -219,7 +264,8 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
     holds: (context, whom = '') =>
       whom === 'all learners'
         ? sendsToAll(context, 'Accepted')
-        : isSender(context, whom) && getRecipients(context, 'Accepted').join() === getSender(context),
+        : isSender(context, whom) &&
+          getRecipients(context, 'Accepted').join() === getSender(context),
   },
   {
     words: globalRegex('writes the value to disk before replying'),
@@ -235,11 +281,15 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
       before(context).stable.maxBal === Number(maxBal),
   },
   {
-    words: globalRegex(`in ballot ${NUMBER_PATTERN} with a Nack because it has already promised ballot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `in ballot ${NUMBER_PATTERN} with a Nack because it has already promised ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, b = '', maxBal = '') => hasSentNack(context, b, maxBal),
   },
   {
-    words: globalRegex(`has counted ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} acceptances needed to choose ${NODE_PATTERN} in ballot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `has counted ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} acceptances needed to choose ${NODE_PATTERN} in ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, yes, needed, value = '', b = '') =>
       messageFieldEquals(context, 'v', value) &&
       getMajoritySize(context) === Number(needed) &&
@@ -259,7 +309,9 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
     holds: (context) => getRecipients(context, 'Chosen').length === context.ids.length - 1,
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} learns from ${NODE_PATTERN} that ${NODE_PATTERN} was chosen in ballot ${NUMBER_PATTERN}`),
+    words: globalRegex(
+      `^${NODE_PATTERN} learns from ${NODE_PATTERN} that ${NODE_PATTERN} was chosen in ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, node = '', whom, value, b = '') =>
       getSender(context) === whom &&
       messageFieldEquals(context, 'b', b) &&
