@@ -81,6 +81,12 @@ function SingleRunLayout({
         )}
       </main>
       {loadError === null && (
+        <>
+          <LessonPanelSlot />
+          <PanelDock />
+        </>
+      )}
+      {loadError === null && (
         <section className="page__time" aria-label={t('app.time')}>
           <SectionBoundary name="strip">
             <LeaderBar />
@@ -136,8 +142,6 @@ function Cluster(): ReactNode {
           <Stage />
           <SafeTextAlternative />
         </SectionBoundary>
-        <LessonPanelSlot />
-        <PanelDock />
       </div>
       <div className="caption-row">
         <SectionBoundary name="caption">

@@ -12,7 +12,6 @@ import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuSt
 import { getNodesToPartition, selectNode } from '../../state/stores/selectionStore';
 import { useApp } from '../../state/context/app';
 import { ActionButton } from '../actions/ActionButton';
-import { useIsPanelOpen } from '../../state/context/useIsPanelOpen';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { lazyLoadStore, createLazyComponent } from '../../components/lazyComponent';
 import { HoldBanner } from './HoldBanner';
@@ -22,7 +21,7 @@ import { findNodeElement, findNodeId } from './stageListeners';
 import { useStageGestures } from './useStageGestures';
 import { useCaptionHighlight } from './useCaptionHighlight';
 import type { StageHandles } from './useStage';
-import { getReservedPanelWidth, useStage } from './useStage';
+import { useStage } from './useStage';
 import { panNodeIntoView } from '../../state/actions/zoomGestures';
 import { StageLegend } from './StageLegend';
 import '../../../styles/stage.css';
@@ -135,10 +134,8 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   const { session, stores } = useApp();
   const { told, scene, toolbar, openToolbar, renderer } = stage;
   const { node: selected, message } = useStore(stores.selection);
-  const isDocked = useIsPanelOpen();
   const width = useStore(told, (state) => state.width);
   const unit = useStore(told, (state) => state.unit);
-  const availableWidth = width - (isDocked ? getReservedPanelWidth(width) : 0);
 
   const subject = useStore(stores.acts, (acts) => acts.subject);
   useStore(lazyLoadStore);
@@ -184,7 +181,7 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
             key={toolbar.node}
             node={toolbar.node}
             scene={scene}
-            width={availableWidth}
+            width={width}
             focus={toolbar.byKey}
             onClose={close}
             onMore={() =>
@@ -194,7 +191,7 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
         )}
         {subject !== null && (
           <Suspense fallback={null}>
-            <ActMenu scene={scene} width={availableWidth} onClose={closeMenu} />
+            <ActMenu scene={scene} width={width} onClose={closeMenu} />
           </Suspense>
         )}
         {message !== null && (
@@ -203,7 +200,7 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
             run={session}
             sent={message}
             scene={scene}
-            width={availableWidth}
+            width={width}
           />
         )}
         <HoldBanner />

@@ -14,7 +14,6 @@ import { pageStore } from '../../state/stores/pageStore';
 import { setMessageCounts } from '../../state/stores/viewStore';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
-import { comparisonStore } from '../../state/context/comparisonStore';
 import { useThrowToBoundary } from '../../components/ErrorBoundary';
 import type { RunStores } from '../../state/stores/stores';
 import type { StageHandle } from '../../state/context/gestureState';
@@ -25,12 +24,6 @@ import { getStageScale } from './stageScale';
 import { createAlgorithmTranslator, describeNode, nodeMarkToSummary } from './stageLabels';
 import { panNodeIntoView, clampZoomToStage } from '../../state/actions/zoomGestures';
 
-/**
- * The panel covers this much of the stage's right side, on screens at least `PANEL_BREAKPOINT_PX`
- * wide.
- */
-const PANEL_PX = 360;
-const PANEL_BREAKPOINT_PX = 900;
 /** Minimum wall-clock time between scene updates to React. */
 const PUBLISH_INTERVAL_MS = 250;
 /**
@@ -79,16 +72,6 @@ interface MutableStageState {
   publishedMs: number;
 }
 
-/**
- * Returns the width kept free so that opening the panel moves no nodes. Zero in presentation mode,
- * comparisons and embeds.
- */
-export function getReservedPanelWidth(width: number): number {
-  const { present, isEmbedded } = pageStore.getState();
-  const hasPanel = comparisonStore.getState().now === null && !present && !isEmbedded;
-  return width >= PANEL_BREAKPOINT_PX && hasPanel ? PANEL_PX : 0;
-}
-
 function getCurrentView(
   stores: RunStores,
   mutable: MutableStageState,
@@ -101,7 +84,7 @@ function getCurrentView(
   return {
     width: mutable.width,
     height: mutable.height,
-    reserveRight: getReservedPanelWidth(mutable.width),
+    reserveRight: 0,
     messages,
     plainLabels,
     positions,
@@ -176,7 +159,7 @@ function getStageSize({
   width,
   height,
 }: MutableStageState): ReturnType<StageGestureContext['size']> {
-  return { width, height, reserveRight: getReservedPanelWidth(width) };
+  return { width, height, reserveRight: 0 };
 }
 
 /**
