@@ -54,6 +54,18 @@ export const dialogTexts = {
   'keys.singles': 'Enable single-key shortcuts',
   'keys.rest': 'Shortcuts are disabled while a text field, list or menu has focus.',
 
+  'cluster.title': 'Nodes and seed',
+  'cluster.help':
+    'The seed determines every random timeout and message delay, so the same seed always gives the same run. Changing either value restarts the run.',
+
+  'conclave.title': 'About Conclave',
+  'conclave.what':
+    'Conclave is an interactive simulator of leader election: how a group of servers agrees on one leader, and replaces that leader after a failure.',
+  'conclave.how':
+    'Choose an algorithm, then crash nodes or partition the network and see what happens. Click a node, a network link or a message for more faults.',
+  'conclave.runs':
+    'The simulation runs in your browser. Every run is deterministic, so you can step through it in both directions or share it as a URL.',
+
   'answers.title': 'Student answers',
   'export.title': 'Export',
   'palette.title': 'Search commands',

@@ -1,6 +1,5 @@
 /** English texts for the Settings dialog and its parameter fields. Loaded with the dialogs. */
 export const settingsTexts = {
-  'more.title': 'Settings and more',
   'setup.title': 'Settings',
   'setup.params': '{{algorithm}} parameters',
   'setup.rest': 'Disks, clocks and links',

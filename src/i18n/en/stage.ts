@@ -22,6 +22,7 @@ export const stageTexts = {
   'stage.node.believesNone': 'no known leader',
   'stage.toolbar': 'Actions for {{node}}',
   'menu.held': 'On hold at {{nodes}}',
+  'stage.resetZoom': 'Reset zoom',
   'stage.knife.count_one': '{{count}} link',
   'stage.knife.count_other': '{{count}} links',
   'stage.knife.groups': '{{links}}, {{groups}} groups',

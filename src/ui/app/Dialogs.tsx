@@ -21,7 +21,8 @@ import { ExperimentDialog } from '../features/experiments/ExperimentDialog';
 import { ScenarioLibrary } from '../features/library/ScenarioLibrary';
 import { ExportNotices } from '../features/notices/ExportNotices';
 import { ShortcutsDialog } from '../features/shortcuts/ShortcutsDialog';
-import { MoreDialog } from './MoreDialog';
+import { AboutConclaveDialog } from './AboutConclaveDialog';
+import { NodesAndSeedDialog } from '../features/settings/NodesAndSeedDialog';
 import { SettingsDialog } from '../features/settings/SettingsDialog';
 import { ShareDialog } from '../features/share/ShareDialog';
 import './dialogs.css';
@@ -37,7 +38,8 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   promises: GuaranteesDialog,
   keys: ShortcutsDialog,
   setup: SettingsDialog,
-  more: MoreDialog,
+  cluster: NodesAndSeedDialog,
+  conclave: AboutConclaveDialog,
   palette: CommandPalette,
   rules: LinkRulesDialog,
   glossary: GlossaryDialog,

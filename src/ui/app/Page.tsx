@@ -1,5 +1,5 @@
 /**
- * The page layout: header, cluster view, caption and suggestion, leader bar, playback toolbar,
+ * The page layout: header, cluster view, caption and fault buttons, leader bar, playback toolbar,
  * details panel, dialogs and notifications. Each section gets its own data and has its own error
  * boundary.
  */
@@ -16,6 +16,7 @@ import { StageTextAlternative } from '../features/stage/StageTextAlternative';
 import { LeaderBar } from '../features/leader-bar/LeaderBar';
 import { Caption } from '../features/caption/Caption';
 import { useCaption } from '../features/caption/useCaption';
+import { FaultButtons } from '../features/actions/FaultButtons';
 import { CrashPage } from './CrashPage';
 import { useIsPanelOpen } from '../state/context/useIsPanelOpen';
 import { ErrorBoundary, SectionBoundary } from '../components/ErrorBoundary';
@@ -92,7 +93,12 @@ function SingleRunLayout({
             <LeaderBar />
           </SectionBoundary>
           <SectionBoundary name="transport">
-            <PlaybackBar />
+            <PlaybackBar>
+              <div className="edge-tabs">
+                <TimelineTab />
+                <PanelTab />
+              </div>
+            </PlaybackBar>
           </SectionBoundary>
         </section>
       )}
@@ -105,12 +111,14 @@ function PageLayout({ children }: { readonly children: ReactNode }): ReactNode {
   const { stores } = useApp();
   const isDocked = useIsPanelOpen();
   const timeline = useStore(stores.view, (state) => state.timeline);
+  const messages = useStore(stores.view, (state) => state.messages);
   const present = useStore(pageStore, (state) => state.present);
   return (
     <div
       className="page"
       data-panel={isDocked ? 'open' : 'closed'}
       data-timeline={timeline}
+      data-messages={messages}
       data-present={present}
     >
       {children}
@@ -145,12 +153,8 @@ function Cluster(): ReactNode {
       </div>
       <div className="caption-row">
         <SectionBoundary name="caption">
-          <CaptionAndNext />
+          <CaptionAndActions />
         </SectionBoundary>
-        <div className="edge-tabs">
-          <PanelTab />
-          <TimelineTab />
-        </div>
       </div>
       <TimelineDock />
       {session.scenario.watch !== undefined && (
@@ -174,11 +178,14 @@ function SafeTextAlternative({ seen = false }: { readonly seen?: boolean }): Rea
   );
 }
 
-function CaptionAndNext(): ReactNode {
+function CaptionAndActions(): ReactNode {
   const caption = useCaption();
   return (
     <>
       <Caption content={caption} />
+      <SectionBoundary name="faults">
+        <FaultButtons offersRestart={caption.end?.remedy !== 'restart'} />
+      </SectionBoundary>
       <SectionBoundary name="next">
         <NextStepPrompt end={caption.end} />
       </SectionBoundary>

@@ -1,24 +1,17 @@
 /**
- * The page header: algorithm, node count, seed and the main actions. On narrow screens, everything
- * but the algorithm moves into the More dialog.
+ * The page header: the title, the cluster's setup and the main destinations. On narrow screens,
+ * everything but the algorithm and Learn moves into the More menu.
  */
-import { Ellipsis } from 'lucide-react';
+import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../state/stores/pageStore';
-import { useApp } from '../state/context/app';
-import { isEditingLesson } from '../state/stores/lessonStore';
 import { ActionButton } from '../features/actions/ActionButton';
+import { MenuButton } from '../features/menus/MenuButton';
+import { MoreButton } from '../features/menus/MoreButton';
+import { AlgorithmPicker, NodesPicker } from '../features/settings/RunPickers';
 import { ScenarioTitle } from './ScenarioTitle';
-import { Button } from '../components/Button';
-import {
-  AlgorithmPicker,
-  NodesPicker,
-  SeedField,
-  ThemeToggle,
-  openDialog,
-} from '../features/settings/RunPickers';
 
 export function PageHeader(): ReactNode {
   const { t } = useTranslation();
@@ -29,50 +22,30 @@ export function PageHeader(): ReactNode {
       <AlgorithmPicker />
       <div className="title-row__wide">
         <NodesPicker />
-        <SeedField />
-        <ActionButton action="setup" iconSize={18} expanded={dialog === 'setup'} />
+        <ActionButton action="setup" showLabel iconSize={18} expanded={dialog === 'setup'} />
       </div>
       <span className="title-row__gap" />
-      <HeaderActions />
-      <div className="title-row__narrow">
-        <Button
-          label={t('title.more')}
-          iconLabel={t('word.more')}
-          icon={Ellipsis}
-          expanded={dialog === 'more'}
-          onPress={() => openDialog('more')}
+      <ActionButton
+        action="learn"
+        showLabel
+        className="title-row__learn"
+        tip={t('title.learnTip')}
+        iconSize={18}
+      />
+      <div className="title-row__wide">
+        <ActionButton
+          action="scenarios"
+          showLabel
+          iconSize={18}
+          expanded={dialog === 'scenarios'}
         />
+        <MenuButton menu="tools" label={t('tools.group')}>
+          {t('tools.group')}
+          <ChevronDown size={16} aria-hidden />
+        </MenuButton>
+        <ActionButton action="share" showLabel iconSize={18} expanded={dialog === 'share'} />
       </div>
+      <MoreButton />
     </header>
-  );
-}
-
-function HeaderActions(): ReactNode {
-  const { stores } = useApp();
-  const dialog = useStore(pageStore, (state) => state.dialog);
-  const writing = useStore(stores.lesson, isEditingLesson);
-  return (
-    <div className="title-row__wide">
-      <ActionButton action="scenarios" showLabel iconSize={18} expanded={dialog === 'scenarios'} />
-      <ActionButton
-        action="share"
-        showLabel
-        className="button--told"
-        iconSize={18}
-        expanded={dialog === 'share'}
-      />
-      <ActionButton
-        action="compare"
-        showLabel
-        className="button--told"
-        iconSize={18}
-        expanded={dialog === 'compare'}
-      />
-      <ActionButton action="present" showLabel className="button--told" iconSize={18} />
-      <ActionButton action="write" iconSize={18} expanded={writing} />
-      <ThemeToggle />
-      <ActionButton action="palette" iconSize={18} expanded={dialog === 'palette'} />
-      <ActionButton action="keys" className="title-row__keys" expanded={dialog === 'keys'} />
-    </div>
   );
 }

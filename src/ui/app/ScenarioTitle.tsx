@@ -1,6 +1,6 @@
 /**
  * Shows the scenario's name in the header and the browser tab. Clicking the name opens the
- * scenario's description. An unnamed scenario shows the app name instead.
+ * scenario's description. An unnamed scenario shows what the app is instead.
  */
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
@@ -19,7 +19,13 @@ export function ScenarioTitle(): ReactNode {
   useEffect(() => {
     document.title = `${name ?? algorithmName} – ${appName}`;
   }, [name, algorithmName, appName]);
-  if (name === undefined) return <h1 className="title-row__name">{appName}</h1>;
+  if (name === undefined) {
+    return (
+      <h1 className="title-row__name title-row__name--app">
+        {appName}: <span>{t('app.subject')}</span>
+      </h1>
+    );
+  }
   return (
     <h1 className="title-row__name">
       <button dir="auto" type="button" data-tip={name} onClick={() => openDialog('about')}>

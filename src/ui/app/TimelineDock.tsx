@@ -1,7 +1,8 @@
 /**
- * The edge tab that opens the timeline (a space-time diagram), and the timeline's container between
+ * The button that opens the timeline (a space-time diagram), and the timeline's container between
  * the caption and the leader bar. The content loads on first use.
  */
+import { ChartGantt } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Suspense, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -34,6 +35,7 @@ export function TimelineTab(): ReactNode {
         stores.view.setState({ timeline: true, timelineByKey: detail === 0 })
       }
     >
+      <ChartGantt size={16} aria-hidden />
       <span>{t('timeline.tab')}</span>
     </button>
   );

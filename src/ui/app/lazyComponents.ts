@@ -11,10 +11,12 @@ import { loadLessonPlayer } from '../features/lesson/lessonLauncher';
 import { loadPresentationMode } from '../features/present/presentationLauncher';
 import { prefetchChunks } from '../lib/staleChunks';
 import { loadPlaybackDialog } from '../features/playback/PlaybackBar';
+import { loadPageMenu } from '../features/menus/MenuButton';
 import { loadActionMenu } from '../features/stage/Stage';
 
 const loaders = {
   menu: loadActionMenu,
+  pageMenu: loadPageMenu,
   panels: () => import('../features/inspector/InspectorPanels'),
   timeline: () => import('../features/timeline/Timeline'),
   dialogs: () => import('./Dialogs'),

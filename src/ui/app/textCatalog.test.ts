@@ -22,6 +22,7 @@ import { lessonTexts } from '../../i18n/en/lesson';
 import { libraryTexts } from '../../i18n/en/library';
 import { timelineTexts } from '../../i18n/en/timeline';
 import { legendTexts } from '../../i18n/en/legend';
+import { menuTexts } from '../../i18n/en/menus';
 import { noticeTexts } from '../../i18n/en/notices';
 import { offlineTexts } from '../../i18n/en/offline';
 import { linkNoticeTexts } from '../../i18n/en/linkNotices';
@@ -48,6 +49,7 @@ const catalog: { readonly [key: string]: string } = {
   ...panelTexts,
   ...timelineTexts,
   ...legendTexts,
+  ...menuTexts,
   ...noticeTexts,
   ...offlineTexts,
   ...linkNoticeTexts,

@@ -3,7 +3,7 @@
  * disabled button stays focusable so that users can read why it is disabled.
  */
 import type { LucideIcon } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { ReactNode, Ref } from 'react';
 import type { Shortcut } from '../lib/shortcuts';
 
 export interface ButtonProps {
@@ -22,6 +22,10 @@ export interface ButtonProps {
   readonly tip?: string;
   /** Why the button is disabled, or null if it is enabled. */
   readonly disabledReason?: string | null;
+  /** Called instead of `onPress` while the button is disabled. Touch screens have no tooltip to show the reason. */
+  readonly onDisabledPress?: () => void;
+  readonly opensMenu?: boolean;
+  readonly ref?: Ref<HTMLButtonElement>;
   readonly pressed?: boolean;
   readonly expanded?: boolean;
   readonly className?: string;
@@ -45,11 +49,13 @@ export function Button(props: ButtonProps): ReactNode {
   const icon = children === undefined;
   return (
     <button
+      ref={props.ref}
       type={props.submits === true && disabledReason === null ? 'submit' : 'button'}
       className={['button', icon && 'button--icon', props.className].filter(Boolean).join(' ')}
       {...(icon && { 'aria-label': label })}
       {...(shortcut !== undefined && { 'aria-keyshortcuts': shortcut.aria })}
       {...(props.pressed !== undefined && { 'aria-pressed': props.pressed })}
+      {...(props.opensMenu === true && { 'aria-haspopup': 'menu' })}
       {...(props.expanded !== undefined && { 'aria-expanded': props.expanded })}
       {...(disabledReason !== null && {
         'aria-disabled': true,
@@ -58,6 +64,7 @@ export function Button(props: ButtonProps): ReactNode {
       {...((icon || tooltip !== label) && { 'data-tip': tooltip })}
       onClick={() => {
         if (disabledReason === null) onPress();
+        else props.onDisabledPress?.();
       }}
     >
       {Icon !== undefined && <Icon size={iconSize} aria-hidden />}

@@ -61,20 +61,25 @@ export interface MenuItemProps {
   readonly icon?: LucideIcon;
   /** The shortcut as displayed, such as "Ctrl K". The menu does not bind it. */
   readonly shortcut?: string;
-  readonly isDisabled?: boolean;
+  /** Why the item is disabled, shown below its label. Null if it is enabled. */
+  readonly disabledReason?: string | null;
   /** The action replaces the menu with another one. For a menu that opens beside the item, use `Submenu`. */
   readonly opensMenu?: boolean;
   readonly onAction: () => void;
 }
 
 export function MenuItem(props: MenuItemProps): ReactNode {
-  const { label, icon: Icon, shortcut = '', isDisabled = false, opensMenu, onAction } = props;
+  const { label, icon: Icon, shortcut = '', disabledReason = null, opensMenu, onAction } = props;
+  const isDisabled = disabledReason !== null;
   // React Aria does not call `onAction` on an item that has a popup.
   const action = opensMenu ? { 'aria-haspopup': 'menu', onClick: onAction } : { onAction };
   return (
     <AriaMenuItem className="menu__item" textValue={label} isDisabled={isDisabled} {...action}>
       {Icon !== undefined && <Icon size={18} aria-hidden />}
-      <Text slot="label">{label}</Text>
+      <span className="menu__text">
+        <Text slot="label">{label}</Text>
+        {isDisabled && <Text slot="description">{disabledReason}</Text>}
+      </span>
       {shortcut !== '' && <Keyboard>{shortcut}</Keyboard>}
       {opensMenu && <ChevronRight size={16} aria-hidden />}
     </AriaMenuItem>
@@ -125,11 +130,16 @@ export function MenuChoices<Id extends string>(props: MenuChoicesProps<Id>): Rea
 }
 
 /** An item that opens its children as a menu beside it, or below it on a narrow screen. */
-export function Submenu({ label, children }: MenuSectionProps): ReactNode {
+export function Submenu({
+  label,
+  icon: Icon,
+  children,
+}: MenuSectionProps & { readonly icon: LucideIcon }): ReactNode {
   const isNarrow = window.innerWidth < BOTTOM_SHEET_BREAKPOINT_PX;
   return (
     <SubmenuTrigger>
       <AriaMenuItem className="menu__item" textValue={label}>
+        <Icon size={18} aria-hidden />
         <Text slot="label">{label}</Text>
         <ChevronRight size={16} aria-hidden />
       </AriaMenuItem>

@@ -16,19 +16,10 @@ import type { Point, Scene } from '../../scene/types';
  * Below this width, a popover becomes a bottom sheet. Must match the breakpoint in the stylesheets.
  */
 export const BOTTOM_SHEET_BREAKPOINT_PX = 640;
-/** The tabs take this space at the right edge of the cluster view unless a panel covers them. */
-const EDGE_TABS_WIDTH_PX = 44;
-
-/** Returns the width that is not covered by the panel or the edge tabs. */
-export function getAvailableWidth(scene: Scene, width: number): number {
-  return width === scene.width && window.innerWidth >= BOTTOM_SHEET_BREAKPOINT_PX
-    ? width - EDGE_TABS_WIDTH_PX
-    : width;
-}
 
 export interface PopoverPlacementOptions {
   readonly scene: () => Scene | null;
-  /** The width of the cluster view, minus any open panel. */
+  /** The width of the cluster view. */
   readonly width: number;
   /** Must change whenever the anchor changes. */
   readonly anchorKey: string;
@@ -55,7 +46,7 @@ export function usePopoverPlacement(
     element.style.maxHeight = '';
     if (isBottomSheet) return;
     const size = { w: element.offsetWidth, h: element.offsetHeight };
-    const bounds = { width: getAvailableWidth(currentScene, width), height: currentScene.height };
+    const bounds = { width, height: currentScene.height };
     const anchor = getAnchor(currentScene);
     const last = placed.current?.subject === anchorKey ? placed.current.at : null;
     const canStay = last !== null && isPopoverPositionValid(anchor, { ...last, ...size }, bounds);

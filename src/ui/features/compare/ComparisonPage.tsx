@@ -2,7 +2,7 @@
  * The side-by-side comparison page: one stage per cluster, a table of all runs on a shared time
  * scale with their costs, and a single playback bar.
  */
-import { Bandage, CirclePause, Ellipsis, PowerOff, Scissors, X } from 'lucide-react';
+import { Bandage, CirclePause, PowerOff, Scissors, X } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Suspense, useEffect } from 'react';
@@ -20,11 +20,12 @@ import { useCaption } from '../caption/useCaption';
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { Notices } from '../notices/Notices';
 import { Button } from '../../components/Button';
-import { NodesPicker, SeedField, ThemeToggle, openDialog } from '../settings/RunPickers';
+import { MoreButton } from '../menus/MoreButton';
+import { NodesPicker, SeedField } from '../settings/RunPickers';
 import { prefersReducedMotion } from '../../state/persistence/theme';
 import {
   PlaybackClock,
-  SpeedButtons,
+  SpeedControl,
   PlaybackButtons,
   PlaybackDialog,
 } from '../playback/PlaybackBar';
@@ -150,18 +151,8 @@ function ComparisonHeader({ now }: { readonly now: ActiveComparison }): ReactNod
         />
         <ActionButton action="share" showLabel className="button--told" iconSize={18} />
         <ActionButton action="present" showLabel className="button--told" iconSize={18} />
-        <ThemeToggle />
-        <ActionButton action="keys" />
       </div>
-      <div className="title-row__narrow">
-        <Button
-          label={t('title.more')}
-          iconLabel={t('word.more')}
-          icon={Ellipsis}
-          expanded={dialog === 'more'}
-          onPress={() => openDialog('more')}
-        />
-      </div>
+      <MoreButton />
       {/* A comparison opened by a lesson is closed by leaving the lesson. */}
       {!isLesson && (
         <Button
@@ -243,7 +234,7 @@ function SharedPlaybackBar(): ReactNode {
       <div className="transport compare__transport">
         <PlaybackClock />
         <PlaybackButtons />
-        <SpeedButtons />
+        <SpeedControl />
         <FaultButtons />
         <div className="transport__group transport__tools">
           <ActionButton action="undo" />

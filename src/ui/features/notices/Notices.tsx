@@ -1,7 +1,4 @@
-/**
- * Stacks the app's toast notices in a free corner of the stage, or above the playback bar on narrow
- * screens.
- */
+/** Stacks the app's toast notices. The stylesheet places them where they cover no node. */
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
@@ -10,14 +7,15 @@ import { useStore } from 'zustand';
 import type { Notice } from '../../state/stores/noticeStore';
 import { closeNotice, noticeStore } from '../../state/stores/noticeStore';
 import { getPageWidth } from '../../lib/pageWidth';
-import { useIsPanelOpen } from '../../state/context/useIsPanelOpen';
+import { useApp } from '../../state/context/app';
+import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { Button } from '../../components/Button';
 
 /** Wall-clock time after which a notice that needs no response is dismissed automatically. */
 const DONE_MS = 5000;
 const INFO_MS = 12_000;
-/** On narrower pages a notice covers the caption, so only alerts persist. */
-const NARROW_PAGE_PX = 640;
+/** On narrower pages a notice covers the leader bar, so only alerts persist. */
+const NARROW_PAGE_PX = 1024;
 
 export function Notices(): ReactNode {
   const { t } = useTranslation();
@@ -40,11 +38,12 @@ function NoticeCard({ notice }: { readonly notice: Notice }): ReactNode {
     const timer = window.setTimeout(closeNotice, tone === 'done' ? DONE_MS : INFO_MS, id);
     return () => window.clearTimeout(timer);
   }, [id, tone]);
-  // Close a "what to watch" notice when a panel opens, because the panel needs the space.
-  const isInPanelsWay = useIsPanelOpen() && tone === 'watch';
+  // A lesson has its own instructions, which replace a "what to watch" notice.
+  const { stores } = useApp();
+  const isReplaced = useStore(stores.lesson, isLessonPanelOpen) && tone === 'watch';
   useEffect(() => {
-    if (isInPanelsWay) closeNotice(id);
-  }, [isInPanelsWay, id]);
+    if (isReplaced) closeNotice(id);
+  }, [isReplaced, id]);
   return (
     <div className={`notice notice--${tone}`} {...(tone === 'alert' && { role: 'alert' })}>
       <p dir="auto">{t(key, values)}</p>

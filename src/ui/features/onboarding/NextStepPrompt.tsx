@@ -4,8 +4,6 @@
  */
 import { ArrowRight, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect } from 'react';
-import type { WorldView } from '../../../engine/protocol';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { getKeyEvents } from '../../../narration/keyEventList';
@@ -19,8 +17,8 @@ import { useApp, useSessionTick } from '../../state/context/app';
 import { getQuickAction } from '../../state/player/quickActions';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { lessonProgressStore, findUnfinishedLesson } from '../../state/stores/lessonProgress';
-import type { OnboardingPrompt, OnboardingStepId } from './onboardingPrompts';
-import { updateCompletedSteps, getCurrentOnboardingPrompt } from './onboardingPrompts';
+import type { OnboardingPrompt } from './onboardingPrompts';
+import { getCurrentOnboardingPrompt } from './onboardingPrompts';
 import { launchLessons } from '../lesson/lessonLauncher';
 import { Button } from '../../components/Button';
 
@@ -28,16 +26,12 @@ export function NextStepPrompt({ end }: { readonly end: DeadEnd | null }): React
   const app = useApp();
   const { session, stores } = app;
   const { t } = useTranslation();
-  const tick = useSessionTick();
+  useSessionTick();
   const inLesson = useStore(stores.lesson, isLessonPanelOpen);
   const unfinishedLesson = useStore(lessonProgressStore, ({ places }) =>
     findUnfinishedLesson(places),
   );
-  const done = useStore(suggestionStore, (state) => state.done) as readonly OnboardingStepId[];
-  useEffect(() => {
-    const now = updateCompletedSteps(done, session);
-    if (now !== done) suggestionStore.setState({ done: now });
-  }, [done, session, tick]);
+  const done = useStore(suggestionStore, (state) => state.done);
 
   if (inLesson) return <div className="next" />;
   if (end !== null) {
@@ -56,19 +50,12 @@ export function NextStepPrompt({ end }: { readonly end: DeadEnd | null }): React
       </div>
     );
   }
-  const invitation = getCurrentOnboardingPrompt(done, session);
+  const invitation = getCurrentOnboardingPrompt(done, session, unfinishedLesson !== null);
   if (invitation === null) return <div className="next" />;
-  // With two leaders "the leader" is ambiguous, so name the node.
-  const named = invitation.id === 'crash' && countSelfDeclaredLeaders(session.world) > 1;
-  const { first } = invitation;
   const label =
     invitation.id === 'lesson' && unfinishedLesson !== null
       ? t('invite.lessonOn', { at: unfinishedLesson.at + 1, of: unfinishedLesson.of })
-      : first === undefined
-        ? t(`invite.${invitation.id}${named ? 'Named' : ''}`, { node: invitation.node ?? '' })
-        : first.do === 'restart'
-          ? t('way.restart', { node: first.node })
-          : t('button.nextReign');
+      : t(`invite.${invitation.id}`, { node: 'node' in invitation ? invitation.node : '' });
   return (
     <div className="next">
       <span className="invitation">
@@ -129,35 +116,17 @@ function blockedTypes(run: RunView): readonly string[] {
   return [...new Set(getCurrentNetworkRules(run).blocked.flatMap(({ types }) => types))];
 }
 
-/** Counts the candidates that believe they are the leader. */
-function countSelfDeclaredLeaders(world: WorldView): number {
-  return world.candidates.filter((id) => world.node(id).belief.leader === id).length;
-}
-
 /** Performs the action that an onboarding prompt suggests. */
-function acceptInvitation(app: App, { id, node, first }: OnboardingPrompt): void {
+function acceptInvitation(app: App, prompt: OnboardingPrompt): void {
   const { controls, session, stores } = app;
-  if (id === 'lesson') {
-    // This prompt stays until the lesson is finished.
-    launchLessons(app);
-    return;
-  }
-  if (first?.do === 'goOn') {
-    controls.nextReign();
-    return;
-  }
-  if (first !== undefined) {
-    controls.intervene(getQuickAction('restart'), first.node);
-    controls.play();
-    return;
-  }
-  markSuggestionDone(id);
-  switch (id) {
-    case 'crash':
-      controls.intervene(getQuickAction('crash'), null);
-      controls.play();
+  switch (prompt.id) {
+    case 'lesson':
+      // This prompt stays until the lesson is finished.
+      launchLessons(app);
       return;
     case 'why': {
+      markSuggestionDone('why');
+      const { node } = prompt;
       const { event } = session.playhead;
       const won = getKeyEvents(session).all.findLast(
         (keyEvent) =>
@@ -169,10 +138,6 @@ function acceptInvitation(app: App, { id, node, first }: OnboardingPrompt): void
       stores.view.setState({ panel: 'why' });
       return;
     }
-    case 'cut':
-      controls.intervene(getQuickAction('cutOff'), node);
-      controls.play();
-      return;
     case 'share':
       pageStore.setState({ dialog: 'share' });
       return;

@@ -1,8 +1,4 @@
-/**
- * Pickers for the algorithm, node count, seed and theme. They appear in the title bar, or in
- * Settings when the bar is too narrow.
- */
-import { Moon, Sun } from 'lucide-react';
+/** Pickers for the algorithm, node count and seed. */
 import type { ReactNode } from 'react';
 import { useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -12,8 +8,6 @@ import type { DialogId } from '../../state/stores/pageStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp } from '../../state/context/app';
 import { ActionButton } from '../actions/ActionButton';
-import { Button } from '../../components/Button';
-import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
 
 /** The largest cluster in the picker. Scenarios may have more nodes. */
 const MAX_PICKER_NODES = 25;
@@ -114,26 +108,5 @@ export function SeedField(): ReactNode {
       />
       <ActionButton action="newSeed" />
     </span>
-  );
-}
-
-/** Switches between the light and dark theme. Choosing the system's theme clears the override. */
-export function ThemeToggle({ words = false }: { readonly words?: boolean }): ReactNode {
-  const { t } = useTranslation();
-  const theme = useStore(pageStore, (state) => state.theme);
-  const dark = usePrefersDarkMode();
-  const night = resolveTheme(theme, dark) === 'night';
-  const label = t(night ? 'title.toPaper' : 'title.toNight');
-  const asSystem = night !== dark;
-  const next = night ? 'paper' : 'night';
-  return (
-    <Button
-      label={label}
-      tip={asSystem ? t('title.asSystem', { label }) : label}
-      icon={night ? Sun : Moon}
-      onPress={() => pageStore.setState({ theme: asSystem ? 'system' : next })}
-    >
-      {words ? label : undefined}
-    </Button>
   );
 }

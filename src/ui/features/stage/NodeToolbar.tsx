@@ -11,7 +11,6 @@ import { createNodeAnchor, placePopover } from '../../../scene/popoverPlacement'
 import type { PopoverPosition } from '../../../scene/popoverPlacement';
 import type { Scene } from '../../../scene/types';
 import { getActionShortcut, formatShortcutSequence } from '../../state/actions/pageActions';
-import { getAvailableWidth } from '../../components/popoverPlacement';
 import { Toolbar } from '../../components/Toolbar';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { QUICK_ACTIONS } from '../../state/player/quickActions';
@@ -47,7 +46,7 @@ function positionToolbar(bar: HTMLElement, scene: Scene, id: NodeId, width: numb
   const anchor = createNodeAnchor(scene, id);
   const narrow = width < NARROW_PX;
   const bounds = {
-    width: getAvailableWidth(scene, width),
+    width,
     height: scene.height + (narrow ? BELOW_PX : 0),
   };
   let best: (PopoverPosition & { readonly name: string }) | null = null;

@@ -117,12 +117,19 @@ function ToolHints({ told }: Pick<StageHandles, 'told'>): ReactNode {
 }
 
 function ResetZoomButton(): ReactNode {
+  const { t } = useTranslation();
   const { stores } = useApp();
   const isZoomed = useStore(stores.view, ({ zoom }) => zoom !== null);
   if (!isZoomed) return null;
   return (
     <div className="whole-picture">
-      <ActionButton action="zoom" showLabel className="button--outlined" iconSize={18} />
+      <ActionButton
+        action="zoom"
+        label={t('stage.resetZoom')}
+        showLabel
+        className="button--outlined"
+        iconSize={18}
+      />
     </div>
   );
 }
@@ -195,13 +202,7 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
           </Suspense>
         )}
         {message !== null && (
-          <MessageCard
-            key={message}
-            run={session}
-            sent={message}
-            scene={scene}
-            width={width}
-          />
+          <MessageCard key={message} run={session} sent={message} scene={scene} width={width} />
         )}
         <HoldBanner />
       </SectionBoundary>

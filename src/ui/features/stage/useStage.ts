@@ -11,7 +11,6 @@ import type { Algorithm, NodeId } from '../../../engine/protocol';
 import type { NodeMark, Point, Scene, SceneViewOptions } from '../../../scene/types';
 import { closeActionMenu } from '../../state/stores/actionMenuStore';
 import { pageStore } from '../../state/stores/pageStore';
-import { setMessageCounts } from '../../state/stores/viewStore';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
 import { useThrowToBoundary } from '../../components/ErrorBoundary';
@@ -133,8 +132,6 @@ function startPainting(
     'picture',
     ({ wallMs }) => {
       const again = renderer.paint(session, getCurrentView(stores, mutable, words), wallMs);
-      // Not throttled: a message can be sent and delivered between two updates of the legend.
-      if (renderer.scene !== null) setMessageCounts(stores.view, renderer.scene.counts);
       const isPublishPending = renderer.scene !== null && publishThrottled(renderer.scene, wallMs);
       return again || isPublishPending;
     },

@@ -124,12 +124,14 @@ export const PAGE_ACTIONS = {
   storyBack: {
     group: 'time',
     words: 'Step back, skipping background events',
+    button: 'Step back',
     keys: ['ArrowLeft'],
     go: ({ controls }) => controls.storyBack(),
   },
   storyForward: {
     group: 'time',
     words: 'Step forward, skipping background events',
+    button: 'Step forward',
     keys: ['ArrowRight'],
     go: ({ controls }) => controls.storyForward(),
   },
@@ -182,6 +184,7 @@ export const PAGE_ACTIONS = {
   toEnd: {
     group: 'time',
     words: 'Go to the furthest point played, then to the end of the run',
+    button: 'Go to the end',
     keys: ['End'],
     go: ({ controls }) => controls.toEnd(),
   },
@@ -208,7 +211,7 @@ export const PAGE_ACTIONS = {
   autoPace: {
     group: 'time',
     words: 'Automatic speed',
-    button: 'Auto',
+    button: 'Automatic',
     keys: ['Digit0'],
     aliases: ['Numpad0'],
     go: ({ controls }) => controls.setPace('auto'),
@@ -243,6 +246,7 @@ export const PAGE_ACTIONS = {
   hold: {
     group: 'time',
     words: 'Choose what happens next, or release all events',
+    button: 'Choose what happens next',
     keys: ['w'],
     icon: ListOrdered,
     go: toggleEventHold,
@@ -304,13 +308,14 @@ export const PAGE_ACTIONS = {
   move: {
     group: 'nodes',
     words: 'Move the selected node or the leader with the arrow keys',
+    button: 'Move a node with the arrow keys',
     keys: ['Shift+m'],
     go: startMovingTargetNode,
   },
   zoom: {
     group: 'nodes',
     words: 'Zoom to the selection, or reset the zoom',
-    button: 'Reset zoom',
+    button: 'Zoom to the selection',
     keys: ['z'],
     icon: Minimize,
     go: toggleZoom,
@@ -341,7 +346,7 @@ export const PAGE_ACTIONS = {
   knife: {
     group: 'network',
     words: 'Toggle the Partition tool',
-    button: 'Partition',
+    button: 'Draw a partition',
     keys: ['k'],
     icon: Slice,
     go: ({ stores }) => togglePartitionTool(stores),
@@ -431,13 +436,14 @@ export const PAGE_ACTIONS = {
   addToLesson: {
     group: 'page',
     words: 'Add to lesson as a scene that starts at the playhead',
+    button: 'Add this scene to a lesson',
     keys: ['Shift+l'],
     go: (app) => app.modes.openLessonEditor(app, 'add'),
   },
   notes: {
     group: 'page',
     words: 'Open speaker notes in a second window',
-    button: 'Notes',
+    button: 'Speaker notes',
     keys: ['o'],
     go: (app) => app.modes.openSpeakerNotes(app),
   },
@@ -466,7 +472,7 @@ export const PAGE_ACTIONS = {
   learn: {
     group: 'page',
     words: 'Start here: learn leader election in short lessons',
-    button: 'Start here',
+    button: 'Learn',
     keys: [],
     icon: GraduationCap,
     go: (app) => app.modes.resumeLesson(app),

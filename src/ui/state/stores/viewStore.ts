@@ -21,11 +21,6 @@ export interface ViewState {
    */
   readonly timeline: boolean;
   readonly timelineByKey: boolean;
-  /**
-   * Message counts from the scene: drawn in full, de-emphasized, and how many of the latter are
-   * drawn as dashes.
-   */
-  readonly counts: { readonly shown: number; readonly quiet: number; readonly ticks: number };
   /** The node that the caption is about, which the cluster view highlights. */
   readonly spot: NodeId | null;
   /** The nodes named in the caption. The cluster view always labels them. */
@@ -42,7 +37,6 @@ export function createViewStore(): ViewStore {
     panel: null,
     timeline: false,
     timelineByKey: false,
-    counts: { shown: 0, quiet: 0, ticks: 0 },
     spot: null,
     named: [],
   }));
@@ -55,14 +49,6 @@ export function setNodePosition(
   at: readonly [number, number],
 ): void {
   view.setState(({ positions }) => ({ positions: { ...positions, [node]: at } }));
-}
-
-/** Does not notify subscribers if the counts are unchanged. */
-export function setMessageCounts(view: ViewStore, next: ViewState['counts']): void {
-  const { counts } = view.getState();
-  if (counts.shown !== next.shown || counts.quiet !== next.quiet || counts.ticks !== next.ticks) {
-    view.setState({ counts: next });
-  }
 }
 
 /** Does not notify subscribers if the nodes are unchanged. */

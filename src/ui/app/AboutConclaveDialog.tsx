@@ -1,0 +1,14 @@
+/** Says what Conclave is and how to start. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+
+export function AboutConclaveDialog(): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <div className="setup">
+      <p>{t('conclave.what')}</p>
+      <p>{t('conclave.how')}</p>
+      <p>{t('conclave.runs')}</p>
+    </div>
+  );
+}

@@ -1,0 +1,23 @@
+/** Chooses the groups for the Partition button. */
+import type { NodeId, WorldView } from '../../../engine/protocol';
+import { findCurrentLeader } from '../../state/player/quickActions';
+
+/**
+ * Returns the nodes to separate from the rest: the largest minority of candidates that contains the
+ * leader, or a running node if there is no leader. Of two nodes, it returns one.
+ *
+ * With a coordination service, the service has the quorum, so only the leader is separated from it.
+ */
+export function chooseMinority(world: WorldView, usesService: boolean): readonly NodeId[] {
+  const { candidates } = world;
+  const isRunning = (id: NodeId): boolean => world.node(id).up && !world.node(id).paused;
+  const first = findCurrentLeader(world) ?? candidates.find(isRunning) ?? candidates[0];
+  if (first === undefined) return [];
+  const size = usesService ? 1 : Math.max(1, Math.floor((candidates.length - 1) / 2));
+  const index = candidates.indexOf(first);
+  const others = [...candidates.slice(index + 1), ...candidates.slice(0, index)];
+  // Nodes that are not running join the minority first, so that the majority can still elect a leader.
+  const ordered = [first, ...others.filter((id) => !isRunning(id)), ...others.filter(isRunning)];
+  const minority = ordered.slice(0, size);
+  return candidates.filter((id) => minority.includes(id));
+}

@@ -1,0 +1,182 @@
+/** The items of the More menu. On narrow pages it also has the controls that the page hides. */
+import {
+  BookA,
+  ChartGantt,
+  CircleQuestionMark,
+  Eye,
+  FastForward,
+  Gauge,
+  Hash,
+  Info,
+  MousePointer2,
+  RotateCcw,
+  Wrench,
+  ZoomIn,
+} from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { MenuSection, Submenu } from '../../components/Menu';
+import { getPageWidth } from '../../lib/pageWidth';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { comparisonStore } from '../../state/context/comparisonStore';
+import { pageStore } from '../../state/stores/pageStore';
+import { ActionItem, Choices, Item } from './pageMenuItems';
+import { SpeedItems } from './SpeedItems';
+import { ToolsItems } from './ToolsItems';
+
+/** Below this width the header hides most buttons. Must match the breakpoint in the stylesheets. */
+const COLLAPSED_HEADER_PX = 980;
+
+export function MoreItems(): ReactNode {
+  const { t } = useTranslation();
+  const { stores } = useApp();
+  const isCompared = useStore(comparisonStore, ({ now }) => now !== null);
+  const isCollapsed = isCompared || getPageWidth() < COLLAPSED_HEADER_PX;
+  return (
+    <>
+      {isCollapsed && (
+        <MenuSection label={t('menus.explore')}>
+          <ActionItem action="scenarios" />
+          <ActionItem action="share" />
+          {!isCompared && (
+            <Item
+              label={t('timeline.tab')}
+              icon={ChartGantt}
+              onAction={() => stores.view.setState({ timeline: true, timelineByKey: false })}
+            />
+          )}
+          <Submenu label={t('tools.group')} icon={Wrench}>
+            <ToolsItems />
+          </Submenu>
+        </MenuSection>
+      )}
+      <MenuSection label={t('menus.run')}>
+        <ActionItem action="undo" />
+        <ActionItem action="redo" />
+        {isCollapsed && <ActionItem action="setup" />}
+        <Item
+          label={t('menus.cluster')}
+          icon={Hash}
+          onAction={() => pageStore.setState({ dialog: 'cluster' })}
+        />
+        {!isCollapsed && <ActionItem action="newSeed" />}
+        <Submenu label={t('time.controls')} icon={FastForward}>
+          <PlaybackItems />
+        </Submenu>
+        {isCollapsed && (
+          <Submenu label={t('pace.group')} icon={Gauge}>
+            <SpeedItems />
+          </Submenu>
+        )}
+      </MenuSection>
+      <MenuSection label={t('menus.page')}>
+        <Submenu label={t('menus.view')} icon={Eye}>
+          <ViewItems />
+        </Submenu>
+        <Submenu label={t('menus.selection')} icon={MousePointer2}>
+          <ActionItem action="zoom" icon={ZoomIn} />
+          <ActionItem action="move" />
+          <ActionItem action="message" />
+        </Submenu>
+        {isCollapsed && (
+          <Submenu label={t('menus.help')} icon={CircleQuestionMark}>
+            <HelpItems />
+          </Submenu>
+        )}
+      </MenuSection>
+      {!isCollapsed && (
+        <MenuSection label={t('menus.help')}>
+          <HelpItems />
+        </MenuSection>
+      )}
+    </>
+  );
+}
+
+function PlaybackItems(): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <>
+      <MenuSection label={t('menus.goTo')}>
+        <ActionItem action="nextReign" />
+        <ActionItem action="replay" icon={RotateCcw} />
+        <ActionItem action="storyBack" />
+        <ActionItem action="storyForward" />
+        <ActionItem action="toStart" />
+        <ActionItem action="toEnd" />
+        <ActionItem action="goTo" />
+      </MenuSection>
+      <MenuSection label={t('menus.loop')}>
+        <ActionItem action="loopFrom" />
+        <ActionItem action="loopTo" />
+      </MenuSection>
+    </>
+  );
+}
+
+function ViewItems(): ReactNode {
+  const { t } = useTranslation();
+  const { session, frames, stores } = useApp();
+  const theme = useStore(pageStore, (state) => state.theme);
+  const plainLabels = useStore(pageStore, (state) => state.plainLabels);
+  const messages = useStore(stores.view, (state) => state.messages);
+  useSessionTick();
+  return (
+    <>
+      <Choices
+        label={t('menus.theme')}
+        choices={[
+          { id: 'paper', label: t('menus.theme.light') },
+          { id: 'night', label: t('menus.theme.dark') },
+          { id: 'system', label: t('menus.theme.system') },
+        ]}
+        selected={theme}
+        onSelect={(id) => pageStore.setState({ theme: id })}
+      />
+      <Choices
+        label={t('menus.messages', { count: session.flights().length })}
+        choices={[
+          { id: 'focus', label: t('menus.messages.focus') },
+          { id: 'all', label: t('menus.messages.all') },
+        ]}
+        selected={messages}
+        onSelect={(id) => {
+          stores.view.setState({ messages: id });
+          frames.invalidate();
+        }}
+      />
+      <Choices
+        label={t('menus.labels')}
+        choices={[
+          { id: 'real', label: t('menus.labels.real') },
+          { id: 'plain', label: t('button.plainLabels') },
+        ]}
+        selected={plainLabels ? 'plain' : 'real'}
+        onSelect={(id) => pageStore.setState({ plainLabels: id === 'plain' })}
+      />
+    </>
+  );
+}
+
+function HelpItems(): ReactNode {
+  const { t } = useTranslation();
+  const { stores } = useApp();
+  return (
+    <>
+      <ActionItem action="glossary" icon={BookA} />
+      <Item
+        label={t('strip.key')}
+        icon={CircleQuestionMark}
+        onAction={() => stores.time.setState({ sheet: 'key' })}
+      />
+      <ActionItem action="keys" />
+      <ActionItem action="palette" />
+      <Item
+        label={t('menus.about')}
+        icon={Info}
+        onAction={() => pageStore.setState({ dialog: 'conclave' })}
+      />
+    </>
+  );
+}

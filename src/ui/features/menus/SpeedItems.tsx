@@ -1,0 +1,30 @@
+/** The items of the Speed menu. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
+import { useApp } from '../../state/context/app';
+import { formatSpeed } from './formatSpeed';
+import { ActionItem, Choices } from './pageMenuItems';
+
+export function SpeedItems(): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { controls, stores } = useApp();
+  const speed = useStore(stores.player, ({ pace }) => pace);
+  const presets = PLAYBACK_SPEEDS.map((preset) => ({
+    id: String(preset),
+    label: formatSpeed(t, preset, i18n.language),
+  }));
+  return (
+    <>
+      <ActionItem action="slower" />
+      <ActionItem action="faster" />
+      <Choices
+        label={t('menus.speeds')}
+        choices={[{ id: 'auto', label: t('button.autoPace') }, ...presets]}
+        selected={String(speed)}
+        onSelect={(id) => controls.setPace(id === 'auto' ? id : Number(id))}
+      />
+    </>
+  );
+}

@@ -1,0 +1,47 @@
+/** The building blocks of the page's menus. Every item closes the menu before it runs. */
+import type { ReactNode } from 'react';
+import { createContext, use } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { MenuChoicesProps, MenuItemProps } from '../../components/Menu';
+import { MenuChoices, MenuItem } from '../../components/Menu';
+import type { PageActionId } from '../../state/actions/pageActions';
+import { getActionShortcut, getPageAction } from '../../state/actions/pageActions';
+import { useApp, useSessionTick } from '../../state/context/app';
+
+/** Closes the open menu and then runs an action. */
+export type RunAction = (action: () => void) => void;
+
+export const RunActionContext = createContext<RunAction>((action) => action());
+
+export function Item({ onAction, ...item }: MenuItemProps): ReactNode {
+  const run = use(RunActionContext);
+  return <MenuItem {...item} onAction={() => run(onAction)} />;
+}
+
+export function Choices<Id extends string>(props: MenuChoicesProps<Id>): ReactNode {
+  const run = use(RunActionContext);
+  return <MenuChoices {...props} onSelect={(id) => run(() => props.onSelect(id))} />;
+}
+
+interface ActionItemProps extends Partial<MenuItemProps> {
+  readonly action: PageActionId;
+}
+
+/** An item for a page action. Explicit props override the action's definition. */
+export function ActionItem({ action, ...overrides }: ActionItemProps): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  useSessionTick();
+  const { icon, blocked, go } = getPageAction(action);
+  const reason = blocked?.(app) ?? null;
+  return (
+    <Item
+      label={t(`button.${action}`)}
+      {...(icon !== undefined && { icon })}
+      shortcut={getActionShortcut(action).shown}
+      disabledReason={reason === null ? null : t(reason)}
+      onAction={() => go(app, '')}
+      {...overrides}
+    />
+  );
+}
