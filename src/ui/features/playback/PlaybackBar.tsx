@@ -23,7 +23,7 @@ export const PlaybackDialog = createLazyComponent(
 );
 
 /** The children are placed at the end of the row. */
-export function PlaybackBar({ children }: { readonly children: ReactNode }): ReactNode {
+export function PlaybackBar({ children }: { readonly children?: ReactNode }): ReactNode {
   return (
     <div className="transport">
       <PlaybackClock />
