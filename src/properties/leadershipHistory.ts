@@ -1,6 +1,6 @@
 /**
  * Derives leadership periods, self-beliefs and election records from a run's facts (see
- * ARCHITECTURE.md). The records grow incrementally and are rebuilt when a fork truncates the facts.
+ * engine/README.md). The records grow incrementally and are rebuilt when a fork truncates the facts.
  * The leader bar, captions and summary all rely on them.
  */
 import type {
