@@ -247,7 +247,7 @@ const algorithmRules = [
     comment: 'The registry may import only the entry points of an algorithm.',
     severity: 'error',
     from: { path: REGISTRY },
-    to: { path: '^src/', pathNot: [SHARED_TYPES, '^src/algorithms/[^/]+/(index|running)\\.ts$'] },
+    to: { path: '^src/', pathNot: [SHARED_TYPES, '^src/algorithms/[^/]+/index\\.ts$'] },
   },
   {
     name: 'registry-lazy',
@@ -255,7 +255,7 @@ const algorithmRules = [
     severity: 'error',
     from: { path: REGISTRY },
     to: {
-      path: '^src/algorithms/[^/]+/(index|running)\\.ts$',
+      path: '^src/algorithms/[^/]+/index\\.ts$',
       dynamic: false,
       dependencyTypesNot: ['type-only'],
     },

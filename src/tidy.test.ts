@@ -65,7 +65,7 @@ describe('files', () => {
 
   it('are reachable from an entry point, unless they are tests', () => {
     const isEntry = (file: string) =>
-      /^src\/(main\.tsx|ui\/app\/embed\/main\.tsx|cli\/(main|installed)\.ts|.*\.d\.ts|.*worker\.ts)$/.test(
+      /^src\/(main\.tsx|ui\/app\/embed\/main\.tsx|cli\/(main|installed)\.ts|sdk\/defineAlgorithm\.ts|.*\.d\.ts|.*worker\.ts)$/.test(
         file,
       ) ||
       // Only tests use mutants.

@@ -2,9 +2,8 @@
  * Describes an algorithm's variants for the parameter form: each variant's parameters and their
  * defaults, as read from the algorithm's definition.
  */
-import { selectVariant, applyVariant } from '../engine/variants';
+import { applyVariant } from '../engine/variants';
 import type { Algorithm, ParamSpec } from '../engine/protocol';
-import type { Scenario } from './types';
 
 /** The parameters and texts that the form shows for one variant. */
 export interface VariantFormSpec {

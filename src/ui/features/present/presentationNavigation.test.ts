@@ -50,7 +50,7 @@ async function createTestApp(): Promise<App> {
     edit: async () => undefined,
     drawSeed: () => '1',
   });
-  const ways = createRunAccess({
+  const runAccess = createRunAccess({
     session,
     stores,
     restoreAddress: noop,
@@ -59,7 +59,7 @@ async function createTestApp(): Promise<App> {
     loadAlgorithm: loadAlgorithmWithProperties,
     onOpened: () => controls.changed('entered'),
   });
-  return { session, stores, frames, controls, ways, algorithms: [] } as unknown as App;
+  return { session, stores, frames, controls, runAccess, algorithms: [] } as unknown as App;
 }
 
 /** Returns the scene, the event, whether the answer is revealed, and what Next will do. */

@@ -1,3 +1,4 @@
+/** Tests the conditions and captions of the payment rules. */
 import { expect, it } from 'vitest';
 import { runDocument } from '../../testing/workloadTrace';
 import { guards, sentences } from '../presentation/rules';

@@ -27,7 +27,8 @@ function getFirstRoundDelayUs({ self, all, rank, params }: LeaseContext): number
 export function onStart(s: LeaseState, ctx: LeaseContext): void {
   ctx.becomes('waiting', 'started');
   const proposers = listProposers(ctx);
-  if (!ctx.when('LST1', proposers.includes(ctx.self), { proposers })) return; // A node that is not a proposer has returned by now, because it only replies to requests.
+  // A node that is not a proposer only replies to requests.
+  if (!ctx.when('LST1', proposers.includes(ctx.self), { proposers })) return;
   const waitUs = getFirstRoundDelayUs(ctx);
   if (waitUs > 0) ctx.setTimer('retry', waitUs);
   else startRound(s, 'tries', ctx);
