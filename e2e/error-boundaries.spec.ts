@@ -285,7 +285,7 @@ test('a chunk missing after a deployment causes one reload that keeps the run', 
   page,
 }) => {
   const conclave = new ConclavePage(page);
-  const loads = await simulateMissingChunk(page, /assets\/Panels-[\w-]+\.js/, 1);
+  const loads = await simulateMissingChunk(page, /assets\/InspectorPanels-[\w-]+\.js/, 1);
   await conclave.open();
   const old = await conclave.leader();
   await page.keyboard.press('c');
@@ -309,7 +309,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    const loads = await simulateMissingChunk(page, /assets\/Panels-[\w-]+\.js/, 99);
+    const loads = await simulateMissingChunk(page, /assets\/InspectorPanels-[\w-]+\.js/, 99);
     await conclave.open();
     await conclave.pause();
     await conclave.button('Why').click();
