@@ -81,7 +81,7 @@ for (const engine of ['standard', 'WebKit']) {
     SLOW,
     async ({ page }) => {
       await openPresenting(page, isWebKit);
-      const term = page.locator('.legend .term').last();
+      const term = page.locator('[data-caption] .term').last();
       await page.mouse.move(300, 300);
       await term.click();
       const [word, card] = [await getBox(term), await getBox(page.locator('.term-card'))];

@@ -85,14 +85,8 @@ test('a clicked definition stays open while the caption changes', SLOW, async ({
   await expect(entry).toHaveCount(0);
 });
 
-test('terms are also linked in the legend and the details panel', SLOW, async ({ page }) => {
+test('terms are also linked in the details panel', SLOW, async ({ page }) => {
   const { conclave } = await openPartitionedRun(page);
-  const legend = page.getByRole('list', { name: 'Legend', exact: true });
-  await legend.getByRole('button', { name: 'majority' }).first().click();
-  const majority = page.getByRole('dialog', { name: 'majority', exact: true });
-  await expect(majority).toContainText('More than half of all nodes');
-  await page.keyboard.press('Escape');
-  await expect(majority).toHaveCount(0);
   await conclave.button('Why').click();
   const panel = page.getByRole('tabpanel', { name: 'Why' });
   await panel.getByRole('button', { name: 'leader', exact: true }).first().click();

@@ -81,32 +81,22 @@ test('the More button gives access to settings and scenarios', async ({ page }) 
   await expect(conclave.nodes.first()).toBeVisible();
 });
 
-test('the legend is never clipped, and a tap shows the hidden entries', SLOW, async ({ page }) => {
+test('the legend is never clipped, and a tap opens the full legend', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
-  const more = legend.getByRole('button', { name: 'more' });
-  await expect(more).toBeVisible();
-  const getClippedEntries = (): Promise<readonly string[]> =>
-    legend.evaluate((list) => {
-      const box = list.getBoundingClientRect();
-      const entries = [...list.querySelectorAll('[data-entry]')];
-      const seen = entries.filter((entry) => getComputedStyle(entry).visibility !== 'hidden');
-      return seen.flatMap((entry) => {
-        const { right, bottom } = entry.getBoundingClientRect();
-        return right > box.right + 1 || bottom > box.bottom + 1 ? [entry.textContent ?? ''] : [];
-      });
-    });
-  expect(await getClippedEntries()).toEqual([]);
-  await expect(legend.getByText('election timeout')).toBeHidden();
-  const stage = page.locator('svg[role=group]');
-  const before = await stage.boundingBox();
-  await more.tap();
   await expect(legend.getByText('election timeout')).toBeVisible();
-  expect(await getClippedEntries()).toEqual([]);
-  expect(await stage.boundingBox(), 'nothing moves').toEqual(before);
-  await legend.getByRole('button', { name: 'less' }).tap();
-  await expect(legend.getByText('election timeout')).toBeHidden();
+  expect(await legend.getByRole('listitem').count()).toBeLessThanOrEqual(5);
+  const clipped = await legend.evaluate((list) => {
+    const box = list.getBoundingClientRect();
+    return [...list.children].flatMap((entry) => {
+      const { right, bottom } = entry.getBoundingClientRect();
+      return right > box.right + 1 || bottom > box.bottom + 1 ? [entry.textContent] : [];
+    });
+  });
+  expect(clipped).toEqual([]);
+  await conclave.button('Full legend').tap();
+  await expect(conclave.dialog.getByText('candidate: requests votes')).toBeVisible();
 });
 
 test(

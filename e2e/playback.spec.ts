@@ -164,16 +164,16 @@ test('shows the time and event count, and jumps to a typed event or time', async
 });
 
 test(
-  'the leader bar legend explains its markers and restores focus on close',
+  'the full legend explains the leader bar’s markers and restores focus on close',
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
-    const opener = conclave.button('Leader bar legend');
+    const opener = conclave.button('Full legend');
     await opener.click();
-    const dialog = page.getByRole('dialog', { name: 'Leader bar legend' });
-    for (const label of ['no leader', 'a node crashed', 'believes it is the leader']) {
-      await expect(dialog.getByText(label)).toBeVisible();
+    const dialog = page.getByRole('dialog', { name: 'Full legend' });
+    for (const label of ['no leader', 'a node crashed', 'believes it is the leader, but is not']) {
+      await expect(dialog.locator('.strip-key').getByText(label)).toBeVisible();
     }
     const { violations } = await new AxeBuilder({ page }).include('[role=dialog]').analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);

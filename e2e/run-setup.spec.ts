@@ -94,9 +94,9 @@ test('the legend never shows raw i18n keys while switching algorithms', SLOW, as
     return keys;
   });
   for (const [name, mark] of [
-    ['bully', 'leader of all reachable nodes'],
-    ['etcd', 'first in the queue'],
-    ['raft', 'a majority'],
+    ['bully', 'leader'],
+    ['etcd', 'lease time left'],
+    ['raft', 'election timeout'],
   ] as const) {
     await page.getByRole('combobox', { name: 'Algorithm' }).selectOption(name);
     await expect(legend).toContainText(mark);

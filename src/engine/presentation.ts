@@ -399,6 +399,8 @@ export interface Presentation {
    */
   readonly layout: 'ring' | 'circle' | 'tiers';
   readonly ring?: RingPresentation;
+  /** Set if candidates have `queue` decorations, so that they are drawn in the order of the queue. */
+  readonly hasQueue?: true;
   /** All texts of this algorithm by language, then key. i18next templates: `{{name}}`. */
   readonly texts: { readonly en: { readonly [key: string]: string } };
 }

@@ -95,7 +95,7 @@ function parseRules(sheet: string): readonly CssRule[] {
  * The attributes that selectors match on. Elements get the same styles if they and their ancestors
  * agree on these.
  */
-const SELECTOR_ATTRIBUTES = ['class', 'data-spot'];
+const SELECTOR_ATTRIBUTES = ['class'];
 
 let rules: readonly CssRule[] | undefined;
 const getAllRules = (): readonly CssRule[] =>

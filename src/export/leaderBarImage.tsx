@@ -59,7 +59,6 @@ export function drawLeaderBar(
   const picture = buildLeaderBarLayout({
     reigns: run.reigns,
     selfBeliefs: run.selfBeliefs,
-    facts: run.facts,
     canBothLead: (reigns) => isSplitBrain(run, reigns),
     moments: getKeyEventMarkers(run),
     spanUs,

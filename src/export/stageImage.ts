@@ -5,7 +5,7 @@ import { buildScene } from '../scene/buildScene';
 import { getWorkloadMetricLabels } from '../scene/workloadMetrics';
 import { estimateTextWidth } from '../scene/fontMetrics';
 import type { LegendEntry } from '../scene/legend';
-import { getLegendEntries, buildLegend } from '../scene/legend';
+import { getMainLegendEntries, buildLegend } from '../scene/legend';
 import { layoutLegendEntries } from '../scene/legendLayout';
 import { formatLegendEntry } from '../scene/legendText';
 import type { Scene, SceneViewOptions } from '../scene/types';
@@ -78,8 +78,8 @@ function layoutLegend(
     const initial = of.legendInitials[key] ?? '';
     const mark = new SvgNode('g');
     renderReactInto(mark, Mark({ of: key, initial, dots }));
-    const label = formatLegendEntry(key, of, run.algorithm, t, words);
-    return { mark, wide: getLegendIconWidth(initial) + 4, words: label, look: MUTED_TEXT };
+    const label = formatLegendEntry(key, of, run.algorithm, t, words, 'short');
+    return { mark, wide: getLegendIconWidth(key, initial) + 4, words: label, look: MUTED_TEXT };
   });
   const entries = [...metrics, ...marks].filter(
     (entry, at, all) => all.findIndex((one) => one.words === entry.words) === at,
@@ -87,7 +87,7 @@ function layoutLegend(
   const widths = entries.map(
     (one) => one.wide + estimateTextWidth(one.words, LEGEND_PX, one.wide === 0),
   );
-  return layoutLegendEntries(widths, { width, lines: LEGEND_LINES, gap: 16, morePx: 0 }).map(
+  return layoutLegendEntries(widths, { width, lines: LEGEND_LINES, gap: 16 }).map(
     ({ index, x, line }) => ({ ...entries[index]!, x, line }),
   );
 }
@@ -176,7 +176,7 @@ export function drawStageWithCaption(
   caption: ImageCaption,
   { scene, shape: stage }: PaintedStage,
   height: number | null,
-  legend: readonly LegendEntry[] = getLegendEntries(buildLegend(scene)),
+  legend: readonly LegendEntry[] = getMainLegendEntries(buildLegend(scene)),
 ): SvgDrawing {
   const { width } = scene;
   const shape = new SvgNode('g', { class: 'stage-svg' });

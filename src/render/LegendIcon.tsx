@@ -2,12 +2,9 @@
 import type { ReactNode } from 'react';
 import type { NodeKindGlyph, MessageShape } from '../engine/protocol';
 import type { LegendKey } from '../scene/legendKey';
+import { formatTally } from '../scene/labelTexts';
 import { buildMessageDotPath } from './messageDotPaths';
-import {
-  NODE_KIND_ICON_PATHS,
-  buildCountdownRaysPath,
-  buildQuorumNotchPath,
-} from './nodeIconPaths';
+import { NODE_KIND_ICON_PATHS, buildBeliefArrowPath, buildQuorumNotchPath } from './nodeIconPaths';
 import {
   ROLE_ICON_PATHS,
   STATUS_ICON_PATHS,
@@ -22,8 +19,13 @@ const TOP_ANGLE = -Math.PI / 2;
 /** Icon width in px, without and with a label. */
 const ICON_WIDTH = 28;
 const LABELED_ICON_WIDTH = 36;
-export const getLegendIconWidth = (initial = ''): number =>
-  initial === '' ? ICON_WIDTH : Math.max(LABELED_ICON_WIDTH, 9 * initial.length);
+const TALLY_ICON_WIDTH = 44;
+
+export function getLegendIconWidth(key: LegendKey, initial = ''): number {
+  if (key === 'tally' || key === 'agreed') return TALLY_ICON_WIDTH;
+  if (key === 'queue') return LABELED_ICON_WIDTH;
+  return initial === '' ? ICON_WIDTH : Math.max(LABELED_ICON_WIDTH, 9 * initial.length);
+}
 
 function renderPill(shape: MessageShape, tone: string, initial = ''): ReactNode {
   const plain = initial === '';
@@ -140,12 +142,23 @@ function renderStatusSymbol(what: keyof typeof STATUS_ICON_PATHS): ReactNode {
   );
 }
 
-function renderTally(text = ''): ReactNode {
-  const width = getLegendIconWidth(text) - 4;
+function renderTally(): ReactNode {
+  const width = TALLY_ICON_WIDTH - 2;
   return (
     <g>
       <rect className="tally" x={-width / 2} y={-9} width={width} height={18} />
-      <text className="tally-word" y={5}>
+      <text className="tally-word" y={4.5}>
+        {formatTally({ have: 2, need: 3 }, true)}
+      </text>
+    </g>
+  );
+}
+
+function renderBelief(text: string, className = ''): ReactNode {
+  return (
+    <g>
+      <path className="belief-arrow" d={buildBeliefArrowPath(-13.5, 0)} />
+      <text className={`belief-word ${className}`} x={-1.5} y={4.5}>
         {text}
       </text>
     </g>
@@ -169,13 +182,6 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   waiting: () => renderDisc(renderGlyph('waiting')),
   keeps: () => renderDisc(null, 'is-keeping'),
   countdown: () => renderRing('', 0.7),
-  race: () => renderRing('is-racing', 0.6),
-  first: () => (
-    <g className="node">
-      <path className="node-rays" d={buildCountdownRaysPath(6.5, 0.8)} />
-      <path className="node-ring is-racing" d={buildArcPath(4, TOP_ANGLE, 0)} />
-    </g>
-  ),
   votes: () => (
     <g className="votes">
       <path className="vote-yes" d="M-9 3A9 9 0 0 1 -4 -5L-2 -1A5 5 0 0 0 -5 4Z" />
@@ -200,11 +206,11 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   swallowed: renderStruckChip,
   door: () => renderPlate('7'),
   refused: renderStruckChip,
-  queue: (text) => (
+  queue: () => (
     <g>
       <rect className="place-disc" x={-16} y={-9} width={32} height={18} rx={9} />
       <text className="place-word" y={4.7}>
-        {text}
+        2nd
       </text>
     </g>
   ),
@@ -239,16 +245,9 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
       <circle className="node-disc" r={8} />
     </g>
   ),
-  flag: () => <path className="flag is-full" d="M-8 -6H8L4 0L8 6H-8Z" />,
-  unknown: () => (
-    <g>
-      <path className="flag is-unknown" d="M-9 -8H11L7 0L11 8H-9Z" />
-      <text className="flag-word is-unknown" x={-5} y={5}>
-        ?
-      </text>
-    </g>
-  ),
-  belief: () => <path className="flag" d="M-8 -6H8L4 0L8 6H-8Z" />,
+  different: () => renderBelief('n2', 'is-different'),
+  unknown: () => renderBelief('?'),
+  belief: () => renderBelief('n1'),
   request: (initial) => renderPill('request', 'ask', initial),
   grant: (initial) => renderPill('grant', 'yes', initial),
   refusal: (initial) => renderPill('refusal', 'no', initial),
@@ -287,11 +286,6 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
       </text>
     </g>
   ),
-  pulse: () => (
-    <g className="node">
-      <circle className="node-pulse" r={8} opacity={0.5} />
-    </g>
-  ),
 };
 
 function renderDot(shape: MessageShape, tone: string): ReactNode {
@@ -316,9 +310,15 @@ export interface LegendIconProps {
 }
 
 export function LegendIcon({ of, initial = '', dots }: LegendIconProps): ReactNode {
-  const width = getLegendIconWidth(initial);
+  const width = getLegendIconWidth(of, initial);
   return (
-    <svg width={width} height={20} viewBox={`${-width / 2} -10 ${width} 20`} aria-hidden="true">
+    <svg
+      className="legend-icon"
+      width={width}
+      height={20}
+      viewBox={`${-width / 2} -10 ${width} 20`}
+      aria-hidden="true"
+    >
       {(dots && initial === '' ? DOT_ICONS[of] : undefined) ?? ICON_RENDERERS[of](initial)}
     </svg>
   );

@@ -47,21 +47,12 @@ const DOT_VERTICES: {
     [-0.28, 0],
     [-0.48, -0.48],
   ],
-  grant: [
-    [0.62, 0],
-    [0.22, 0.38],
-    [-0.12, 0.43],
-    [-0.4, 0.2],
-    [-0.4, -0.2],
-    [-0.12, -0.43],
-    [0.22, -0.38],
-  ],
+  grant: [[-0.45, 0], [-0.12, 0.35], [0.45, -0.4], null],
   refusal: [[0.4, 0.4], [-0.4, -0.4], null, [0.4, -0.4], [-0.4, 0.4], null],
   announce: [
     [0.62, 0],
-    [0, 0.46],
-    [-0.5, 0],
-    [0, -0.46],
+    [-0.42, 0.42],
+    [-0.42, -0.42],
   ],
   answer: [
     [0.55, 0],
@@ -80,8 +71,10 @@ const DOT_VERTICES: {
 };
 
 function buildRelativeDotPath(shape: MessageShape, angle: number, size: number): string {
-  const c = Math.cos(angle) * size;
-  const s = Math.sin(angle) * size;
+  // A check mark and a cross are recognizable only when upright.
+  const turn = shape === 'grant' || shape === 'refusal' ? 0 : angle;
+  const c = Math.cos(turn) * size;
+  const s = Math.sin(turn) * size;
   let d = '';
   let fromX = 0;
   let fromY = 0;
@@ -105,8 +98,8 @@ function buildRelativeDotPath(shape: MessageShape, angle: number, size: number):
 const LEGEND_DOT_SIZE = 11;
 
 /**
- * Builds the small shape that replaces a message pill when no label fits. The shape points in the
- * direction of travel.
+ * Builds the small shape that replaces a message pill when no label fits. A grant is a check mark
+ * and a rejection is a cross. Other shapes point in the direction of travel.
  */
 export function buildMessageDotPath(
   shape: MessageShape,

@@ -1,6 +1,6 @@
 /**
- * SVG path data for nodes: node kind icons, the rays of the next countdown to expire, and the vote
- * gauge's notch. Fills and colors come from the style sheet.
+ * SVG path data for nodes: node kind icons and the vote gauge's notch. Fills and colors come from
+ * the style sheet.
  */
 import type { NodeKindGlyph } from '../engine/protocol';
 import { roundToTenth } from './svgElements';
@@ -18,31 +18,6 @@ export const NODE_KIND_ICON_PATHS: { readonly [K in NodeKindGlyph]: string } = {
   gateway: 'M-9 0H9M-5 -4L-9 0L-5 4M5 -4L9 0L5 4M0 -9V9',
 };
 
-const RAY_COUNT = 16;
-const rayPathCache = new Map<string, string>();
-
-/**
- * Builds the rays around the node that times out next. The rays lengthen as `share`, the fraction
- * of time left, falls from 1 to 0.
- */
-export function buildCountdownRaysPath(radius: number, share: number): string {
-  const step = Math.round((1 - share) * 8);
-  const key = `${n(radius)} ${step}`;
-  let d = rayPathCache.get(key);
-  if (d === undefined) {
-    if (rayPathCache.size > 400) rayPathCache.clear();
-    const length = radius < 26 ? 2 + step / 4 : 3 + step / 4;
-    d = '';
-    for (let i = 0; i < RAY_COUNT; i++) {
-      const c = Math.cos((i * 2 * Math.PI) / RAY_COUNT);
-      const s = Math.sin((i * 2 * Math.PI) / RAY_COUNT);
-      d += `M${n(c * radius)} ${n(s * radius)}L${n(c * (radius + length))} ${n(s * (radius + length))}`;
-    }
-    rayPathCache.set(key, d);
-  }
-  return d;
-}
-
 /** Builds the inward-pointing wedge that marks the quorum on a vote gauge. */
 export function buildQuorumNotchPath(radius: number, angle: number, size: number): string {
   const tip = radius - size * 0.8;
@@ -50,4 +25,9 @@ export function buildQuorumNotchPath(radius: number, angle: number, size: number
   const half = (size * 0.85) / out;
   const p = (r: number, a: number): string => `${n(r * Math.cos(a))} ${n(r * Math.sin(a))}`;
   return `M${p(tip, angle)}L${p(out, angle - half)}L${p(out, angle + half)}Z`;
+}
+
+/** Builds the arrow before the name of the leader that a node follows. It starts at (x, y). */
+export function buildBeliefArrowPath(x: number, y: number): string {
+  return `M${n(x)} ${n(y)}h10m-3.5 -3.5l3.5 3.5l-3.5 3.5`;
 }

@@ -7,12 +7,15 @@ import {
   BADGE_FONT_PX,
   LOG_CELL_SIZE,
   LOG_CELL_FONT_PX,
-  LEADER_FLAG_PADDING,
-  formatLeaderFlag,
+  BELIEF_ARROW_WIDTH,
+  NAME_FONT_PX,
+  NAME_LINE_HEIGHT,
   getNodeLabelBoxes,
 } from '../scene/boundingBoxes';
 import type { SceneElementBox } from '../scene/boundingBoxes';
-import type { LogCellsMark, LabelChipMark, NodeMark, Scene } from '../scene/types';
+import { formatBelief, formatTally } from '../scene/labelTexts';
+import type { LogCellsMark, LabelChipMark, NodeMark, Scene, TallyMark } from '../scene/types';
+import { buildBeliefArrowPath } from './nodeIconPaths';
 import type { SvgElementFactory, CachedSvgElement } from './svgElements';
 import { SvgElementPool, appendSvgChild, roundToTenth } from './svgElements';
 
@@ -36,21 +39,13 @@ interface LabelElements {
   readonly root: CachedSvgElement;
   readonly name: CachedSvgElement;
   readonly badge: CachedSvgElement;
-  readonly pennant: CachedSvgElement;
-  readonly flag: CachedSvgElement;
+  readonly arrow: CachedSvgElement;
+  readonly belief: CachedSvgElement;
   readonly tallyBox: CachedSvgElement;
   readonly tally: CachedSvgElement;
   readonly cells: SvgElementPool<LogCellElements>;
   readonly chips: SvgElementPool<ChipElements>;
   key: string;
-}
-
-/** Builds the outline of a swallow-tailed flag. */
-function buildPennantPath(box: SceneElementBox): string {
-  const y = box.y + 1;
-  const h = box.h - 3;
-  const right = box.x + box.w;
-  return `M${n(box.x)} ${n(y)}H${n(right)}L${n(right - 4)} ${n(y + h / 2)}L${n(right)} ${n(y + h)}H${n(box.x)}Z`;
 }
 
 function getChipKey({ what, text, alarm }: LabelChipMark): string {
@@ -95,8 +90,8 @@ export class NodeLabelPainter {
       root,
       name: part('text', 'label-name'),
       badge: part('text', 'label-badge'),
-      pennant: part('path', 'flag'),
-      flag: part('text', 'flag-word'),
+      arrow: part('path', 'belief-arrow'),
+      belief: part('text', 'belief-word'),
       tallyBox: part('rect', 'tally'),
       tally: part('text', 'tally-word'),
       cells: new SvgElementPool(() => {
@@ -132,14 +127,14 @@ export class NodeLabelPainter {
     const parts = this.getElements(node.id);
     parts.root.show(label !== null);
     if (label === null) return;
-    const key = `${label.stageWidth} ${n(label.box.x)} ${n(label.box.y)} ${label.align} ${label.badge} ${label.tally} ${label.flag?.leader} ${label.flag?.differs} ${label.cells?.terms.join()} ${label.cells?.committed} ${label.cells?.before} ${node.up} ${label.form} ${label.chips.map(getChipKey).join()}`;
+    const key = `${label.stageWidth} ${n(label.box.x)} ${n(label.box.y)} ${label.align} ${label.badge} ${label.tally?.have} ${label.tally?.need} ${label.belief?.leader} ${label.belief?.differs} ${label.cells?.terms.join()} ${label.cells?.committed} ${label.cells?.before} ${node.up} ${label.form} ${label.chips.map(getChipKey).join()}`;
     if (key === parts.key) return;
     parts.key = key;
     const boxes = getNodeLabelBoxes(node);
     const findBox = (what: SceneElementBox['what']): SceneElementBox | undefined =>
       boxes.find((box) => box.what === what);
     this.paintNameAndBadge(parts, node, findBox);
-    this.paintFlag(parts, node, findBox('flag'));
+    this.paintBelief(parts, node, findBox('belief'));
     this.paintTally(parts, label.tally, findBox('tally'));
     this.paintCells(parts, label.cells, findBox('cells'));
     this.paintChips(
@@ -203,24 +198,35 @@ export class NodeLabelPainter {
       .text(node.label?.badge ?? '');
   }
 
-  private paintFlag(parts: LabelElements, node: NodeMark, box: SceneElementBox | undefined): void {
-    const flag = node.label?.flag ?? null;
-    parts.pennant.show(box !== undefined);
-    parts.flag.show(box !== undefined);
-    if (box === undefined || flag === null) return;
-    const modifier = flag.leader === null ? ' is-unknown' : flag.differs ? ' is-full' : '';
-    parts.pennant.set('class', `flag${modifier}`).set('d', buildPennantPath(box));
-    parts.flag
-      .set('class', `flag-word${modifier}`)
-      .set('x', box.x + LEADER_FLAG_PADDING - 2)
-      .set('y', box.y + box.h / 2 + BADGE_FONT_PX * 0.3)
-      .text(formatLeaderFlag(flag.leader));
+  private paintBelief(
+    parts: LabelElements,
+    node: NodeMark,
+    box: SceneElementBox | undefined,
+  ): void {
+    const belief = node.label?.belief ?? null;
+    const isShort = box?.isShort === true;
+    parts.arrow.show(isShort);
+    parts.belief.show(box !== undefined);
+    if (box === undefined || belief === null) return;
+    // The name's line is taller, and its baseline is lower.
+    const baseline =
+      box.y + box.h / 2 + (box.h === NAME_LINE_HEIGHT ? NAME_FONT_PX : BADGE_FONT_PX) * 0.34;
+    if (isShort) parts.arrow.set('d', buildBeliefArrowPath(box.x, baseline - 4.5));
+    parts.belief
+      .set('class', belief.differs ? 'belief-word is-different' : 'belief-word')
+      .set('x', box.x + (isShort ? BELIEF_ARROW_WIDTH : 0))
+      .set('y', baseline)
+      .text(formatBelief(belief, isShort));
   }
 
-  private paintTally(parts: LabelElements, tally: string, box: SceneElementBox | undefined): void {
+  private paintTally(
+    parts: LabelElements,
+    tally: TallyMark | null,
+    box: SceneElementBox | undefined,
+  ): void {
     parts.tallyBox.show(box !== undefined);
     parts.tally.show(box !== undefined);
-    if (box === undefined) return;
+    if (box === undefined || tally === null) return;
     parts.tallyBox
       .set('x', box.x)
       .set('y', box.y)
@@ -228,8 +234,8 @@ export class NodeLabelPainter {
       .set('height', box.h - 1);
     parts.tally
       .set('x', box.x + box.w / 2)
-      .set('y', box.y + box.h / 2 + BADGE_FONT_PX * 0.32)
-      .text(tally);
+      .set('y', box.y + box.h / 2 + box.fontPx * 0.32)
+      .text(formatTally(tally, box.isShort === true));
   }
 
   private paintCells(

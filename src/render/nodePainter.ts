@@ -23,12 +23,6 @@ const GLYPH_SCALE = 0.68;
 const CROWN_SCALE = 0.7;
 const KIND_GLYPH_SCALE = 0.58;
 
-/**
- * The heartbeat pulse fades only to this opacity before it disappears, so it is visible whenever
- * the legend lists it.
- */
-const MIN_PULSE_OPACITY = 0.3;
-
 /** Returns the screen reader description of a node. */
 export type NodeAriaLabelFormatter = (node: NodeMark) => string;
 
@@ -41,7 +35,6 @@ interface StatusBadge {
 interface NodeElements {
   readonly root: CachedSvgElement;
   readonly hit: CachedSvgElement;
-  readonly pulse: CachedSvgElement;
   readonly halo: CachedSvgElement;
   readonly shade: CachedSvgElement;
   readonly disc: CachedSvgElement;
@@ -122,7 +115,6 @@ export class NodePainter {
       root,
       hit: part('circle', 'node-hit'),
       halo: part('circle', 'node-halo'),
-      pulse: part('circle', 'node-pulse'),
       shade: part('circle', 'node-shade').set('cy', 2.5),
       disc: part('circle', 'node-disc'),
       glyph: part('path', 'node-glyph'),
@@ -167,13 +159,6 @@ export class NodePainter {
     parts.shade.show(node.up).set('r', radius + 0.5);
     parts.disc.set('r', radius);
     paintGlyph(parts, node, radius);
-    parts.pulse
-      .show(node.pulse > 0)
-      .set('r', node.radius + 3 + (1 - node.pulse) * Math.max(4, node.radius * 0.34))
-      .set(
-        'opacity',
-        String(Math.round((MIN_PULSE_OPACITY + (1 - MIN_PULSE_OPACITY) * node.pulse) * 100) / 100),
-      );
     parts.ring.paint(node.ring, node.radius);
     parts.votes.paint(votes, outer);
     paintPause(parts, node);

@@ -1,12 +1,11 @@
 /**
  * Paints the timer arcs around a node: a countdown, a time window, or a lease (two arcs). An arc
  * always shows the remaining time, clockwise from the top. Countdowns are bold while there is no
- * leader, and the next one to expire has rays.
+ * leader.
  */
 import type { NodeRingMark } from '../scene/types';
 import type { SvgElementFactory, CachedSvgElement } from './svgElements';
 import { appendSvgChild } from './svgElements';
-import { buildCountdownRaysPath } from './nodeIconPaths';
 import { buildArcPath } from './stageSvgPaths';
 
 const TOP_ANGLE = -Math.PI / 2;
@@ -21,12 +20,10 @@ export class TimerRingPainter {
   /** The lease holder's inner arc, and the portion of it that extends past the service's expiry. */
   private readonly inner: CachedSvgElement;
   private readonly danger: CachedSvgElement;
-  private readonly rays: CachedSvgElement;
 
   constructor(make: SvgElementFactory, parent: CachedSvgElement) {
     this.root = appendSvgChild(make, parent, 'g').show(false);
     this.track = appendSvgChild(make, this.root, 'path', 'node-track');
-    this.rays = appendSvgChild(make, this.root, 'path', 'node-rays');
     this.ring = appendSvgChild(make, this.root, 'path');
     this.inner = appendSvgChild(make, this.root, 'path', 'node-ring node-ring--holder');
     this.danger = appendSvgChild(make, this.root, 'path', 'node-ring node-ring--danger');
@@ -38,14 +35,7 @@ export class TimerRingPainter {
     this.root.show(!isHidden);
     if (isHidden) return;
     const radius = nodeRadius + Math.max(3.5, nodeRadius * 0.2);
-    const first = ring.kind === 'countdown' && ring.first;
     this.track.set('d', buildArcPath(radius, 0, FULL_TURN));
-    this.rays.show(first);
-    if (first)
-      this.rays.set(
-        'd',
-        buildCountdownRaysPath(radius + Math.max(3, nodeRadius * 0.13), ring.share),
-      );
     this.ring
       .set('class', getRingClass(ring))
       .set('d', buildArcFromTop(radius, getOuterArcFraction(ring)));
@@ -84,7 +74,6 @@ function getRingClass(ring: TimerRingMark): string {
     case 'arc':
       return ring.danger ? 'node-ring node-ring--danger' : 'node-ring node-ring--arc';
     case 'countdown':
-      if (!ring.racing) return 'node-ring';
-      return ring.first ? 'node-ring is-racing is-first' : 'node-ring is-racing';
+      return ring.racing ? 'node-ring is-racing' : 'node-ring';
   }
 }

@@ -108,23 +108,21 @@ describe('toy service algorithm', () => {
     );
     expect(buildLegend(scene).legendWords['kind.bank']).toBe('kind.bank');
     expect(scene.links.map(({ a, b }) => `${a}${b}`)).toEqual(['n1n2', 'n1n3', 'n2n3']);
-    expect(getNode(scene, 'n1').label?.flag).toBeNull();
-    expect(getNode(scene, 'n4').label?.flag).toEqual({ leader: null, differs: false });
+    expect(getNode(scene, 'n1').label?.belief).toBeNull();
+    expect(getNode(scene, 'n4').label?.belief).toEqual({ leader: null, differs: false });
   });
 
-  it('shows remaining time as arcs and adds rays to the next timeout', () => {
+  it('shows remaining time as arcs, which are bold while there is no leader', () => {
     const scene = buildSceneAt(30_000);
     expect(getNode(scene, 'n4').ring).toMatchObject({
       kind: 'countdown',
       share: 0.5,
       racing: true,
-      first: true,
       word: 'wait.ask',
     });
-    expect(getNode(scene, 'n5').ring).toMatchObject({ share: 0.7, first: false });
+    expect(getNode(scene, 'n5').ring).toMatchObject({ share: 0.7 });
     const svg = paintScene(scene);
-    expect(findVisibleByClass(svg, 'is-first')).toHaveLength(1);
-    expect(findVisibleByClass(svg, 'node-rays')).toHaveLength(1);
+    expect(findVisibleByClass(svg, 'is-racing')).not.toHaveLength(0);
   });
 
   it('shows votes in voter order, with a tally', () => {
@@ -136,7 +134,7 @@ describe('toy service algorithm', () => {
     expect(before.notch).toBeCloseTo(-turn / 4 + (turn * 2) / 3, 9);
     expect(before.filled).toBeCloseTo(-turn / 4, 9);
     const scene = buildSceneAt(ASKED_US + 5000);
-    expect(getNode(scene, 'n4').label?.tally).toBe('0/2');
+    expect(getTextsByClass(paintScene(scene), 'tally-word')).toEqual(['has 0, needs 2']);
     expect(buildLegend(scene).legendWords.votes).toBe('word.promises');
     expect(getTextsByClass(paintScene(scene), 'vote-name')).toEqual(TOY_STORE_IDS);
   });

@@ -6,11 +6,13 @@
 import type { NodeId } from '../engine/protocol';
 import { SMALL_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
 import { getExclusiveHitRadius } from './hitTest';
+import { formatBelief, formatTally } from './labelTexts';
 import { PILL_FONT_PX } from './messagePillSizes';
 import type { Box, NodeLabelMark, NodeMark, Scene } from './types';
 
 export const NAME_FONT_PX = 18;
 export const BADGE_FONT_PX = 14;
+export const STATUS_FONT_PX = 13;
 export const LOG_CELL_FONT_PX = 13;
 export const LOG_CELL_SIZE = 17;
 /** Height of a label's first line, which holds the name. The badge line is below it. */
@@ -20,10 +22,12 @@ const BADGE_LINE_HEIGHT = 20;
 const ITEM_GAP = 6;
 
 export interface SceneElementBox extends Box {
-  readonly what: 'name' | 'badge' | 'flag' | 'tally' | 'cells' | 'chip' | 'node' | 'pill';
+  readonly what: 'name' | 'badge' | 'belief' | 'tally' | 'cells' | 'chip' | 'node' | 'pill';
   readonly of: string;
   /** Font size, or 0 for an element that is not text. */
   readonly fontPx: number;
+  /** True for a belief or tally in its short form. */
+  readonly isShort?: boolean;
 }
 
 export interface SceneBoundingBoxes {
@@ -32,18 +36,11 @@ export interface SceneBoundingBoxes {
   readonly hits: readonly { readonly node: NodeId; readonly diameter: number }[];
 }
 
-export const LEADER_FLAG_PADDING = 7;
+/** Width of the arrow before a short belief, in px. */
+export const BELIEF_ARROW_WIDTH = 13;
+const TALLY_PADDING = 3;
 
-/** Returns the ID of the leader that a node believes in, or "?" if it knows none. */
-export function formatLeaderFlag(leader: NodeId | null): string {
-  return leader ?? '?';
-}
-
-interface LabelItem {
-  readonly what: SceneElementBox['what'];
-  readonly w: number;
-  readonly fontPx: number;
-}
+type LabelItem = Pick<SceneElementBox, 'what' | 'w' | 'fontPx' | 'isShort'>;
 
 const CHIP_PADDING = 6;
 const LONE_CHIP_OVERFLOW_FACTOR = 1.4;
@@ -64,33 +61,65 @@ function createTextItem(
   return [{ what, w: estimateTextWidth(text, fontPx, bold) + 2 * pad, fontPx }];
 }
 
-/** Distributes a label's items over its lines, in reading order. */
+/** Returns a label's tally or belief. A label never has both. */
+function createStatusItem(
+  { tally, belief }: NodeLabelMark,
+  isShort: boolean,
+): readonly LabelItem[] {
+  const fontPx = STATUS_FONT_PX;
+  if (tally !== null) {
+    const w = estimateTextWidth(formatTally(tally, isShort), fontPx) + 2 * TALLY_PADDING;
+    return [{ what: 'tally', w, fontPx, isShort }];
+  }
+  if (belief === null) return [];
+  const textPx = estimateTextWidth(formatBelief(belief, isShort), fontPx, belief.differs);
+  return [{ what: 'belief', w: textPx + (isShort ? BELIEF_ARROW_WIDTH : 0), fontPx, isShort }];
+}
+
+/**
+ * Distributes a label's items over its lines, in reading order. The belief or tally is spelled out
+ * if that leaves space for everything else.
+ */
 function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly LabelItem[])[] {
   if (label.form === 'small') return [createTextItem('name', id, SMALL_NAME_FONT_PX)];
   const name = createTextItem('name', id, NAME_FONT_PX, 0, true);
   if (label.form === 'name') return [name];
   const badge = createTextItem('badge', label.badge, BADGE_FONT_PX);
-  const tally = createTextItem('tally', label.tally, BADGE_FONT_PX, LEADER_FLAG_PADDING, true);
-  if (label.form === 'line') return [[...name, ...badge, ...tally]];
-  const flag =
-    label.flag === null
-      ? []
-      : createTextItem(
-          'flag',
-          formatLeaderFlag(label.flag.leader),
-          BADGE_FONT_PX,
-          LEADER_FLAG_PADDING,
-        );
+  const short = createStatusItem(label, true);
+  if (label.form === 'line') return [[...name, ...badge, ...short]];
   const cells: readonly LabelItem[] =
     label.cells === null
       ? []
       : [{ what: 'cells', w: label.cells.terms.length * LOG_CELL_SIZE, fontPx: LOG_CELL_FONT_PX }];
-  const isRows = label.form === 'rows';
-  const first = isRows ? [...name, ...cells] : [...name, ...tally, ...flag];
-  const second = isRows ? [...badge, ...tally, ...flag] : [...badge];
   const chips = label.chips.flatMap(({ text }) =>
     createTextItem('chip', text, BADGE_FONT_PX, CHIP_PADDING),
   );
+  const long = createStatusItem(label, false);
+  const arrangements = [
+    [
+      [...name, ...long],
+      [...badge, ...cells, ...chips],
+    ],
+    [
+      [...name, ...cells],
+      [...badge, ...long, ...chips],
+    ],
+    [
+      [...name, ...badge, ...cells],
+      [...long, ...chips],
+    ],
+    [
+      [...name, ...short],
+      [...badge, ...cells, ...chips],
+    ],
+  ];
+  const fitting = arrangements.find((lines) =>
+    lines.every((line) => getLineWidth(line) <= label.box.w),
+  );
+  if (fitting !== undefined) return fitting;
+  const isRows = label.form === 'rows';
+  const first = isRows ? [...name, ...cells] : [...name, ...short];
+  const second = isRows ? [...badge, ...short] : [...badge];
   const fitsOnLine = (line: readonly LabelItem[], more: readonly LabelItem[]): boolean =>
     getLineWidth([...line, ...more]) <= label.box.w;
   // If the chips do not all fit on the second line, the first chip moves up beside the name.
@@ -141,11 +170,11 @@ export function getNodeLabelBoxes(node: NodeMark): readonly SceneElementBox[] {
   const first = label.form === 'small' ? label.box.h : NAME_LINE_HEIGHT;
   buildLabelLines(node.id, label).forEach((row, index) => {
     let x = getLineStartX(label, getLineWidth(row));
-    for (const { what, w, fontPx } of row) {
+    for (const item of row) {
       const y = label.box.y + (index === 0 ? 0 : first);
       const h = index === 0 ? first : BADGE_LINE_HEIGHT;
-      placed.push({ what, of: node.id, fontPx, x, y, w, h });
-      x += w + ITEM_GAP;
+      placed.push({ ...item, of: node.id, x, y, h });
+      x += item.w + ITEM_GAP;
     }
   });
   return placed;

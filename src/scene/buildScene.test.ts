@@ -144,7 +144,6 @@ describe('buildScene', () => {
     const focus = buildScene(session, createTestViewOptions(), cache);
     expect(focus.counts).toEqual({ shown: 0, quiet: 4, ticks: 4 });
     expect(focus.messages.map((mark) => mark.form)).toEqual(['tick', 'tick', 'tick', 'tick']);
-    expect(focus.nodes.find((node) => node.id === leader.node)?.pulse).toBeGreaterThan(0.5);
     const all = buildScene(session, createTestViewOptions({ messages: 'all' }), cache);
     expect(all.counts).toEqual({ shown: 4, quiet: 0, ticks: 0 });
     expect(all.messages.every((mark) => mark.form === 'pill')).toBe(true);
@@ -159,7 +158,7 @@ describe('buildScene', () => {
         if (node.ring?.kind !== 'voters') continue;
         expect(node.ring.segments).toHaveLength(5);
         expect(node.ring.need).toBe(3);
-        expect(node.label?.tally).toBe(`${node.ring.have}/3`);
+        expect(node.label?.tally).toEqual({ have: node.ring.have, need: 3 });
         voteCounts.push(node.ring.have);
       }
     }
@@ -172,13 +171,14 @@ describe('buildScene', () => {
     expect(seated[0]).toMatchObject({ glyph: 'crown', ring: null });
   });
 
-  it('marks the next countdown to expire while there is no leader', async () => {
+  it('gives the next countdown to expire the shortest arc while there is no leader', async () => {
     const session = await createTestSession();
     session.seekUs(50_000);
     const scene = buildScene(session, createTestViewOptions(), cache);
     const rings = scene.nodes.map((node) => node.ring);
     expect(rings.every((ring) => ring?.kind === 'countdown' && ring.racing)).toBe(true);
-    const first = scene.nodes.find((node) => node.ring?.kind === 'countdown' && node.ring.first)!;
+    const shares = rings.map((ring) => (ring?.kind === 'countdown' ? ring.share : Infinity));
+    const first = scene.nodes[shares.indexOf(Math.min(...shares))]!;
     const earliest = session.world.ids
       .map((id) => ({ id, dueUs: session.world.node(id).timers[0]!.dueUs }))
       .sort((a, b) => a.dueUs - b.dueUs)[0]!;

@@ -39,6 +39,11 @@ export function getClusterTopology(run: RunView): ClusterTopology {
   }
   const main = world.ids.filter((id) => !places.has(id));
   const order = presentation.layout === 'ring' ? presentation.ring?.order?.(world) : undefined;
+  const queue = run.queueOrder;
+  if (queue !== null) {
+    const getRank = (id: NodeId): number => (queue.includes(id) ? queue.indexOf(id) : queue.length);
+    main.sort((a, b) => getRank(a) - getRank(b));
+  }
   return {
     ids: world.ids,
     main: order === undefined ? main : order.filter((id) => main.includes(id)),

@@ -72,8 +72,21 @@ describe('two nodes that believe they lead', () => {
   });
 });
 
+describe('a queue of candidates', () => {
+  it.each(['zookeeper', 'etcd'])('is drawn in order and never moves in %s', async (algorithm) => {
+    const commands = [{ atMs: 20_000, do: 'crash', node: 'leader' }] as const;
+    const session = await createTestSession({ algorithm, nodes: 8, seed: '7', commands });
+    const getPositions = (ms: number) => buildSceneAt(session, ms).nodes.map(({ x, y }) => [x, y]);
+    const atStart = getPositions(0);
+    const queued = buildSceneAt(session, 19_000).nodes.filter(({ place }) => place > 0);
+    const places = queued.toSorted((a, b) => a.x - b.x).map(({ place }) => place);
+    expect(places).toEqual([2, 3, 4, 5, 6, 7, 8]);
+    expect(getPositions(25_000)).toEqual(atStart);
+  });
+});
+
 describe('node labels', () => {
-  it.each(algorithmRegistry)('fit the badge and flag for $id', async ({ id }) => {
+  it.each(algorithmRegistry)('fit the badge and belief for $id', async ({ id }) => {
     const session = await loadPresetSession(id);
     for (const ms of [500, 1500, 3000]) {
       for (const node of buildSceneAt(session, ms).nodes) {

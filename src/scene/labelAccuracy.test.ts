@@ -28,20 +28,16 @@ function formatTickEntry(session: Session, scene: Scene): string {
   );
 }
 
-const HEARTBEAT_SENDERS = ['raft', 'zookeeper-fle'];
-
 describe.each(sampleTestCases(['payments', 'register', 'orchestrator']))(
   'with the %s workload',
   (kind) => {
     it.each(algorithmRegistry)(
-      '$id labels ticks by message type and pulses only for heartbeats',
+      '$id labels ticks by message type',
       async ({ id }) => {
         const session = await createTestSession({ algorithm: id, nodes: 3, workload: { kind } });
         let ticks = 0;
-        let pulses = 0;
         for (let us = 0; us < 2_500_000; us += isFullTestRun ? 11_000 : 33_000) {
           const scene = buildSceneAt(session, us);
-          pulses += scene.nodes.filter(({ pulse }) => pulse > 0).length;
           const types = new Set<string>();
           for (const { sent } of scene.messages.filter(({ form }) => form === 'tick')) {
             types.add(session.message(sent).type);
@@ -52,7 +48,6 @@ describe.each(sampleTestCases(['payments', 'register', 'orchestrator']))(
           expect(formatTickEntry(session, scene)).toBe(expected);
         }
         expect(ticks).toBeGreaterThan(0);
-        expect(pulses > 0).toBe(HEARTBEAT_SENDERS.includes(id));
       },
     );
   },

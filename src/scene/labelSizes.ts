@@ -13,7 +13,7 @@ export const NARROW_STAGE_WIDTH_PX = 560;
 export const MIN_NODES_FOR_COMPACT_LAYOUT = 7;
 
 /**
- * `rows` has the name and log above the badge and flag. `short` has the name and flag above the
+ * `rows` has the name and log above the badge and belief. `short` has the name and belief above the
  * badge.
  */
 export type NodeLabelFormat = 'rows' | 'short' | 'line' | 'name' | 'small';
@@ -35,7 +35,7 @@ export const LABEL_SIZE_BY_DETAIL: { readonly [D in DetailLevel]: NodeLabelSize 
 export const NARROW_LABEL_SIZE: NodeLabelSize = { form: 'rows', w: 84, h: 42 };
 /**
  * An even shorter label for narrow stages with many nodes. The label goes beside the node, with the
- * flag on the name's line.
+ * belief on the name's line.
  */
 export const COMPACT_LABEL_SIZE: NodeLabelSize = { form: 'short', w: 66, h: 42 };
 export const NAME_ONLY_LABEL_SIZE: NodeLabelSize = { form: 'name', w: 36, h: 22 };

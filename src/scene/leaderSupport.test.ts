@@ -21,7 +21,8 @@ function getCrownedNodes(scene: Scene): readonly NodeMark[] {
 
 const describeLeaders = (scene: Scene): readonly string[] =>
   getCrownedNodes(scene).map(
-    ({ seated, label }) => `${seated ? 'leads' : 'claims'} ${label?.tally}`,
+    ({ seated, label }) =>
+      `${seated ? 'leads' : 'claims'} ${label?.tally ? `${label.tally.have}/${label.tally.need}` : ''}`,
   );
 
 /** Yields the scene after each event in a time range. */
@@ -61,7 +62,8 @@ describe('leader crown', () => {
     session.seekUs(1_200_000);
     const partitioned = buildScene(session, createTestViewOptions());
     expect(describeLeaders(partitioned)).toEqual(['claims 2/3']);
-    expect(buildLegend(partitioned).legend).toContain('agreed');
+    const narrow = createTestViewOptions({ width: 390, height: 420, reserveRight: 0 });
+    expect(buildLegend(buildScene(session, narrow)).legend).toContain('agreed');
     const seen = new Set(
       [...scenesBetween(session, 1_200_000, 1_600_000)].flatMap(describeLeaders),
     );
@@ -102,7 +104,7 @@ describe('leader crown', () => {
   });
 });
 
-it("shows a leaderless voter's candidate instead of the unknown-leader flag", async () => {
+it("shows a leaderless voter's candidate instead of “no leader”", async () => {
   const session = await createTestSession({
     seed: '3',
     commands: [{ atMs: 1200, do: 'crash', node: 'leader' }],
@@ -112,7 +114,7 @@ it("shows a leaderless voter's candidate instead of the unknown-leader flag", as
     for (const { id, label, belief } of scene.nodes) {
       const chip = label?.chips.find(({ what }) => what === 'backs');
       if (chip === undefined) continue;
-      expect(label?.flag, id).toBeNull();
+      expect(label?.belief, id).toBeNull();
       expect(belief).toBeNull();
       expect(scene.nodes.find((node) => node.id === chip.text)?.glyph).toMatch(/hand|crown/);
       expect(buildLegend(scene).legend).toContain('backs');

@@ -2,6 +2,7 @@
  * Finds the kinds of mark in a scene, so that the legend explains exactly those. Returns legend
  * keys and any algorithm-specific text keys. The UI translates them.
  */
+import { getNodeLabelBoxes } from './boundingBoxes';
 import { isNumberPlateVisible } from './nodeDecorations';
 import type { LegendKey } from './legendKey';
 import type { MessageMark, NodeMark, NodeRingMark, Scene } from './types';
@@ -11,7 +12,7 @@ export interface LegendContent {
   readonly legend: readonly LegendKey[];
   /** Algorithm-specific text keys that replace the generic legend text. */
   readonly legendWords: { readonly [K in LegendKey]?: string };
-  /** Sample text to draw on each legend icon: a message initial, a number or a vote tally. */
+  /** Sample text to draw on each legend icon: a message initial or a number. */
   readonly legendInitials: { readonly [K in LegendKey]?: string };
   /** For message shapes that appear with several initials, maps each initial to its text key. */
   readonly legendLetters: { readonly [K in LegendKey]?: ReadonlyMap<string, string> };
@@ -26,7 +27,7 @@ export interface LegendEntry {
   readonly of: LegendContent;
 }
 
-/** Returns the legend entries for a single, still scene. */
+/** Returns an entry for every kind of mark in a scene. */
 export const getLegendEntries = (of: LegendContent): readonly LegendEntry[] =>
   of.legend.map((key) => ({ key, of }));
 
@@ -34,10 +35,6 @@ type TextByLegendKey = { [K in LegendKey]?: string };
 
 class LegendCollector {
   readonly keys = new Set<LegendKey>();
-  /** Message shapes that appear with a full label. */
-  readonly written = new Set<LegendKey>();
-  /** Message shapes that appear at least once without a full label. */
-  readonly bare = new Set<LegendKey>();
   readonly words: TextByLegendKey = {};
   readonly initials: TextByLegendKey = {};
   /** For each message shape that appears with initials, one initial per message name. */
@@ -62,11 +59,10 @@ function collectMessage(collector: LegendCollector, mark: MessageMark): void {
   // All ticks look alike, so their entry names every message type that is drawn as one.
   if (mark.form === 'tick') return collector.add('tick', mark.word);
   const key = mark.shape;
-  collector.keys.add(key);
   if (mark.heldBack) collector.add('held');
-  if (mark.form === 'pill' && mark.word === '') collector.written.add(key);
-  else collector.bare.add(key);
+  // A pill that shows its full label needs no entry.
   if (mark.word === '') return;
+  collector.keys.add(key);
   const same = (collector.words[key] ?? mark.word) === mark.word;
   collector.words[key] = same ? mark.word : '';
   if (mark.form !== 'pill') return;
@@ -93,8 +89,7 @@ function collectRing(collector: LegendCollector, ring: NodeRingMark): void {
       if (ring.danger !== null) collector.add('danger');
       return;
     case 'countdown':
-      if (ring.racing && ring.first) collector.add('first');
-      collector.add(ring.racing ? 'race' : 'countdown', ring.word);
+      collector.add('countdown', ring.word);
   }
 }
 
@@ -106,7 +101,6 @@ function getCrownLegendKey({ seated, superseded, elected, split }: NodeMark): Le
 function collectNode(collector: LegendCollector, node: NodeMark): void {
   if (node.heldTimer) collector.add('held');
   if (node.clock !== null) collector.add(node.clock);
-  if (node.pulse > 0) collector.add('pulse');
   if (node.wiped) collector.add('wiped');
   if (node.diskStuck) collector.add('diskStuck');
   if (!node.up) collector.add('crashed');
@@ -126,25 +120,23 @@ function collectNode(collector: LegendCollector, node: NodeMark): void {
     if (node.plate.what === 'token') collector.initials.token ??= node.plate.text;
   }
   if (node.place > 0) collector.add('queue');
-  if (collector.keys.has('queue')) collector.initials.queue = '2nd';
+  collectLabel(collector, node);
+}
+
+function collectLabel(collector: LegendCollector, node: NodeMark): void {
   if (node.label === null) return;
-  if (node.label.tally !== '') {
-    const key = node.ring?.kind === 'voters' ? 'tally' : 'agreed';
-    collector.add(key);
-    collector.initials[key] ??= node.label.tally;
-  }
   if (node.label.cells !== null) collector.add('cells');
   for (const chip of node.label.chips)
     if (chip.what !== 'count') collector.add(chip.what, chip.word);
-  const { flag } = node.label;
-  if (flag?.leader === null) collector.add('unknown');
-  else if (flag !== null) collector.add(flag.differs ? 'flag' : 'belief');
+  const { tally, belief } = node.label;
+  // A tally or belief that is spelled out needs no entry.
+  if (!getNodeLabelBoxes(node).some(({ isShort }) => isShort === true)) return;
+  if (tally !== null) collector.add(node.ring?.kind === 'voters' ? 'tally' : 'agreed');
+  else if (belief?.leader === null) collector.add('unknown');
+  else collector.add(belief?.differs === true ? 'different' : 'belief');
 }
 
-/** Above this many entries, messages that have a full label are left out of the legend. */
-const MAX_ENTRIES_BEFORE_PRUNING = 9;
-
-/** Lists the kinds of mark in a scene in legend order, with unusual ones first. */
+/** Lists the kinds of mark in a scene, in legend order. */
 export function buildLegend(scene: Scene): LegendContent {
   const collector = new LegendCollector();
   if (scene.tear !== null) collector.add('tear');
@@ -159,58 +151,68 @@ export function buildLegend(scene: Scene): LegendContent {
   for (const mark of scene.breaks) collector.add(mark.kind === 'loss' ? 'lost' : 'broken');
   for (const node of scene.nodes) collectNode(collector, node);
   for (const mark of scene.messages) collectMessage(collector, mark);
-  if (collector.keys.size > MAX_ENTRIES_BEFORE_PRUNING) {
-    for (const key of collector.written) if (!collector.bare.has(key)) collector.keys.delete(key);
-  }
-  // Entries that explain initials come early, because an initial cannot be guessed.
-  const order = new Set([
-    ...PRIORITY_LEGEND_KEYS,
-    ...LEGEND_ORDER.filter((key) => collector.letters.has(key)),
-    ...LEGEND_ORDER,
-  ]);
   const mixed = [...collector.letters].filter(([key]) => collector.words[key] === '');
   return {
-    legend: [...order].filter((key) => collector.keys.has(key)),
+    legend: LEGEND_ORDER.filter((key) => collector.keys.has(key)),
     legendWords: collector.words,
     legendInitials: collector.initials,
     legendLetters: Object.fromEntries(mixed),
   };
 }
 
+/** The most entries that the legend beside a scene shows. The full legend has the rest. */
+export const MAX_LEGEND_ENTRIES = 5;
+
+/** Returns the entries that the legend beside a still scene shows. */
+export const getMainLegendEntries = (of: LegendContent): readonly LegendEntry[] =>
+  getLegendEntries(of).slice(0, MAX_LEGEND_ENTRIES);
+
 /**
- * Leadership and abnormal states. These entries always come before those of marks that are always
- * present.
+ * The order of every legend, which is also its priority: leadership first, then the marks that are
+ * hardest to guess, then those that explain themselves.
  */
-export const PRIORITY_LEGEND_KEYS: readonly LegendKey[] = [
+export const LEGEND_ORDER: readonly LegendKey[] = [
+  'leader',
   'split',
   'claims',
   'elected',
-  'leader',
+  'asking',
+  'electing',
   'spent',
   'danger',
   'apart',
   'paused',
-];
-
-/**
- * Legend priority: the last entries are dropped when space runs out. Leadership and abnormal states
- * come first, then marks with numbers, then timers, then self-explanatory marks.
- */
-const LEGEND_ORDER: readonly LegendKey[] = [
-  ...PRIORITY_LEGEND_KEYS,
-  'asking',
-  'electing',
-  'votes',
-  'notch',
+  'countdown',
+  'lease',
+  'window',
+  'arc',
+  'sight',
+  'announce',
+  'request',
+  'grant',
+  'refusal',
+  'answer',
   'tally',
   'agreed',
-  'unknown',
-  'flag',
+  'votes',
+  'notch',
   'tear',
-  'ground',
   'oneWay',
   'cut',
+  'ground',
+  'crashed',
   'held',
+  'token',
+  'door',
+  'refused',
+  'swallowed',
+  'keeps',
+  'tick',
+  'routine',
+  'different',
+  'belief',
+  'unknown',
+  'backs',
   'wiped',
   'diskStuck',
   'fast',
@@ -218,36 +220,13 @@ const LEGEND_ORDER: readonly LegendKey[] = [
   'altered',
   'lost',
   'broken',
-  'token',
-  'door',
-  'refused',
-  'swallowed',
-  'queue',
   'cells',
-  'sight',
-  'first',
-  'race',
-  'window',
-  'lease',
-  'arc',
-  'countdown',
-  'backs',
-  'keeps',
-  'request',
-  'grant',
-  'refusal',
-  'announce',
-  'answer',
+  'queue',
   'closed',
-  'belief',
   'waiting',
-  'crashed',
   'writing',
   'tie',
   'ringStep',
-  'routine',
-  'tick',
-  'pulse',
   'kind.store',
   'kind.client',
   'kind.bank',

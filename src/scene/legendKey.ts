@@ -12,8 +12,6 @@ export type LegendKey =
   | 'waiting'
   | 'keeps'
   | 'countdown'
-  | 'race'
-  | 'first'
   | 'agreed'
   | 'tally'
   | 'votes'
@@ -34,7 +32,7 @@ export type LegendKey =
   | 'closed'
   | `kind.${NodeKindGlyph}`
   | 'backs'
-  | 'flag'
+  | 'different'
   | 'unknown'
   | 'belief'
   | 'request'
@@ -60,5 +58,4 @@ export type LegendKey =
   | 'wiped'
   | 'diskStuck'
   | 'altered'
-  | 'cells'
-  | 'pulse';
+  | 'cells';

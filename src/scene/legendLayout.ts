@@ -8,8 +8,6 @@ export interface LegendSpace {
   readonly lines: number;
   /** Horizontal gap between entries, in px. */
   readonly gap: number;
-  /** Width reserved at the end of the last line when some entries are omitted. */
-  readonly morePx: number;
 }
 
 export interface LegendEntryPosition {
@@ -18,35 +16,20 @@ export interface LegendEntryPosition {
   readonly line: number;
 }
 
-/**
- * Lays out entries of the given widths in order. If they do not all fit, each takes the first line
- * with enough space, and one that is too wide is skipped in favor of later ones.
- */
+/** Lays out entries of the given widths in order, and skips any that does not fit. */
 export function layoutLegendEntries(
   widths: readonly number[],
-  space: LegendSpace,
+  { width, lines, gap }: LegendSpace,
 ): readonly LegendEntryPosition[] {
-  const all = flowEntries(widths, space, false);
-  return all.length === widths.length ? all : flowEntries(widths, space, true);
-}
-
-function flowEntries(
-  widths: readonly number[],
-  { width, lines, gap, morePx }: LegendSpace,
-  isOverflowing: boolean,
-): readonly LegendEntryPosition[] {
-  const usedWidths = new Array<number>(lines).fill(0);
   const positions: LegendEntryPosition[] = [];
+  let [x, line] = [0, 0];
   for (const [index, entryWidth] of widths.entries()) {
-    const first = isOverflowing ? 0 : (positions.at(-1)?.line ?? 0);
-    const hasRoom = (x: number, line: number): boolean =>
-      line >= first &&
-      x + entryWidth <= (isOverflowing && line === lines - 1 ? width - morePx : width);
-    const line = index === 0 ? 0 : usedWidths.findIndex(hasRoom);
-    const x = usedWidths[line];
-    if (x === undefined) continue;
+    if (x + entryWidth > width) {
+      if (entryWidth > width || line + 1 >= lines) continue;
+      [x, line] = [0, line + 1];
+    }
     positions.push({ index, x, line });
-    usedWidths[line] = x + entryWidth + gap;
+    x += entryWidth + gap;
   }
   return positions;
 }

@@ -16,14 +16,19 @@ const MAX_INITIALS_PER_ENTRY = 3;
 /** With more message types than this drawn as ticks, the entry uses its generic label. */
 const MAX_TICK_TYPES = 3;
 
+/** The explanation that follows a term, in parentheses or after a colon. */
+const DETAILS = /( \(|: ).*/;
+
 /** `translateUi` looks up the app's texts, and `translateAlgorithm` the algorithm's. */
 export function formatLegendEntry(
   key: LegendKey,
-  { legendWords, legendInitials, legendLetters }: LegendContent,
+  { legendWords, legendLetters }: LegendContent,
   { leadershipRule, presentation }: Pick<Algorithm, 'leadershipRule' | 'presentation'>,
   translateUi: SceneViewOptions['words'],
   translateAlgorithm: SceneViewOptions['words'],
+  length: 'full' | 'short' = 'full',
 ): string {
+  const shorten = (text: string): string => (length === 'full' ? text : text.replace(DETAILS, ''));
   const label = (id: string): string =>
     Object.hasOwn(presentation.messages, id) ? id : translateAlgorithm(id);
   const letters = [...(legendLetters[key] ?? [])].slice(0, MAX_INITIALS_PER_ENTRY);
@@ -35,9 +40,8 @@ export function formatLegendEntry(
   const hasOverride = OVERRIDABLE_KEYS.includes(key) && `mark.${key}` in presentation.texts.en;
   const textKeys = legendWords[key] ?? (hasOverride ? `mark.${key}` : '');
   // Marks that look the same can have several meanings, stored as space-separated text keys.
-  const meanings = textKeys === '' ? [] : [...new Set(textKeys.split(' ').map(label))];
+  const meanings = textKeys === '' ? [] : [...new Set(textKeys.split(' ').map(label).map(shorten))];
   if (key === 'tick' && meanings.length > MAX_TICK_TYPES) return translateUi('legend.tick');
   if (meanings.length > 0) return meanings.join(translateUi('legend.or'));
-  const [have = '', need = ''] = legendInitials[key]?.split('/') ?? [];
-  return translateUi(`legend.${key}`, { context: leadershipRule, have, need });
+  return shorten(translateUi(`legend.${key}`, { context: leadershipRule }));
 }

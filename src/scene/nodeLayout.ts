@@ -80,7 +80,7 @@ const TIER_HEIGHT_RATIO = 0.42;
 export interface ClusterTopology {
   /** All node IDs, in list order. */
   readonly ids: readonly NodeId[];
-  /** The nodes of the main region, in ring order. */
+  /** The nodes of the main region, in ring or queue order. */
   readonly main: readonly NodeId[];
   /** The region of every node that is not in the main region. */
   readonly places: ReadonlyMap<NodeId, NodeKindPlacement>;

@@ -25,18 +25,17 @@ import { findDecoration, buildNodeRing } from './nodeRingMarks';
 import type { NodeLayout } from './nodeLayout';
 import type {
   LogCellsMark,
-  BelievedLeaderFlag,
+  BeliefMark,
   NodeLabelMark,
   NodeGlyph,
   NodeMark,
   Point,
   SceneViewOptions,
+  TallyMark,
 } from './types';
 
 /** Number of most recent log entries shown beside a node. */
 const MAX_LOG_CELLS = 4;
-/** Duration of the leader's heartbeat pulse, as a fraction of the heartbeat period. */
-const PULSE_DURATION_RATIO = 0.45;
 
 /** Values that are computed once per scene and shared by all node marks. */
 export interface NodeMarkContext {
@@ -51,7 +50,6 @@ export interface NodeMarkContext {
    */
   readonly common: ReadonlyMap<NodeId, NodeId | null>;
   readonly detectionUs: Micros;
-  readonly routineUs: Micros;
   /** The longest duration among the current countdowns with each timer name. */
   readonly longestUs: ReadonlyMap<string, Micros>;
   /** The countdown timer shown for each live node. */
@@ -60,8 +58,6 @@ export interface NodeMarkContext {
   readonly held: BlockingLease | null;
   /** True while there is no established leader. */
   readonly racing: boolean;
-  /** The node that times out next while there is no established leader, otherwise null. */
-  readonly first: NodeId | null;
 }
 
 /**
@@ -111,7 +107,6 @@ export function createNodeMarkContext(run: RunView, nodes: readonly NodeView[]):
   const periods = presentation.periods(run.params);
   const countdowns = new Map<NodeId, TimerView>();
   const longestUs = new Map<string, Micros>();
-  let first: NodeView | null = null;
   for (const node of nodes) {
     if (!node.up) continue;
     const timer = findCountdownTimer(node, presentation);
@@ -119,10 +114,7 @@ export function createNodeMarkContext(run: RunView, nodes: readonly NodeView[]):
     countdowns.set(node.id, timer);
     const spanUs = timer.dueUs - timer.setUs;
     longestUs.set(timer.name, Math.max(spanUs, longestUs.get(timer.name) ?? 0));
-    const best = first === null ? undefined : countdowns.get(first.id);
-    if (!node.paused && (best === undefined || timer.dueUs < best.dueUs)) first = node;
   }
-  const racing = world.leaderships.length === 0;
   return {
     run,
     world,
@@ -131,12 +123,10 @@ export function createNodeMarkContext(run: RunView, nodes: readonly NodeView[]):
     seated: new Set(world.leaderships.map((seat) => seat.node)),
     common: getMajorityBeliefs(world),
     detectionUs: periods.detectionUs,
-    routineUs: periods.routineUs,
     longestUs,
     countdowns,
     held: findBlockingLease(run),
-    racing,
-    first: racing && first !== null ? first.id : null,
+    racing: world.leaderships.length === 0,
   };
 }
 
@@ -145,33 +135,12 @@ export function isDiskWiped(run: RunView, { id, up }: NodeView): boolean {
   return !up && getRunHistory(run).node(id).wiped.after(run.playhead.event);
 }
 
-/**
- * Returns 1 just after the leader sends heartbeats, fading to 0. The send time is inferred from
- * when the next heartbeat timer was set.
- */
-export function getHeartbeatPulse(context: NodeMarkContext, node: NodeView): number {
-  if (!node.up || node.paused || !context.seated.has(node.id)) return 0;
-  let age = Infinity;
-  for (const timer of node.timers) {
-    if (context.face.waits[timer.name]?.heartbeat === true)
-      age = Math.min(age, context.us - timer.setUs);
-  }
-  const durationUs = context.routineUs * PULSE_DURATION_RATIO;
-  return durationUs > 0 && age < durationUs ? 1 - age / durationUs : 0;
-}
-
 export function getNodeGlyph(context: NodeMarkContext, node: NodeView): NodeGlyph {
   return node.up ? (context.face.roles[node.role]?.glyph ?? 'plain') : 'crashed';
 }
 
-/**
- * Returns the flag that shows which leader a node follows. A node that believes in itself has a
- * crown instead.
- */
-export function buildLeaderFlag(
-  context: NodeMarkContext,
-  node: NodeView,
-): BelievedLeaderFlag | null {
+/** Returns the leader that a node follows. A node that believes in itself has a crown instead. */
+export function buildBeliefMark(context: NodeMarkContext, node: NodeView): BeliefMark | null {
   if (!node.up || !node.candidate || node.belief.leader === node.id) return null;
   const leader = node.belief.leader;
   const common = context.common.get(node.id);
@@ -232,26 +201,27 @@ function getQuorumProgress(supporters: readonly NodeId[], groups: VoterGroups) {
 }
 
 /**
- * Formats "have/need": the reachable nodes that accept this node as leader, out of those that its
+ * Counts the reachable nodes that accept this node as leader, out of those that its
  * leadership rule requires. Shown if support is too low (a paused leader stays established while
- * the others elect a new one) or if some nodes are unreachable. Empty otherwise.
+ * the others elect a new one) or if some nodes are unreachable. Null otherwise.
  */
-function formatSupportTally(
+function countSupport(
   { run, world, seated }: NodeMarkContext,
   { id, belief }: NodeView,
-): string {
+): TallyMark | null {
   const { leadershipRule } = run.algorithm;
-  if (belief.leader !== id || leadershipRule === 'granted') return '';
+  if (belief.leader !== id || leadershipRule === 'granted') return null;
   const up = world.candidates.map((one) => world.node(one)).filter((one) => one.up);
   const reachable = up.filter((one) => world.linked(id, one.id) && world.linked(one.id, id));
-  if (leadershipRule !== 'majority' && seated.has(id) && reachable.length === up.length) return '';
+  if (leadershipRule !== 'majority' && seated.has(id) && reachable.length === up.length)
+    return null;
   const believers = reachable.filter((one) => one.belief.leader === id).map((one) => one.id);
-  if (leadershipRule !== 'majority') return `${believers.length}/${reachable.length}`;
+  if (leadershipRule !== 'majority') return { have: believers.length, need: reachable.length };
   const { have, need } = getQuorumProgress(
     believers,
     run.algorithm.voters?.(world, id) ?? [world.candidates],
   );
-  return have >= need ? '' : `${have}/${need}`;
+  return have >= need ? null : { have, need };
 }
 
 /**
@@ -293,14 +263,14 @@ function formatBadge(context: NodeMarkContext, node: NodeView, view: SceneViewOp
   return badge === null ? '' : `${view.words(badge.word)} ${badge.value}`;
 }
 
-/** True for label formats with space for the badge, flag and chips. */
+/** True for label formats with space for the badge, belief and chips. */
 function isMultiline(form: NodeLabelFormat): boolean {
   return form === 'rows' || form === 'short';
 }
 
 /**
- * True if the node has voted for a candidate. Such a node has no leader yet, but is not shown with
- * a "?" flag.
+ * True if the node has voted for a candidate. Such a node has no leader yet, but its label shows
+ * the vote instead.
  */
 function hasVoted(decorations: readonly Decoration[]): boolean {
   return findDecoration(decorations, 'backs') !== undefined;
@@ -312,7 +282,7 @@ function buildLabelMark(
   node: NodeView,
   point: Point,
   place: LabelPlacement,
-  words: { readonly badge: string; readonly tally: string },
+  words: { readonly badge: string; readonly tally: TallyMark | null },
   decorations: readonly Decoration[],
   view: SceneViewOptions,
 ): NodeLabelMark {
@@ -320,18 +290,18 @@ function buildLabelMark(
   const nameOnly = form === 'name' || form === 'small';
   const rows = isMultiline(form);
   // A one-line label has space for the vote tally or the term, but not both.
-  const badge = nameOnly || (form === 'line' && words.tally !== '') ? '' : words.badge;
+  const badge = nameOnly || (form === 'line' && words.tally !== null) ? '' : words.badge;
   return {
     box: { x: point.x + place.dx, y: point.y + place.dy, w: place.w, h: place.h },
     stageWidth: view.width,
     form,
     align: place.align,
     badge,
-    flag:
-      !rows || words.tally !== '' || (node.belief.leader === null && hasVoted(decorations))
+    belief:
+      !rows || words.tally !== null || (node.belief.leader === null && hasVoted(decorations))
         ? null
-        : buildLeaderFlag(context, node),
-    tally: nameOnly ? '' : words.tally,
+        : buildBeliefMark(context, node),
+    tally: nameOnly ? null : words.tally,
     cells: form === 'rows' ? buildLogCells(node, decorations) : null,
     chips: rows ? buildLabelChips(decorations, view.words) : [],
   };
@@ -353,10 +323,10 @@ export function buildNodeMark(
   const omitsTally = !node.up || elected;
   const tally =
     ring?.kind === 'voters'
-      ? `${ring.have}/${ring.need}`
+      ? { have: ring.have, need: ring.need }
       : omitsTally
-        ? ''
-        : formatSupportTally(context, node);
+        ? null
+        : countSupport(context, node);
   const kind = context.face.kinds?.[node.kind];
   const queue = findDecoration(decorations, 'queue');
   const role = context.face.roles[node.role];
@@ -385,8 +355,6 @@ export function buildNodeMark(
     wiped: isDiskWiped(context.run, node),
     belief: node.up ? node.belief.leader : null,
     badge,
-    // A ring would hide the pulse.
-    pulse: ring === null ? getHeartbeatPulse(context, node) : 0,
     ring,
     plate: buildNodeNumberPlate(decorations),
     place: queue?.place ?? 0,

@@ -167,7 +167,6 @@ export function buildNodeRing(
     kind: 'countdown',
     share: getRemainingFraction(timer.dueUs - context.us, getCountdownScaleUs(context, timer)),
     racing: context.racing,
-    first: context.first === node.id,
     word: context.face.waits[timer.name]?.until ?? '',
   };
 }

@@ -153,8 +153,6 @@ export type NodeRingMark =
       readonly share: number;
       /** True while there is no established leader. */
       readonly racing: boolean;
-      /** True for the countdown that expires first while there is no leader. */
-      readonly first: boolean;
       /** Text key that describes what the node does when the timer fires. */
       readonly word: string;
     }
@@ -227,21 +225,26 @@ export interface NodeLabelMark {
   /** Horizontal alignment of the text within the box. */
   readonly align: 'start' | 'middle' | 'end';
   readonly badge: string;
-  readonly flag: BelievedLeaderFlag | null;
-  /**
-   * For a candidate, votes received out of votes needed, such as `2/3`. For a leader whose support
-   * is in doubt, the reachable supporters out of those required. Empty otherwise.
-   */
-  readonly tally: string;
+  readonly belief: BeliefMark | null;
+  readonly tally: TallyMark | null;
   readonly cells: LogCellsMark | null;
   readonly chips: readonly LabelChipMark[];
+}
+
+/**
+ * A candidate's votes and the number it needs or, for a leader whose support is in doubt, its
+ * reachable supporters and the number that its leadership rule requires.
+ */
+export interface TallyMark {
+  readonly have: number;
+  readonly need: number;
 }
 
 /**
  * The leader that a node believes in, or null if it knows none. `differs` is true if most other
  * nodes follow a different leader.
  */
-export interface BelievedLeaderFlag {
+export interface BeliefMark {
   readonly leader: NodeId | null;
   readonly differs: boolean;
 }
@@ -320,8 +323,6 @@ export interface NodeMark {
   readonly belief: NodeId | null;
   /** The node's term, ballot or epoch as text. Empty if it has none. */
   readonly badge: string;
-  /** Intensity of the heartbeat pulse: 1 just after heartbeats are sent, fading to 0. */
-  readonly pulse: number;
   readonly ring: NodeRingMark | null;
   readonly plate: NodeNumberPlateMark | null;
   /** The node's position in a queue, starting at 1. It is 0 if the node is not queued. */

@@ -6,6 +6,7 @@ import type {
   Algorithm,
   AnyMessage,
   InFlightMessage,
+  NodeId,
   PendingEvent,
   Step,
   Micros,
@@ -28,6 +29,7 @@ import {
 } from './commandLog';
 import { StepDetailsCache } from './stepDetails';
 import { RunRecorder, getRunDelayBounds } from './runRecorder';
+import { findQueueOrder } from './queueOrder';
 import { ReplayKernel } from './replay';
 import type {
   ActionResult,
@@ -85,6 +87,7 @@ class SessionImpl implements Session {
   delayUs!: { readonly min: Micros; readonly mean: Micros; readonly max: Micros };
   private head: Playhead = { event: 0, us: 0 };
   private history = new LeadershipHistory([]);
+  private queue: readonly NodeId[] | null = null;
   private readonly undone: UndoEntry[] = [];
   private readonly done: UndoEntry[] = [];
 
@@ -98,7 +101,16 @@ class SessionImpl implements Session {
     if (at !== undefined) this.seekEvent(at);
   }
 
+  get queueOrder(): readonly NodeId[] | null {
+    if (this.module.presentation.hasQueue !== true) return null;
+    this.queue ??= findQueueOrder(
+      new SessionImpl({ ...this.document, commands: [] }, this.module, () => []),
+    );
+    return this.queue;
+  }
+
   private start(scenario: Scenario, algorithm: Algorithm, commands: readonly Command[]): void {
+    this.queue = null;
     this.document = scenario;
     this.module = algorithm;
     this.spec = buildRunSpec({ ...scenario, commands }, algorithm);

@@ -135,6 +135,11 @@ export interface RunView {
   message(sent: number): AnyMessage;
   /** Minimum, typical and maximum one-way network delay, used to set the playback pace. */
   readonly delayUs: { readonly min: Micros; readonly mean: Micros; readonly max: Micros };
+  /**
+   * The order in which the candidates first queue when no command interferes, or null if the
+   * algorithm has no queue. It is known from the start and constant, so a layout can follow it.
+   */
+  readonly queueOrder: readonly NodeId[] | null;
   /** Incremented whenever a fork, an undo or `open` replaces part of the run. */
   readonly revision: number;
   /**

@@ -1,5 +1,5 @@
 /**
- * Captures the raw DOM data for vote rings, flags, message outlines, links and the legend.
+ * Captures the raw DOM data for vote rings, beliefs, message outlines, links and the legend.
  * `readLeadershipMarks` interprets it.
  */
 
@@ -17,9 +17,9 @@ export interface VoteRingSnapshot {
 
 export interface MarksSnapshot {
   readonly votes: { readonly [node: string]: VoteRingSnapshot };
-  /** The count shown next to each node, such as `1/3`. */
+  /** The count shown next to each node, such as `1 of 3` or `has 1, needs 3`. */
   readonly tallies: { readonly [node: string]: string };
-  /** The leader named on each node's flag. `full` means that the flag is highlighted. */
+  /** The belief in each node's label, such as `follows n1`. `full` means that it is highlighted. */
   readonly flags: { readonly [node: string]: { readonly word: string; readonly full: boolean } };
   /** The shape and position of each labeled message. */
   readonly outlines: readonly {
@@ -79,9 +79,10 @@ export function captureMarks(): MarksSnapshot {
   for (const label of all('[data-label]', stage)) {
     const id = label.getAttribute('data-label') ?? '';
     const tally = label.querySelector('.tally-word');
-    const flag = label.querySelector('.flag-word');
+    const flag = label.querySelector('.belief-word');
     if (isShown(tally)) tallies[id] = text(tally);
-    if (isShown(flag)) flags[id] = { word: text(flag), full: flag.classList.contains('is-full') };
+    if (isShown(flag))
+      flags[id] = { word: text(flag), full: flag.classList.contains('is-different') };
   }
   const outlines = all('[data-mark="pill"]', stage)
     .filter((pill) => isShown(pill))
@@ -119,7 +120,7 @@ export function captureMarks(): MarksSnapshot {
       step: path('.ring-step:not(.ring-step--closed)', stage),
       closed: path('.ring-step--closed', stage),
     },
-    legend: all('.legend [data-entry]:not(.is-left-out)').map((entry) => ({
+    legend: all('.legend [data-entry]').map((entry) => ({
       look: all('svg *', entry)
         .map((part) => part.getAttribute('class') ?? '')
         .join(' '),

@@ -33,7 +33,7 @@ export interface ExpectedLeadership {
    */
   readonly asking: readonly NodeId[];
   /**
-   * For each self-declared leader, its reachable supporters and the number it needs, such as `3/5`.
+   * For each self-declared leader, its reachable supporters and the number it needs, such as `3 of 5`.
    */
   readonly backers: ReadonlyMap<NodeId, string>;
   /**
@@ -71,7 +71,7 @@ export function computeExpectedLeadership(
     leaders.map(({ id }) => {
       const reached = getReachable(id);
       const have = reached.filter(({ belief }) => belief.leader === id).length;
-      return [id, `${have}/${leadershipRule === 'majority' ? majority : reached.length}`];
+      return [id, `${have} of ${leadershipRule === 'majority' ? majority : reached.length}`];
     }),
   );
   const getLeaderStatus = ({ id, belief }: NodeView): LeaderStatus => {

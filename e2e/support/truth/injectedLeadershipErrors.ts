@@ -1,4 +1,5 @@
 /** Injects errors about leaders, votes and reasons, so that one UI area contradicts the others. */
+import { parseBelief } from './readLeadership';
 import type { UiArea } from './uiClaims';
 import type { InjectedError } from './injectedErrors';
 import type { MarksSnapshot } from './captureMarks';
@@ -25,8 +26,7 @@ export function injectLeaderErrors(painted: PageSnapshot): readonly InjectedErro
   const crowned = nodes.filter(({ glyph }) => glyph === 'crown');
   const old = crowned.find(({ classes }) => !classes.includes('is-seated'));
   const leader = crowned.find(({ classes }) => classes.includes('is-seated'));
-  // Skip the `?` flag of a node with no known leader, which has its own style.
-  const flagged = Object.keys(flags).find((id) => flags[id]?.word !== '?');
+  const flagged = Object.keys(flags).find((id) => parseBelief(flags[id]?.word ?? '?') !== null);
   const [counted] = Object.keys(tallies);
   const { stub = '', cut = '', whole = '' } = links;
   if (old === undefined || leader === undefined || flagged === undefined || counted === undefined) {
@@ -49,11 +49,16 @@ export function injectLeaderErrors(painted: PageSnapshot): readonly InjectedErro
       lie: 'split brain where a majority decides',
       painted: withNodeClasses(leader.id, ['node', 'is-seated', 'is-split']),
     },
-    inject('stage', 'more believers than there are', { tallies: { ...tallies, [counted]: '3/3' } }),
-    inject('stage', 'a flag for another leader', {
-      flags: { ...flags, [flagged]: { ...flag, word: old.id === flag.word ? leader.id : old.id } },
+    inject('stage', 'more believers than there are', {
+      tallies: { ...tallies, [counted]: '3 of 3' },
     }),
-    inject('stage', 'a flag that stands out for nothing', {
+    inject('stage', 'a label that names another leader', {
+      flags: {
+        ...flags,
+        [flagged]: { ...flag, word: old.id === parseBelief(flag.word) ? leader.id : old.id },
+      },
+    }),
+    inject('stage', 'a belief that is wrongly highlighted', {
       flags: { ...flags, [flagged]: { ...flag, full: !flag.full } },
     }),
     inject('stage', 'cut links painted as whole', {

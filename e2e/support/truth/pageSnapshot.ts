@@ -69,7 +69,7 @@ export interface PageSnapshot {
     /** Periods without a leader. */
     readonly gaps: readonly HorizontalSpan[];
     readonly crowds: readonly HorizontalSpan[];
-    readonly lines: readonly (HorizontalSpan & { readonly down: boolean; readonly tip: string })[];
+    readonly lines: readonly (HorizontalSpan & { readonly tip: string })[];
   };
   /** Null while the timeline is closed. */
   readonly timeline: { readonly drawn: readonly CanvasCall[]; readonly lead: string } | null;
@@ -154,7 +154,7 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
       id: label.getAttribute('data-label') ?? '',
       name: shownText(label, '.label-name'),
       badge: shownText(label, '.label-badge'),
-      flag: shownText(label, '.flag-word'),
+      flag: shownText(label, '.belief-word'),
     }));
   const pills = all('[data-mark="pill"]', stage ?? document)
     .filter((pill) => isShown(pill))
@@ -184,9 +184,8 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
       said,
     };
   });
-  const lines = all('.strip__belief, .strip__belief--down', strip ?? document).map((line) => ({
+  const lines = all('.strip__belief', strip ?? document).map((line) => ({
     ...span(line),
-    down: line.classList.contains('strip__belief--down'),
     tip: line.getAttribute('data-tip') ?? '',
   }));
 

@@ -48,17 +48,9 @@ export function readLeaderBar({ strip, nodes }: PageSnapshot): readonly UiClaim[
   const isLeaderless = gaps.some((gap) => covers(gap, headX)) && maybe.length === 0;
   if (isLeaderless) claims.push({ by, on: 'leaders', sure: [], maybe: [] });
   const parseNodeId = (tip: string): string => /^(\w+) believe/.exec(tip)?.[1] ?? tip;
-  const up = lines.filter(({ down }) => !down);
-  claims.push({
-    by,
-    on: 'pretenders',
-    sure: unique(up.filter((line) => covers(line, headX)).map(({ tip }) => parseNodeId(tip))),
-    maybe: unique(up.filter((line) => touches(line, headX)).map(({ tip }) => parseNodeId(tip))),
-  });
-  for (const line of lines) {
-    if (line.down && covers(line, headX))
-      claims.push({ by, on: 'up', node: parseNodeId(line.tip), is: false });
-  }
+  // The bar omits very short lines, so the absence of a line claims nothing.
+  const sureIds = lines.filter((line) => covers(line, headX)).map(({ tip }) => parseNodeId(tip));
+  claims.push({ by, on: 'pretenders', sure: unique(sureIds), maybe: ids });
   return claims;
 }
 

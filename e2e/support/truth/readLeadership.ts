@@ -22,15 +22,13 @@ export function readLeadershipMarks(snapshot: PageSnapshot): readonly UiClaim[] 
         : [],
     ),
     ...Object.entries(votes).flatMap(([node, ring]) => readVotes(node, ring)),
-    ...Object.entries(tallies).map(([node, is]): UiClaim =>
-      node in votes
-        ? { by, on: 'votes', node, is: is.replace('/', ' of ') }
-        : { by, on: 'backers', node, is },
-    ),
+    ...Object.entries(tallies).map(([node, text]): UiClaim => {
+      const is = text.replace(/^has (\d+), needs /, '$1 of ');
+      return { by, on: node in votes ? 'votes' : 'backers', node, is };
+    }),
     ...Object.entries(flags).flatMap(([node, { word, full }]): readonly UiClaim[] => [
-      // The flag for an unknown leader looks the same regardless of what other nodes believe.
-      ...(word === '?' ? [] : [{ by, on: 'odd', node, is: full } as const]),
-      { by, on: 'believes', node, is: word === '?' ? null : word },
+      { by, on: 'odd', node, is: full },
+      { by, on: 'believes', node, is: parseBelief(word) },
     ]),
     ...outlines.flatMap(({ shape, signed, ...pill }): readonly UiClaim[] => {
       const ways = findPossibleLinks(pill, nodes);
@@ -41,6 +39,11 @@ export function readLeadershipMarks(snapshot: PageSnapshot): readonly UiClaim[] 
     }),
     ...readLinks(snapshot),
   ];
+}
+
+/** Returns the leader that a label names, or null if it says that the node knows none. */
+export function parseBelief(text: string): string | null {
+  return text === '?' || text === 'no leader' ? null : text.replace(/^follows /, '');
 }
 
 function getLeaderStatus(classes: readonly string[]): LeaderStatus {

@@ -32,6 +32,7 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
  * every step while the world is current.
  */
 export class RecordedRun implements RunView {
+  readonly queueOrder = null;
   readonly algorithm: Algorithm;
   readonly params: object;
   readonly trace: Trace;

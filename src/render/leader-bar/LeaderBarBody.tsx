@@ -5,6 +5,7 @@
  */
 import type { ReactNode } from 'react';
 import type { Micros, Phrase } from '../../engine/protocol';
+import { estimateTextWidth } from '../../scene/fontMetrics';
 import { placeSelfDeclaredLeaderLabels } from '../../scene/leader-bar/selfDeclaredLeaders';
 import type { LeaderOverlap } from '../../scene/leader-bar/leaderBarTypes';
 import { MARKER_ICON_WIDTH_PX } from '../../scene/leader-bar/leaderBarLayout';
@@ -168,32 +169,35 @@ export function LeaderBarBody({
           <rect x={x} y={band} width={width} height={bandHeight} fill="url(#strip-pattern-crowd)" />
         </g>
       ))}
-      {picture.lines.map(({ node, x, width, down, row }) => (
+      {picture.lines.map(({ node, x, width, row }) => (
         <rect
           key={`line ${node} ${x}`}
-          className={down ? 'strip__belief--down' : 'strip__belief'}
+          className="strip__belief"
           x={x}
           y={row * 4}
           width={width}
           height={3}
-          data-tip={t(down ? 'strip.believed' : 'strip.believes', { node })}
-          {...(down && { fill: 'url(#strip-hatch)' })}
+          data-tip={t('strip.believes', { node })}
         />
       ))}
     </>
   );
 }
 
+const MARKER_LABEL_FONT_PX = 13;
+
+/** Renders the key event markers, each with a label if there is space before the next one. */
 export function LeaderBarEventMarkers({ picture, rows, words }: LeaderBarLayerProps): ReactNode {
   const { t, say } = words;
   return (
     <>
-      {picture.marks.map(({ x, signs, moments: members }) => {
+      {picture.marks.map(({ x, signs, labelSpace, moments: members }) => {
         const first = members.find(({ kind }) => kind === signs[0]?.kind) ?? members[0]!;
         const kinds = signs.map(({ kind, count }) =>
           t('strip.mark', { count, kind: t(`strip.${kind}`) }),
         );
         const tip = members.length === 1 ? say(first.phrase) : kinds.join(', ');
+        const label = signs.map(({ kind }) => t(`strip.label.${kind}`)).join(', ');
         const width = 18 + (signs.at(-1)?.dx ?? 0);
         return (
           <g key={`${x} ${first.event}`} transform={`translate(${x} ${rows.marks})`} data-tip={tip}>
@@ -208,6 +212,11 @@ export function LeaderBarEventMarkers({ picture, rows, words }: LeaderBarLayerPr
                 )}
               </g>
             ))}
+            {estimateTextWidth(label, MARKER_LABEL_FONT_PX) <= labelSpace.width && (
+              <text className="strip__marker-label" x={labelSpace.dx} y={4.5}>
+                {label}
+              </text>
+            )}
           </g>
         );
       })}

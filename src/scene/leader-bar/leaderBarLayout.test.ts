@@ -3,7 +3,6 @@
  * self-declared leaders.
  */
 import { describe, expect, it } from 'vitest';
-import type { Fact } from '../../engine/protocol';
 import { algorithm as raft } from '../../algorithms/raft/index';
 import type { Scenario } from '../../scenario/types';
 import { getRunMetricsEndUs } from '../../session/runEnd';
@@ -46,7 +45,6 @@ const buildLayout = (more: Partial<LeaderBarInput>) =>
   buildLeaderBarLayout({
     reigns: [],
     selfBeliefs: [],
-    facts: [],
     moments: [],
     spanUs: 4 * SECOND_US,
     frontierUs: 4 * SECOND_US,
@@ -236,35 +234,18 @@ describe('self-declared leaders', () => {
       reigns: [createPeriod('n1', 1, 2)],
       selfBeliefs: [createBelief('n1', 0.9, 3)],
     });
-    expect(lines.map(({ x, width, down }) => [x, width, down])).toEqual([
-      [90, 10, false],
-      [200, 100, false],
+    expect(lines.map(({ x, width }) => [x, width])).toEqual([
+      [90, 10],
+      [200, 100],
     ]);
   });
 
-  it('hatches the line from a crash until the restart', () => {
-    const facts: Fact[] = [
-      { event: 5, us: 3 * SECOND_US, fact: 'crashed', node: 'n1' },
-      { event: 9, us: 3.5 * SECOND_US, fact: 'up', node: 'n1' },
-    ];
+  it('draws no line for the moment between winning and being established', () => {
     const { lines } = buildLayout({
       reigns: [createPeriod('n1', 1, 2)],
-      selfBeliefs: [createBelief('n1', 1, 3)],
-      facts,
+      selfBeliefs: [createBelief('n1', 0.99, 2)],
     });
-    expect(lines.map(({ x, width, down }) => [x, width, down])).toEqual([
-      [200, 100, false],
-      [300, 50, true],
-    ]);
-  });
-
-  it('does not hatch the line if the node restarts at the time of the crash', () => {
-    const facts: Fact[] = [
-      { event: 5, us: 3 * SECOND_US, fact: 'crashed', node: 'n1' },
-      { event: 6, us: 3 * SECOND_US, fact: 'up', node: 'n1' },
-    ];
-    const { lines } = buildLayout({ selfBeliefs: [createBelief('n1', 1, 3)], facts });
-    expect(lines.map(({ x, width, down }) => [x, width, down])).toEqual([[100, 200, false]]);
+    expect(lines).toEqual([]);
   });
 });
 
@@ -280,6 +261,21 @@ describe('key event markers', () => {
     event: us,
     always,
     phrase: { key: kind },
+  });
+
+  it('leaves out what the bar itself shows, and measures the space for labels', () => {
+    const moments = (['crash', 'lost', 'election', 'leader'] as const).map((kind, at) =>
+      createMarker(kind, (1 + at / 2) * SECOND_US),
+    );
+    expect(
+      buildLayout({ moments }).marks.map(({ signs, labelSpace }) => [
+        signs[0]?.kind,
+        labelSpace.width,
+      ]),
+    ).toEqual([
+      ['crash', 129],
+      ['leader', 141],
+    ]);
   });
 
   const getIconCounts = (

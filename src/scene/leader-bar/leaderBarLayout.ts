@@ -27,6 +27,16 @@ import type {
 /** The leader bar's initial time span, which doubles whenever the run reaches its end. */
 export const INITIAL_LEADER_BAR_SPAN_US = 2_000_000;
 
+/** The symbols below the bar. Elections and lost leadership are left out, because the bar shows them. */
+export const LEADER_BAR_SYMBOLS: readonly EventSymbol[] = [
+  'violation',
+  'crash',
+  'tear',
+  'fault',
+  'leader',
+  'mend',
+];
+
 const MINUTE_US = 60_000_000;
 
 /** Markers closer than this are grouped. Extra icons and counts widen a group. */
@@ -56,7 +66,11 @@ export function buildLeaderBarLayout(input: LeaderBarInput): LeaderBarLayout {
     lines: buildSelfDeclaredLeaderLines(input, x).filter(
       (line) => !isInsideChurnRegion(crowds, line.x, line.x + line.width),
     ),
-    marks: groupNearbyMarkers(input.moments, x, widthPx),
+    marks: groupNearbyMarkers(
+      input.moments.filter(({ kind }) => LEADER_BAR_SYMBOLS.includes(kind)),
+      x,
+      widthPx,
+    ),
     ticks: getAxisTicks(spanUs, Math.max(2, Math.floor(widthPx / 120)))
       .filter((us) => us < spanUs * 0.98)
       .map((us) => ({ us, x: x(us) })),
@@ -141,7 +155,7 @@ export function groupNearbyMarkers(
     if (isNear) group.push(marker);
     else groups.push([marker]);
   }
-  return groups.map((members) => {
+  const placed = groups.map((members) => {
     const signs = buildGroupIcons(members);
     // Keeps all of the group's icons inside the right end of the bar.
     const end = Math.max(
@@ -149,6 +163,12 @@ export function groupNearbyMarkers(
       widthPx - getGroupWidth(signs) + MARKER_MERGE_DISTANCE_PX / 2,
     );
     return { x: Math.min(getGroupX(members), end), signs, moments: members };
+  });
+  return placed.map((group, at) => {
+    const dx = getGroupWidth(group.signs) - 3;
+    const nextX =
+      (placed[at + 1]?.x ?? widthPx + MARKER_MERGE_DISTANCE_PX) - MARKER_MERGE_DISTANCE_PX;
+    return { ...group, labelSpace: { dx, width: nextX - group.x - dx } };
   });
 }
 

@@ -1,5 +1,5 @@
 /** Types for the leader bar's input and its computed layout. Positions are in px. */
-import type { Fact, NodeId, Phrase, Micros } from '../../engine/protocol';
+import type { NodeId, Phrase, Micros } from '../../engine/protocol';
 import type { EventSymbol, EventSymbolStyle } from '../../narration/keyEvent';
 import type { LeadershipPeriod, LeadershipClaim } from '../../session/types';
 
@@ -17,8 +17,6 @@ export interface KeyEventMarker {
 export interface LeaderBarInput {
   readonly reigns: readonly LeadershipPeriod[];
   readonly selfBeliefs: readonly LeadershipClaim[];
-  /** Used to find the crashes and restarts of nodes that believed they were the leader. */
-  readonly facts: readonly Fact[];
   readonly moments: readonly KeyEventMarker[];
   readonly spanUs: Micros;
   /** The end of the simulated part of the run. A name is shown only if it fits before this time. */
@@ -95,10 +93,6 @@ export interface SelfDeclaredLeaderLine {
   readonly node: NodeId;
   readonly x: number;
   readonly width: number;
-  /**
-   * True if the node crashed while it held the belief. The line is hatched until the node restarts.
-   */
-  readonly down: boolean;
   readonly row: number;
 }
 
@@ -119,6 +113,8 @@ export interface KeyEventMarkerGroup {
   readonly signs: readonly MarkerGroupIcon[];
   /** The key events in this group, in order. */
   readonly moments: readonly KeyEventMarker[];
+  /** The space for a label after the icons: its offset from `x`, and its width. */
+  readonly labelSpace: { readonly dx: number; readonly width: number };
 }
 
 export interface TimeAxisTick {

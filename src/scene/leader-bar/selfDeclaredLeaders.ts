@@ -2,7 +2,7 @@
  * Computes the leader bar's lines and labels for nodes that believe they lead but are not the
  * established leader.
  */
-import type { Fact, NodeId, Micros } from '../../engine/protocol';
+import type { NodeId, Micros } from '../../engine/protocol';
 import type { LeadershipPeriod } from '../../session/types';
 import type {
   LeadershipBand,
@@ -11,26 +11,25 @@ import type {
   LeaderBarInput,
 } from './leaderBarTypes';
 
-/**
- * Returns the times when a node believed it led, minus its actual leadership periods. If the node
- * crashed with that belief, a hatched line continues until its restart.
- */
+/** Narrower lines are omitted: every winner believes it leads a moment before it is established. */
+const MIN_LINE_PX = 8;
+
+/** Returns the times when a node believed it led, minus its actual leadership periods. */
 export function buildSelfDeclaredLeaderLines(
   input: LeaderBarInput,
   x: TimeToPixelScale,
 ): SelfDeclaredLeaderLine[] {
-  const { reigns, selfBeliefs, facts, spanUs, nodes } = input;
+  const { reigns, selfBeliefs, spanUs, nodes } = input;
   const known = new Set(nodes);
   const rowOf = new Map<NodeId, number>();
   const lines: SelfDeclaredLeaderLine[] = [];
-  const addLine = (node: NodeId, fromUs: Micros, toUs: Micros, down: boolean): void => {
-    if (toUs <= fromUs || !known.has(node)) return;
+  const addLine = (node: NodeId, fromUs: Micros, toUs: Micros): void => {
+    if (x(toUs) - x(fromUs) < MIN_LINE_PX || !known.has(node)) return;
     const row = rowOf.get(node) ?? rowOf.size % 2;
     rowOf.set(node, row);
-    lines.push({ node, x: x(fromUs), width: Math.max(2, x(toUs) - x(fromUs)), down, row });
+    lines.push({ node, x: x(fromUs), width: x(toUs) - x(fromUs), row });
   };
   const periodsByLeader = groupByLeader(reigns);
-  const restartTimes = getRestartTimes(facts, spanUs);
   for (const belief of selfBeliefs) {
     const { node } = belief;
     const endUs = belief.toUs ?? spanUs;
@@ -39,12 +38,10 @@ export function buildSelfDeclaredLeaderLines(
     for (let i = findFirstEndingAfter(own, fromUs, spanUs); i < own.length; i++) {
       const period = own[i]!;
       if (period.fromUs >= endUs) break;
-      addLine(node, fromUs, period.fromUs, false);
+      addLine(node, fromUs, period.fromUs);
       fromUs = Math.max(fromUs, period.toUs ?? spanUs);
     }
-    addLine(node, fromUs, endUs, false);
-    const restartUs = belief.toUs === null ? undefined : restartTimes.get(node)?.get(endUs);
-    if (fromUs < endUs && restartUs !== undefined) addLine(node, endUs, restartUs, true);
+    addLine(node, fromUs, endUs);
   }
   return lines;
 }
@@ -82,29 +79,6 @@ function findFirstEndingAfter(
 }
 
 /**
- * Maps each node and crash time to the restart time, or to the end of the bar if the node never
- * restarted. Relies on facts being in event order, because a crash and a restart can share a
- * timestamp.
- */
-function getRestartTimes(facts: readonly Fact[], spanUs: Micros) {
-  const restartTimes = new Map<NodeId, Map<Micros, Micros>>();
-  const since = new Map<NodeId, Micros>();
-  for (const fact of facts) {
-    if (fact.fact !== 'crashed' && fact.fact !== 'up') continue;
-    const known = restartTimes.get(fact.node) ?? new Map<Micros, Micros>();
-    restartTimes.set(fact.node, known);
-    if (fact.fact === 'crashed') {
-      since.set(fact.node, fact.us);
-      known.set(fact.us, spanUs);
-    } else {
-      const crashedUs = since.get(fact.node);
-      if (crashedUs !== undefined) known.set(crashedUs, fact.us);
-    }
-  }
-  return restartTimes;
-}
-
-/**
  * A label for a node that believes it leads, placed after the actual leader's name in that leader's
  * band.
  */
@@ -127,9 +101,9 @@ export function placeSelfDeclaredLeaderLabels(
   bands: readonly LeadershipBand[],
   knownX: number,
 ): readonly SelfDeclaredLeaderLabel[] {
-  return lines.flatMap(({ node, x: fromX, width, down }): readonly SelfDeclaredLeaderLabel[] => {
+  return lines.flatMap(({ node, x: fromX, width }): readonly SelfDeclaredLeaderLabel[] => {
     const endX = fromX + width;
-    for (const band of down ? [] : bands) {
+    for (const band of bands) {
       const x = Math.max(fromX + 6, band.x + LEADER_LABEL_PX);
       const freePx = Math.min(endX, knownX, band.x + band.width) - x;
       if (band.rows === 1 && freePx >= BELIEF_LABEL_PX) return [{ node, x, endX }];

@@ -10,6 +10,8 @@ import { LinkRulesDialog } from '../features/actions/LinkRulesDialog';
 import { AnswersDialog, ExportDialog, GuaranteesDialog } from './lazyComponents';
 import { Button } from '../components/Button';
 import { GlossaryDialog } from '../features/glossary/GlossaryDialog';
+import { LeaderBarLegend } from '../features/playback/LeaderBarLegend';
+import { FullLegendDialog } from '../features/stage/FullLegendDialog';
 import { CompareDialog } from '../features/compare/CompareDialog';
 import { compareTexts } from '../../i18n/en/compare';
 import { dialogTexts } from '../../i18n/en/dialogs';
@@ -43,6 +45,11 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   palette: CommandPalette,
   rules: LinkRulesDialog,
   glossary: GlossaryDialog,
+  legend: () => (
+    <FullLegendDialog>
+      <LeaderBarLegend />
+    </FullLegendDialog>
+  ),
   answers: AnswersDialog,
   many: ExperimentDialog,
   export: ExportDialog,

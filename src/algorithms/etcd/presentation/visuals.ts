@@ -325,5 +325,6 @@ export const presentation: Presentation = {
   },
   deviations,
   layout: 'tiers',
+  hasQueue: true,
   texts: { en: { ...en, ...buildCaptionTexts(etcdRuleTable), ...raft.texts } },
 };

@@ -63,7 +63,7 @@ const messages: Presentation['messages'] = {
   Closed: createMessageStyle('Closed', 'CLD', 'refusal', 'no'),
   Create: createMessageStyle('Create', 'CR', 'request', 'ask'),
   CreateReply: createMessageStyle('CreateReply', 'CRR', 'grant', 'yes'),
-  GetChildren: createMessageStyle('GetChildren', 'GC', 'request', 'quiet'),
+  GetChildren: createMessageStyle('GetChildren', 'GC', 'request', 'ask'),
   GetChildrenReply: createMessageStyle('GetChildrenReply', 'GCR', 'answer', 'quiet'),
   Exists: createMessageStyle('Exists', 'E', 'request', 'ask'),
   ExistsReply: chooseStyle(
@@ -314,5 +314,6 @@ export const presentation: Presentation = {
     },
   ],
   layout: 'tiers',
+  hasQueue: true,
   texts: { en: { ...flePresentation.texts, ...en, ...buildCaptionTexts(ruleTable) } },
 };

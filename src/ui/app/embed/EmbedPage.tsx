@@ -15,10 +15,9 @@ import { formatTime } from '../../../i18n/format';
 import { GlossaryCardHost } from '../../features/glossary/GlossaryCardHost';
 import { GlossaryText } from '../../features/glossary/GlossaryText';
 import { StageTextAlternative } from '../../features/stage/StageTextAlternative';
-import { useCaptionHighlight } from '../../features/stage/useCaptionHighlight';
 import { useStage } from '../../features/stage/useStage';
 import { StageLegend } from '../../features/stage/StageLegend';
-import { LeaderBarScrubber } from '../../features/leader-bar/LeaderBar';
+import { LeaderBar } from '../../features/leader-bar/LeaderBar';
 import type { EmbeddedApp } from './embeddedApp';
 
 interface Props {
@@ -46,7 +45,7 @@ export function EmbedPage({ embedded, controls, isOtherVersion }: Props): ReactN
         </SectionBoundary>
         {controls && (
           <SectionBoundary name="strip">
-            <LeaderBarScrubber />
+            <LeaderBar />
           </SectionBoundary>
         )}
         <section className="frame__bar" aria-label={t('app.time')}>
@@ -81,7 +80,6 @@ function EmbedTitle(): ReactNode {
 function ReadOnlyStage(): ReactNode {
   const svg = useRef<SVGSVGElement>(null);
   const stage = useStage(svg);
-  useCaptionHighlight(svg, stage);
   return (
     <div className="stage">
       <div className="stage-frame">

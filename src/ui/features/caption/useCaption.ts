@@ -29,8 +29,6 @@ export interface CaptionContent {
   readonly text: string;
   readonly when: string;
   readonly end: DeadEnd | null;
-  /** The node that the sentence is about, if any. */
-  readonly node: NodeId | null;
   /** True for key events, manual steps and dead ends. False for status updates during playback. */
   readonly aloud: boolean;
 }
@@ -57,7 +55,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   // that time is held.
   const end =
     isChoicePanelOpen && stuck?.remedy === 'unhold' && session.playhead.event > 0 ? null : stuck;
-  const silent = { when: '', end, node: null, aloud: true };
+  const silent = { when: '', end, aloud: true };
   // Describing the current state would give away the answer to the lesson's question.
   if (isQuestionOpen) return { ...silent, text: '', end: null };
   if (end !== null) {
@@ -79,23 +77,13 @@ export function useCaption(maxChars = Infinity): CaptionContent {
     text: `${stopped} ${formatCaptionText(session, caption, say, availableChars)}`.trim(),
     when: us === null ? '' : formatTime(us, i18n.language),
     end: null,
-    node: findSubjectNode(session, phrase),
     aloud: !playing || keyEvent !== null,
   };
 }
 
-function findSubjectNode({ world }: RunView, { values }: Phrase): NodeId | null {
-  const node = values?.['node'] ?? values?.['to'];
-  return typeof node === 'string' && world.ids.includes(node) ? node : null;
-}
-
-/**
- * Highlights the caption's subject node on the stage, and shows the label of every node that the
- * caption mentions.
- */
+/** Shows the label of every node that the caption mentions. */
 export function useHighlightCaptionNodes(content: CaptionContent): void {
   const { session, stores } = useApp();
-  useEffect(() => stores.view.setState({ spot: content.node }), [stores, content.node]);
   useEffect(() => {
     const tokens = new Set(content.text.split(/[^\p{L}\p{N}_-]+/u));
     setCaptionNodes(

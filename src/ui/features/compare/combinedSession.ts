@@ -16,6 +16,8 @@ import { mapCommandToCluster } from './mapCommand';
 
 export class CombinedSession implements Session {
   readonly first: Session;
+  /** Each cluster view reads the queue order of its own run. */
+  readonly queueOrder = null;
 
   /** Aligns all playheads to the latest one. */
   constructor(readonly runs: readonly Session[]) {

@@ -3,12 +3,10 @@
  * static content, and the frame loop moves the playhead, the dimmed future and the end of the
  * computed range.
  */
-import { CircleQuestionMark } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isSplitBrain } from '../../../narration/leaderConflict';
-import { useStore } from 'zustand';
 import { LeaderBarPatterns } from '../../../render/leader-bar/LeaderBarPatterns';
 import type { LeaderBarFormatters } from '../../../render/leader-bar/LeaderBarBody';
 import {
@@ -21,11 +19,9 @@ import {
 } from '../../../render/leader-bar/LeaderBarBody';
 import { getRunMetricsEndUs } from '../../../session/runEnd';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { Button } from '../../components/Button';
 import { formatAxisTick, formatTime, formatNumber } from '../../../i18n/format';
 import { usePhraseFormatter } from '../../lib/phrases';
 import { LoopMarkers } from './LoopMarkers';
-import { toggleTimeDialog } from '../../state/stores/timeStore';
 import type { ScrubState } from './useScrubbing';
 import { useScrubbing } from './useScrubbing';
 import {
@@ -37,26 +33,6 @@ import {
 
 /** Below this width the bar uses its compact layout, because phones are short of vertical space. */
 const COMPACT_BREAKPOINT_PX = 600;
-
-/** The scrubber, followed by the button that opens its legend. */
-export function LeaderBar(): ReactNode {
-  const { stores } = useApp();
-  const { t } = useTranslation();
-  const isOpen = useStore(stores.time, (state) => state.sheet === 'key');
-  return (
-    <div className="strip-row">
-      <LeaderBarScrubber />
-      <Button
-        className="strip-row__key"
-        label={t('strip.key')}
-        icon={CircleQuestionMark}
-        iconSize={18}
-        expanded={isOpen}
-        onPress={() => toggleTimeDialog(stores.time, 'key')}
-      />
-    </div>
-  );
-}
 
 function useLeaderBarFormatters(): LeaderBarFormatters {
   const { t, i18n } = useTranslation();
@@ -71,8 +47,7 @@ function useLeaderBarFormatters(): LeaderBarFormatters {
   };
 }
 
-/** The leader bar without its legend button. */
-export function LeaderBarScrubber(): ReactNode {
+export function LeaderBar(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, frames, controls } = useApp();
   const root = useRef<HTMLDivElement>(null);

@@ -102,7 +102,6 @@ export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLa
     return buildLeaderBarLayout({
       reigns: session.reigns,
       selfBeliefs: session.selfBeliefs,
-      facts: session.facts,
       canBothLead: (reigns) => isSplitBrain(session, reigns),
       moments: getKeyEventMarkers(session),
       spanUs,

@@ -1,10 +1,11 @@
 /**
- * The legend for the leader bar's symbols, shown in its own popover and in the Shortcuts dialog.
+ * The legend for the leader bar's symbols, shown in the Full legend and Shortcuts dialogs.
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../../narration/keyEvent';
 import { KeyEventIcon } from '../../../render/leader-bar/KeyEventIcon';
+import { LEADER_BAR_SYMBOLS } from '../../../scene/leader-bar/leaderBarLayout';
 import { timeTexts } from '../../../i18n/en/time';
 import { addPageTexts } from '../../../i18n/translations';
 import './playbackDialog.css';
@@ -52,17 +53,6 @@ const BANDS: readonly (readonly [string, ReactNode])[] = [
 
 const LINES: readonly (readonly [string, ReactNode])[] = [
   ['believes', <rect key="on" className="strip__belief" y={8} width={WIDTH} height={3} />],
-  [
-    'believed',
-    <rect
-      key="down"
-      className="strip__belief--down"
-      y={8}
-      width={WIDTH}
-      height={3}
-      fill="url(#strip-hatch)"
-    />,
-  ],
   ['window', <path key="window" className="strip-key__window" d="M6 16 V5 H38 V16" />],
   [
     'loop',
@@ -103,6 +93,7 @@ export function LeaderBarLegend(): ReactNode {
         </g>,
       ] as const,
   );
+  const isOnBar = ([kind]: (typeof marks)[number]): boolean => LEADER_BAR_SYMBOLS.includes(kind);
   const count = (
     <g key="count" transform="translate(12 10)">
       <KeyEventIcon look={EVENT_SYMBOL_STYLES.leader} x={0} />
@@ -115,7 +106,8 @@ export function LeaderBarLegend(): ReactNode {
     <div className="strip-key">
       <Group title={t('stripKey.band')} lines={BANDS} />
       <Group title={t('stripKey.above')} lines={LINES} />
-      <Group title={t('stripKey.below')} lines={[...marks, ['count', count]]} />
+      <Group title={t('stripKey.below')} lines={[...marks.filter(isOnBar), ['count', count]]} />
+      <Group title={t('stripKey.timeline')} lines={marks.filter((mark) => !isOnBar(mark))} />
     </div>
   );
 }

@@ -1,23 +1,29 @@
 /**
- * The legend below the stage, with a small icon for each kind of mark in the current scene. During
- * playback, entries linger for a while after their marks disappear, because a line that keeps
- * shifting is unreadable.
+ * The legend below the cluster view: the workload's metrics, up to five marks, and a button that
+ * opens the full legend. Its height is fixed, so the cluster view never moves.
  */
+import { CircleQuestionMark } from 'lucide-react';
 import type { ReactNode, RefObject } from 'react';
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LegendIcon } from '../../../render/LegendIcon';
-import { useApp } from '../../state/context/app';
-import { GlossaryText } from '../glossary/GlossaryText';
-import type { LegendEntry } from '../../../scene/legend';
-import { buildLegend } from '../../../scene/legend';
-import { layoutLegendEntries } from '../../../scene/legendLayout';
-import { formatLegendEntry } from '../../../scene/legendText';
 import { legendTexts } from '../../../i18n/en/legend';
 import { addPageTexts } from '../../../i18n/translations';
-import { WorkloadMetrics } from './WorkloadMetrics';
-import { useLegendEntries } from './legendEntries';
+import { LegendIcon, getLegendIconWidth } from '../../../render/LegendIcon';
+import { estimateTextWidth } from '../../../scene/fontMetrics';
+import type { LegendEntry } from '../../../scene/legend';
+import { buildLegend, getLegendEntries } from '../../../scene/legend';
+import type { LegendSpace } from '../../../scene/legendLayout';
+import { layoutLegendEntries } from '../../../scene/legendLayout';
+import { formatLegendEntry } from '../../../scene/legendText';
 import type { Scene, SceneViewOptions } from '../../../scene/types';
+import { Button } from '../../components/Button';
+import { getTextScale } from '../../lib/pageWidth';
+import { useApp } from '../../state/context/app';
+import { pageStore } from '../../state/stores/pageStore';
+import type { LegendRow } from './fullLegendStore';
+import { openFullLegend } from './fullLegendStore';
+import { useLegendEntries } from './legendEntries';
+import { useWorkloadMetrics } from './useWorkloadMetrics';
 
 addPageTexts(legendTexts);
 
@@ -27,111 +33,85 @@ interface LegendProps {
   readonly words: SceneViewOptions['words'];
 }
 
-const MORE_BUTTON_WIDTH_PX = 80;
+/** The gap between an icon and its text, plus a margin for rounding, in px. */
+const ICON_GAP_PX = 6;
 
-/**
- * Returns the line on which each entry fits, or -1 if it does not fit. Entries are never truncated.
- */
-function measureEntryLines(list: HTMLElement): readonly number[] {
-  const items = [...list.querySelectorAll<HTMLElement>('.figures, [data-entry]')];
-  // An empty legend has no entry to take the line height from.
-  if (items.length === 0) return [];
-  const before = items.filter((one) => !one.hasAttribute('data-entry')).length;
-  const { paddingLeft, paddingRight, columnGap } = getComputedStyle(list);
-  // On a phone, an entry wider than the screen wraps. Only the first entry may wrap, which uses up
-  // an extra line.
-  const linePx = Math.min(...items.map((one) => one.offsetHeight)) || 1;
-  const [isFirstTall, ...areTall] = items.map((one) => one.offsetHeight > linePx + 1);
-  const lines = Math.round(list.clientHeight / linePx) - Number(isFirstTall);
-  const fitted = layoutLegendEntries(
-    items.map((one, at) => (areTall[at - 1] === true ? Infinity : one.offsetWidth + 1)),
-    {
-      width: list.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight),
-      lines: Math.max(1, lines),
-      gap: parseFloat(columnGap),
-      morePx: MORE_BUTTON_WIDTH_PX,
-    },
-  );
-  return items.map((_, at) => fitted.find(({ index }) => index === at)?.line ?? -1).slice(before);
+interface MeasuredSpace extends LegendSpace {
+  readonly fontPx: number;
 }
 
-/**
- * Measures again whenever the list or an entry is resized. Keeps the last result while the legend
- * is expanded.
- */
-function useEntryLines(
-  list: RefObject<HTMLUListElement | null>,
-  shown: string,
-  open: boolean,
-): readonly number[] {
-  const [lines, setLines] = useState<readonly number[]>([]);
-  const closedPx = useRef(0);
+/** Returns the space for entries, which does not depend on the entries themselves. */
+function useLegendSpace(list: RefObject<HTMLUListElement | null>): MeasuredSpace {
+  const [space, setSpace] = useState<MeasuredSpace>({ width: 0, lines: 0, gap: 0, fontPx: 0 });
   useLayoutEffect(() => {
     const element = list.current;
     if (element === null) return;
-    if (open) {
-      element.style.marginTop = `${closedPx.current - element.offsetHeight}px`;
-      return;
-    }
-    element.style.marginTop = '';
-    const measure = (): void => {
-      closedPx.current = element.clientHeight;
-      const now = measureEntryLines(element);
-      setLines((was) => (was.join() === now.join() ? was : now));
+    const observer = new ResizeObserver(() => measure(element));
+    const measure = ({ clientWidth, clientHeight }: HTMLElement): void => {
+      const { columnGap, fontSize, lineHeight } = getComputedStyle(element);
+      setSpace({
+        width: clientWidth,
+        lines: Math.floor((clientHeight + 1) / parseFloat(lineHeight)),
+        gap: parseFloat(columnGap),
+        fontPx: parseFloat(fontSize),
+      });
     };
-    measure();
-    const size = new ResizeObserver(measure);
-    size.observe(element);
-    // An entry's text or font may load later.
-    for (const item of element.children) size.observe(item);
-    return () => size.disconnect();
-  }, [list, shown, open]);
-  return lines;
+    measure(element);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [list]);
+  return space;
 }
 
 export function Legend({ scene, words }: LegendProps): ReactNode {
   const { t } = useTranslation();
-  const of = useMemo(() => buildLegend(scene), [scene]);
+  const { algorithm } = useApp().session;
+  const content = useMemo(() => buildLegend(scene), [scene]);
   const dots = scene.messages.some(({ form }) => form === 'dot');
-  const now = of.legend;
-  const entries = useLegendEntries(of);
-  const { session } = useApp();
-  const getEntryLabel = ({ key, of: last }: LegendEntry): string =>
-    formatLegendEntry(key, last, session.algorithm, (id, values = {}) => t(id, values), words);
-  // Hide a lingering entry if a current entry has the same label.
-  const shown = entries.filter(
-    (one) =>
-      now.includes(one.key) ||
-      !now.some((key) => getEntryLabel({ key, of }) === getEntryLabel(one)),
-  );
+  const toRow = ({ key, of }: LegendEntry, length: 'full' | 'short'): LegendRow => ({
+    icon: { of: key, initial: of.legendInitials[key], dots },
+    text: formatLegendEntry(key, of, algorithm, (id, values = {}) => t(id, values), words, length),
+  });
+  const rows = useLegendEntries(content).map((entry) => toRow(entry, 'short'));
+  const metrics = useWorkloadMetrics(words);
   const list = useRef<HTMLUListElement>(null);
-  const [isExpanded, setExpanded] = useState(false);
-  const lines = useEntryLines(list, shown.map(({ key }) => key).join(), isExpanded);
-  const hiddenCount = lines.filter((line) => line < 0).length;
-  const open = isExpanded && hiddenCount > 0;
+  const space = useLegendSpace(list);
+  const widths = [
+    ...metrics.map((metric) => estimateTextWidth(metric.words, space.fontPx, true)),
+    ...rows.map(
+      ({ icon, text }) =>
+        (getLegendIconWidth(icon.of, icon.initial) + ICON_GAP_PX) * getTextScale() +
+        estimateTextWidth(text, space.fontPx),
+    ),
+  ];
+  const fitting = new Set(layoutLegendEntries(widths, space).map(({ index }) => index));
   return (
-    <ul ref={list} className={open ? 'legend is-open' : 'legend'} aria-label={t('legend.region')}>
-      <WorkloadMetrics words={words} />
-      {shown.map((one, at) => (
-        <li
-          key={one.key}
-          data-entry
-          className={lines[at] === -1 && !open ? 'is-left-out' : ''}
-          style={{ order: open ? 0 : lines[at] }}
-        >
-          <LegendIcon of={one.key} initial={one.of.legendInitials[one.key]} dots={dots} />
-          <span>
-            <GlossaryText text={getEntryLabel(one)} />
-          </span>
-        </li>
-      ))}
-      {hiddenCount > 0 && (
-        <li className="legend__more">
-          <button type="button" aria-expanded={open} onClick={() => setExpanded(!open)}>
-            {open ? t('legend.fewer') : t('legend.more', { count: hiddenCount })}
-          </button>
-        </li>
+    <div className="legend">
+      <ul ref={list} aria-label={t('legend.region')}>
+        {metrics
+          .filter((_, at) => fitting.has(at))
+          .map(({ name, words: text, alarm }) => (
+            <li key={name} className={alarm ? 'figures is-alarm' : 'figures'}>
+              {text}
+            </li>
+          ))}
+        {rows
+          .filter((_, at) => fitting.has(metrics.length + at))
+          .map(({ icon, text }) => (
+            <li key={icon.of} data-entry>
+              <LegendIcon {...icon} />
+              <span>{text}</span>
+            </li>
+          ))}
+      </ul>
+      {/* The embedded view has no dialogs. */}
+      {!pageStore.getState().isEmbedded && (
+        <Button
+          label={t('legend.title')}
+          icon={CircleQuestionMark}
+          onPress={() => openFullLegend(getLegendEntries(content).map((one) => toRow(one, 'full')))}
+        />
       )}
-    </ul>
+    </div>
   );
 }

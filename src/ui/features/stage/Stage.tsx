@@ -19,7 +19,6 @@ import { MessageCard } from './MessageCard';
 import { NodeToolbar } from './NodeToolbar';
 import { findNodeElement, findNodeId } from './stageListeners';
 import { useStageGestures } from './useStageGestures';
-import { useCaptionHighlight } from './useCaptionHighlight';
 import type { StageHandles } from './useStage';
 import { useStage } from './useStage';
 import { panNodeIntoView } from '../../state/actions/zoomGestures';
@@ -220,7 +219,6 @@ export function Stage(): ReactNode {
   const selected = useStore(stores.selection, (store) => store.node);
   useRovingTabIndex(stage, selected);
   useStageGestures(svg, stage);
-  useCaptionHighlight(svg, stage);
 
   return (
     <div className={isPartitionTool ? 'stage is-knife' : 'stage'}>

@@ -13,22 +13,32 @@ const createLegend = (legend: LegendContent['legend'], legendWords = {}): Legend
 const getKeys = (entries: ReturnType<typeof mergeLegendEntries>): readonly string[] =>
   entries.map(({ key }) => key);
 
-it('puts urgent entries first and removes them as soon as they no longer apply', () => {
-  const before = mergeLegendEntries([], createLegend(['leader', 'tick', 'countdown']), 0);
-  expect(getKeys(before)).toEqual(['leader', 'tick', 'countdown']);
-  const split = mergeLegendEntries(before, createLegend(['split', 'countdown', 'request']), 100);
-  expect(getKeys(split)).toEqual(['split', 'tick', 'countdown', 'request']);
+const FULL = ['leader', 'countdown', 'request', 'tick', 'cells'] as const;
+
+it('shows the five most important entries in a fixed order', () => {
+  const before = mergeLegendEntries([], createLegend(FULL), 0);
+  const after = mergeLegendEntries(before, createLegend(['split', 'countdown', 'tie']), 100);
+  expect(getKeys(after)).toEqual(['leader', 'split', 'countdown', 'request', 'tick']);
 });
 
-it('keeps an entry in place for four seconds after its mark disappears', () => {
-  const before = mergeLegendEntries([], createLegend(['tick', 'countdown']), 0);
-  expect(getKeys(mergeLegendEntries(before, createLegend(['countdown']), 3999))).toEqual([
-    'tick',
-    'countdown',
-  ]);
-  expect(getKeys(mergeLegendEntries(before, createLegend(['countdown']), 4000))).toEqual([
-    'countdown',
-  ]);
+it('keeps an entry whose mark has disappeared while there is room', () => {
+  const before = mergeLegendEntries([], createLegend(['countdown', 'tick']), 0);
+  const after = mergeLegendEntries(before, createLegend(['countdown']), 60_000);
+  expect(getKeys(after)).toEqual(['countdown', 'tick']);
+});
+
+it('gives the place of a long-gone mark to a less important one', () => {
+  const before = mergeLegendEntries([], createLegend(FULL), 0);
+  const now = createLegend(['leader', 'countdown', 'tick', 'cells', 'tie']);
+  expect(getKeys(mergeLegendEntries(before, now, 9999))).toEqual(FULL);
+  expect(getKeys(mergeLegendEntries(before, now, 10_000))).toEqual(now.legend);
+});
+
+it('does not alternate between the texts of a mark with several meanings', () => {
+  const before = mergeLegendEntries([], createLegend(['tick'], { tick: 'Ping' }), 0);
+  const touch = createLegend(['tick'], { tick: 'Touch' });
+  expect(mergeLegendEntries(before, touch, 500)[0]?.of.legendWords.tick).toBe('Ping');
+  expect(mergeLegendEntries(before, touch, 10_000)[0]?.of.legendWords.tick).toBe('Touch');
 });
 
 it('keeps the label of a lingering entry', () => {

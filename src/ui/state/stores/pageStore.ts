@@ -18,6 +18,7 @@ export type DialogId =
   | 'palette'
   | 'rules'
   | 'glossary'
+  | 'legend'
   | 'answers'
   | 'many'
   | 'export';

@@ -21,8 +21,6 @@ export interface ViewState {
    */
   readonly timeline: boolean;
   readonly timelineByKey: boolean;
-  /** The node that the caption is about, which the cluster view highlights. */
-  readonly spot: NodeId | null;
   /** The nodes named in the caption. The cluster view always labels them. */
   readonly named: readonly NodeId[];
 }
@@ -37,7 +35,6 @@ export function createViewStore(): ViewStore {
     panel: null,
     timeline: false,
     timelineByKey: false,
-    spot: null,
     named: [],
   }));
 }

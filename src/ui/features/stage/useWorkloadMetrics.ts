@@ -1,8 +1,7 @@
 /**
- * Shows the workload's metrics at the playhead, such as charges, uptime or wrong answers, at the
+ * Provides the workload's metrics at the playhead, such as charges, uptime or wrong answers, for the
  * start of the legend. The workload defines the metrics and their labels.
  */
-import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useStore } from 'zustand';
 import type { WorkloadMetricLabel } from '../../../scene/workloadMetrics';
@@ -24,11 +23,9 @@ interface CachedMetrics {
 /**
  * Updates whenever the legend renders. During playback, updates are throttled to the time budget.
  */
-export function WorkloadMetrics({
-  words,
-}: {
-  readonly words: SceneViewOptions['words'];
-}): ReactNode {
+export function useWorkloadMetrics(
+  words: SceneViewOptions['words'],
+): readonly WorkloadMetricLabel[] {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const cache = useRef<CachedMetrics | null>(null);
@@ -42,15 +39,5 @@ export function WorkloadMetrics({
     const nextMs = endMs + (endMs - startMs) / TIME_BUDGET_FRACTION;
     cache.current = { figures, us, algorithm: session.algorithm, nextMs };
   }
-  const { figures } = cache.current ?? { figures: [] };
-  if (figures.length === 0) return null;
-  return (
-    <li className="figures">
-      {figures.map(({ name, words: text, alarm }) => (
-        <b key={name} className={alarm ? 'is-alarm' : ''}>
-          {text}
-        </b>
-      ))}
-    </li>
-  );
+  return cache.current?.figures ?? [];
 }

@@ -1,0 +1,48 @@
+/** The Full legend dialog: every mark of the cluster view and the leader bar. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { LegendIcon } from '../../../render/LegendIcon';
+import { LEGEND_ORDER } from '../../../scene/legend';
+import { useApp } from '../../state/context/app';
+import type { LegendRow } from './fullLegendStore';
+import { fullLegendStore } from './fullLegendStore';
+import './fullLegend.css';
+
+/** `children` is the leader bar's legend. */
+export function FullLegendDialog({ children }: { readonly children: ReactNode }): ReactNode {
+  const { t } = useTranslation();
+  const { leadershipRule } = useApp().session.algorithm;
+  const { rows } = useStore(fullLegendStore);
+  const others = LEGEND_ORDER.filter((key) => !rows.some(({ icon }) => icon.of === key)).map(
+    (key): LegendRow => ({
+      icon: { of: key, initial: undefined, dots: false },
+      text: t(`legend.${key}`, { context: leadershipRule }),
+    }),
+  );
+  return (
+    <div className="full-legend">
+      <h3>{t('fullLegend.current')}</h3>
+      <LegendRows rows={rows} />
+      <h3>{t('fullLegend.leaderBar')}</h3>
+      {children}
+      <details>
+        <summary>{t('fullLegend.others')}</summary>
+        <LegendRows rows={others} />
+      </details>
+    </div>
+  );
+}
+
+function LegendRows({ rows }: { readonly rows: readonly LegendRow[] }): ReactNode {
+  return (
+    <ul className="full-legend__rows">
+      {rows.map(({ icon, text }) => (
+        <li key={icon.of}>
+          <LegendIcon {...icon} />
+          {text}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,18 @@
+/** Passes the marks of the cluster view whose legend button was pressed to the Full legend dialog. */
+import { createStore } from 'zustand/vanilla';
+import type { LegendIconProps } from '../../../render/LegendIcon';
+import { pageStore } from '../../state/stores/pageStore';
+
+export interface LegendRow {
+  readonly icon: LegendIconProps;
+  readonly text: string;
+}
+
+export const fullLegendStore = createStore<{ readonly rows: readonly LegendRow[] }>(() => ({
+  rows: [],
+}));
+
+export function openFullLegend(rows: readonly LegendRow[]): void {
+  fullLegendStore.setState({ rows });
+  pageStore.setState({ dialog: 'legend' });
+}
