@@ -127,7 +127,6 @@ describe('buildScene', () => {
       glyph: 'crashed',
       seated: false,
       belief: null,
-      pulse: 0,
       ring: null,
     });
   });

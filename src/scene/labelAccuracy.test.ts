@@ -31,25 +31,22 @@ function formatTickEntry(session: Session, scene: Scene): string {
 describe.each(sampleTestCases(['payments', 'register', 'orchestrator']))(
   'with the %s workload',
   (kind) => {
-    it.each(algorithmRegistry)(
-      '$id labels ticks by message type',
-      async ({ id }) => {
-        const session = await createTestSession({ algorithm: id, nodes: 3, workload: { kind } });
-        let ticks = 0;
-        for (let us = 0; us < 2_500_000; us += isFullTestRun ? 11_000 : 33_000) {
-          const scene = buildSceneAt(session, us);
-          const types = new Set<string>();
-          for (const { sent } of scene.messages.filter(({ form }) => form === 'tick')) {
-            types.add(session.message(sent).type);
-          }
-          if (types.size === 0) continue;
-          ticks++;
-          const expected = types.size > 3 ? 'legend.tick' : [...types].join(' or ');
-          expect(formatTickEntry(session, scene)).toBe(expected);
+    it.each(algorithmRegistry)('$id labels ticks by message type', async ({ id }) => {
+      const session = await createTestSession({ algorithm: id, nodes: 3, workload: { kind } });
+      let ticks = 0;
+      for (let us = 0; us < 2_500_000; us += isFullTestRun ? 11_000 : 33_000) {
+        const scene = buildSceneAt(session, us);
+        const types = new Set<string>();
+        for (const { sent } of scene.messages.filter(({ form }) => form === 'tick')) {
+          types.add(session.message(sent).type);
         }
-        expect(ticks).toBeGreaterThan(0);
-      },
-    );
+        if (types.size === 0) continue;
+        ticks++;
+        const expected = types.size > 3 ? 'legend.tick' : [...types].join(' or ');
+        expect(formatTickEntry(session, scene)).toBe(expected);
+      }
+      expect(ticks).toBeGreaterThan(0);
+    });
   },
 );
 
