@@ -13,7 +13,7 @@ async function openSettings(
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment(state, 'raft', 5)).fragment);
   await conclave.button('Settings').click();
-  await expect(conclave.dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
+  await expect(conclave.dialog.getByRole('textbox', { name: 'Heartbeat interval' })).toBeVisible();
   return conclave;
 }
 
@@ -21,18 +21,22 @@ test('a live parameter applies at the playhead and can be undone', async ({ page
   const conclave = await openSettings(page);
   const { dialog } = conclave;
   const at = await conclave.ms();
-  const heartbeat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
+  const heartbeat = dialog.getByRole('textbox', { name: 'Heartbeat interval' });
   await expect(heartbeat).toHaveValue('50');
   await expect(heartbeat).toHaveAccessibleDescription(/Default: 50 ms.*Source: Raft section 5\.2/s);
+  const key = dialog.getByText('heartbeatMs', { exact: true });
+  await expect(key).toBeHidden();
+  await conclave.button('About Heartbeat interval').click();
+  await expect(key).toBeVisible();
   await heartbeat.fill('80');
-  await dialog.getByRole('textbox', { name: 'electionTimeoutMs, maximum' }).fill('400');
+  await dialog.getByRole('textbox', { name: 'Election timeout, maximum' }).fill('400');
   await dialog.getByRole('button', { name: 'Apply', exact: true }).click();
   await expect(dialog).toHaveCount(0);
   const params = { heartbeatMs: 80, electionTimeoutMs: [150, 400] };
   await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'set', params }]);
   expect(await conclave.ms()).toBe(at);
   await conclave.button('Settings').click();
-  await expect(dialog.getByRole('textbox', { name: 'heartbeatMs' })).toHaveValue('80');
+  await expect(dialog.getByRole('textbox', { name: 'Heartbeat interval' })).toHaveValue('80');
   await page.keyboard.press('Escape');
   await page.keyboard.press('u');
   await expect.poll(() => conclave.getUserCommands()).toMatchObject([]);
@@ -45,12 +49,19 @@ test('a fixed parameter restarts the run, and undo or Back restores the old run'
   const { dialog } = conclave;
   const params = (): unknown => conclave.getLinkInUrl()?.document['params'];
   await expect(dialog.getByRole('button', { name: 'Apply and restart' })).toBeDisabled();
-  await dialog.getByRole('checkbox', { name: 'noop' }).check();
+  const noop = dialog.getByRole('checkbox', { name: 'New leader appends a no-op entry' });
+  await expect(noop).toBeHidden();
+  await dialog.getByText(/^Advanced/).click();
+  await noop.check();
   await expect(dialog.getByRole('button', { name: 'Apply', exact: true })).toHaveCount(0);
   // Enter in a field triggers the primary button.
-  await dialog.getByRole('textbox', { name: 'heartbeatMs' }).press('Enter');
+  await dialog.getByRole('textbox', { name: 'Heartbeat interval' }).press('Enter');
   await expect(dialog).toHaveCount(0);
   await expect.poll(params).toEqual({ noop: true });
+  // The advanced group starts open, because one of its parameters differs from the default.
+  await conclave.button('Settings').click();
+  await expect(noop).toBeChecked();
+  await page.keyboard.press('Escape');
   await page.keyboard.press('u');
   await expect.poll(params).toBeUndefined();
   await page.keyboard.press('Shift+u');
@@ -61,7 +72,7 @@ test('a fixed parameter restarts the run, and undo or Back restores the old run'
 
 test('an invalid value shows an error at its field and can be reset', async ({ page }) => {
   const { dialog } = await openSettings(page);
-  const heartbeat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
+  const heartbeat = dialog.getByRole('textbox', { name: 'Heartbeat interval' });
   await heartbeat.fill('soon');
   await expect(heartbeat).toHaveAttribute('aria-invalid', 'true');
   await expect(heartbeat).toHaveAccessibleDescription(
@@ -70,10 +81,10 @@ test('an invalid value shows an error at its field and can be reset', async ({ p
   await heartbeat.fill('1,5');
   await expect(heartbeat).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
   const start = dialog.getByRole('button', { name: 'Apply and restart' });
-  await expect(start).toHaveAttribute('aria-description', 'Fix this first: heartbeatMs');
-  await dialog.getByRole('textbox', { name: 'electionTimeoutMs, minimum' }).fill('500');
+  await expect(start).toHaveAttribute('aria-description', 'Fix this first: Heartbeat interval');
+  await dialog.getByRole('textbox', { name: 'Election timeout, minimum' }).fill('500');
   await expect(dialog.getByText('The range [500, 300] is empty.')).toBeVisible();
-  await dialog.getByRole('button', { name: /^Reset heartbeatMs to its default \(50 ms\)/ }).click();
+  await dialog.getByRole('button', { name: /^Reset Heartbeat interval to its default \(50 ms\)/ }).click();
   await expect(heartbeat).toHaveValue('50');
   await dialog.getByRole('button', { name: 'Reset all to defaults' }).click();
   await expect(dialog.getByText('No changes yet.')).toBeVisible();
@@ -118,7 +129,9 @@ test('nothing is clipped or too small to tap at 390 px and 320 px', SLOW, async 
     await page.setViewportSize({ width, height: 640 });
     await conclave.button('Settings and more').click();
     await dialog.getByRole('button', { name: 'Settings', exact: true }).click();
-    await expect(dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
+    await expect(dialog.getByRole('textbox', { name: 'Heartbeat interval' })).toBeVisible();
+    await dialog.getByText(/^Advanced/).click();
+    await conclave.button('About Heartbeat interval').click();
     const problems = await dialog.evaluate((all) =>
       [...all.querySelectorAll('input, select, button, p')].flatMap((one) => {
         const { left, right, height } = one.getBoundingClientRect();
@@ -137,12 +150,12 @@ test('nothing is clipped or too small to tap at 390 px and 320 px', SLOW, async 
 test('an invalid field gets an outline in forced colors', SLOW, async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   const { dialog } = await openSettings(page);
-  const heartbeat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
+  const heartbeat = dialog.getByRole('textbox', { name: 'Heartbeat interval' });
   const outline = (): Promise<string> =>
     heartbeat.evaluate((one) => getComputedStyle(one).outlineStyle);
   expect(await outline()).toBe('none');
   await heartbeat.fill('soon');
-  await dialog.getByRole('textbox', { name: 'electionTimeoutMs, minimum' }).focus();
+  await dialog.getByRole('textbox', { name: 'Election timeout, minimum' }).focus();
   expect(await outline()).toBe('solid');
   await expect(heartbeat).toHaveCSS('border-style', 'solid');
 });

@@ -48,12 +48,12 @@ test('an invoice is charged twice without fencing, and once with fencing at the 
   const section = dialog.getByRole('region', { name: 'What the leader does' });
   await expect(section.getByRole('combobox', { name: 'Workload' })).toHaveValue('payments');
   await expect(section).toContainText('u1, b1, d1');
-  const fence = section.getByRole('combobox', { name: 'fence' });
+  const fence = section.getByRole('combobox', { name: 'Fencing tokens checked by' });
   await expect(fence).toHaveAccessibleDescription(/Which service checks fencing tokens/);
   await fence.selectOption({ label: 'the bank' });
-  await section.getByRole('textbox', { name: 'customers' }).fill('99');
-  await expect(dialog.getByRole('status').last()).toHaveText('Fix this first: customers');
-  await section.getByRole('textbox', { name: 'customers' }).fill('1');
+  await section.getByRole('textbox', { name: 'Number of customers' }).fill('99');
+  await expect(dialog.getByRole('status').last()).toHaveText('Fix this first: Number of customers');
+  await section.getByRole('textbox', { name: 'Number of customers' }).fill('1');
   await dialog.getByRole('button', { name: 'Apply and restart' }).click();
   await expect(dialog).toHaveCount(0);
   const fenced = { kind: 'payments', customers: 1, fence: 'bank' };

@@ -138,6 +138,8 @@ describe.each(sampleTestCases(allVariants).map((one) => [one.name, one] as const
         expect(texts[wait.word]).toBeTypeOf('string');
       for (const param of algorithm.params)
         expect(texts[param.help], param.name).toBeTypeOf('string');
+      for (const { help, name } of isCompleteAlgorithm(algorithm.id) ? algorithm.params : [])
+        expect(texts[`${help}.label`], name).toBeTypeOf('string');
       const { assumes, differs } = presentation.about;
       expect(assumes).not.toEqual([]);
       if (isCompleteAlgorithm(algorithm.id)) expect(differs).not.toEqual([]);

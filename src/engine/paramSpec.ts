@@ -35,8 +35,13 @@ export interface ParamSpec {
   readonly trial?: Json;
   /** May be changed during a run by the `set` command. */
   readonly live?: boolean;
+  /** Rarely changed, so Settings lists it under "Advanced". */
+  readonly advanced?: boolean;
   /** The source of the default value. */
   readonly source: string;
-  /** Key of a one-line explanation in the presentation's texts. */
+  /**
+   * Key of a one-line explanation in the presentation's texts. The parameter's label has the key
+   * `<help>.label`, and the label of a choice `<help>.<choice>`.
+   */
   readonly help: string;
 }

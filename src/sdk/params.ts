@@ -29,19 +29,20 @@ function inferType(name: string, { default: value, choices }: Details) {
 
 export function createParamSpecs(params: ParamDefinitions): readonly ParamSpec[] {
   return Object.entries(params).map(([name, param]) => {
-    const details = getDetails(param);
+    const { label: _label, ...details } = getDetails(param);
     const source = 'The default of this implementation';
     return { name, source, ...inferType(name, details), ...details, help: `param.${name}` };
   });
 }
 
-/** The help text of each parameter, by text key. */
+/** The help text and optional label of each parameter, by text key. */
 export function createParamTexts(params: ParamDefinitions): { [key: string]: string } {
   return Object.fromEntries(
-    Object.entries(params).map(([name, param]) => [
-      `param.${name}`,
-      getDetails(param).help ?? `The value of ${name}.`,
-    ]),
+    Object.entries(params).flatMap(([name, param]): [string, string][] => {
+      const { help = `The value of ${name}.`, label } = getDetails(param);
+      const helpText: [string, string] = [`param.${name}`, help];
+      return label === undefined ? [helpText] : [helpText, [`param.${name}.label`, label]];
+    }),
   );
 }
 

@@ -144,6 +144,7 @@ describe.each(workloadKinds)('%s', (kind) => {
     for (const timer of timers)
       expect(en[presentation.waits[timer]?.word ?? ''], timer).toBeTruthy();
     for (const { help, name } of params) expect(en[help], name).toBeTruthy();
+    for (const { help, name } of params) expect(en[`${help}.label`], name).toBeTruthy();
     for (const { word } of Object.values(presentation.roles)) expect(en[word], word).toBeTruthy();
     for (const [name, { parts }] of Object.entries(kinds)) {
       const style = presentation.kinds[name];

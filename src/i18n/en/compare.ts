@@ -13,7 +13,7 @@ export const compareTexts = {
   'compare.third': 'Add a third cluster',
   'compare.drop': 'Remove this cluster',
   'compare.other.variant': '{{name}}',
-  'compare.other.param': 'a different {{name}}',
+  'compare.other.param': 'a different value of “{{name}}”',
   'compare.go': 'Compare {{run}} with {{names, list}}',
   'compare.notReady': 'Choose a different value first.',
   'compare.inLesson': 'Exit the lesson before you compare this run.',

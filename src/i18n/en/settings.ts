@@ -40,6 +40,10 @@ export const settingsTexts = {
   'workload.resetAll': 'Reset {{workload}} to defaults',
 
   'params.variant': 'Variant',
+  'params.advanced': 'Advanced ({{total}})',
+  'params.advanced.changed': 'Advanced ({{changed}} of {{total}} changed)',
+  'params.about': 'About {{name}}',
+  'params.key': 'Scenario key:',
   'params.live': 'Can be changed during a run',
   'params.fixed': 'Changes require restarting the run',
   'params.none': 'There are no parameters to set.',

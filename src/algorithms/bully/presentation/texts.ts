@@ -36,19 +36,30 @@ const roleChangeReasons = {
 };
 
 const helpTexts = {
+  'param.okWaitMs.label': 'OK timeout',
   'param.okWaitMs':
     'How long a node waits for an OK before it declares itself coordinator. To be safe, this must be at least one round trip (two message delays).',
+  'param.coordinatorWaitMs.label': 'COORDINATOR timeout',
   'param.coordinatorWaitMs':
     'How long a node that has received an OK waits for a COORDINATOR message before it starts a new election.',
+  'param.pingEveryMs.label': 'Ping interval',
   'param.pingEveryMs': 'How often each follower pings the coordinator.',
+  'param.pingWaitMs.label': 'Ping timeout',
   'param.pingWaitMs':
     'How long a follower waits for a PONG before it suspects that the coordinator has crashed.',
+  'param.shortcut.label': 'Second-highest node skips the election',
   'param.shortcut':
     'If the suspected coordinator is the only node with a higher ID, a node declares itself coordinator without sending ELECTION.',
+  'param.announceTo.label': 'Announce the winner to',
   'param.announceTo':
     'Which nodes receive the COORDINATOR message: only those with lower IDs, or all nodes.',
+  'param.announceTo.lower': 'nodes with lower IDs',
+  'param.announceTo.all': 'all nodes',
+  'param.incumbent.label': 'Coordinator’s response to ELECTION',
   'param.incumbent':
     'How the current coordinator responds to ELECTION: by holding a new election, or by simply replying with COORDINATOR.',
+  'param.incumbent.election': 'hold a new election',
+  'param.incumbent.coordinator': 'reply with COORDINATOR',
   'var.id': 'The node’s ID. This is the only state that must survive a crash.',
   'var.status':
     'NORMAL: the node is the coordinator or a follower. ELECTING: it has sent ELECTION and is waiting for an OK. WAITING: it has received an OK and is waiting for COORDINATOR.',

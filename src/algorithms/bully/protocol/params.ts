@@ -45,6 +45,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   ),
   {
     name: 'shortcut',
+    advanced: true,
     unit: 'flag',
     shape: 'flag',
     default: false,
@@ -54,6 +55,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'announceTo',
+    advanced: true,
     unit: 'choice',
     shape: 'choice',
     choices: ['lower', 'all'],
@@ -64,6 +66,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'incumbent',
+    advanced: true,
     unit: 'choice',
     shape: 'choice',
     choices: ['election', 'coordinator'],

@@ -76,16 +76,24 @@ export const en: { readonly [key: string]: string } = {
   'mark.lock': 'lock generation (higher is newer)',
   'mark.tie': 'the client’s master',
 
+  'param.leaseMs.label': 'Master lease',
   'param.leaseMs':
     'The master lease: how long replicas promise not to elect a different master. A restarted replica waits this long before it votes.',
+  'param.renewEveryMs.label': 'Lease renewal interval',
   'param.renewEveryMs': 'How often the master asks the replicas to renew its lease.',
+  'param.backoffMs.label': 'Election backoff',
   'param.backoffMs': 'The random delay before a replica requests votes.',
+  'param.driftMargin.label': 'Clock drift margin',
   'param.driftMargin':
     'The fraction by which a leaseholder shortens its own lease to allow for clock drift.',
+  'param.clients.label': 'Number of clients',
   'param.clients': 'The number of clients that compete to be the primary.',
+  'param.sessionLeaseMs.label': 'Session lease',
   'param.sessionLeaseMs': 'How long the master keeps a session alive after each extension.',
+  'param.graceMs.label': 'Grace period',
   'param.graceMs':
     'The grace period: how long a client in jeopardy waits for a master before it treats its session as expired.',
+  'param.lockDelayMs.label': 'Lock delay',
   'param.lockDelayMs': 'How long the lock stays unavailable after its holder’s session expires.',
 
   'about.assumes.1':

@@ -26,13 +26,14 @@ export const paramSpecs: readonly ParamSpec[] = [
     3000,
     'Chubby paper, section 2.1: the master lease is "a few seconds"',
   ),
-  createDurationParam(
+  { ...createDurationParam(
     'renewEveryMs',
     1000,
     'Conclave default: one third of the lease, to tolerate two lost renewals',
-  ),
+  ), advanced: true },
   {
     name: 'backoffMs',
+    advanced: true,
     unit: 'ms',
     shape: 'range',
     default: [100, 1000],
@@ -43,6 +44,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'driftMargin',
+    advanced: true,
     unit: 'ratio',
     shape: 'number',
     default: 0.05,

@@ -57,23 +57,35 @@ export const en: { readonly [key: string]: string } = {
   'mark.lock': 'LockIndex (higher is newer)',
   'mark.tie': 'connection to a server',
 
+  'param.ttlMs.label': 'Session TTL',
   'param.ttlMs':
     'How long a session is guaranteed to last without a renewal. The servers actually wait twice this long before invalidating it.',
+  'param.lockDelayMs.label': 'Lock delay',
   'param.lockDelayMs':
     'How long the lock stays unavailable after the session that held it is invalidated.',
+  'param.behavior.label': 'When a session is invalidated',
   'param.behavior':
     'What happens to a locked key when its session is invalidated. Consul either releases the lock and keeps the key, or deletes the key.',
+  'param.behavior.release': 'release the lock',
+  'param.behavior.delete': 'delete the key',
+  'param.replicas.label': 'Number of servers',
   'param.replicas': 'The number of servers in the Consul cluster, usually 1, 3 or 5.',
+  'param.careful.label': 'Step down if renewal fails',
   'param.careful':
     'When on, a leader steps down if it cannot renew its session within the TTL, as the Consul documentation recommends. When off, it relies on the client library, which detects a lost lock only when a blocking query returns or fails.',
+  'param.retryMs.label': 'Lock retry interval',
   'param.retryMs': 'How long a client waits before trying again after it is denied the lock.',
+  'param.electionTimeoutMs.label': 'Raft election timeout',
   'param.electionTimeoutMs':
     'How long a server waits to hear from the Raft leader before starting an election.',
+  'param.heartbeatMs.label': 'Raft heartbeat interval',
   'param.heartbeatMs': 'The time between heartbeats from the Raft leader.',
   'doubt.noLeader':
     'The heartbeat interval is at least half the minimum election timeout, which is how often the Raft leader checks its quorum. Every Raft leader will fail that check and step down. Consul sends ten heartbeats per election timeout.',
+  'param.checkQuorum.label': 'CheckQuorum',
   'param.checkQuorum':
     'When on, a Raft leader steps down if it has not heard from a majority for half the minimum election timeout.',
+  'param.preVote.label': 'PreVote',
   'param.preVote':
     'When on, a server checks that it could win a Raft election before starting a new term.',
 

@@ -40,6 +40,7 @@ export const consulParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'retryMs',
+    advanced: true,
     unit: 'ms',
     shape: 'number',
     default: 5000,
@@ -51,6 +52,7 @@ export const consulParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'behavior',
+    advanced: true,
     unit: 'choice',
     shape: 'choice',
     default: 'release',
@@ -71,6 +73,7 @@ export const consulParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'electionTimeoutMs',
+    advanced: true,
     unit: 'ms',
     shape: 'range',
     default: [5000, 10_000],
@@ -83,6 +86,7 @@ export const consulParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'heartbeatMs',
+    advanced: true,
     unit: 'ms',
     shape: 'number',
     default: 500,
@@ -94,6 +98,7 @@ export const consulParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'checkQuorum',
+    advanced: true,
     unit: 'flag',
     shape: 'flag',
     default: true,
@@ -103,6 +108,7 @@ export const consulParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'preVote',
+    advanced: true,
     unit: 'flag',
     shape: 'flag',
     default: true,

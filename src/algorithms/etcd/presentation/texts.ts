@@ -103,24 +103,35 @@ export const en: { readonly [key: string]: string } = {
   'action.close': 'Close its session',
   'action.campaign': 'Campaign again',
 
+  'param.ttlMs.label': 'Lease TTL',
   'param.ttlMs':
     'How long a lease lasts without a keep-alive. The minimum is 1.5 election timeouts, rounded up to whole seconds.',
+  'param.keepAliveMs.label': 'Custom keep-alive interval',
   'param.keepAliveMs':
     'The time between keep-alives. If not set, it is one third of the lease TTL.',
+  'param.replicas.label': 'Number of servers',
   'param.replicas': 'The number of servers in the etcd cluster, usually 1, 3 or 5.',
+  'param.electionTimeoutMs.label': 'Raft election timeout',
   'param.electionTimeoutMs':
     'How long a server waits to hear from the Raft leader before starting an election.',
+  'param.heartbeatMs.label': 'Raft heartbeat interval',
   'param.heartbeatMs': 'The time between heartbeats from the Raft leader.',
+  'param.tickMs.label': 'Raft tick length',
   'param.tickMs':
     'The length of one Raft tick. Raft’s timers count whole ticks, or run continuously if this is not set.',
+  'param.checkQuorum.label': 'CheckQuorum',
   'param.checkQuorum':
     'When on, a Raft leader steps down if it stops hearing from a majority of the servers.',
+  'param.preVote.label': 'PreVote',
   'param.preVote':
     'When on, a server checks that it could win a Raft election before starting a new term.',
+  'param.careful.label': 'Step down when the session ends',
   'param.careful':
     'When on, each application watches session.Done(). If its session ends, it steps down and starts a new session. When off, it keeps running without noticing.',
+  'param.checkKey.label': 'Check own key before leading',
   'param.checkKey':
     'When on, a candidate checks that its own key still exists before becoming the leader, as the client library’s Mutex does. When off, it skips the check, as the library’s Election does.',
+  'param.wallClock.label': 'Expire leases by the wall clock',
   'param.wallClock':
     'When on, leases expire according to the server’s wall clock, as they did before Go 1.9, so a forward clock jump makes them expire early. When off, the server uses a monotonic clock.',
 

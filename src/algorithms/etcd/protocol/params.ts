@@ -21,6 +21,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'keepAliveMs',
+    advanced: true,
     unit: 'ms',
     shape: 'numberOrNull',
     default: null,
@@ -43,6 +44,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'electionTimeoutMs',
+    advanced: true,
     unit: 'ms',
     shape: 'range',
     default: [1000, 2000],
@@ -54,6 +56,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'heartbeatMs',
+    advanced: true,
     unit: 'ms',
     shape: 'number',
     default: 100,
@@ -64,6 +67,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'tickMs',
+    advanced: true,
     unit: 'ms',
     shape: 'numberOrNull',
     default: 100,
@@ -74,6 +78,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'checkQuorum',
+    advanced: true,
     unit: 'flag',
     shape: 'flag',
     default: true,
@@ -82,6 +87,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'preVote',
+    advanced: true,
     unit: 'flag',
     shape: 'flag',
     default: true,
@@ -99,6 +105,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'checkKey',
+    advanced: true,
     unit: 'flag',
     shape: 'flag',
     default: false,
@@ -108,6 +115,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'wallClock',
+    advanced: true,
     unit: 'flag',
     shape: 'flag',
     default: false,

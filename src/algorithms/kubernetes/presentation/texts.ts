@@ -34,12 +34,16 @@ export const englishTexts: { readonly [key: string]: string } = {
   'mark.transitions': 'number of leader transitions',
   'mark.tie': 'connection to the API server',
 
+  'param.leaseDurationMs.label': 'Lease duration',
   'param.leaseDurationMs':
     'How long a candidate waits for the Lease object to change before taking over the lease. The Lease stores this value in whole seconds.',
+  'param.renewDeadlineMs.label': 'Renew deadline',
   'param.renewDeadlineMs':
     'How long the leader keeps retrying a renewal before it steps down. Each round of retries starts one retry period after the last successful renewal.',
+  'param.retryPeriodMs.label': 'Retry period',
   'param.retryPeriodMs':
     'How often the leader renews the lease. The other candidates poll at random intervals of 1 to 2.2 times this period.',
+  'param.careful.label': 'Stop work before releasing the lease',
   'param.careful':
     'When on, a leader that is shutting down stops its work before releasing the lease, as the client-go documentation requires. When off, it keeps working until the release completes.',
 

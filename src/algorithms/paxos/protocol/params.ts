@@ -46,6 +46,7 @@ export function defineProposersParam(choices: readonly string[] = ['all', 'one']
 export function defineProposeAtParam(): ParamSpec {
   return {
     name: 'proposeAtMs',
+    advanced: true,
     unit: 'ms',
     shape: 'numbers',
     default: [0],
@@ -75,6 +76,7 @@ export function defineRetryParam(ms: readonly [number, number], source: string):
 export function defineNackParam(): ParamSpec {
   return {
     name: 'nack',
+    advanced: true,
     unit: 'flag',
     shape: 'flag',
     default: true,
@@ -94,6 +96,7 @@ export const singleDecreeParamSpecs: readonly ParamSpec[] = [
   defineNackParam(),
   {
     name: 'learners',
+    advanced: true,
     unit: 'choice',
     shape: 'choice',
     choices: ['distinguished', 'all'],

@@ -86,8 +86,10 @@ export const checkQuorumAndLeaseTexts = {
   'mark.lease': "time left on the leader's lease",
   'why.noQuorum': 'it lost contact with a majority',
   'why.leaseOver': 'its lease expired',
+  'param.checkQuorum.label': 'Step down without a quorum (CheckQuorum)',
   'param.checkQuorum':
     'A leader steps down if it loses contact with a majority, and voters ignore candidates while they are in contact with a leader.',
+  'param.leaderLease.label': 'Leader lease',
   'param.leaderLease':
     'The leader holds a lease that is renewed whenever a majority acknowledges its heartbeats. It steps down when the lease expires.',
   'var.active': 'The nodes that have responded since the last quorum check.',

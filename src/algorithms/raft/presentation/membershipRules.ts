@@ -206,6 +206,7 @@ export const membershipTexts = {
   'role.outside': 'non-member',
   'why.members': 'the membership changed',
   'why.removed': 'it is no longer a voter',
+  'param.members.label': 'Limit the initial members',
   'param.members':
     'How many nodes are initially members of the cluster, starting with the first node. The rest can be added later. When off, all nodes are members.',
   'mark.learner': 'learner: receives the log, does not vote',

@@ -142,8 +142,10 @@ export const preVoteTexts = {
   'mark.precandidate': 'pre-candidate: requests pre-votes',
   'mark.preVotes': 'pre-votes received',
   'why.preVoted': 'it won the pre-vote',
+  'param.preVote.label': 'Poll before an election (PreVote)',
   'param.preVote':
     'Before starting a new term, a node checks that a majority would vote for it. This keeps a rejoining node from disrupting the cluster.',
+  'param.preVoteReading.label': 'PreVote rules',
   'param.preVoteReading':
     "What a voter checks before granting a pre-vote. With “thesis”, it checks the candidate's log and whether it has recently heard from a leader. With “etcd”, it checks only the log.",
 };

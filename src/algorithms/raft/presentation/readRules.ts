@@ -77,8 +77,14 @@ export const readRules = {
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
 export const readTexts = {
+  'param.reads.label': 'Reads are served by',
   'param.reads':
     'How reads are served: through the log (log), by any node (local), by any node that believes it is the leader (leader), or by a leader that has confirmed its leadership (lease, readIndex).',
+  'param.reads.log': 'the log',
+  'param.reads.local': 'any node',
+  'param.reads.leader': 'the leader',
+  'param.reads.lease': 'the leader, with a lease',
+  'param.reads.readIndex': 'the leader, with ReadIndex',
   'var.machine':
     'The state machine: the key-value pairs that result from applying the log up to lastApplied.',
   'var.reading': 'Reads that this node has accepted but not yet served.',

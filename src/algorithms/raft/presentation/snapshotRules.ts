@@ -47,6 +47,7 @@ export const snapshotMessageStyles: Presentation['messages'] = {
 
 export const snapshotTexts = {
   'word.snapshot': 'snapshot',
+  'param.snapshotAfter.label': 'Entries per snapshot',
   'param.snapshotAfter':
     'After applying this many entries, a node takes a snapshot and discards them. A follower that needs them receives the snapshot instead. When off, logs are never compacted.',
   'mark.snapshot': 'snapshot up to this log index',

@@ -37,12 +37,16 @@ const roleChangeReasons = {
 };
 
 const helpTexts = {
+  'param.electionTimeoutMs.label': 'Election timeout',
   'param.electionTimeoutMs':
     'How long a follower waits to hear from a leader before starting an election. Each timeout is chosen at random from this range.',
+  'param.heartbeatMs.label': 'Heartbeat interval',
   'param.heartbeatMs':
     'How often the leader sends heartbeats. This should be well below the election timeout.',
+  'param.noop.label': 'New leader appends a no-op entry',
   'param.noop':
     'A new leader immediately appends a no-op entry, so that entries from earlier terms can be committed.',
+  'param.tickMs.label': 'Timer tick length',
   'param.tickMs':
     "Timers count ticks of this length, as in etcd, and the nodes' ticks are not synchronized. When off, timers run continuously.",
   'var.currentTerm': 'The latest term this node has seen. It never decreases.',

@@ -36,6 +36,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'noop',
+    advanced: true,
     unit: 'flag',
     shape: 'flag',
     default: false,
@@ -52,6 +53,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'preVoteReading',
+    advanced: true,
     unit: 'choice',
     shape: 'choice',
     choices: ['thesis', 'etcd'],
@@ -71,6 +73,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'leaderLease',
+    advanced: true,
     unit: 'flag',
     shape: 'flag',
     default: false,
@@ -80,6 +83,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'reads',
+    advanced: true,
     unit: 'choice',
     shape: 'choice',
     choices: READ_MODES,
@@ -89,6 +93,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'tickMs',
+    advanced: true,
     unit: 'ms',
     shape: 'numberOrNull',
     default: null,
@@ -100,6 +105,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'members',
+    advanced: true,
     unit: 'count',
     shape: 'numberOrNull',
     default: null,
@@ -111,6 +117,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'snapshotAfter',
+    advanced: true,
     unit: 'count',
     shape: 'numberOrNull',
     default: null,

@@ -67,22 +67,29 @@ const helpTexts = {
   'variant.list': 'Circulating list',
   'variant.hirschberg-sinclair': 'Hirschberg-Sinclair (bidirectional)',
   'variant.peterson': 'Peterson',
+  'param.winner.label': 'Winner',
   'param.winner': 'Whether the highest or the lowest ID wins the election.',
   'param.winner.max': 'highest ID',
   'param.winner.min': 'lowest ID',
+  'param.initiators.label': 'Initiators',
   'param.initiators':
     'Which nodes initiate an election at startup: all nodes, only the selected nodes, or none until a coordinator failure is suspected.',
   'param.initiators.all': 'all nodes',
   'param.initiators.detector': 'none at startup',
+  'param.placement.label': 'Order of IDs',
   'param.placement':
     'How the IDs are arranged around the ring: in the order the nodes are listed, or in a random order determined by the seed.',
   'param.placement.given': 'as listed',
   'param.placement.random': 'random',
+  'param.ackWaitMs.label': 'ACK timeout',
   'param.ackWaitMs':
     'How long a node waits for an ACK before it skips its successor. When this is off, messages are not acknowledged and a crashed node breaks the ring.',
+  'param.restartMs.label': 'Election retry timeout',
   'param.restartMs':
     'How long an initiator waits for a result before it starts a new election. When this is off, a lost message goes undetected.',
+  'param.pingEveryMs.label': 'Ping interval',
   'param.pingEveryMs': 'How often each follower pings the coordinator.',
+  'param.pingWaitMs.label': 'Ping timeout',
   'param.pingWaitMs':
     'How long a follower waits for a PONG before it suspects that the coordinator has crashed.',
   'var.id': 'The node’s name. This is the only state that must survive a crash.',

@@ -40,18 +40,18 @@ const RESTART_MS = 2000;
  */
 function createRecoveryParams(isOnByDefault: boolean): readonly ParamSpec[] {
   return [
-    createDurationParam(
+    { ...createDurationParam(
       'ackWaitMs',
       isOnByDefault ? ACK_WAIT_MS : null,
       'Tanenbaum and van Steen: a node that does not acknowledge a message is skipped. Use twice the maximum delay plus a margin',
       ACK_WAIT_MS,
-    ),
-    createDurationParam(
+    ), advanced: true },
+    { ...createDurationParam(
       'restartMs',
       isOnByDefault ? RESTART_MS : null,
       'At least n × delay, plus one ACK timeout per crashed node. Two seconds is ample for 25 nodes with 15 ms delays',
       RESTART_MS,
-    ),
+    ), advanced: true },
   ];
 }
 
@@ -94,8 +94,8 @@ export function createParamSpecs(
       help: 'param.placement',
     },
     ...(skipsCrashedNodes === 'never' ? [] : createRecoveryParams(skipsCrashedNodes === 'always')),
-    createDurationParam('pingEveryMs', 1000, CONCLAVE_SOURCE),
-    createDurationParam('pingWaitMs', 50, CONCLAVE_SOURCE),
+    { ...createDurationParam('pingEveryMs', 1000, CONCLAVE_SOURCE), advanced: true },
+    { ...createDurationParam('pingWaitMs', 50, CONCLAVE_SOURCE), advanced: true },
   ];
 }
 

@@ -57,14 +57,20 @@ const why = {
 };
 
 const panel = {
+  'param.finalizeWaitMs.label': 'Wait for a better vote',
   'param.finalizeWaitMs':
     'How long a server waits for a better vote after a quorum agrees with its current vote.',
+  'param.resendMs.label': 'Vote resend interval',
   'param.resendMs':
     'How long a LOOKING server waits for a notification before resending its vote. The interval doubles each time, up to one minute.',
+  'param.connectMs.label': 'Connection retry interval',
   'param.connectMs': 'How long a follower waits before retrying its connection to the leader.',
+  'param.pingEveryMs.label': 'Ping interval',
   'param.pingEveryMs': 'How often a leader pings its followers.',
+  'param.initLimitMs.label': 'Leader activation timeout',
   'param.initLimitMs':
     'The timeout for each phase of leader activation: connecting, agreeing on the epoch, and synchronizing the log.',
+  'param.syncLimitMs.label': 'Failure detection timeout',
   'param.syncLimitMs':
     'How long a leader or follower can be silent before the other side considers it failed.',
   'var.acceptedEpoch':

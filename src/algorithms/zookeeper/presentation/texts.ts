@@ -58,14 +58,19 @@ export const en: { readonly [key: string]: string } = {
   'mark.held': 'time until the old leader’s session expires',
   'mark.session': 'session timeout (outer ring: server, inner ring: client)',
 
+  'param.sessionTimeoutMs.label': 'Session timeout',
   'param.sessionTimeoutMs':
     'How long ZooKeeper keeps a session alive without hearing from its client. The server limits this value to between 2 and 20 ticks.',
+  'param.tickMs.label': 'Tick length',
   'param.tickMs':
     'ZooKeeper’s basic unit of time (tickTime). Sessions expire on tick boundaries, and the ensemble’s own timeouts are measured in ticks.',
+  'param.careful.label': 'Step down when disconnected',
   'param.careful':
     'When on, a leader that loses its connection stops acting as leader until it reconnects, as the ZooKeeper documentation recommends. When off, it keeps acting as leader until its session expires, which is the client library’s default.',
+  'param.wallClock.label': 'Expire sessions by the wall clock',
   'param.wallClock':
     'When on, session expiry uses the server’s wall clock, which can jump, as in older ZooKeeper versions. When off, it uses a monotonic clock.',
+  'param.replicas.label': 'Number of servers',
   'param.replicas':
     'The number of servers in the ensemble. With two or more, the servers elect an ensemble leader.',
 

@@ -20,6 +20,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'tickMs',
+    advanced: true,
     unit: 'ms',
     shape: 'number',
     default: 200,
@@ -40,6 +41,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'wallClock',
+    advanced: true,
     unit: 'flag',
     shape: 'flag',
     default: false,

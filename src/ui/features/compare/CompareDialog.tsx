@@ -17,6 +17,7 @@ import { loadComparisonPage } from './comparisonLauncher';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
 import { ParamField } from '../settings/ParamField';
+import { getParamLabel } from '../settings/paramLabel';
 import { useParamFormatter } from '../settings/useParamFormatter';
 import { useSettingsOptions } from '../settings/useSettingsForm';
 import type { ComparisonChoice } from './comparisonChoices';
@@ -57,9 +58,12 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
   const scenarios = results.flatMap((result) => (result.ok ? [result.value] : []));
   const isReady = scenarios.length === choices.length;
   const nameOf = (id: string): string => algorithms.find((one) => one.id === id)?.name ?? id;
-  const names = choices.map((pick) =>
-    pick.of === 'algorithm' ? nameOf(pick.id) : t(`compare.other.${pick.of}`, { name: pick.id }),
-  );
+  const { params, texts } = getScenarioVariantPresentation(whole, run);
+  const names = choices.map(({ of, id }) => {
+    if (of === 'algorithm') return nameOf(id);
+    const spec = of === 'param' ? params.find(({ name }) => name === id) : undefined;
+    return t(`compare.other.${of}`, { name: spec === undefined ? id : getParamLabel(spec, texts) });
+  });
   const submitLabel = t('compare.go', { run: nameOf(run.algorithm), names });
   const third = getDefaultComparisonChoice(
     run.algorithm,
@@ -187,9 +191,9 @@ function ComparisonChoiceField({
             </optgroup>
           )}
           <optgroup label={t('compare.params')}>
-            {presentation.params.map(({ name }) => (
-              <option key={name} value={`param ${name}`}>
-                {name}
+            {presentation.params.map((param) => (
+              <option key={param.name} value={`param ${param.name}`}>
+                {getParamLabel(param, presentation.texts)}
               </option>
             ))}
           </optgroup>

@@ -6,6 +6,7 @@ import type { Json, ParamSpec } from '../../../engine/protocol';
 import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
 import type { RunView } from '../../../session/types';
 import type { App } from '../../state/context/app';
+import { getParamLabel } from '../settings/paramLabel';
 
 function formatParamValue(spec: ParamSpec | undefined, value: Json | undefined): string {
   const text = Array.isArray(value) ? value.join('–') : String(value ?? 'off');
@@ -43,11 +44,12 @@ export function getClusterNames(
       .filter(differs)
       .map((key) => {
         const spec = algorithm.params.find((one) => one.name === key);
-        return { key, value: formatParamValue(spec, own[key]) };
+        const label = spec === undefined ? key : getParamLabel(spec, algorithm.presentation.texts.en);
+        return { label, value: formatParamValue(spec, own[key]) };
       });
     const values = differing.map(({ value }) => value).join(', ');
     return {
-      name: [name, ...differing.map(({ key, value }) => `${key} ${value}`)].join(', '),
+      name: [name, ...differing.map(({ label, value }) => `${label}: ${value}`)].join(', '),
       short: `${name} ${values}`.trim(),
     };
   });

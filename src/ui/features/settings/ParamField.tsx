@@ -1,10 +1,10 @@
 /**
- * One parameter row in Settings: its name, description, input, bounds, default, source and
- * validation error. The input is chosen by the parameter's shape, never by its name.
+ * One parameter row in Settings: its label, input and validation error, with its description,
+ * default, bounds and source on demand. The input is chosen by the parameter's shape, never by its name.
  */
-import { RotateCcw } from 'lucide-react';
+import { Info, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useId } from 'react';
+import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId, ParamSpec } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
@@ -12,6 +12,7 @@ import { Button } from '../../components/Button';
 import { getAmbiguousNumberError, getAmbiguousListError } from '../../lib/ambiguousNumbers';
 import type { ParamDraft } from './paramForm';
 import { paramValueToDraft, isSameParamValue, paramDraftToValue } from './paramForm';
+import { getParamLabel } from './paramLabel';
 import { useParamFormatter } from './useParamFormatter';
 import type { ParamFormatter } from './useParamFormatter';
 
@@ -28,6 +29,8 @@ export interface ParamFieldProps {
 /** Props shared by all kinds of parameter input. */
 interface ParamInputProps {
   readonly spec: ParamSpec;
+  /** The parameter's label. */
+  readonly name: string;
   readonly draft: ParamDraft;
   readonly words: ParamFormatter;
   readonly change: (part: Partial<ParamDraft>) => void;
@@ -41,7 +44,9 @@ export function ParamField(props: ParamFieldProps): ReactNode {
   const { t } = useTranslation();
   const words = useParamFormatter(texts);
   const id = useId();
-  const { name } = spec;
+  const [showsDetails, setShowsDetails] = useState(false);
+  const name = getParamLabel(spec, texts);
+  const help = texts[spec.help] ?? spec.help;
   const isDefault = isSameParamValue(spec, paramDraftToValue(spec, draft), spec.default);
   const defaultLabel = words.value(spec, spec.default);
   const ambiguityMessage =
@@ -50,17 +55,26 @@ export function ParamField(props: ParamFieldProps): ReactNode {
       : getAmbiguousNumberError(t, draft.text, draft.high);
   const inputProps: ParamInputProps = {
     spec,
+    name,
     draft,
     words,
     change: (part) => onChange({ ...draft, ...part }),
-    describedBy: `${id}help ${id}facts ${id}problem`,
+    describedBy: `${id}details ${id}problem`,
     isInvalid: problem !== null,
   };
   return (
     <div className="param" role="group" aria-labelledby={`${id}name`}>
-      <code id={`${id}name`} className="param__name">
-        {name}
-      </code>
+      <span className="param__name">
+        <span id={`${id}name`}>{name}</span>
+        <Button
+          label={t('params.about', { name })}
+          tip={help}
+          icon={Info}
+          iconSize={16}
+          expanded={showsDetails}
+          onPress={() => setShowsDetails(!showsDetails)}
+        />
+      </span>
       <span className="param__field">
         <ParamInput {...inputProps} nodes={nodes} />
         {!isDefault && (
@@ -72,14 +86,18 @@ export function ParamField(props: ParamFieldProps): ReactNode {
           />
         )}
       </span>
-      <p id={`${id}help`} className="param__help">
-        {texts[spec.help] ?? spec.help}
-      </p>
-      <p id={`${id}facts`} className="param__facts">
-        <span>{t('params.usual', { value: defaultLabel })}</span>
-        {words.bounds(spec) !== null && <span>{words.bounds(spec)}</span>}
-        <span>{t('params.source', { source: spec.source })}</span>
-      </p>
+      <div id={`${id}details`} className="param__details" hidden={!showsDetails}>
+        <p>{help}</p>
+        <p className="param__facts">
+          <span>{t('params.usual', { value: defaultLabel })} </span>
+          {words.bounds(spec) !== null && <span>{words.bounds(spec)} </span>}
+          <span>
+            {t('params.key')} <code>{spec.name}</code>{' '}
+          </span>
+          <span>{t(spec.live === true ? 'params.live' : 'params.fixed')} </span>
+          <span>{t('params.source', { source: spec.source })}</span>
+        </p>
+      </div>
       <p id={`${id}problem`} className="setup__problem" role="status">
         {problem === null ? '' : (ambiguityMessage ?? `${problem.problem} ${problem.hint}`)}
       </p>
@@ -89,8 +107,8 @@ export function ParamField(props: ParamFieldProps): ReactNode {
 
 function ParamInput(props: ParamInputProps & { readonly nodes: readonly NodeId[] }): ReactNode {
   const { t } = useTranslation();
-  const { spec, draft, words } = props;
-  const { name, unit } = spec;
+  const { spec, name, draft, words } = props;
+  const { unit } = spec;
   switch (spec.shape) {
     case 'flag':
       return <Switch {...props} label={name} word={t(draft.on ? 'params.on' : 'params.off')} />;
@@ -187,11 +205,11 @@ function Switch({ label, word, draft, change, describedBy }: SwitchProps): React
 }
 
 function Choice(props: ParamInputProps & { readonly of: readonly string[] }): ReactNode {
-  const { spec, draft, change, words, describedBy, isInvalid, of } = props;
+  const { spec, name, draft, change, words, describedBy, isInvalid, of } = props;
   return (
     <select
       className="field"
-      aria-label={spec.name}
+      aria-label={name}
       aria-describedby={describedBy}
       aria-invalid={isInvalid}
       value={draft.text}
@@ -208,7 +226,7 @@ function Choice(props: ParamInputProps & { readonly of: readonly string[] }): Re
 
 /** A dropdown of choices, plus an option to select individual nodes. */
 function ChoiceOrNodes(props: ParamInputProps & { readonly nodes: readonly NodeId[] }): ReactNode {
-  const { spec, draft, change, nodes } = props;
+  const { spec, name, draft, change, nodes } = props;
   const { t } = useTranslation();
   const toggle = (node: NodeId): void => {
     const { nodes: picked } = draft;
@@ -225,7 +243,7 @@ function ChoiceOrNodes(props: ParamInputProps & { readonly nodes: readonly NodeI
           <label key={node} className="param__switch">
             <input
               type="checkbox"
-              aria-label={t('params.node', { name: spec.name, node })}
+              aria-label={t('params.node', { name, node })}
               checked={draft.nodes.includes(node)}
               onChange={() => toggle(node)}
             />

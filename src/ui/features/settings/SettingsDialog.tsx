@@ -14,6 +14,7 @@ import { formatTime } from '../../../i18n/format';
 import { notifyOfLeaving } from '../../state/player/editNotices';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
 import { paramValuesToDrafts } from './paramForm';
+import { getParamLabel } from './paramLabel';
 import type { SettingsPlan } from './paramPlan';
 import { PlainLabelsSwitch } from './PlainLabelsSwitch';
 import type { ParamsSectionProps } from './SettingsSections';
@@ -25,7 +26,7 @@ import {
   InitialTimersField,
 } from './SettingsSections';
 import type { SetupFields } from './setupForm';
-import type { SettingsOptions } from './useSettingsForm';
+import type { SettingsFormModel, SettingsOptions } from './useSettingsForm';
 import { useSettingsForm, useSettingsOptions } from './useSettingsForm';
 import { WorkloadSection } from './WorkloadSection';
 
@@ -63,9 +64,7 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
   const refused =
     'refused' in setup ? (getAmbiguousNumberError(t, ...numberTexts) ?? t(setup.refused)) : null;
   return (
-    <FormWithApplyButtons plan={plan} refused={refused}>
-      <PlainLabelsSwitch />
-      <WorkloadSection offered={offered.workloads} form={form} />
+    <FormWithApplyButtons plan={plan} refused={refused} firstError={describeFirstError(form)}>
       <section className="setup__part" aria-label={t('setup.params', { algorithm: name })}>
         <h3>{t('setup.params', { algorithm: name })}</h3>
         <ParamsSection {...params} />
@@ -82,6 +81,7 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
           </Button>
         )}
       </section>
+      <WorkloadSection offered={offered.workloads} form={form} />
       <section className="setup__part" aria-label={t('setup.rest')}>
         <h3>{t('setup.rest')}</h3>
         <ActionButton action="network" showLabel className="button--outlined" iconSize={18} />
@@ -90,24 +90,36 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
         <DiskLatencyField fields={fields} change={change} />
         <ClockDriftFields fields={fields} change={change} />
       </section>
+      <PlainLabelsSwitch />
     </FormWithApplyButtons>
   );
 }
 
+/** Returns the label of the first invalid parameter, or the error itself if it belongs to none. */
+function describeFirstError({ plan, presentation, chosen }: SettingsFormModel): string | null {
+  const [first] = [...plan.problems, ...plan.above];
+  if (first === undefined) return null;
+  const [name, { problem, hint }] = first;
+  const { params, texts } =
+    plan.problems.size > 0 || chosen === null
+      ? presentation
+      : { params: chosen.of.params, texts: chosen.of.presentation.texts.en };
+  const spec = params.find((one) => one.name === name);
+  return spec === undefined ? `${problem} ${hint}` : getParamLabel(spec, texts);
+}
+
 interface FormWithApplyButtonsProps {
+  readonly firstError: string | null;
   readonly plan: SettingsPlan;
   readonly refused: string | null;
   readonly children: ReactNode;
 }
 
 /** Wraps the fields in a form whose apply buttons stay visible at the bottom. */
-function FormWithApplyButtons({ plan, refused, children }: FormWithApplyButtonsProps): ReactNode {
+function FormWithApplyButtons({ plan, refused, firstError, children }: FormWithApplyButtonsProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls, runAccess } = useApp();
-  const { live, anew, dropsScript, problems, above, warnings } = plan;
-  const [first] = [...problems, ...above];
-  const firstError =
-    first === undefined ? null : first[0] || `${first[1].problem} ${first[1].hint}`;
+  const { live, anew, dropsScript, warnings } = plan;
   const problem =
     refused ?? (firstError === null ? null : t('setup.refused', { what: firstError }));
   const time = formatTime(session.playhead.us, i18n.language);

@@ -1,9 +1,9 @@
 /**
- * Stateless sections of the Settings form: parameters, crashed nodes' inboxes, timers, disk and
+ * Sections of the Settings form: parameters, crashed nodes' inboxes, timers, disk and
  * clocks.
  */
 import type { ReactNode } from 'react';
-import { useId } from 'react';
+import { useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId, ParamSpec } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
@@ -11,7 +11,7 @@ import type { VariantFormSpec } from '../../../scenario/variants';
 import { useApp } from '../../state/context/app';
 import { ParamField } from './ParamField';
 import type { ParamDraft, ParamDrafts } from './paramForm';
-import { paramValueToDraft } from './paramForm';
+import { isSameParamValue, paramDraftToValue, paramValueToDraft } from './paramForm';
 import { useParamFormatter } from './useParamFormatter';
 import type { SetupFields } from './setupForm';
 
@@ -26,13 +26,13 @@ export interface ParamsSectionProps {
   readonly onDraft: (name: string, draft: ParamDraft) => void;
 }
 
-/** Lists all parameters, starting with the ones that can change during a run. */
+/** Lists all parameters, with the advanced ones in a collapsible group. */
 export function ParamsSection(props: ParamsSectionProps): ReactNode {
   const { t } = useTranslation();
   const { presentation, variants, variant, onVariant } = props;
   const words = useParamFormatter(presentation.texts);
-  const live = presentation.params.filter((spec) => spec.live === true);
-  const fixed = presentation.params.filter((spec) => spec.live !== true);
+  const basic = presentation.params.filter((spec) => spec.advanced !== true);
+  const advanced = presentation.params.filter((spec) => spec.advanced === true);
   return (
     <>
       {variants.length > 1 && variant !== null && (
@@ -45,33 +45,46 @@ export function ParamsSection(props: ParamsSectionProps): ReactNode {
         />
       )}
       {presentation.params.length === 0 && <p className="setup__intro">{t('params.none')}</p>}
-      <ParamGroup {...props} title={t('params.live')} specs={live} />
-      <ParamGroup {...props} title={t('params.fixed')} specs={fixed} />
+      {basic.length > 0 && <ParamList {...props} specs={basic} />}
+      {advanced.length > 0 && <AdvancedParams {...props} specs={advanced} />}
     </>
   );
 }
 
-interface GroupProps extends ParamsSectionProps {
-  readonly title: string;
+interface ParamListProps extends ParamsSectionProps {
   readonly specs: readonly ParamSpec[];
 }
 
-function ParamGroup({
-  title,
-  specs,
-  presentation,
-  drafts,
-  nodes,
-  problems,
-  onDraft,
-}: GroupProps): ReactNode {
-  const id = useId();
-  if (specs.length === 0) return null;
+/** Opens by itself when one of its parameters is invalid or differs from the default. */
+function AdvancedParams(props: ParamListProps): ReactNode {
+  const { t } = useTranslation();
+  const { specs, drafts, problems } = props;
+  const changed = specs.filter((spec) => {
+    const draft = drafts[spec.name];
+    return draft !== undefined && !isSameParamValue(spec, paramDraftToValue(spec, draft), spec.default);
+  }).length;
+  const invalid = specs.filter(({ name }) => problems.has(name)).length;
+  const [isOpen, setOpen] = useState(changed + invalid > 0);
+  useEffect(() => {
+    if (changed + invalid > 0) setOpen(true);
+  }, [changed, invalid]);
   return (
-    <div className="params" role="group" aria-labelledby={id}>
-      <h4 id={id} className="params__title">
-        {title}
-      </h4>
+    <details
+      className="params__advanced"
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary>
+        {t(changed > 0 ? 'params.advanced.changed' : 'params.advanced', { total: specs.length, changed })}
+      </summary>
+      <ParamList {...props} />
+    </details>
+  );
+}
+
+function ParamList({ specs, presentation, drafts, nodes, problems, onDraft }: ParamListProps): ReactNode {
+  return (
+    <div className="params">
       {specs.map((spec) => (
         <ParamField
           key={spec.name}

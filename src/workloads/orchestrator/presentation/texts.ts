@@ -30,14 +30,21 @@ export const en: { readonly [key: string]: string } = {
   'orchestrator.wait.checkWait': 'health check timeout',
   'orchestrator.var.checks': 'the number of health checks received since startup',
 
+  'orchestrator.param.workers.label': 'Limit the number of workers',
   'orchestrator.param.workers':
     'How many candidates monitor API servers, starting with the first candidate. If unset, all candidates do.',
+  'orchestrator.param.apis.label': 'Number of API servers',
   'orchestrator.param.apis': 'The number of API servers.',
+  'orchestrator.param.pingEveryMs.label': 'Health check interval',
   'orchestrator.param.pingEveryMs': 'How often a worker sends health checks to its API servers.',
+  'orchestrator.param.pingWaitMs.label': 'Health check timeout',
   'orchestrator.param.pingWaitMs': 'How long a worker waits for a reply to a health check.',
+  'orchestrator.param.spawnMs.label': 'Server restart time',
   'orchestrator.param.spawnMs': 'How long it takes to restart a server.',
+  'orchestrator.param.wrong.label': 'Faulty candidate',
   'orchestrator.param.wrong':
     'The position of the faulty candidate, starting at 1. While it is the leader, it orders all API servers to stop. If unset, leaders send no orders.',
+  'orchestrator.param.elect.label': 'Use leader election',
   'orchestrator.param.elect':
     'If on, the leader monitors the workers. If off, the first worker monitors them and is never replaced.',
 

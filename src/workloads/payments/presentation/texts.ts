@@ -55,18 +55,24 @@ export const en: { readonly [key: string]: string } = {
   'payments.var.refusals': 'the number of rejected charges',
   'payments.var.marked': 'the number of invoices marked as paid',
 
+  'payments.param.customers.label': 'Number of customers',
   'payments.param.customers': 'The number of customers.',
+  'payments.param.everyMs.label': 'Order interval',
   'payments.param.everyMs':
     'How often a customer places a new order or retries an unconfirmed one.',
+  'payments.param.workMs.label': 'Processing time',
   'payments.param.workMs':
     'The delay between when a server looks up an invoice and when it charges the invoice.',
+  'payments.param.elect.label': 'Use leader election',
   'payments.param.elect':
     'If on, only the leader processes orders. If off, every server processes every order.',
+  'payments.param.fence.label': 'Fencing tokens checked by',
   'payments.param.fence':
     'Which service checks fencing tokens and rejects requests from stale leaders.',
   'payments.param.fence.none': 'none',
   'payments.param.fence.database': 'the database',
   'payments.param.fence.bank': 'the bank',
+  'payments.param.idempotency.label': 'Idempotency keys',
   'payments.param.idempotency':
     'Each charge carries an idempotency key derived from the invoice, and the bank charges each key only once.',
 

@@ -43,12 +43,17 @@ export const en: { readonly [key: string]: string } = {
   'register.var.failed': 'the number of operations that timed out',
   'register.var.vain': 'the total time spent on operations that timed out',
 
+  'register.param.clients.label': 'Number of users',
   'register.param.clients': 'The number of users.',
+  'register.param.everyMs.label': 'Operation interval',
   'register.param.everyMs':
     'How often each user starts an operation, provided that the previous one has finished.',
+  'register.param.readRatio.label': 'Fraction of reads',
   'register.param.readRatio': 'The fraction of operations that are reads.',
+  'register.param.workMs.label': 'Processing time',
   'register.param.workMs':
     'How long a server takes to process a request. It handles one request at a time and queues the rest.',
+  'register.param.reads.label': 'Register reads are served by',
   'register.param.reads':
     'How reads are served: by any server, by the leader alone, by the leader under a lease, or by the leader after it contacts a majority (ReadIndex).',
   'register.param.reads.local': 'any server',

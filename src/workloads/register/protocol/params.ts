@@ -22,12 +22,12 @@ export const paramSpecs: readonly ParamSpec[] = [
     [1, MAX_CLIENTS],
     `${OWN_CHOICE_PREFIX}one user for each of three servers`,
   ),
-  createDurationParam(
+  { ...createDurationParam(
     'register',
     'everyMs',
     100,
     `${OWN_CHOICE_PREFIX}a few operations within one election timeout`,
-  ),
+  ), advanced: true },
   {
     name: 'readRatio',
     unit: 'ratio',
@@ -46,6 +46,7 @@ export const paramSpecs: readonly ParamSpec[] = [
   ),
   {
     name: 'workMs',
+    advanced: true,
     unit: 'ms',
     shape: 'number',
     default: 0,

@@ -54,12 +54,16 @@ const roleChangeReasons = {
 };
 
 const helpTexts = {
+  'param.okWaitMs.label': 'Reply timeout',
   'param.okWaitMs':
     'How long a node waits for a reply before it assumes that the other node is down. To be safe, this must be at least one round trip (two message delays).',
+  'param.coordinatorWaitMs.label': 'Election timeout',
   'param.coordinatorWaitMs':
     'How long a node waits in the ELECTION state before it starts an election of its own.',
+  'param.pingEveryMs.label': 'AreYouNormal interval',
   'param.pingEveryMs':
-    'How often the coordinator sends AreYouNormal to the other nodes. A follower that hears nothing for this long plus okWaitMs sends AreYouThere to the coordinator.',
+    'How often the coordinator sends AreYouNormal to the other nodes. A follower that hears nothing for this long plus the reply timeout sends AreYouThere to the coordinator.',
+  'param.pingWaitMs.label': 'AreYouThere timeout',
   'param.pingWaitMs': 'How long a follower waits for the coordinator to reply to AreYouThere.',
   'var.id': 'The node’s ID. This is the only state that must survive a crash.',
   'var.s':

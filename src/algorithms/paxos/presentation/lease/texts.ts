@@ -53,12 +53,16 @@ const roleChangeReasons = {
 const panelTexts = {
   'action.release': 'Release the lease',
 
+  'param.proposers.label': 'Proposers',
   'param.proposers':
     'The nodes that compete for the lease: all nodes or a list. Every node is also an acceptor.',
+  'param.proposeAtMs.label': 'First attempt times',
   'param.proposeAtMs':
     'The time of each proposer’s first attempt, in node order. The last value applies to all remaining proposers.',
+  'param.leaseMs.label': 'Lease duration',
   'param.leaseMs':
     'The lease duration, T. The holder and each acceptor measure it on their own clocks.',
+  'param.restartWaitMs.label': 'Wait after a restart',
   'param.restartWaitMs':
     'How long a restarted acceptor waits before replying (M). It should exceed the lease duration plus the longest retry timeout. When off, the acceptor replies immediately even though it has lost its state.',
   'var.restarts':

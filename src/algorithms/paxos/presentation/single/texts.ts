@@ -19,12 +19,15 @@ export const sharedTexts: { readonly [key: string]: string } = {
   'paxos.acceptances': 'acceptances received',
   'until.propose': 'time until the next Prepare',
   'mark.cells': 'log entries with their ballots (solid means chosen)',
+  'param.proposers.label': 'Proposers',
   'param.proposers':
     'The nodes that propose automatically: all nodes, the highest-priority node, or a list. Every node is also an acceptor and a learner.',
   'param.proposers.all': 'all',
   'param.proposers.one': 'highest priority',
+  'param.retryMs.label': 'Retry timeout',
   'param.retryMs':
     'How long a proposer waits after sending Prepare before it retries with a higher ballot. A range gives a random timeout for each ballot. With a fixed timeout, proposers can duel forever.',
+  'param.nack.label': 'Reject old ballots with a Nack',
   'param.nack':
     'When on, an acceptor that has promised a higher ballot replies with a Nack. When off, it does not reply, and the proposer times out.',
   'var.lastTried':
@@ -79,8 +82,10 @@ const partitionTexts = {
 };
 
 const panelTexts = {
+  'param.proposeAtMs.label': 'First proposal times',
   'param.proposeAtMs':
     'The time of each proposer’s first proposal, in node order. The last value applies to all remaining proposers.',
+  'param.learners.label': 'Send Accepted to',
   'param.learners':
     'Where acceptors send Accepted: only to the proposer, which then announces the result, or to every node.',
   'param.learners.distinguished': 'the proposer',
