@@ -192,7 +192,9 @@ for (const theme of ['paper', 'night'] as const) {
           await expect(conclave.dialog).toHaveCount(0);
         }
         await conclave.button('Settings').click();
-        await expect(conclave.dialog.getByRole('textbox', { name: 'Heartbeat interval' })).toBeVisible();
+        await expect(
+          conclave.dialog.getByRole('textbox', { name: 'Heartbeat interval' }),
+        ).toBeVisible();
         expect(await getAxeViolations(page), 'set-up').toEqual([]);
       },
     );
@@ -302,7 +304,9 @@ for (const theme of ['paper', 'night'] as const) {
         await expect(conclave.dialog).toBeVisible();
         expect(await getAxeViolations(page), 'more').toEqual([]);
         await conclave.dialog.getByRole('button', { name: 'Settings', exact: true }).click();
-        await expect(conclave.dialog.getByRole('textbox', { name: 'Heartbeat interval' })).toBeVisible();
+        await expect(
+          conclave.dialog.getByRole('textbox', { name: 'Heartbeat interval' }),
+        ).toBeVisible();
         expect(await getAxeViolations(page), 'set-up').toEqual([]);
         await page.keyboard.press('Escape');
         await conclave.button('Why').click();

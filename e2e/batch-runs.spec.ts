@@ -23,6 +23,9 @@ test('100 runs plot 100 dots, and the slowest run opens by keyboard', async ({ p
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
   const dots = dialog.getByRole('slider', { name: /^Time without a leader, one dot per run/ });
   await expect(dots).toHaveAttribute('aria-valuemax', '100');
+  await expect(dots).toContainText('Number of runs');
+  await expect(dots).toContainText('Time without a leader (ms)');
+  await expect(dialog.getByText('Fault: Crash the leader.')).toBeVisible();
   await dots.focus();
   await page.keyboard.press('End');
   const valuePattern = /^([\d,.]+ m?s): run 100 of 100, seed (\d+)$/;
@@ -43,7 +46,7 @@ test('a parameter sweep is plotted next to the published curve', SLOW, async ({ 
   await dialog.getByLabel('Parameter sweep').selectOption('electionTimeoutMs');
   await dialog.getByLabel('Values').fill('[150,200], [150,300]');
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(dialog.getByRole('img', { name: /by electionTimeoutMs$/ })).toBeVisible({
+  await expect(dialog.getByRole('img', { name: /by Election timeout \(ms\)$/ })).toBeVisible({
     timeout: 60_000,
   });
   const row = dialog.getByRole('row', { name: /^150–300/ });
@@ -114,6 +117,8 @@ test('split brain that never ends is shown as never recovered', SLOW, async ({ p
     ]);
     return readFile(await file.path(), 'utf8');
   };
-  expect(await save('Save chart as SVG')).toContain('median: never recovered');
+  const svg = await save('Save chart as SVG');
+  expect(svg).toContain('median: never recovered');
+  expect(svg).toContain('Faults: Partition the network');
   expect((await save('Save as CSV')).match(/^Bully,.*,never recovered/gm)).toHaveLength(100);
 });

@@ -84,7 +84,9 @@ test('an invalid value shows an error at its field and can be reset', async ({ p
   await expect(start).toHaveAttribute('aria-description', 'Fix this first: Heartbeat interval');
   await dialog.getByRole('textbox', { name: 'Election timeout, minimum' }).fill('500');
   await expect(dialog.getByText('The range [500, 300] is empty.')).toBeVisible();
-  await dialog.getByRole('button', { name: /^Reset Heartbeat interval to its default \(50 ms\)/ }).click();
+  await dialog
+    .getByRole('button', { name: /^Reset Heartbeat interval to its default \(50 ms\)/ })
+    .click();
   await expect(heartbeat).toHaveValue('50');
   await dialog.getByRole('button', { name: 'Reset all to defaults' }).click();
   await expect(dialog.getByText('No changes yet.')).toBeVisible();

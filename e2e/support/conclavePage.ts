@@ -5,9 +5,9 @@
 import type { Locator, Page } from 'playwright/test';
 import type { DecodedLink } from '../../src/scenario/shareLink';
 import { decodeLink } from '../../src/scenario/shareLink';
+import { findTimeMs, TIME } from './displayedTime';
 import { expect } from './fixtures';
 
-const TIME_PATTERN = /([\d,.]+) ms/;
 const LEADER_LABEL = /is the leader/;
 
 export class ConclavePage {
@@ -115,11 +115,11 @@ export class ConclavePage {
   /** Returns the simulated time shown on the clock. */
   async ms(): Promise<number> {
     // The clock is rendered before it has a value.
-    await expect(this.clock).toContainText(TIME_PATTERN);
+    await expect(this.clock).toContainText(TIME);
     const text = (await this.clock.textContent()) ?? '';
-    const digits = TIME_PATTERN.exec(text)?.[1];
-    if (digits === undefined) throw new Error(`the clock says ${text}`);
-    return Number(digits.replaceAll(',', ''));
+    const ms = findTimeMs(text);
+    if (ms === null) throw new Error(`the clock says ${text}`);
+    return ms;
   }
 
   /** Returns the event count shown next to the clock. */

@@ -2,6 +2,7 @@
 import type { Locator } from 'playwright/test';
 import { computePlotArea, timeToX, laneToY } from '../../src/scene/timeline/buildTimelineScene';
 import type { TimelineView } from '../../src/scene/timeline/types';
+import { findTimeMs } from './displayedTime';
 import type { ConclavePage } from './conclavePage';
 import { expect } from './fixtures';
 
@@ -42,10 +43,10 @@ export class TimelinePage {
 
   /** The visible time range, read from its label: "1,100 ms to 1,500 ms (400 ms)". */
   async window(): Promise<{ readonly fromMs: number; readonly toMs: number }> {
-    const label = this.region.getByRole('group', { name: /^[\d,.]+ ms to .+ \(.+\)$/ });
+    const label = this.region.getByRole('group', { name: /^[\d,.:]+ (ms|s|min) to .+ \(.+\)$/ });
     const name = (await label.getAttribute('aria-label')) ?? '';
-    const [, from = '', to = ''] = /^([\d,.]+) ms to ([\d,.]+) ms/.exec(name) ?? [];
-    return { fromMs: Number(from.replaceAll(',', '')), toMs: Number(to.replaceAll(',', '')) };
+    const [from = '', to = ''] = name.split(' to ');
+    return { fromMs: findTimeMs(from) ?? NaN, toMs: findTimeMs(to) ?? NaN };
   }
 
   /**

@@ -14,6 +14,7 @@ export interface Chart {
 
 export interface ChartGroup {
   readonly title: string;
+  readonly subtitle: string;
   readonly charts: readonly Chart[];
   /** A note that explains how to read the charts. */
   readonly how: string;
@@ -27,7 +28,7 @@ const NOTE_PX = 14;
 const NOTE_LINE = 20;
 const GAP = 16;
 
-export function drawCharts({ title, charts, how }: ChartGroup): SvgDrawing {
+export function drawCharts({ title, subtitle, charts, how }: ChartGroup): SvgDrawing {
   const inner = Math.max(...charts.map(({ width }) => width));
   const shape = new SvgNode('g');
   let y = MARGIN;
@@ -46,6 +47,9 @@ export function drawCharts({ title, charts, how }: ChartGroup): SvgDrawing {
   };
   for (const line of wrapBalancedLines(title, TITLE_PX, inner)) {
     write(line, TITLE_LINE, { 'font-size': TITLE_PX, 'font-weight': 700 });
+  }
+  for (const line of wrapBalancedLines(subtitle, NOTE_PX, inner)) {
+    write(line, NOTE_LINE, { 'font-size': NOTE_PX });
   }
   for (const { name, svg, height } of charts) {
     y += GAP;

@@ -1,6 +1,6 @@
 /** Exports the events of a time range as text for other programs. */
 import type { Micros } from '../engine/protocol';
-import { getPresetTimeWindow } from '../scene/timeline/timeWindow';
+import { getElectionContextWindow } from '../scene/timeline/timeWindow';
 import type { RunView } from '../session/types';
 import { iterateTraceEvents } from '../session/traceEvents';
 import { formatMermaidDiagram } from './mermaid';
@@ -21,7 +21,7 @@ export interface ExportTimeRange {
  * extend past the simulated part of the run.
  */
 export function getDefaultExportRange(run: RunView): ExportTimeRange {
-  const { fromUs, spanUs } = getPresetTimeWindow('election', run, run.frontier.us);
+  const { fromUs, spanUs } = getElectionContextWindow(run);
   return { fromUs, toUs: fromUs + spanUs };
 }
 

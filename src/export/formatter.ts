@@ -25,9 +25,9 @@ export interface ExportFormatter {
   readonly words: SceneViewOptions['words'];
   readonly say: (phrase: Phrase) => string;
   readonly instant: (us: Micros) => string;
-  readonly axis: (us: Micros) => string;
+  readonly axis: (us: Micros, lastUs: Micros) => string;
   /** Formats an axis label with enough decimals to distinguish ticks that are `stepUs` apart. */
-  readonly fineAxis: (us: Micros, stepUs: Micros) => string;
+  readonly fineAxis: (us: Micros, stepUs: Micros, lastUs: Micros) => string;
 }
 
 export function createExportFormatter({
@@ -55,7 +55,7 @@ export function createExportFormatter({
     words,
     say: (phrase) => formatPhrase(phrase, words),
     instant: (us) => formatTime(us, LANGUAGE),
-    axis: (us) => formatAxisTick(us, LANGUAGE),
-    fineAxis: (us, stepUs) => formatZoomedAxisTick(us, stepUs, LANGUAGE),
+    axis: (us, lastUs) => formatAxisTick(us, lastUs, LANGUAGE),
+    fineAxis: (us, stepUs, lastUs) => formatZoomedAxisTick(us, stepUs, lastUs, LANGUAGE),
   };
 }

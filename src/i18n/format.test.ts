@@ -1,6 +1,6 @@
-/** Tests that the fast formatting path gives the same results as `Intl.NumberFormat`. */
+/** Tests the units of long times, and that the fast formatting path gives the same results as `Intl.NumberFormat`. */
 import { expect, it } from 'vitest';
-import { formatClock, formatTime, formatNumber } from './format';
+import { formatAxisTick, formatClock, formatTime, formatNumber } from './format';
 
 const createEnglishFormat = (minDecimals: number, maxDecimals: number): Intl.NumberFormat =>
   new Intl.NumberFormat('en', {
@@ -26,6 +26,25 @@ it('formats integers and fractions like Intl.NumberFormat', () => {
       expect(formatNumber(value, decimals, 'en')).toBe(format.format(value));
     }
   }
+});
+
+it.each([
+  [9_999_900, '9,999.9 ms', '9,999.9 ms'],
+  [9_999_960, '10 s', '10.0000 s'],
+  [12_345_600, '12.3456 s', '12.3456 s'],
+  [59_999_990, '1:00 min', '1:00.0000 min'],
+  [1_131_872_500, '18:51.8725 min', '18:51.8725 min'],
+  [3_605_500_000, '60:05.5 min', '60:05.5000 min'],
+])('formats %i us as %s, and as %s on the clock', (us, time, clock) => {
+  expect([formatTime(us, 'en'), formatClock(us, 'en')]).toEqual([time, clock]);
+});
+
+it('gives all ticks of an axis the same unit', () => {
+  const format = (ticks: readonly number[]): readonly string[] =>
+    ticks.map((us) => formatAxisTick(us, ticks.at(-1) ?? 0, 'en'));
+  expect(format([0, 400_000, 800_000])).toEqual(['0', '400 ms', '800 ms']);
+  expect(format([0, 500_000, 1_000_000])).toEqual(['0', '0.5 s', '1 s']);
+  expect(format([60_000_000, 600_000_000])).toEqual(['1 min', '10 min']);
 });
 
 it('uses Intl.NumberFormat for other languages', () => {

@@ -40,23 +40,51 @@ export function formatNumber(value: number, decimals: number, language: string):
   return getNumberFormat(language, 0, decimals).format(value);
 }
 
-/** Formats a timestamp for display, such as `812.4 ms`. */
-export function formatTime(us: Micros, language: string): string {
-  return `${formatNumber(us / 1000, 1, language)} ms`;
+/** Times from here on are shown in seconds, and from `MINUTE_US` on as minutes and seconds. */
+export const SECONDS_FROM_US = 10_000_000;
+export const MINUTE_US = 60_000_000;
+
+/** Formats `m:ss` with the given number of decimals. `us` must already be rounded to them. */
+export function formatMinutes(
+  us: Micros,
+  [minDecimals, maxDecimals]: readonly [number, number],
+  language: string,
+): string {
+  const seconds = (us % MINUTE_US) / 1_000_000;
+  const text = getNumberFormat(language, minDecimals, maxDecimals).format(seconds);
+  return `${Math.floor(us / MINUTE_US)}:${seconds < 10 ? '0' : ''}${text} min`;
 }
 
-/** Always shows one decimal, so that the clock's width does not jitter. */
+/**
+ * Keeps the 0.1 ms resolution of short times, so that consecutive events stay distinguishable.
+ * Returns null for a time that is shown in ms.
+ */
+function formatLongTime(us: Micros, minDecimals: number, language: string): string | null {
+  const rounded = Math.round(us / 100) * 100;
+  if (rounded < SECONDS_FROM_US) return null;
+  if (rounded >= MINUTE_US) return formatMinutes(rounded, [minDecimals, 4], language);
+  return `${getNumberFormat(language, minDecimals, 4).format(rounded / 1_000_000)} s`;
+}
+
+/** Formats a timestamp for display: `812.4 ms`, `12.5 s`, `18:51.8725 min`. */
+export function formatTime(us: Micros, language: string): string {
+  return formatLongTime(us, 0, language) ?? `${formatNumber(us / 1000, 1, language)} ms`;
+}
+
+/** Always shows every decimal, so that the clock's width does not jitter. */
 export function formatClock(us: Micros, language: string): string {
+  const long = formatLongTime(us, 4, language);
+  if (long !== null) return long;
   const ms = us / 1000;
   const text =
     roundWithoutIntl(ms, 1, language)?.toFixed(1) ?? getNumberFormat(language, 1, 1).format(ms);
   return `${text} ms`;
 }
 
-/** Formats a tick label on the leader bar: `0`, `500 ms`, `1.5 s`, `2 min`. */
-export function formatAxisTick(us: Micros, language: string): string {
+/** Formats a tick label on the leader bar. The last tick, `lastUs`, sets the unit for all ticks. */
+export function formatAxisTick(us: Micros, lastUs: Micros, language: string): string {
   if (us === 0) return '0';
-  if (us < 1_000_000) return `${formatNumber(us / 1000, 0, language)} ms`;
-  if (us < 120_000_000) return `${formatNumber(us / 1_000_000, 2, language)} s`;
-  return `${formatNumber(us / 60_000_000, 2, language)} min`;
+  if (lastUs < 1_000_000) return `${formatNumber(us / 1000, 0, language)} ms`;
+  if (lastUs < 5 * MINUTE_US) return `${formatNumber(us / 1_000_000, 2, language)} s`;
+  return `${formatNumber(us / MINUTE_US, 2, language)} min`;
 }

@@ -45,7 +45,9 @@ type ParamValue = number | boolean | string | readonly [min: number, max: number
 /** A parameter's default value, alone or with more details. `label` and `help` are English text. */
 export type ParamDefinition =
   | ParamValue
-  | ({ readonly default: ParamValue; readonly label?: string } & Partial<Omit<ParamSpec, 'name' | 'default'>>);
+  | ({ readonly default: ParamValue; readonly label?: string } & Partial<
+      Omit<ParamSpec, 'name' | 'default'>
+    >);
 
 export type ParamDefinitions = { readonly [name: string]: ParamDefinition };
 

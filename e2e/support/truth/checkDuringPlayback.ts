@@ -2,6 +2,7 @@
  * Checks the page during playback. The cluster view shows the last frame, text shows the last tick,
  * and a caption may describe an earlier event, so each is checked against its own time.
  */
+import { findTimeMs } from '../displayedTime';
 import { capturePageSnapshot } from './pageSnapshot';
 import type { PageSnapshot } from './pageSnapshot';
 import type { Page } from 'playwright/test';
@@ -33,10 +34,10 @@ export function findPlaybackMismatches(
   verifier: CaptionVerifier,
 ): readonly string[] | null {
   if (!snapshot.playing) return null;
-  const [, ms = '', count = ''] =
-    /^At ([\d,.]+) ms, after event ([\d,]+)\./.exec(snapshot.twinNow) ?? [];
+  const [, time = '', count = ''] =
+    /^At (\S+ \w+), after event ([\d,]+)\./.exec(snapshot.twinNow) ?? [];
   const events = Number(count.replaceAll(',', ''));
-  const stateAtTick = run.after(events, Number(ms.replaceAll(',', '')));
+  const stateAtTick = run.after(events, findTimeMs(time) ?? 0);
   const { when, text } = snapshot.caption;
   const frame = findFewestMismatches(run.at(snapshot.us), (state) =>
     findFalseClaims(
@@ -47,8 +48,7 @@ export function findPlaybackMismatches(
   const standing = when === '' ? readCaptionLeaders(snapshot) : [];
   const words = [...readNodeStateList(snapshot), ...readRunSummary(snapshot), ...standing];
   const tick = findFalseClaims(words, stateAtTick);
-  const captionTime = /([\d,.]+) ms/.exec(when)?.[1]?.replaceAll(',', '');
-  const since = captionTime === undefined ? null : Number(captionTime);
+  const since = findTimeMs(when);
   const captionErrors =
     events > MAX_VERIFIED_EVENTS ? [] : verifier.liesInPlay(text, events, since);
   return [

@@ -2,6 +2,7 @@
  * Extracts claims from the caption: the acting node, attempt numbers, and which nodes are up,
  * paused or leading. An unrecognized sentence yields fewer claims, never wrong ones.
  */
+import { findTimeMs } from '../displayedTime';
 import type { UiClaim } from './uiClaims';
 import type { PageSnapshot } from './pageSnapshot';
 import { splitCaption } from './splitCaption';
@@ -113,6 +114,6 @@ export function readCaption({ caption, nodes }: PageSnapshot): readonly UiClaim[
   ]) {
     claims.push({ by, on: 'tries', word: word.toLowerCase(), are: [Number(number)] });
   }
-  if (when !== '' && !/[\d,.]+ ms/.test(when)) claims.push({ by, on: 'unreadable', text: when });
+  if (when !== '' && findTimeMs(when) === null) claims.push({ by, on: 'unreadable', text: when });
   return claims;
 }

@@ -1,6 +1,7 @@
 /**
  * Extracts claims from the leader bar: what is drawn under the playhead, and its accessible text.
  */
+import { findTimeMs } from '../displayedTime';
 import type { UiClaim } from './uiClaims';
 import type { HorizontalSpan, PageSnapshot } from './pageSnapshot';
 
@@ -60,9 +61,10 @@ export function readLeaderBar({ strip, nodes }: PageSnapshot): readonly UiClaim[
  */
 export function readLeaderBarText({ strip }: PageSnapshot): readonly UiClaim[] {
   const by = 'strip in words';
-  const [, ms, who = ''] = /^([\d,.]+) ms, (.*)$/.exec(strip.words) ?? [];
-  if (ms === undefined) return [{ by, on: 'unreadable', text: strip.words }];
-  const instant: UiClaim = { by, on: 'instant', ms: Number(ms.replaceAll(',', '')), within: 0.051 };
+  const [, time = '', who = ''] = /^(\S+ \w+), (.*)$/.exec(strip.words) ?? [];
+  const ms = findTimeMs(time);
+  if (ms === null) return [{ by, on: 'unreadable', text: strip.words }];
+  const instant: UiClaim = { by, on: 'instant', ms, within: 0.051 };
   if (who === 'no leader') return [instant, { by, on: 'leaders', sure: [], maybe: [] }];
   // A stale leader still counts as established.
   const seated = who.replace(/ is the leader \(stale: (.*)\)$/, ', $1 are leaders');

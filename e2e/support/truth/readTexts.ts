@@ -1,4 +1,5 @@
 /** Extracts claims from the text alternative, the Node panel, the clock and the message counts. */
+import { findTimeMs } from '../displayedTime';
 import type { UiClaim } from './uiClaims';
 import { readNodeDescription } from './readNodeDescription';
 import type { PageSnapshot } from './pageSnapshot';
@@ -24,14 +25,15 @@ export function readNodeStateList({ twin }: PageSnapshot): readonly UiClaim[] {
  */
 export function readRunSummary({ twinNow, twinMessages }: PageSnapshot): readonly UiClaim[] {
   const by = 'text twin';
-  const [, ms, count] = /^At ([\d,.]+) ms, after event ([\d,]+)\./.exec(twinNow) ?? [];
-  if (ms === undefined || count === undefined) return [{ by, on: 'unreadable', text: twinNow }];
+  const [, time = '', count] = /^At (\S+ \w+), after event ([\d,]+)\./.exec(twinNow) ?? [];
+  const ms = findTimeMs(time);
+  if (ms === null || count === undefined) return [{ by, on: 'unreadable', text: twinNow }];
   const leading = /Leaders?: ([^.]*)\./.exec(twinNow)?.[1];
   if (leading === undefined && !twinNow.includes('There is no leader.')) {
     return [{ by, on: 'unreadable', text: twinNow }];
   }
   return [
-    { by, on: 'instant', ms: parseNumber(ms), within: 0.051 },
+    { by, on: 'instant', ms, within: 0.051 },
     { by, on: 'events', count: parseNumber(count) },
     { by, on: 'leaders', sure: leading?.split(', ') ?? [], maybe: [] },
     ...readMessageList(twinMessages),
@@ -87,12 +89,12 @@ export function readNodePanel({ panel }: PageSnapshot): readonly UiClaim[] {
 
 export function readClock({ clock, event }: PageSnapshot): readonly UiClaim[] {
   const by = 'clock';
-  const ms = /([\d,.]+) ms/.exec(clock)?.[1];
-  if (ms === undefined) return [{ by, on: 'unreadable', text: clock }];
+  const ms = findTimeMs(clock);
+  if (ms === null) return [{ by, on: 'unreadable', text: clock }];
   const count = /([\d,]+)/.exec(event)?.[1];
   if (count === undefined) return [{ by, on: 'unreadable', text: event }];
   return [
-    { by, on: 'instant', ms: parseNumber(ms), within: 0.051 },
+    { by, on: 'instant', ms, within: 0.051 },
     { by, on: 'events', count: parseNumber(count) },
   ];
 }

@@ -90,11 +90,18 @@ export const compareTexts = {
   'promises.title': 'Guarantees of each algorithm',
   'compare.promises': 'Guarantees',
   'promises.intro':
-    'The effect of each fault on a five-node cluster with default parameters, measured over ten runs.',
+    'The effect of each fault on a five-node cluster with default parameters, measured over ten runs. Select a fault for details.',
   'promises.fault': 'Fault',
-  'promises.H': 'All guarantees hold.',
-  'promises.b': 'All guarantees hold, but there is temporarily a stale leader.',
-  'promises.B': 'All guarantees hold, but there are temporarily two leaders.',
+  'promises.safe': 'Safe',
+  'promises.stable': 'Stable leader',
+  'promises.yes': 'Yes',
+  'promises.partly': 'Yes, but for a while two nodes believe that they are the leader',
+  'promises.no': 'No',
+  'promises.key':
+    'Safe: no safety property was violated. Stable leader: there was a leader most of the time, and it rarely changed. * For a while, two nodes believed that they were the leader.',
+  'promises.H': 'Safety holds.',
+  'promises.b': 'Safety holds, but there is temporarily a stale leader.',
+  'promises.B': 'Safety holds, but there are temporarily two leaders.',
   'promises.V':
     'A property is violated because the algorithm assumes that this fault does not occur.',
   'promises.S': 'There is no leader most of the time.',

@@ -46,7 +46,7 @@ export interface LeaderBarFormatters {
   readonly t: (key: string, values?: { readonly [name: string]: string | number }) => string;
   readonly say: (phrase: Phrase) => string;
   readonly instant: (us: Micros) => string;
-  readonly axis: (us: Micros) => string;
+  readonly axis: (us: Micros, lastUs: Micros) => string;
 }
 
 export interface LeaderBarLayerProps {
@@ -235,7 +235,7 @@ export function LeaderBarTimeAxis({ picture, rows, words }: LeaderBarLayerProps)
           y={rows.axis}
           textAnchor={us === 0 ? 'start' : 'middle'}
         >
-          {words.axis(us)}
+          {words.axis(us, picture.ticks.at(-1)?.us ?? us)}
         </text>
       ))}
     </>

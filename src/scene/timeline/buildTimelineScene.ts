@@ -301,7 +301,7 @@ function buildAxisTicks(plot: TimelinePlotArea, view: TimelineView): TimelineSce
   let freeFrom = plot.left - 12;
   return at.flatMap((ms) => {
     const us = Math.round(ms * 1000);
-    const text = view.axis(us, stepUs);
+    const text = view.axis(us, stepUs, (at.at(-1) ?? ms) * 1000);
     const x = timeToX(plot, us);
     const half = estimateTextWidth(text, 13) / 2;
     if (x - half < freeFrom || x + half > plot.width - 2) return [];

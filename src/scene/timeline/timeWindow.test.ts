@@ -15,6 +15,7 @@ import {
   scrollTimeIntoView,
   zoomTimeWindow,
 } from './timeWindow';
+import { getKeyEvents } from '../../narration/keyEventList';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 
 describe('window presets', () => {
@@ -26,16 +27,31 @@ describe('window presets', () => {
     expect(getFractionOfWindow(window, 2_000_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 6);
   });
 
-  it('election spans from the last fault to two heartbeat periods after the election ends', async () => {
+  it('election spans from the last fault to three message delays after the election ends', async () => {
     const run = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     run.seekUs(1_450_000);
     const election = run.elections.findLast(({ startUs }) => startUs >= 1_000_000);
     expect(election?.endUs).not.toBeNull();
     const { fromUs, spanUs } = getPresetTimeWindow('election', run, 2_000_000);
-    const { routineUs } = run.algorithm.presentation.periods(run.params);
     expect(fromUs).toBeLessThan(1_000_000);
     expect(fromUs).toBeGreaterThan(1_000_000 - 0.1 * spanUs);
-    expect(fromUs + spanUs).toBeCloseTo((election?.endUs ?? 0) + 2 * routineUs, 0);
+    expect(fromUs + spanUs).toBeCloseTo((election?.endUs ?? 0) + 3 * run.delayUs.mean, 0);
+  });
+
+  it.each([
+    ['bully', 2300, 4_000_000],
+    ['chubby', 4000, 12_000_000],
+    ['kubernetes', 2000, 30_000_000],
+  ])('election leaves out the long wait until %s detects a crash', async (algorithm, atMs, us) => {
+    const run = await createTestSession({ algorithm, commands: [{ atMs, do: 'crash', node: 'leader' }] });
+    run.seekUs(us);
+    const window = getPresetTimeWindow('election', run, us);
+    const attempt = getKeyEvents(run).all.find((one) => one.kind === 'attempt' && one.us > atMs * 1000);
+    const first = getFractionOfWindow(window, attempt?.us ?? NaN);
+    const last = getFractionOfWindow(window, run.elections.at(-1)?.endUs ?? NaN);
+    expect(first).toBeGreaterThan(0);
+    expect(last).toBeLessThan(1);
+    expect(last - first).toBeGreaterThan(0.2);
   });
 
   it('election shows the first election if there is no fault, and run matches the leader bar', async () => {

@@ -2,7 +2,7 @@
 import type { Micros } from '../../engine/protocol';
 import { getKeyEvents } from '../../narration/keyEventList';
 import { KEY_EVENT_KINDS } from '../../narration/keyEvent';
-import type { EventSymbol } from '../../narration/keyEvent';
+import type { EventSymbol, KeyEventKind } from '../../narration/keyEvent';
 import type { RunView } from '../../session/types';
 
 export interface TimeWindow {
@@ -22,6 +22,10 @@ export const PLAYHEAD_ANCHOR_FRACTION = 0.75;
 const EASE_MS = 150;
 const DELAYS_PER_FLIGHT_WINDOW = 40;
 const MARGIN_FRACTION = 0.04;
+/** The time shown after an election, in mean network delays: enough for the last replies to arrive. */
+const DELAYS_AFTER_ELECTION = 3;
+/** The longest wait between a fault and the election that is shown, in mean network delays. */
+const MAX_DELAYS_BEFORE_ELECTION = 30;
 
 export function clampWindowSpan(spanUs: Micros): Micros {
   return Math.min(MAX_WINDOW_SPAN_US, Math.max(MIN_WINDOW_SPAN_US, spanUs));
@@ -50,21 +54,29 @@ export function panTimeWindow({ fromUs, spanUs }: TimeWindow, fraction: number):
   return createWindow(fromUs + fraction * spanUs, spanUs);
 }
 
-/** Returns a window that spans 40 mean network delays, with the playhead at its anchor position. */
+/** The span at which individual messages are easy to follow: 40 mean network delays. */
+export function getFlightSpanUs(run: RunView): Micros {
+  return clampWindowSpan(DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean);
+}
+
 function getFlightWindow(run: RunView): TimeWindow {
-  const spanUs = clampWindowSpan(DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean);
+  const spanUs = getFlightSpanUs(run);
   return createWindow(run.playhead.us - PLAYHEAD_ANCHOR_FRACTION * spanUs, spanUs);
 }
 
 const FAULT_KINDS: readonly EventSymbol[] = ['crash', 'tear', 'fault'];
+const ELECTION_ACTION_KINDS: readonly KeyEventKind[] = [
+  'electionOpened',
+  'attempt',
+  'ballotDecided',
+];
 
 /**
- * Returns a window from the last fault before an election to two heartbeat periods after the
- * election ends.
+ * Returns the latest election at the playhead. `fromUs` is the time of the fault that caused it,
+ * or else its start, and `endUs` is null while it is in progress.
  */
-function getElectionWindow(run: RunView): TimeWindow {
+function findElectionAtPlayhead(run: RunView) {
   const { us } = run.playhead;
-  const { routineUs } = run.algorithm.presentation.periods(run.params);
   const election = run.elections.findLast(({ startUs }) => startUs <= us);
   const startUs = election?.startUs ?? 0;
   const since = run.elections.findLast((one) => one.endUs !== null && one.endUs <= startUs);
@@ -74,17 +86,57 @@ function getElectionWindow(run: RunView): TimeWindow {
       keyEvent.us >= (since?.endUs ?? 0) &&
       FAULT_KINDS.includes(KEY_EVENT_KINDS[keyEvent.kind].sign),
   );
-  const fromUs = Math.min(startUs, fault?.us ?? startUs);
-  const endUs = election?.endUs ?? null;
+  return {
+    fromUs: Math.min(startUs, fault?.us ?? startUs),
+    startUs,
+    endUs: election?.endUs ?? null,
+  };
+}
+
+/** Returns a window from `fromUs` to `toUs`, or to beyond the playhead if the end is unknown. */
+function frameElection(run: RunView, fromUs: Micros, toUs: Micros | null): TimeWindow {
   // For an election still in progress, the span is chosen to put the playhead at its anchor
   // position.
   const soFarUs = Math.max(
-    (us - fromUs) / (PLAYHEAD_ANCHOR_FRACTION - MARGIN_FRACTION),
+    (run.playhead.us - fromUs) / (PLAYHEAD_ANCHOR_FRACTION - MARGIN_FRACTION),
     DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean,
   );
-  const spanUs =
-    endUs === null ? soFarUs : (endUs + 2 * routineUs - fromUs) / (1 - MARGIN_FRACTION);
+  const spanUs = toUs === null ? soFarUs : (toUs - fromUs) / (1 - MARGIN_FRACTION);
   return createWindow(fromUs - MARGIN_FRACTION * spanUs, spanUs);
+}
+
+/**
+ * Returns a window from the last fault before an election to two heartbeat periods after the
+ * election ends.
+ */
+export function getElectionContextWindow(run: RunView): TimeWindow {
+  const { routineUs } = run.algorithm.presentation.periods(run.params);
+  const { fromUs, endUs } = findElectionAtPlayhead(run);
+  return frameElection(run, fromUs, endUs === null ? null : endUs + 2 * routineUs);
+}
+
+/**
+ * Returns a window that fits the election's messages. It includes the fault that caused the
+ * election, unless detecting the fault took so long that the messages would be squeezed together.
+ */
+function getElectionWindow(run: RunView): TimeWindow {
+  const { fromUs, startUs, endUs } = findElectionAtPlayhead(run);
+  const delayUs = run.delayUs.mean;
+  const lastUs = endUs ?? run.playhead.us;
+  const firstAction = getKeyEvents(run).all.find(
+    ({ us, kind, nodes }) =>
+      us >= startUs && us <= lastUs && nodes.length > 0 && ELECTION_ACTION_KINDS.includes(kind),
+  );
+  const actionUs = firstAction?.us ?? endUs ?? fromUs;
+  const isWaitShort =
+    actionUs - fromUs <= Math.max(lastUs - actionUs, MAX_DELAYS_BEFORE_ELECTION * delayUs);
+  // A lock service may have no key event before the end, so allow for a few round trips.
+  const leadUs = (firstAction === undefined ? 6 : 2) * delayUs;
+  return frameElection(
+    run,
+    isWaitShort ? fromUs : actionUs - leadUs,
+    endUs === null ? null : endUs + DELAYS_AFTER_ELECTION * delayUs,
+  );
 }
 
 /** Returns a preset's window for the run's current state. `runSpanUs` is the leader bar's span. */

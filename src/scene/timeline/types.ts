@@ -154,7 +154,7 @@ export interface TimelineView {
   /** Identifies the current message filter. Histogram counts stay cached until it changes. */
   readonly hiddenKey: string;
   /** Formats an axis label, given the interval between ticks. */
-  readonly axis: (us: Micros, stepUs: Micros) => string;
+  readonly axis: (us: Micros, stepUs: Micros, lastUs: Micros) => string;
   /**
    * Formats an attempt number, such as "term 2". Returns an empty string if the algorithm does not
    * number its attempts.

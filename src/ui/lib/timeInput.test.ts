@@ -23,3 +23,12 @@ it('formats a time so that it parses back to the same value', () => {
   for (const ms of [1, 1000, 1240, 61_100, 0.001])
     expect(parseTimeInput(formatTimeInput(ms))).toBe(ms * 1000);
 });
+
+it('parses minutes and seconds as the clock shows them', () => {
+  expect(['18:51.8725 min', '1:05', '1:75', '1:5'].map(parseTimeInput)).toEqual([
+    1_131_872_500,
+    65_000_000,
+    null,
+    null,
+  ]);
+});

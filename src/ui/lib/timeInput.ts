@@ -1,18 +1,24 @@
-/** Parses and formats times in text fields, such as `1,500`, `2.5 s` or `1 min`. */
+/** Parses and formats times in text fields, such as `1,500`, `2.5 s`, `1 min` or `18:51.5`. */
 import type { Micros } from '../../engine/protocol';
 import { parseTypedNumber } from '../../scenario/parseTypedNumber';
 import { MAX_TIME_MS } from '../../scenario/limits';
 
 const MS_PER_UNIT: { readonly [unit: string]: number } = { ms: 1, s: 1000, min: 60_000 };
 
+/** Returns NaN if the text is not a time. */
+function parseMilliseconds(text: string): number {
+  const [, minutes, seconds] = /^(\d+):([0-5]\d(?:\.\d+)?)\s*(?:min)?$/i.exec(text) ?? [];
+  if (minutes !== undefined) return Number(minutes) * 60_000 + Number(seconds) * 1000;
+  const [, digits = '', unit = ''] = /^(.*?)\s*(ms|s|min)?$/i.exec(text) ?? [];
+  return (parseTypedNumber(digits) ?? NaN) * (MS_PER_UNIT[unit.toLowerCase() || 'ms'] as number);
+}
+
 /**
  * Returns the time in microseconds, or null if it is invalid or exceeds four hours. The default
  * unit is ms.
  */
 export function parseTimeInput(text: string): Micros | null {
-  const [, digits = '', unit = ''] = /^(.*?)\s*(ms|s|min)?$/i.exec(text.trim()) ?? [];
-  const value = parseTypedNumber(digits);
-  const ms = value === null ? NaN : value * (MS_PER_UNIT[unit.toLowerCase() || 'ms'] as number);
+  const ms = parseMilliseconds(text.trim());
   return ms >= 0 && ms <= MAX_TIME_MS ? Math.round(ms * 1000) : null;
 }
 

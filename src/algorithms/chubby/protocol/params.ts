@@ -26,11 +26,14 @@ export const paramSpecs: readonly ParamSpec[] = [
     3000,
     'Chubby paper, section 2.1: the master lease is "a few seconds"',
   ),
-  { ...createDurationParam(
-    'renewEveryMs',
-    1000,
-    'Conclave default: one third of the lease, to tolerate two lost renewals',
-  ), advanced: true },
+  {
+    ...createDurationParam(
+      'renewEveryMs',
+      1000,
+      'Conclave default: one third of the lease, to tolerate two lost renewals',
+    ),
+    advanced: true,
+  },
   {
     name: 'backoffMs',
     advanced: true,

@@ -40,18 +40,24 @@ const RESTART_MS = 2000;
  */
 function createRecoveryParams(isOnByDefault: boolean): readonly ParamSpec[] {
   return [
-    { ...createDurationParam(
-      'ackWaitMs',
-      isOnByDefault ? ACK_WAIT_MS : null,
-      'Tanenbaum and van Steen: a node that does not acknowledge a message is skipped. Use twice the maximum delay plus a margin',
-      ACK_WAIT_MS,
-    ), advanced: true },
-    { ...createDurationParam(
-      'restartMs',
-      isOnByDefault ? RESTART_MS : null,
-      'At least n × delay, plus one ACK timeout per crashed node. Two seconds is ample for 25 nodes with 15 ms delays',
-      RESTART_MS,
-    ), advanced: true },
+    {
+      ...createDurationParam(
+        'ackWaitMs',
+        isOnByDefault ? ACK_WAIT_MS : null,
+        'Tanenbaum and van Steen: a node that does not acknowledge a message is skipped. Use twice the maximum delay plus a margin',
+        ACK_WAIT_MS,
+      ),
+      advanced: true,
+    },
+    {
+      ...createDurationParam(
+        'restartMs',
+        isOnByDefault ? RESTART_MS : null,
+        'At least n × delay, plus one ACK timeout per crashed node. Two seconds is ample for 25 nodes with 15 ms delays',
+        RESTART_MS,
+      ),
+      advanced: true,
+    },
   ];
 }
 

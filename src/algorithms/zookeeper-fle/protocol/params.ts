@@ -30,22 +30,31 @@ function createDurationParam(name: string, ms: number, source: string): ParamSpe
 
 export const paramSpecs: readonly ParamSpec[] = [
   createDurationParam('finalizeWaitMs', 200, 'FastLeaderElection.java, finalizeWait'),
-  { ...createDurationParam(
-    'resendMs',
-    200,
-    'FastLeaderElection.java, minNotificationInterval; doubled up to 60 s',
-  ), advanced: true },
-  { ...createDurationParam('connectMs', 100, 'zookeeper.leaderConnectDelayDuringRetryMs'), advanced: true },
+  {
+    ...createDurationParam(
+      'resendMs',
+      200,
+      'FastLeaderElection.java, minNotificationInterval; doubled up to 60 s',
+    ),
+    advanced: true,
+  },
+  {
+    ...createDurationParam('connectMs', 100, 'zookeeper.leaderConnectDelayDuringRetryMs'),
+    advanced: true,
+  },
   createDurationParam(
     'pingEveryMs',
     100,
     'Leader.java: half of tickTime; a tick here is 200 ms, one tenth of the value in zoo_sample.cfg',
   ),
-  { ...createDurationParam(
-    'initLimitMs',
-    2000,
-    'zoo_sample.cfg: initLimit, 10 ticks for each phase of leader activation (Leader.java)',
-  ), advanced: true },
+  {
+    ...createDurationParam(
+      'initLimitMs',
+      2000,
+      'zoo_sample.cfg: initLimit, 10 ticks for each phase of leader activation (Leader.java)',
+    ),
+    advanced: true,
+  },
   createDurationParam('syncLimitMs', 1000, 'zoo_sample.cfg: syncLimit, 5 ticks'),
 ];
 

@@ -10,6 +10,7 @@ import type { ActiveComparison, ComparedCluster } from '../../state/context/comp
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { Button } from '../../components/Button';
 import { openDialog } from '../settings/RunPickers';
+import { chooseDurationUnit, formatDuration } from '../../../i18n/duration';
 import { formatTime, formatNumber } from '../../../i18n/format';
 import { LeaderBar } from '../leader-bar/LeaderBar';
 import type { MetricColumn } from './comparisonMetrics';
@@ -23,6 +24,7 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
     sides.map(({ app }) => app.session),
     ledUs,
   );
+  const detectionMs = sides.map(({ app }) => getWorstCaseDetectionMs(app.session));
   const since = formatTime(ledUs, i18n.language);
   return (
     <table className="compare-table">
@@ -52,7 +54,13 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
       </thead>
       <tbody>
         {sides.map((side, index) => (
-          <Row key={side.name} side={side} index={index} columns={columns} />
+          <Row
+            key={side.name}
+            side={side}
+            index={index}
+            columns={columns}
+            detectionMs={detectionMs}
+          />
         ))}
       </tbody>
     </table>
@@ -63,9 +71,10 @@ interface RowProps {
   readonly side: ComparedCluster;
   readonly index: number;
   readonly columns: readonly MetricColumn[];
+  readonly detectionMs: readonly number[];
 }
 
-function Row({ side, index, columns }: RowProps): ReactNode {
+function Row({ side, index, columns, detectionMs }: RowProps): ReactNode {
   const { t } = useTranslation();
   return (
     <tr>
@@ -80,7 +89,7 @@ function Row({ side, index, columns }: RowProps): ReactNode {
         </AppContext>
       </td>
       <td className="compare-table__why">
-        <MetricValue metric="noticedMs" value={getWorstCaseDetectionMs(side.app.session)} />
+        <MetricValue metric="noticedMs" values={detectionMs} index={index} />
       </td>
       {columns.map(({ metric, values, ongoing, best }) => (
         <td
@@ -93,7 +102,7 @@ function Row({ side, index, columns }: RowProps): ReactNode {
           {ongoing[index] === true && values[index] !== null && (
             <span data-tip={t('compare.ongoing')}>{'≥\u00a0'}</span>
           )}
-          <MetricValue metric={metric} value={values[index] ?? null} />
+          <MetricValue metric={metric} values={values} index={index} />
           {best[index] === true && (
             <>
               <Award size={16} aria-hidden />
@@ -106,10 +115,18 @@ function Row({ side, index, columns }: RowProps): ReactNode {
   );
 }
 
-function MetricValue(props: { readonly metric: string; readonly value: number | null }): ReactNode {
+interface MetricValueProps {
+  readonly metric: string;
+  /** The whole column, which shares one unit. */
+  readonly values: readonly (number | null)[];
+  readonly index: number;
+}
+
+function MetricValue({ metric, values, index }: MetricValueProps): ReactNode {
   const { i18n } = useTranslation();
-  const { metric, value } = props;
+  const value = values[index] ?? null;
   if (value === null) return '–';
-  const formatted = formatNumber(value, 0, i18n.language);
-  return metric.endsWith('Ms') ? `${formatted} ms` : formatted;
+  return metric.endsWith('Ms')
+    ? formatDuration(Math.round(value), chooseDurationUnit(values), i18n.language)
+    : formatNumber(value, 0, i18n.language);
 }

@@ -2,8 +2,9 @@
  * Compares the algorithms' guarantees: the measured outcome of each class of fault, and the
  * properties that each algorithm states.
  */
+import { Check, ChevronDown, ChevronRight, Minus, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Fragment } from 'react';
+import { Fragment, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import measured from '../../../../docs/faults.md?raw';
@@ -26,15 +27,27 @@ function getColumnName({ scenario, algorithm }: RunView): string {
   return typeof variant === 'string' ? `${algorithm.id} ${variant}` : algorithm.id;
 }
 
+const ASPECTS = ['safe', 'stable'] as const;
+
+const MARK_ICONS = { yes: Check, partly: Check, no: X, unmeasured: Minus } as const;
+
+/** `outcome` is a cell of the fault table, such as `H S`. */
+function getMark(outcome: string, aspect: (typeof ASPECTS)[number]): keyof typeof MARK_ICONS {
+  if (outcome === 'unmeasured') return outcome;
+  if (aspect === 'stable') return /[Sf]/.test(outcome) ? 'no' : 'yes';
+  if (outcome.includes('V')) return 'no';
+  return /[bB]/.test(outcome) ? 'partly' : 'yes';
+}
+
 export function GuaranteesDialog(): ReactNode {
   const { t } = useTranslation();
   const sides = useStore(comparisonStore, ({ now }) => now?.sides) ?? [];
   const columns = sides.map(({ app }) => getColumnName(app.session));
-  const rows = FAULT_TABLE_ROWS.flatMap(({ id, description }) => {
+  const rows = FAULT_TABLE_ROWS.flatMap(({ id, name, description }) => {
     const outcomes = columns.map(
       (column) => FAULT_OUTCOMES.get(getCellKey(column, id)) ?? 'unmeasured',
     );
-    return outcomes.includes(NOT_APPLICABLE) ? [] : [{ id, deed: description, letters: outcomes }];
+    return outcomes.includes(NOT_APPLICABLE) ? [] : [{ id, name, description, outcomes }];
   });
   return (
     <div className="promises">
@@ -42,34 +55,101 @@ export function GuaranteesDialog(): ReactNode {
       <table>
         <thead>
           <tr>
-            <th scope="col">{t('promises.fault')}</th>
+            <th scope="col" rowSpan={2}>
+              {t('promises.fault')}
+            </th>
             {sides.map(({ name }) => (
-              <th key={name} scope="col">
+              <th key={name} scope="colgroup" colSpan={ASPECTS.length}>
                 {name}
               </th>
             ))}
           </tr>
+          <tr className="promises__aspects">
+            {sides.flatMap(({ name }) =>
+              ASPECTS.map((aspect) => (
+                <th key={`${name} ${aspect}`} scope="col">
+                  {t(`promises.${aspect}`)}
+                </th>
+              )),
+            )}
+          </tr>
         </thead>
         <tbody>
-          {rows.map(({ id, deed, letters: outcomes }) => (
-            <tr key={id}>
-              <th scope="row">{deed}</th>
-              {outcomes.map((cell, index) => (
-                <td key={sides[index]?.name}>
-                  {cell
-                    .split(' ')
-                    .map((letter) => t(`promises.${letter}`))
-                    .join(' ')}
-                </td>
-              ))}
-            </tr>
+          {rows.map(({ id, ...row }) => (
+            <FaultRow key={id} {...row} clusters={sides.map(({ name }) => name)} />
           ))}
         </tbody>
       </table>
+      <p className="promises__key">{t('promises.key')}</p>
       {sides.map((side) => (
         <PropertyList key={side.name} side={side} />
       ))}
     </div>
+  );
+}
+
+interface FaultRowProps {
+  readonly name: string;
+  readonly description: string;
+  readonly clusters: readonly string[];
+  /** One cell of the fault table per cluster. */
+  readonly outcomes: readonly string[];
+}
+
+/** One fault's marks. Its name is a button that shows the fault and its outcomes in words. */
+function FaultRow({ name, description, clusters, outcomes }: FaultRowProps): ReactNode {
+  const { t } = useTranslation();
+  const [isOpen, setOpen] = useState(false);
+  const Chevron = isOpen ? ChevronDown : ChevronRight;
+  return (
+    <>
+      <tr>
+        <th scope="row">
+          <button
+            type="button"
+            className="button promises__fault"
+            aria-expanded={isOpen}
+            onClick={() => setOpen(!isOpen)}
+          >
+            <Chevron size={16} aria-hidden />
+            <span>{name}</span>
+          </button>
+        </th>
+        {outcomes.flatMap((outcome, index) =>
+          ASPECTS.map((aspect) => {
+            const mark = getMark(outcome, aspect);
+            const Icon = MARK_ICONS[mark];
+            return (
+              <td key={`${clusters[index]} ${aspect}`} data-mark={mark} data-aspect={aspect}>
+                <Icon size={20} strokeWidth={3} aria-hidden />
+                {mark === 'partly' && (
+                  <span className="promises__star" aria-hidden>
+                    *
+                  </span>
+                )}
+                <span className="visually-hidden">{t(`promises.${mark}`)}</span>
+              </td>
+            );
+          }),
+        )}
+      </tr>
+      {isOpen && (
+        <tr>
+          <td className="promises__details" colSpan={1 + ASPECTS.length * clusters.length}>
+            <p>{description}.</p>
+            {outcomes.map((outcome, index) => (
+              <p key={clusters[index]}>
+                <strong>{clusters[index]}:</strong>{' '}
+                {outcome
+                  .split(' ')
+                  .map((code) => t(`promises.${code}`))
+                  .join(' ')}
+              </p>
+            ))}
+          </td>
+        </tr>
+      )}
+    </>
   );
 }
 
@@ -83,8 +163,8 @@ function PropertyList({ side }: { readonly side: ComparedCluster }): ReactNode {
     getLoadedProperties(algorithm, workload?.id),
   );
   return (
-    <section>
-      <h3>{t('promises.claims', { name: side.name })}</h3>
+    <details>
+      <summary>{t('promises.claims', { name: side.name })}</summary>
       <p>{session.algorithm.idea}</p>
       {groups.map(({ category, findings }) => (
         <Fragment key={category}>
@@ -104,6 +184,6 @@ function PropertyList({ side }: { readonly side: ComparedCluster }): ReactNode {
           </ul>
         </Fragment>
       ))}
-    </section>
+    </details>
   );
 }

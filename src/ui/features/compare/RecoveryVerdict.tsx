@@ -11,7 +11,7 @@ import { useStore } from 'zustand';
 import { useSessionTick } from '../../state/context/app';
 import type { ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';
-import { formatNumber } from '../../../i18n/format';
+import { chooseDurationUnit, formatDuration } from '../../../i18n/duration';
 import type { Recovery } from './recovery';
 import { markFastestRecovery, computeRecoveries } from './recovery';
 
@@ -36,7 +36,8 @@ function explainRecovery(
   t: TFunction,
   language: string,
 ): string {
-  const ms = (time: number): string => `${formatNumber(time / 1000, 0, language)} ms`;
+  const unit = chooseDurationUnit([us / 1000]);
+  const ms = (time: number): string => formatDuration(Math.round(time / 1000), unit, language);
   if (isUnsafe) {
     return violated === undefined
       ? t('compare.why.split')
@@ -63,7 +64,8 @@ function formatVerdict(
   const { state, outages, totalUs, isUnsafe } = recovery;
   if (state === 'steady' && !isUnsafe) return null;
   const how = isFirst ? 'first' : state === 'steady' ? 'unsafe' : state;
-  const time = `${formatNumber(totalUs / 1000, 0, language)} ms`;
+  const totalMs = Math.round(totalUs / 1000);
+  const time = formatDuration(totalMs, chooseDurationUnit([totalMs]), language);
   const isTotal = outages > 1 && (how === 'first' || how === 'again' || how === 'without');
   const text = t(isTotal ? `compare.${how}.total` : `compare.${how}`, { time });
   return { how, text, why: explainRecovery(recovery, t, language) };

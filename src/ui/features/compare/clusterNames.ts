@@ -44,7 +44,8 @@ export function getClusterNames(
       .filter(differs)
       .map((key) => {
         const spec = algorithm.params.find((one) => one.name === key);
-        const label = spec === undefined ? key : getParamLabel(spec, algorithm.presentation.texts.en);
+        const label =
+          spec === undefined ? key : getParamLabel(spec, algorithm.presentation.texts.en);
         return { label, value: formatParamValue(spec, own[key]) };
       });
     const values = differing.map(({ value }) => value).join(', ');

@@ -13,6 +13,8 @@ import { Checkbox } from '../../components/Checkbox';
 interface Props {
   readonly within: RefObject<HTMLElement | null>;
   readonly title: string;
+  /** Names the injected faults. */
+  readonly faults: string;
   /** Explains how to read the chart. Null uses the text shown in the dialog. */
   readonly how: string | null;
   readonly notes: readonly string[];
@@ -21,7 +23,7 @@ interface Props {
 const FORMATS = ['svg', 'png'] as const;
 const OPTION_NAMES = ['wide', 'night', 'transparent'] as const;
 
-export function ChartExportButtons({ within, title, how, notes }: Props): ReactNode {
+export function ChartExportButtons({ within, title, faults, how, notes }: Props): ReactNode {
   const { t } = useTranslation();
   const theme = useStore(pageStore, (state) => state.theme);
   const shown = resolveTheme(theme, usePrefersDarkMode());
@@ -34,7 +36,16 @@ export function ChartExportButtons({ within, title, how, notes }: Props): ReactN
   const save = async (as: (typeof FORMATS)[number]): Promise<void> => {
     const { saveCharts } = await import('../export/exportCharts');
     if (within.current === null) return;
-    await saveCharts({ within: within.current, name: 'runs', title, how, notes, style, as });
+    await saveCharts({
+      within: within.current,
+      name: 'runs',
+      title,
+      subtitle: faults,
+      how,
+      notes,
+      style,
+      as,
+    });
   };
   const buttons = FORMATS.map((kind) => (
     <Button

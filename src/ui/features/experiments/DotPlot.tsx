@@ -2,26 +2,29 @@
  * A dot plot with one dot per run, and markers for the median and 95th percentile. Clicking a dot
  * opens its run.
  */
-import { scaleLinear } from 'd3';
+import { scaleLinear, ticks as createTicks } from 'd3';
 import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { formatNumber } from '../../../i18n/format';
 import type { ClusterReport, CompareRow } from '../../../lab/clusterComparison';
 import { Button } from '../../components/Button';
 import { useElementWidth } from '../leader-bar/leaderBarHooks';
 import { findNearestDot, stackDots } from './dotPlotLayout';
 import type { ExperimentMetric } from './experimentMetrics';
 import { readStatistic } from './experimentMetrics';
-import { useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
+import { useMetricAxis, useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
+import { Y_AXIS_PX, YAxis } from './YAxis';
 
 const DOTS_PX = 170;
 /** Each marker's label has its own line, because the markers can be close together. */
 const MARK_LINE_PX = 18;
 const TOP_PX = 2 * MARK_LINE_PX + 4;
-const AXIS_PX = 26;
+const AXIS_PX = 44;
 const TICKS_MAX = 6;
+const COUNT_TICKS = 4;
 /** The width that one axis label needs. */
-const TICK_PX = 90;
+const TICK_PX = 60;
 /** The width of the area right of the axis for runs that never recovered, and the gap before it. */
 const NEVER_PX = 104;
 const NEVER_GAP_PX = 28;
@@ -37,11 +40,12 @@ interface Props {
 }
 
 export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): ReactNode {
-  const { t } = useTranslation();
+  const { t, i18n } = useTranslation();
+  const axis = useMetricAxis(metric);
   const formatValue = useMetricValueFormatter(metric);
   const getMetricName = useMetricNameFormatter();
   const container = useRef<HTMLDivElement>(null);
-  const widthPx = useElementWidth(container);
+  const widthPx = Math.max(0, useElementWidth(container) - Y_AXIS_PX);
   const axisPx = hasCensored ? Math.max(0, widthPx - NEVER_PX - NEVER_GAP_PX) : widthPx;
   const neverX = widthPx - NEVER_PX / 2;
   const ticks = Math.max(2, Math.min(TICKS_MAX, Math.floor(axisPx / TICK_PX)));
@@ -71,7 +75,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
   };
   const nearest = ({ clientX, clientY, currentTarget }: PointerEvent<SVGSVGElement>): number => {
     const box = currentTarget.getBoundingClientRect();
-    return findNearestDot(dots, clientX - box.left, clientY - box.top - TOP_PX);
+    return findNearestDot(dots, clientX - box.left - Y_AXIS_PX, clientY - box.top - TOP_PX);
   };
   const handlePointerUp = (event: PointerEvent<SVGSVGElement>): void => {
     const found = nearest(event);
@@ -110,13 +114,17 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
       </div>
     );
   }
+  const countTicks = createTicks(0, DOTS_PX / dots.stepPx, COUNT_TICKS).map((count) => ({
+    y: DOTS_PX - count * dots.stepPx,
+    label: formatNumber(count, 0, i18n.language),
+  }));
   const spread = metric.measure(report);
   const [p50, p95] = [readStatistic(spread, 'p50'), readStatistic(spread, 'p95')];
   return (
     <div className="many__chart" ref={container}>
       <svg
         className="many__plot"
-        height={TOP_PX + DOTS_PX + AXIS_PX + (hasCensored ? MARK_LINE_PX : 0)}
+        height={TOP_PX + DOTS_PX + AXIS_PX}
         role="slider"
         tabIndex={0}
         aria-label={t('many.dots', { figure: getMetricName(metric) })}
@@ -129,7 +137,13 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
         onPointerMove={(event) => event.pointerType === 'mouse' && setChosen(nearest(event))}
         onPointerUp={handlePointerUp}
       >
-        <g transform={`translate(0 ${TOP_PX})`}>
+        <g transform={`translate(${Y_AXIS_PX} ${TOP_PX})`}>
+          <YAxis
+            title={t('many.axis.runs')}
+            ticks={countTicks}
+            widthPx={axisPx}
+            heightPx={DOTS_PX}
+          />
           {hasCensored && (
             <g className="many__never">
               <rect x={widthPx - NEVER_PX} width={NEVER_PX} height={DOTS_PX} />
@@ -161,10 +175,12 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
           {dot !== undefined && (
             <circle className="many__chosen" cx={dot.x} cy={dot.y} r={dots.radius + 3} />
           )}
-          <line className="many__axis" x2={axisPx} y1={DOTS_PX} y2={DOTS_PX} />
+          <text className="many__axis-title" x={axisPx / 2} y={DOTS_PX + 38}>
+            {axis.title}
+          </text>
           {scale.ticks(ticks).map((tick) => (
             <text key={tick} className="many__tick" x={x(tick)} y={DOTS_PX + 18}>
-              {formatValue(tick)}
+              {axis.formatTick(tick)}
             </text>
           ))}
         </g>
@@ -201,19 +217,14 @@ interface PercentileMarkerProps {
 /** The space that a label needs to the right of its marker. */
 const LABEL_WIDTH_PX = 170;
 
-function PercentileMarker({
-  x,
-  label: describeDot,
-  line,
-  widthPx,
-}: PercentileMarkerProps): ReactNode {
+function PercentileMarker({ x, label, line, widthPx }: PercentileMarkerProps): ReactNode {
   const top = -line * MARK_LINE_PX;
-  const isLeft = x > widthPx - LABEL_WIDTH_PX;
+  const isLeft = x > widthPx - LABEL_WIDTH_PX && x > widthPx / 2 - Y_AXIS_PX / 2;
   return (
     <g className="many__mark">
       <line x1={x} x2={x} y1={top} y2={DOTS_PX} />
       <text x={isLeft ? x - 5 : x + 5} y={top + 12} textAnchor={isLeft ? 'end' : 'start'}>
-        {describeDot}
+        {label}
       </text>
     </g>
   );

@@ -24,11 +24,13 @@ import { Button } from '../../components/Button';
 import { downloadText } from '../../lib/download';
 import { tryExport } from '../../state/actions/tryExport';
 import { formatNumber } from '../../../i18n/format';
+import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
 import { batchRunTexts } from '../../../i18n/en/batchRuns';
 import { addPageTexts } from '../../../i18n/translations';
 import { SweepChart } from './SweepChart';
 import { ChartExportButtons } from './ChartExportButtons';
 import { DotPlot } from './DotPlot';
+import { describeFaults, getSweepLabel } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getExperimentMetrics } from './experimentMetrics';
 import type { ExperimentCluster, ExperimentState, ExperimentPoint } from './experimentStore';
@@ -39,7 +41,7 @@ import { StatisticCells, StatisticHeaders } from './PercentileColumns';
 import { useMetricNameFormatter } from './metricFormatters';
 import '../../../styles/batchRuns.css';
 
-addPageTexts(batchRunTexts);
+addPageTexts({ ...actionHistoryTexts, ...batchRunTexts });
 
 const RUN_COUNT_OPTIONS = [100, 1000, 10_000];
 /** More values would be indistinguishable in the chart. */
@@ -96,7 +98,7 @@ function useClusters(): readonly ExperimentCluster[] {
 function ExperimentForm(): ReactNode {
   const { t, i18n } = useTranslation();
   const id = useId();
-  const { controls } = useApp();
+  const { controls, session } = useApp();
   const progress = useStore(experimentStore, (state) => state.progress);
   const clusters = useClusters();
   const [runs, setRuns] = useState(1000);
@@ -162,7 +164,7 @@ function ExperimentForm(): ReactNode {
         <option value="">{t('many.over.none')}</option>
         {sweepOptions.map(({ name }) => (
           <option key={name} value={name}>
-            {getSweepLabel(t, name)}
+            {getSweepLabel(t, first?.algorithm ?? session.algorithm, name)}
           </option>
         ))}
       </select>
@@ -222,10 +224,6 @@ function ExperimentForm(): ReactNode {
 
 type TranslateFn = ReturnType<typeof useTranslation>['t'];
 
-/** Algorithm parameters keep their own names, as in Settings. */
-const getSweepLabel = (t: TranslateFn, name: string): string =>
-  name === 'nodes' || name === 'loss' ? t(`many.over.${name}`) : name;
-
 function ExperimentResults(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
@@ -241,7 +239,7 @@ function ExperimentResults(): ReactNode {
   }
   if (failed !== null) return <p role="alert">{t('many.failed', { why: failed })}</p>;
   const [first] = points;
-  const metrics = first === undefined ? [] : getExperimentMetrics(first.report);
+  const metrics = getExperimentMetrics(points.map(({ report }) => report));
   const metric = metrics.find((one) => one.id === id) ?? metrics[0];
   if (first === undefined || metric === undefined) return null;
   const selection =
@@ -249,6 +247,7 @@ function ExperimentResults(): ReactNode {
   const { coversWholeRun } = metric;
   const about = coversWholeRun ? '' : t(`many.figure.about.${selection}`);
   const notes = listNotes(t, state, metric);
+  const faults = describeFaults(t, first.report.scenario);
   return (
     <section ref={outcome} className="many__outcome" aria-busy={progress !== null}>
       <label>
@@ -260,9 +259,11 @@ function ExperimentResults(): ReactNode {
             </option>
           ))}
         </select>
-      </label>{' '}
-      {about !== '' && <span>{about}</span>}
-      <ResultChart state={state} metric={metric} />
+      </label>
+      <p>
+        <strong>{faults}</strong> {about}
+      </p>
+      <ResultChart state={state} metric={metric} metrics={metrics} />
       <Notes state={state} notes={notes} />
       <ViolationsTable points={points} onOpen={(point, row) => void openRun(app, point, row)} />
       <div className="many__saves">
@@ -282,6 +283,7 @@ function ExperimentResults(): ReactNode {
         <ChartExportButtons
           within={outcome}
           notes={notes}
+          faults={faults}
           {...getChartTexts(t, state, getMetricName(metric), about)}
         />
       </div>
@@ -298,32 +300,40 @@ function getChartTexts(
 ) {
   const [first] = points;
   const count = first?.report.perRun.length ?? 0;
-  return over === null
+  return over === null || first === undefined
     ? {
         title: points.length > 1 ? title : `${title}: ${first?.name}`,
         how: `${t('many.chart.dots', { count })} ${about}`.trim(),
       }
     : {
         title: t('many.bands', {
-          metric: `${title}: ${first?.name}`,
-          over: getSweepLabel(t, over),
+          figure: `${title}: ${first.name}`,
+          over: getSweepLabel(t, first.algorithm, over),
         }),
         how: null,
       };
 }
 
 interface ResultChartProps {
+  readonly metrics: readonly ExperimentMetric[];
   readonly state: ExperimentState;
   readonly metric: ExperimentMetric;
 }
 
-function ResultChart({ state: { over, points }, metric }: ResultChartProps): ReactNode {
+function ResultChart({ state: { over, points }, metric, metrics }: ResultChartProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const getMetricName = useMetricNameFormatter();
+  const [first] = points;
+  if (first === undefined) return null;
   if (over !== null) {
     return (
-      <SweepChart points={points} over={over} sweepLabel={getSweepLabel(t, over)} metric={metric} />
+      <SweepChart
+        points={points}
+        over={over}
+        sweepLabel={getSweepLabel(t, first.algorithm, over)}
+        metric={metric}
+      />
     );
   }
   // Use one scale for all clusters, so that they can be compared at a glance.
@@ -331,8 +341,6 @@ function ResultChart({ state: { over, points }, metric }: ResultChartProps): Rea
     report.perRun.map((row) => metric.getValue(row) ?? 0),
   );
   const max = values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
-  const [first] = points;
-  if (first === undefined) return null;
   return (
     <>
       {points.map((point) => (
@@ -351,7 +359,7 @@ function ResultChart({ state: { over, points }, metric }: ResultChartProps): Rea
         lines={
           points.length > 1
             ? points.map(({ name, report }) => ({ name, metric: metric, report }))
-            : getExperimentMetrics(first.report).map((one) => ({
+            : metrics.map((one) => ({
                 name: getMetricName(one),
                 metric: one,
                 report: first.report,

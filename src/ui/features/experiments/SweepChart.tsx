@@ -8,21 +8,19 @@ import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findReferenceCurves } from '../../../lab/referenceCurves';
 import { useElementWidth } from '../leader-bar/leaderBarHooks';
+import { formatSweepValue } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
 import { readStatistic } from './experimentMetrics';
 import type { ExperimentPoint } from './experimentStore';
 import { StatisticCells, StatisticHeaders } from './PercentileColumns';
-import { useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
+import { useMetricAxis, useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
+import { Y_AXIS_PX, YAxis } from './YAxis';
 
-const HEIGHT_PX = 190;
-const LEFT_PX = 64;
-const AXIS_PX = 26;
+const HEIGHT_PX = 230;
+const AXIS_PX = 44;
 const TICKS = 5;
 /** The height of the area above the axis for runs that never recovered. */
 const NEVER_PX = 52;
-
-export const formatSweepValue = (value: ExperimentPoint['value']): string =>
-  Array.isArray(value) ? value.join('–') : String(value);
 
 type Coordinates = readonly [x: number, y: number];
 
@@ -40,8 +38,9 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   const { t } = useTranslation();
   const formatValue = useMetricValueFormatter(metric);
   const getMetricName = useMetricNameFormatter();
+  const axis = useMetricAxis(metric);
   const container = useRef<HTMLDivElement>(null);
-  const widthPx = useElementWidth(container);
+  const widthPx = Math.max(0, useElementWidth(container) - Y_AXIS_PX);
   const spreads = points.map(({ report }) => metric.measure(report));
   const [first] = points;
   const curve =
@@ -57,8 +56,8 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   const ticks = hasCensored ? TICKS - 2 : TICKS;
   const scale = scaleLinear([0, max], [HEIGHT_PX, hasCensored ? NEVER_PX + 16 : 8]).nice(ticks);
   const y = (value: number): number => (value === Infinity ? NEVER_PX - 9 : scale(value));
-  const stepPx = (widthPx - LEFT_PX) / Math.max(1, points.length);
-  const x = (at: number): number => LEFT_PX + (at + 0.5) * stepPx;
+  const stepPx = widthPx / Math.max(1, points.length);
+  const x = (at: number): number => (at + 0.5) * stepPx;
   const toCoordinates = (values: readonly (number | null)[]): readonly Coordinates[] =>
     values.flatMap((value, at) => (value === null ? [] : [[x(at), y(value)] as const]));
   const band = (low: 'p5' | 'p25', high: 'p75' | 'p95'): string => {
@@ -71,42 +70,50 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   return (
     <div className="many__chart" ref={container}>
       <svg className="many__plot" height={HEIGHT_PX + AXIS_PX} role="img" aria-label={label}>
-        {hasCensored && (
-          <g className="many__never">
-            <rect x={LEFT_PX} width={Math.max(0, widthPx - LEFT_PX)} height={NEVER_PX} />
-            <text x={(LEFT_PX + widthPx) / 2} y={15}>
-              {t('many.never.column')}
-            </text>
-            {points.map(({ value }, at) => (
-              <text key={formatSweepValue(value)} x={x(at)} y={32}>
-                {spreads[at]?.neverRecovered}
+        <g transform={`translate(${Y_AXIS_PX} 0)`}>
+          {hasCensored && (
+            <g className="many__never">
+              <rect width={widthPx} height={NEVER_PX} />
+              <text x={widthPx / 2} y={15}>
+                {t('many.never.column')}
               </text>
-            ))}
-          </g>
-        )}
-        {scale.ticks(ticks).map((tick) => (
-          <g key={tick}>
-            <line className="many__grid" x1={LEFT_PX} x2={widthPx} y1={y(tick)} y2={y(tick)} />
-            <text className="many__tick many__tick--side" x={LEFT_PX - 8} y={y(tick) + 4}>
-              {formatValue(tick)}
+              {points.map(({ value }, at) => (
+                <text key={formatSweepValue(t, value)} x={x(at)} y={32}>
+                  {spreads[at]?.neverRecovered}
+                </text>
+              ))}
+            </g>
+          )}
+          <YAxis
+            title={axis.title}
+            ticks={scale.ticks(ticks).map((tick) => ({ y: y(tick), label: axis.formatTick(tick) }))}
+            widthPx={widthPx}
+            heightPx={HEIGHT_PX}
+          />
+          <path className="many__band" d={band('p5', 'p95')} />
+          <path className="many__band many__band--half" d={band('p25', 'p75')} />
+          <path className="many__middle" d={toSvgPath(medians)} />
+          {medians.map(([cx, cy]) => (
+            <circle key={cx} className="many__point" cx={cx} cy={cy} r={4} />
+          ))}
+          <path className="many__curve" d={toSvgPath(toCoordinates(published))} />
+          {toCoordinates(published).map(([cx, cy]) => (
+            <path key={cx} className="many__curve-point" d={`M${cx} ${cy - 5}l5 5l-5 5l-5 -5Z`} />
+          ))}
+          {points.map(({ value }, at) => (
+            <text
+              key={formatSweepValue(t, value)}
+              className="many__tick"
+              x={x(at)}
+              y={HEIGHT_PX + 18}
+            >
+              {formatSweepValue(t, value)}
             </text>
-          </g>
-        ))}
-        <path className="many__band" d={band('p5', 'p95')} />
-        <path className="many__band many__band--half" d={band('p25', 'p75')} />
-        <path className="many__middle" d={toSvgPath(medians)} />
-        {medians.map(([cx, cy]) => (
-          <circle key={cx} className="many__point" cx={cx} cy={cy} r={4} />
-        ))}
-        <path className="many__curve" d={toSvgPath(toCoordinates(published))} />
-        {toCoordinates(published).map(([cx, cy]) => (
-          <path key={cx} className="many__curve-point" d={`M${cx} ${cy - 5}l5 5l-5 5l-5 -5Z`} />
-        ))}
-        {points.map(({ value }, at) => (
-          <text key={formatSweepValue(value)} className="many__tick" x={x(at)} y={HEIGHT_PX + 18}>
-            {formatSweepValue(value)}
+          ))}
+          <text className="many__axis-title" x={widthPx / 2} y={HEIGHT_PX + 38}>
+            {sweepLabel}
           </text>
-        ))}
+        </g>
       </svg>
       <p className="many__told">
         {t('many.bands.how')} {curve && t(`many.curve.${curve.id}`)}
@@ -123,8 +130,8 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
           {points.map(({ value, report }, at) => {
             const expected = published[at] ?? null;
             return (
-              <tr key={formatSweepValue(value)}>
-                <th scope="row">{formatSweepValue(value)}</th>
+              <tr key={formatSweepValue(t, value)}>
+                <th scope="row">{formatSweepValue(t, value)}</th>
                 <StatisticCells metric={metric} report={report} hasCensored={hasCensored} />
                 {curve && <td>{expected === null ? '–' : formatValue(expected)}</td>}
               </tr>

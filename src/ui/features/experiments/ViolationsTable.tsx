@@ -7,7 +7,7 @@ import { useTranslation } from 'react-i18next';
 import type { CompareRow } from '../../../lab/clusterComparison';
 import { Button } from '../../components/Button';
 import type { ExperimentPoint } from './experimentStore';
-import { formatSweepValue } from './SweepChart';
+import { formatSweepValue } from './experimentLabels';
 
 interface Props {
   readonly points: readonly ExperimentPoint[];
@@ -40,7 +40,7 @@ export function ViolationsTable({ points, onOpen }: Props): ReactNode {
       <tbody>
         {rows.map(({ point, claim }) => {
           const row = point.report.perRun.find(({ seed }) => seed === claim.firstSeed);
-          const where = point.value === null ? point.name : formatSweepValue(point.value);
+          const where = point.value === null ? point.name : formatSweepValue(t, point.value);
           return (
             <tr key={`${where} ${claim.id}`}>
               {!isSinglePoint && <td>{where}</td>}

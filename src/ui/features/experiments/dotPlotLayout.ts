@@ -10,6 +10,8 @@ export interface Dot {
 
 export interface DotPlotLayout {
   readonly radius: number;
+  /** The height that each dot adds to its stack. */
+  readonly stepPx: number;
   /** Sorted by ascending value, and from bottom to top within a stack. */
   readonly dots: readonly Dot[];
 }
@@ -47,6 +49,7 @@ export function stackDots(
   const counts = new Map<number, number>();
   return {
     radius: size / 2,
+    stepPx,
     dots: sorted.map(({ index }, at) => {
       const stack = Math.floor((positions[at] ?? 0) / size);
       const below = counts.get(stack) ?? 0;

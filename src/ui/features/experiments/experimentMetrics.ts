@@ -1,11 +1,12 @@
 /** The metrics that an experiment can show, and how to read each from a run's results. */
+import type { DurationUnit } from '../../../i18n/duration';
+import { chooseDurationUnit } from '../../../i18n/duration';
 import type { LabRow } from '../../../lab/batch';
 import type { LabReport, MetricDistribution, LabMetric } from '../../../lab/statistics';
 import { computeDistribution, readMetric, readWorkloadMetric } from '../../../lab/statistics';
 
-export interface ExperimentMetric {
+interface MetricDefinition {
   readonly id: string;
-  readonly isTime: boolean;
   /** True if the metric is measured over the whole run instead of one election. */
   readonly coversWholeRun: boolean;
   /** The metric's name in the workload, or null for a built-in metric. */
@@ -15,10 +16,14 @@ export interface ExperimentMetric {
   readonly measure: (report: LabReport) => MetricDistribution;
 }
 
-function defineMetric(id: LabMetric, coversWholeRun: boolean): ExperimentMetric {
+export interface ExperimentMetric extends MetricDefinition {
+  /** The unit in which every chart and table shows this metric, or null if it is not a time. */
+  readonly unit: DurationUnit | null;
+}
+
+function defineMetric(id: LabMetric, coversWholeRun: boolean): MetricDefinition {
   return {
     id,
-    isTime: id.endsWith('Ms'),
     coversWholeRun,
     workloadMetric: null,
     getValue: (row) => readMetric(row, id),
@@ -26,7 +31,7 @@ function defineMetric(id: LabMetric, coversWholeRun: boolean): ExperimentMetric 
   };
 }
 
-const BUILT_IN_METRICS: readonly ExperimentMetric[] = [
+const BUILT_IN_METRICS: readonly MetricDefinition[] = [
   defineMetric('downtimeMs', false),
   defineMetric('messages', false),
   defineMetric('rounds', false),
@@ -35,16 +40,22 @@ const BUILT_IN_METRICS: readonly ExperimentMetric[] = [
 ];
 
 /** Returns the built-in metrics followed by the workload's. */
-export function getExperimentMetrics({ measures }: LabReport): readonly ExperimentMetric[] {
-  const workloadMetrics = Object.keys(measures.workload ?? {}).map((name): ExperimentMetric => ({
-    id: `workload.${name}`,
-    isTime: name.endsWith('Ms'),
-    coversWholeRun: true,
-    workloadMetric: name,
-    getValue: (row) => readWorkloadMetric(row, name),
-    measure: (report) => report.measures.workload?.[name] ?? computeDistribution([]),
-  }));
-  return [...BUILT_IN_METRICS, ...workloadMetrics];
+export function getExperimentMetrics(reports: readonly LabReport[]): readonly ExperimentMetric[] {
+  const workloadMetrics = Object.keys(reports[0]?.measures.workload ?? {}).map(
+    (name): MetricDefinition => ({
+      id: `workload.${name}`,
+      coversWholeRun: true,
+      workloadMetric: name,
+      getValue: (row) => readWorkloadMetric(row, name),
+      measure: (report) => report.measures.workload?.[name] ?? computeDistribution([]),
+    }),
+  );
+  return [...BUILT_IN_METRICS, ...workloadMetrics].map((metric) => {
+    const longest = reports
+      .map(metric.measure)
+      .map(({ max, p95, p75, p50, p25, p5 }) => max ?? p95 ?? p75 ?? p50 ?? p25 ?? p5);
+    return { ...metric, unit: metric.id.endsWith('Ms') ? chooseDurationUnit(longest) : null };
+  });
 }
 
 /** One statistic of a metric: `Infinity` if it falls among the runs that never recovered, null if there is no data. */

@@ -119,7 +119,7 @@ it('measures workload metrics and counts the runs that violate a property', asyn
   const [point] = experimentStore.getState().points;
   if (point === undefined) throw new Error(JSON.stringify(experimentStore.getState()));
   const { claims = [], perRun } = point.report;
-  const stale = getExperimentMetrics(point.report).find(
+  const stale = getExperimentMetrics([point.report]).find(
     ({ workloadMetric }) => workloadMetric === 'staleReads',
   );
   const wrong = perRun.filter((row) => (stale?.getValue(row) ?? 0) > 0);

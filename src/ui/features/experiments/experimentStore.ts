@@ -43,6 +43,7 @@ export interface ExperimentPoint {
   /** The sweep value, or null without a sweep. */
   readonly value: Json;
   readonly name: string;
+  readonly algorithm: Algorithm;
   readonly report: ClusterReport;
 }
 
@@ -163,8 +164,8 @@ export async function runExperiment(
       );
       if (activePool !== pool) return;
       const found = clusters.flatMap((report, index): readonly ExperimentPoint[] => {
-        const { value = null, name = '' } = group[index] ?? {};
-        return report.perRun.length > 0 ? [{ value, name, report }] : [];
+        const { value, name, algorithm } = group[index] as PlannedCluster;
+        return report.perRun.length > 0 ? [{ value, name, algorithm, report }] : [];
       });
       experimentStore.setState(({ points, limited }) => ({
         points: [...points, ...found],

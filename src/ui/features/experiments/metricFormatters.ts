@@ -4,17 +4,31 @@
  */
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
+import { formatDuration, MS_PER_UNIT } from '../../../i18n/duration';
 import { formatNumber } from '../../../i18n/format';
 import { getAlgorithmNamespace } from '../../../i18n/translations';
 import type { ExperimentMetric } from './experimentMetrics';
 
-export function useMetricValueFormatter({ isTime }: ExperimentMetric): (value: number) => string {
+export function useMetricValueFormatter({ unit }: ExperimentMetric): (value: number) => string {
   const { t, i18n } = useTranslation();
   return (value) => {
     if (value === Infinity) return t('many.never');
-    if (!isTime) return formatNumber(value, value < 1 ? 3 : 1, i18n.language);
-    if (value >= 10_000) return `${formatNumber(value / 1000, 1, i18n.language)} s`;
-    return `${formatNumber(value, value < 10 ? 1 : 0, i18n.language)} ms`;
+    if (unit !== null) return formatDuration(value, unit, i18n.language);
+    return formatNumber(value, value < 1 ? 3 : 1, i18n.language);
+  };
+}
+
+/** The title carries the unit, so the ticks are plain numbers. */
+export function useMetricAxis(metric: ExperimentMetric): {
+  readonly title: string;
+  readonly formatTick: (value: number) => string;
+} {
+  const { t, i18n } = useTranslation();
+  const name = useMetricNameFormatter()(metric);
+  const { unit } = metric;
+  return {
+    title: unit === null ? name : t('many.withUnit', { name, unit }),
+    formatTick: (value) => formatNumber(value / MS_PER_UNIT[unit ?? 'ms'], 3, i18n.language),
   };
 }
 
@@ -25,12 +39,12 @@ export function useMetricValueFormatter({ isTime }: ExperimentMetric): (value: n
 export function useMetricNameFormatter(): (metric: ExperimentMetric) => string {
   const { t } = useTranslation();
   const { algorithm } = useApp().session;
-  return ({ id, workloadMetric, isTime }) => {
+  return ({ id, workloadMetric, unit }) => {
     if (workloadMetric === null) return t(`many.figure.${id}`);
     const label = t(`${algorithm.workload?.id}.amount.${workloadMetric}`, {
       ns: getAlgorithmNamespace(algorithm),
     });
-    if (isTime) return t('many.figure.time', { words: label });
+    if (unit !== null) return t('many.figure.time', { words: label });
     return `${label.slice(0, 1).toUpperCase()}${label.slice(1)}`;
   };
 }

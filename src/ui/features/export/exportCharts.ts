@@ -27,6 +27,7 @@ export interface ChartExportRequest {
   readonly within: Element;
   readonly name: string;
   readonly title: string;
+  readonly subtitle: string;
   /** Explains how to read the chart. Null uses the text shown in the dialog. */
   readonly how: string | null;
   /** Sentences to print after `how`. */
@@ -42,6 +43,7 @@ export async function saveCharts({
   within,
   name,
   title,
+  subtitle,
   how,
   notes,
   style,
@@ -50,7 +52,7 @@ export async function saveCharts({
   const charts = [...within.querySelectorAll<SVGSVGElement>('svg.many__plot')].map(readChart);
   const explanation = how ?? within.querySelector('.many__told')?.textContent ?? '';
   const svg = renderChartsSvg(
-    { title, how: [explanation.trim(), ...notes].join(' '), charts },
+    { title, subtitle, how: [explanation.trim(), ...notes].join(' '), charts },
     style,
     SCALE,
   );

@@ -43,7 +43,7 @@ function useLeaderBarFormatters(): LeaderBarFormatters {
     t: (key, values = {}) => t(key, values),
     say,
     instant: (us) => formatTime(us, language),
-    axis: (us) => formatAxisTick(us, language),
+    axis: (us, lastUs) => formatAxisTick(us, lastUs, language),
   };
 }
 

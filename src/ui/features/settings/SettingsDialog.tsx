@@ -116,7 +116,12 @@ interface FormWithApplyButtonsProps {
 }
 
 /** Wraps the fields in a form whose apply buttons stay visible at the bottom. */
-function FormWithApplyButtons({ plan, refused, firstError, children }: FormWithApplyButtonsProps): ReactNode {
+function FormWithApplyButtons({
+  plan,
+  refused,
+  firstError,
+  children,
+}: FormWithApplyButtonsProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls, runAccess } = useApp();
   const { live, anew, dropsScript, warnings } = plan;

@@ -61,7 +61,9 @@ function AdvancedParams(props: ParamListProps): ReactNode {
   const { specs, drafts, problems } = props;
   const changed = specs.filter((spec) => {
     const draft = drafts[spec.name];
-    return draft !== undefined && !isSameParamValue(spec, paramDraftToValue(spec, draft), spec.default);
+    return (
+      draft !== undefined && !isSameParamValue(spec, paramDraftToValue(spec, draft), spec.default)
+    );
   }).length;
   const invalid = specs.filter(({ name }) => problems.has(name)).length;
   const [isOpen, setOpen] = useState(changed + invalid > 0);
@@ -75,14 +77,24 @@ function AdvancedParams(props: ParamListProps): ReactNode {
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
       <summary>
-        {t(changed > 0 ? 'params.advanced.changed' : 'params.advanced', { total: specs.length, changed })}
+        {t(changed > 0 ? 'params.advanced.changed' : 'params.advanced', {
+          total: specs.length,
+          changed,
+        })}
       </summary>
       <ParamList {...props} />
     </details>
   );
 }
 
-function ParamList({ specs, presentation, drafts, nodes, problems, onDraft }: ParamListProps): ReactNode {
+function ParamList({
+  specs,
+  presentation,
+  drafts,
+  nodes,
+  problems,
+  onDraft,
+}: ParamListProps): ReactNode {
   return (
     <div className="params">
       {specs.map((spec) => (

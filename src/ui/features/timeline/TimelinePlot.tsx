@@ -45,7 +45,7 @@ function useDriver(driver: TimelineController, bracket: HTMLElement | null) {
       bracket,
       colors: () => colors,
       words: {
-        axis: (us, stepUs) => formatZoomedAxisTick(us, stepUs, i18n.language),
+        axis: (us, stepUs, lastUs) => formatZoomedAxisTick(us, stepUs, lastUs, i18n.language),
         attempt: (attempt) => {
           const badge = getCaptionAttemptLabelKey(session);
           return badge === null ? '' : t('timeline.attempt', { word: translate(badge), attempt });

@@ -20,6 +20,7 @@ import {
   clampWindowSpan,
   easePlayheadAnchor,
   panTimeWindow,
+  getFlightSpanUs,
   getPresetTimeWindow,
   PLAYHEAD_ANCHOR_FRACTION,
   alignWindowToPlayhead,
@@ -312,14 +313,28 @@ export class TimelineController {
       this.window = getPresetTimeWindow(preset, session, runSpanUs);
       this.followsPlayhead = true;
       this.playheadFraction = Math.min(MAX_PLAYHEAD_FRACTION, getFractionOfWindow(this.window, us));
+      // Show the election even if the playhead is long past it.
+      this.lastUs = us;
     }
     this.wantsPreset = false;
     this.applyRequestedRange(us);
     if (playing && !this.wasPlaying) this.followsPlayhead = true;
     this.wasPlaying = playing;
     if (playing && this.followsPlayhead && preset !== 'run') this.scrollWithPlayhead(us, elapsedMs);
-    else if (us !== this.lastUs && !playing) this.window = scrollTimeIntoView(this.window, us);
+    else if (us !== this.lastUs && !playing) this.revealPlayhead(us, runSpanUs);
     this.lastUs = us;
+  }
+
+  /** With the Election preset, seeking into another election fits that election. */
+  private revealPlayhead(us: number, runSpanUs: number): void {
+    const scrolled = scrollTimeIntoView(this.window, us);
+    if (scrolled === this.window) return;
+    const isElection = this.stores.timeline.getState().preset === 'election';
+    const fitted = isElection ? getPresetTimeWindow('election', this.app.session, runSpanUs) : null;
+    this.window =
+      fitted !== null && getFractionOfWindow(fitted, us) <= 1
+        ? scrollTimeIntoView(fitted, us)
+        : scrolled;
   }
 
   /** Applies a range requested by a share link. */
@@ -338,6 +353,15 @@ export class TimelineController {
     const share = getFractionOfWindow(this.window, us);
     if (share < 0) this.window = scrollTimeIntoView(this.window, us);
     if (share <= PLAYHEAD_ANCHOR_FRACTION) return;
+    if (this.stores.timeline.getState().preset === 'election') {
+      // A window that fits a short election would race past, so it widens before it scrolls.
+      const { fromUs, spanUs } = this.window;
+      const widerUs = Math.min(
+        getFlightSpanUs(this.app.session),
+        (us - fromUs) / PLAYHEAD_ANCHOR_FRACTION,
+      );
+      this.window = { fromUs, spanUs: Math.max(spanUs, widerUs) };
+    }
     this.playheadFraction = easePlayheadAnchor(
       Math.min(MAX_PLAYHEAD_FRACTION, Math.max(PLAYHEAD_ANCHOR_FRACTION, this.playheadFraction)),
       elapsedMs,

@@ -35,24 +35,33 @@ export const paramSpecs: readonly ParamSpec[] = [
     [1, MAX_APIS],
     `${OWN_CHOICE_PREFIX}at least one worker has several`,
   ),
-  { ...createDurationParam(
-    'orchestrator',
-    'pingEveryMs',
-    200,
-    `${OWN_CHOICE_PREFIX}a few health checks per second`,
-  ), advanced: true },
-  { ...createDurationParam(
-    'orchestrator',
-    'pingWaitMs',
-    50,
-    `${OWN_CHOICE_PREFIX}longer than one round trip`,
-  ), advanced: true },
-  { ...createDurationParam(
-    'orchestrator',
-    'spawnMs',
-    300,
-    `${OWN_CHOICE_PREFIX}a server needs a moment to start`,
-  ), advanced: true },
+  {
+    ...createDurationParam(
+      'orchestrator',
+      'pingEveryMs',
+      200,
+      `${OWN_CHOICE_PREFIX}a few health checks per second`,
+    ),
+    advanced: true,
+  },
+  {
+    ...createDurationParam(
+      'orchestrator',
+      'pingWaitMs',
+      50,
+      `${OWN_CHOICE_PREFIX}longer than one round trip`,
+    ),
+    advanced: true,
+  },
+  {
+    ...createDurationParam(
+      'orchestrator',
+      'spawnMs',
+      300,
+      `${OWN_CHOICE_PREFIX}a server needs a moment to start`,
+    ),
+    advanced: true,
+  },
   createFlagParam(
     'orchestrator',
     'elect',

@@ -22,13 +22,19 @@ export const paramSpecs: readonly ParamSpec[] = [
     [1, MAX_CUSTOMERS],
     `${OWN_CHOICE_PREFIX}enough to show concurrent orders`,
   ),
-  { ...createDurationParam(
-    'payments',
-    'everyMs',
-    200,
-    `${OWN_CHOICE_PREFIX}on the order of one election timeout`,
-  ), advanced: true },
-  { ...createDurationParam('payments', 'workMs', 20, `${OWN_CHOICE_PREFIX}about one round trip`), advanced: true },
+  {
+    ...createDurationParam(
+      'payments',
+      'everyMs',
+      200,
+      `${OWN_CHOICE_PREFIX}on the order of one election timeout`,
+    ),
+    advanced: true,
+  },
+  {
+    ...createDurationParam('payments', 'workMs', 20, `${OWN_CHOICE_PREFIX}about one round trip`),
+    advanced: true,
+  },
   createFlagParam('payments', 'elect', true, `${OWN_CHOICE_PREFIX}only the leader may charge`),
   createChoiceParam(
     'payments',

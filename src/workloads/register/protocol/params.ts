@@ -22,12 +22,15 @@ export const paramSpecs: readonly ParamSpec[] = [
     [1, MAX_CLIENTS],
     `${OWN_CHOICE_PREFIX}one user for each of three servers`,
   ),
-  { ...createDurationParam(
-    'register',
-    'everyMs',
-    100,
-    `${OWN_CHOICE_PREFIX}a few operations within one election timeout`,
-  ), advanced: true },
+  {
+    ...createDurationParam(
+      'register',
+      'everyMs',
+      100,
+      `${OWN_CHOICE_PREFIX}a few operations within one election timeout`,
+    ),
+    advanced: true,
+  },
   {
     name: 'readRatio',
     unit: 'ratio',

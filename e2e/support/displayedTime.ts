@@ -1,0 +1,13 @@
+/** Reads the times that the page displays: `812.4 ms`, `12.5 s` or `18:51.8725 min`. */
+
+/** Matches one time, and captures nothing. */
+export const TIME = /[\d,.]+ m?s\b|\d+:[\d.]+ min\b/;
+
+/** Returns the first time in `text` in ms, or null if there is none. */
+export function findTimeMs(text: string): number | null {
+  const [digits, unit] = TIME.exec(text)?.[0].replaceAll(',', '').split(' ') ?? [];
+  if (digits === undefined) return null;
+  if (unit === 'ms') return Number(digits);
+  const seconds = digits.split(':').reduce((sum, part) => 60 * sum + Number(part), 0);
+  return Math.round(seconds * 10_000) / 10;
+}

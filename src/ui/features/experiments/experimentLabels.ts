@@ -1,0 +1,47 @@
+/** Names what an experiment varies and which faults it injects. */
+import type { TFunction } from 'i18next';
+import type { Algorithm, Json } from '../../../engine/protocol';
+import { FAULT_COMMANDS } from '../../../lab/electionSelection';
+import type { Scenario } from '../../../scenario/types';
+import { formatCommand } from '../history/formatCommand';
+import { getParamLabel } from '../settings/paramLabel';
+
+/** Commands besides the faults that affect recovery. */
+const RELATED_COMMANDS: readonly string[] = [
+  'restart',
+  'resume',
+  'heal',
+  'join',
+  'unblock',
+  'timeout',
+];
+const MAX_LISTED_COMMANDS = 4;
+
+/** For example, "Faults: Crash the leader; Heal the network." */
+export function describeFaults(t: TFunction, { commands = [] }: Scenario): string {
+  const labels = commands
+    .filter((command) => FAULT_COMMANDS.has(command.do) || RELATED_COMMANDS.includes(command.do))
+    .map((command) => formatCommand(t, command));
+  if (labels.length === 0) return t('many.faults.none');
+  const more = labels.length - MAX_LISTED_COMMANDS;
+  const listed =
+    more > 0 ? [...labels.slice(0, MAX_LISTED_COMMANDS), t('many.faults.more', { more })] : labels;
+  return t('many.faults', { count: labels.length, faults: listed.join('; ') });
+}
+
+/** `name` is `nodes`, `loss`, an algorithm's parameter or `workload.<parameter>`. */
+export function getSweepLabel(t: TFunction, algorithm: Algorithm, name: string): string {
+  if (name === 'nodes' || name === 'loss') return t(`many.over.${name}`);
+  const spec =
+    algorithm.params.find((one) => one.name === name) ??
+    algorithm.workload?.params.find((one) => `workload.${one.name}` === name);
+  if (spec === undefined) return name;
+  const label = getParamLabel(spec, algorithm.presentation.texts.en);
+  return spec.unit === 'ms' ? t('many.withUnit', { name: label, unit: 'ms' }) : label;
+}
+
+export function formatSweepValue(t: TFunction, value: Json): string {
+  if (typeof value === 'boolean' || value === null)
+    return t(value === true ? 'many.on' : 'many.off');
+  return Array.isArray(value) ? value.join('–') : String(value);
+}
