@@ -55,7 +55,10 @@ for (const theme of ['paper', 'night'] as const) {
         await page.keyboard.press('n');
         expect(await getAxeViolations(page)).toEqual([]);
         await conclave.button('Guarantees').click();
-        await expect(conclave.dialog).toBeVisible();
+        const partition = conclave.dialog.getByRole('row', { name: /^symmetric partition/ });
+        await expect(partition.getByRole('cell')).toHaveText([/Yes, but/, 'Yes', 'No', 'Yes']);
+        await partition.getByRole('button').click();
+        await expect(conclave.dialog.getByText('Bully: A property is violated')).toBeVisible();
         expect(await getAxeViolations(page), 'promises').toEqual([]);
       },
     );

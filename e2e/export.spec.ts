@@ -182,6 +182,10 @@ test(
     await expect(conclave.stage).toHaveCount(2);
     await conclave.button('Share').click();
     await conclave.dialog.getByRole('button', { name: 'Export' }).click();
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await expect(conclave.button('Save as SVG')).toBeVisible();
+    for (const button of await conclave.dialog.getByRole('button').all())
+      await expect(button).toBeInViewport({ ratio: 1 });
     const both = (await downloadVia(page, 'Save as SVG')).toString();
     for (const name of ['Raft', 'Bully'])
       expect(both).toMatch(new RegExp(`<text[^>]*>${name}</text>`));
