@@ -381,6 +381,12 @@ export interface Presentation {
     readonly durable: boolean;
     readonly help?: string;
   }[];
+  /**
+   * Names of the variables that get a column in the Overview's node table, beside the role, badge and
+   * leader. A column's heading is the text `column.<name>`, or else the name. A kind of node that has
+   * none of these variables shows its first two simple values.
+   */
+  readonly keyVariables?: readonly string[];
   readonly decorations: (
     state: LayerState,
     world: WorldView,

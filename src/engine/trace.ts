@@ -232,6 +232,11 @@ export class Trace {
     return FATE_NAMES[this.sendFate[sent] as number] as MessageFate;
   }
 
+  /** Returns a message's type. Cheaper than `sent`. */
+  typeOf(sent: number): string {
+    return this.types[this.sendType[sent] as number] as string;
+  }
+
   /** Returns a message's send time. Cheaper than `sent`. */
   sentUsOf(sent: number): Micros {
     return this.time[this.sendEvent[sent] as number] as number;
@@ -303,7 +308,7 @@ export class Trace {
       ),
       from,
       to,
-      type: this.types[this.sendType[index] as number] as string,
+      type: this.typeOf(index),
       sentUs: this.time[sentBy] as number,
       dueUs: this.sendDue[index] as number,
       sentBy,

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Fact } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { countAtMost, getRunHistory, TimeSeries } from './runHistory';
+import { countAtMost } from '../lib/countAtMost';
+import { getRunHistory, TimeSeries } from './runHistory';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 
 const FAULTS = createTestScenario(raft, {

@@ -4,6 +4,7 @@
  * properties.
  */
 import type { Attempt, Fact, LinkName, NodeId, Leadership, Micros } from '../engine/protocol';
+import { countAtMost } from '../lib/countAtMost';
 import type { HeldEventKind } from '../scenario/types';
 import type { RunView } from '../session/types';
 import type { NetworkRules } from './networkRules';
@@ -51,18 +52,6 @@ export class TimeSeries<T> {
 export interface TimedValue<T> {
   readonly us: Micros;
   readonly value: T;
-}
-
-/** Counts the entries of a sorted array that are at most `limit`, using binary search. */
-export function countAtMost(ascending: readonly number[], limit: number): number {
-  let low = 0;
-  let high = ascending.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((ascending[middle] as number) <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /** A live node that believes it is the leader. */

@@ -10,7 +10,7 @@ import { Trace } from '../engine/trace';
 import { PropertyMonitor } from '../properties/propertyMonitor';
 import type { PropertyResult, Property, RunInfo } from '../properties/types';
 import { KeyframeStore } from './keyframes';
-import { markElectionMessages } from './protocolMessages';
+import { markElectionMessages } from './markElectionMessages';
 import type { TriggeredDeviation, RunEnd } from './types';
 
 /** Returns the minimum, typical and maximum one-way delay over a run's links. */

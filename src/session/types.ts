@@ -40,6 +40,8 @@ export interface TraceView {
   kind(event: number): EventKind;
   event(event: number): EventRecord;
   sent(index: number): SendRecord;
+  /** Returns the message type of a send. Cheaper than `sent`. */
+  typeOf(sent: number): string;
   /** True for the second copy of a duplicated message. */
   isCopy(sent: number): boolean;
   /** True for a send that the algorithm's `electionMessages` covers. */

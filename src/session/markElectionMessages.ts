@@ -1,0 +1,32 @@
+/** Flags election messages while a run is computed. The algorithm's `electionMessages` defines which types count. */
+import type { Algorithm, Step } from '../engine/protocol';
+import type { Trace } from '../engine/trace';
+import type { TraceView } from './types';
+
+/** The index of the send that an event responds to, even after a disk write; -1 if there is none. */
+export function findCause(trace: TraceView, event: number): number {
+  const actor = trace.actorOf(event);
+  for (let at = event; at >= 0; at--) {
+    const kind = trace.kind(at);
+    if (kind === 'deliver' && trace.actorOf(at) === actor) return trace.messageOf(at);
+    const isDuringWrite =
+      trace.actorOf(at) !== actor || kind === 'written' || kind === 'arrive' || kind === 'drop';
+    if (!isDuringWrite || (at === event && kind !== 'written')) break;
+  }
+  return -1;
+}
+
+/** Flags the step's election messages in the trace, which does not store the fields that decide this. */
+export function markElectionMessages(algorithm: Algorithm, step: Step, trace: Trace): void {
+  const { electionMessages = {} } = algorithm;
+  for (const effect of step.effects) {
+    if (effect.do !== 'send' || effect.sent < 0) continue;
+    const rule = electionMessages[effect.message.type];
+    if (rule === undefined) continue;
+    const isCounted =
+      rule === 'reply'
+        ? trace.isElectionMessage(findCause(trace, step.event.number))
+        : rule === 'always' || rule(effect.message, step);
+    if (isCounted) trace.markElectionMessage(effect.sent);
+  }
+}
