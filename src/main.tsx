@@ -20,6 +20,7 @@ import { AppContext } from './ui/state/context/app';
 import { showBootFailure } from './ui/app/bootFailure';
 import { bindShortcuts } from './ui/features/shortcuts/bindShortcuts';
 import { loadSpeakerNotesPage, prefetchWhenIdle } from './ui/app/lazyComponents';
+import { initDefaultPanel } from './ui/app/defaultPanel';
 import { Page } from './ui/app/Page';
 import { restorePresentationIfSaved } from './ui/features/present/presentationLauncher';
 import { reloadOnStaleChunk } from './ui/lib/staleChunks';
@@ -53,6 +54,7 @@ async function boot(): Promise<void> {
   bindFileDropAndPaste(app);
   watchLengthLimits();
   await restorePresentationIfSaved(app);
+  initDefaultPanel(app.stores);
   createRoot(root).render(
     <StrictMode>
       <AppContext value={app}>

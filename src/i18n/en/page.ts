@@ -138,6 +138,7 @@ export const pageTexts = {
   'category.complexity': 'Message complexity',
   'category.simulator': 'Simulator self-checks',
 
+  'panel.overview': 'Overview',
   'panel.why': 'Why',
   'panel.node': 'Node',
   'panel.events': 'Events',

@@ -4,12 +4,14 @@
  */
 import { ChevronLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Suspense } from 'react';
+import { Suspense, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../state/context/app';
 import { isLessonPanelOpen, isEditingLesson } from '../state/stores/lessonStore';
 import { SectionBoundary } from '../components/ErrorBoundary';
+import { lazyLoadStore } from '../components/lazyComponent';
+import { setInspectorOpen } from './defaultPanel';
 import { LessonDock, Panels, WritingDock } from './lazyComponents';
 
 export function PanelTab(): ReactNode {
@@ -22,25 +24,42 @@ export function PanelTab(): ReactNode {
       type="button"
       className="edge-tab"
       aria-expanded={false}
-      onClick={() => stores.view.setState({ panel: 'why' })}
+      onClick={() => setInspectorOpen(stores, true)}
     >
       <ChevronLeft size={16} aria-hidden />
-      <span>{t('panel.why')}</span>
+      <span>{t('app.panels')}</span>
     </button>
   );
+}
+
+/** The playhead first moves in the second frame, which is on screen once the third one starts. */
+const FRAMES_BEFORE_LOADING = 3;
+
+/** False for the page's first frames, so that loading the inspector does not delay them. */
+function useHasPainted(): boolean {
+  const [frames, setFrames] = useState(0);
+  const hasPainted = frames >= FRAMES_BEFORE_LOADING;
+  useEffect(() => {
+    if (hasPainted) return undefined;
+    const request = requestAnimationFrame(() => setFrames(frames + 1));
+    return () => cancelAnimationFrame(request);
+  }, [frames, hasPainted]);
+  return hasPainted;
 }
 
 export function PanelDock(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const panel = useStore(stores.view, (state) => state.panel);
-  const close = (): void => stores.view.setState({ panel: null });
+  const hasPainted = useHasPainted();
+  useStore(lazyLoadStore);
+  const close = (): void => setInspectorOpen(stores, false);
   if (panel === null) return null;
   return (
     <aside className="panel" aria-label={t('app.panels')}>
       <SectionBoundary name="panel" onClose={close}>
         <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
-          <Panels open={panel} onClose={close} />
+          {hasPainted && <Panels open={panel} onClose={close} />}
         </Suspense>
       </SectionBoundary>
     </aside>

@@ -7,6 +7,7 @@ export type StorageKey =
   | 'theme'
   | 'singleKeys'
   | 'plainLabels'
+  | 'inspector'
   | 'work'
   | 'kept'
   | 'lessons'

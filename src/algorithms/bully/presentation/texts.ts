@@ -60,6 +60,7 @@ const helpTexts = {
     'How the current coordinator responds to ELECTION: by holding a new election, or by simply replying with COORDINATOR.',
   'param.incumbent.election': 'hold a new election',
   'param.incumbent.coordinator': 'reply with COORDINATOR',
+  'column.bids': 'Elections started',
   'var.id': 'The node’s ID. This is the only state that must survive a crash.',
   'var.status':
     'NORMAL: the node is the coordinator or a follower. ELECTING: it has sent ELECTION and is waiting for an OK. WAITING: it has received an OK and is waiting for COORDINATOR.',

@@ -94,6 +94,7 @@ export const presentation: Presentation = {
   badge: () => null,
   sentences: buildCaptionFunctions(bullyRules, getCommonCaptionValues),
   variables: getVariables,
+  keyVariables: ['bids'],
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

@@ -139,6 +139,9 @@ export const en: { readonly [key: string]: string } = {
   'quiet.word.LOCK.no': '{{node}} learns from {{from}} that the lock is not available yet.',
   'quiet.word.VOTE.yes': '{{node}} no longer needs the vote from {{from}}.',
 
+  'column.generation': 'Lock generation',
+  'column.session': 'Session',
+  'column.sequencer': 'Sequencer',
   'var.promisedBallot':
     'The highest ballot in which this replica has voted. It must survive a crash.',
   'var.acceptedMaster': 'The candidate this replica voted for in that ballot.',

@@ -369,6 +369,7 @@ export const presentation: Presentation = {
   }),
   sentences: buildCaptionFunctions(ruleTable, readDurations),
   variables: getReplicaVariables,
+  keyVariables: ['generation', 'session', 'sequencer'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'client'
       ? getClientDecorations(state as ClientState, world, node)

@@ -122,6 +122,9 @@ export const en: { readonly [key: string]: string } = {
   'why.released': 'it gave up the lock or its session',
   'why.destroyed': 'its session was destroyed',
 
+  'column.session': 'Session',
+  'column.holder': 'Lock holder',
+  'column.lockIndex': 'LockIndex',
   'var.id': 'This node’s ID.',
   'var.storeLeader': 'The current Raft leader, as far as this server knows.',
   'var.applied': 'The number of log entries applied to this server’s database.',

@@ -272,6 +272,7 @@ export const presentation: Presentation = {
   badge: () => null,
   sentences: { ...buildCaptionFunctions(consulRuleTable), ...raft.sentences },
   variables: getClientVariables,
+  keyVariables: ['session', 'holder', 'lockIndex'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
       ? getServerDecorations(state as ServerState, world, node)

@@ -135,6 +135,9 @@ export const en: { readonly [key: string]: string } = {
   'param.wallClock':
     'When on, leases expire according to the server’s wall clock, as they did before Go 1.9, so a forward clock jump makes them expire early. When off, the server uses a monotonic clock.',
 
+  'column.lease': 'Lease',
+  'column.rev': 'Key revision',
+  'column.revision': 'Revision',
   'var.lease': 'The ID of this candidate’s lease, if it has a session.',
   'var.leaseEnd':
     'The local time at which the client library considers the lease expired unless a keep-alive succeeds. The library checks this once a second.',

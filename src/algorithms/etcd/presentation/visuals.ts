@@ -308,6 +308,7 @@ export const presentation: Presentation = {
   badge: () => null,
   sentences: { ...buildCaptionFunctions(etcdRuleTable), ...raft.sentences },
   variables: getClientVariables,
+  keyVariables: ['lease', 'rev', 'revision'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
       ? raft.decorations(world, node)

@@ -76,6 +76,9 @@ export const englishTexts: { readonly [key: string]: string } = {
   'why.deadline': 'it could not renew in time',
   'why.released': 'it released the lease',
 
+  'column.observedVersion': 'Observed version',
+  'column.holder': 'Holder',
+  'column.resourceVersion': 'Version',
   'var.identity': 'This process’s identity, generated randomly at startup.',
   'var.leading': 'Whether this process believes it is the leader.',
   'var.holder': 'The identity of the process that holds the lease.',

@@ -225,6 +225,7 @@ export const presentation: Presentation = {
   badge: () => null,
   sentences: buildCaptionFunctions(ruleTable),
   variables: getCandidateVariables,
+  keyVariables: ['observedVersion', 'holder', 'resourceVersion'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
       ? getServerDecorations(state as ServerState)

@@ -49,6 +49,7 @@ const helpTexts = {
   'param.tickMs.label': 'Timer tick length',
   'param.tickMs':
     "Timers count ticks of this length, as in etcd, and the nodes' ticks are not synchronized. When off, timers run continuously.",
+  'column.votedFor': 'Voted for',
   'var.currentTerm': 'The latest term this node has seen. It never decreases.',
   'var.votedFor':
     'The candidate this node voted for in the current term. A node votes at most once per term, even across a crash.',

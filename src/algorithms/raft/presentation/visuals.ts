@@ -308,6 +308,7 @@ export const presentation: Presentation = {
   badge: (state) => ({ word: 'badge.term', value: (state as RaftState).stable.currentTerm }),
   sentences: buildCaptionFunctions(ruleTable, getCommonCaptionValues),
   variables: getVariables,
+  keyVariables: ['votedFor'],
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

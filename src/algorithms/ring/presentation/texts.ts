@@ -92,6 +92,7 @@ const helpTexts = {
   'param.pingWaitMs.label': 'Ping timeout',
   'param.pingWaitMs':
     'How long a follower waits for a PONG before it suspects that the coordinator has crashed.',
+  'column.swallowed': 'Last discarded',
   'var.id': 'The node’s name. This is the only state that must survive a crash.',
   'var.status':
     'idle: not a participant, and no coordinator is known. running: a candidate in the election. outbid: only relays messages. settled: knows the coordinator.',

@@ -234,6 +234,7 @@ export const petersonPresentation: Presentation = {
     (s) => [createVariable('tid', s.tid), createVariable('ntid', s.ntid)],
     ['about.differs.peterson'],
   ),
+  keyVariables: ['swallowed'],
   decorations: getPetersonDecorations,
   // A new election does not help, because a waiting node treats the first ID it receives as part of
   // its stalled phase.

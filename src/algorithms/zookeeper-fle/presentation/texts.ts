@@ -73,6 +73,7 @@ const panel = {
   'param.syncLimitMs.label': 'Failure detection timeout',
   'param.syncLimitMs':
     'How long a leader or follower can be silent before the other side considers it failed.',
+  'column.vote': 'Vote',
   'var.acceptedEpoch':
     'The highest epoch this server has accepted from a prospective leader. It never decreases.',
   'var.currentEpoch': 'The epoch of the last leader this server synchronized with.',

@@ -234,6 +234,7 @@ export const presentation: Presentation = {
   badge: (state) => ({ word: 'badge.epoch', value: (state as FleState).stable.acceptedEpoch }),
   sentences: buildCaptionFunctions(ruleTable, getCommonCaptionValues),
   variables: getVariables,
+  keyVariables: ['vote'],
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

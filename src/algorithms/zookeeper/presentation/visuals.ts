@@ -294,6 +294,7 @@ export const presentation: Presentation = {
   badge: () => null,
   sentences: { ...flePresentation.sentences, ...buildCaptionFunctions(ruleTable) },
   variables: getClientVariables,
+  keyVariables: ['node', 'watching', 'zxid'],
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

@@ -1,5 +1,5 @@
 /**
- * The inspector beside the stage: four tabs, each with its own error boundary. On narrow screens it
+ * The inspector beside the stage: five tabs, each with its own error boundary. On narrow screens it
  * is a bottom sheet with three heights.
  */
 import { ChevronDown, ChevronUp, X } from 'lucide-react';
@@ -17,6 +17,7 @@ import { pendingEventTexts } from '../../../i18n/en/pendingEvents';
 import { ChecksPanel } from './ChecksPanel';
 import { EventsPanel } from './EventsPanel';
 import { NodePanel } from './NodePanel';
+import { OverviewPanel } from './OverviewPanel';
 import { HistoryPanelHeader, HistoryPanel } from '../history/HistoryPanel';
 import { ManualSchedulingHeader, ManualSchedulingPanel } from './ManualSchedulingPanel';
 import { WhyPanel } from './WhyPanel';
@@ -26,6 +27,7 @@ addPageTexts(panelTexts);
 addPageTexts(pendingEventTexts);
 
 const TABS: readonly { readonly id: PanelId; readonly Content: () => ReactNode }[] = [
+  { id: 'overview', Content: OverviewPanel },
   { id: 'why', Content: WhyPanel },
   { id: 'node', Content: NodePanel },
   { id: 'events', Content: EventsPanel },
@@ -59,7 +61,7 @@ export function InspectorPanels(props: {
     };
   }, [height]);
   const mode = MODES[open];
-  const Content = mode?.Content ?? TABS.find(({ id }) => id === open)?.Content ?? WhyPanel;
+  const Content = mode?.Content ?? TABS.find(({ id }) => id === open)?.Content ?? OverviewPanel;
   const tabs = TABS.map(({ id }) => ({ id, label: t(`panel.${id}`) }));
   const head = (
     <div className="panel__head">

@@ -134,7 +134,7 @@ function ChangeSummary(props: {
           {t(changes.length > 0 ? 'node.changedLast' : 'node.unchangedLast', { names })}{' '}
           <button type="button" className="jump" onClick={() => controls.seekEvent(event + 1)}>
             {t('node.eventAt', {
-              event,
+              event: event + 1,
               time: formatTime(session.trace.timeUs(event), i18n.language),
             })}
           </button>

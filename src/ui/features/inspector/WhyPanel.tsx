@@ -128,7 +128,7 @@ function RuleStepper({ applied, place, step, onChoose }: RuleStepperProps): Reac
       <div className="why__step">
         {step !== null && (
           <p className="why__aside">
-            {t('why.event', { event, time: formatTime(step.event.us, i18n.language) })}
+            {t('why.event', { event: event + 1, time: formatTime(step.event.us, i18n.language) })}
           </p>
         )}
         <p>

@@ -121,9 +121,9 @@ export function healNetwork({ session, controls }: App): void {
 
 /** Opens or closes the "Your actions" panel. */
 export function toggleActionHistory({ stores }: App): void {
-  const isOpen = stores.view.getState().panel === 'done';
+  const { panel, defaultPanel } = stores.view.getState();
   pageStore.setState({ dialog: null });
-  stores.view.setState({ panel: isOpen ? null : 'done' });
+  stores.view.setState({ panel: panel === 'done' ? defaultPanel : 'done' });
 }
 
 export function togglePartitionTool(stores: RunStores): void {

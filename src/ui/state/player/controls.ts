@@ -145,7 +145,8 @@ export function createControls(ports: ControlsDependencies): Controls {
     },
     unhold: () => {
       runCommand({ do: 'unhold' });
-      if (stores.view.getState().panel === 'choosing') stores.view.setState({ panel: null });
+      const { panel, defaultPanel } = stores.view.getState();
+      if (panel === 'choosing') stores.view.setState({ panel: defaultPanel });
     },
     nodeMoved: undoManager.nodeMoved,
     undo: undoManager.undo,

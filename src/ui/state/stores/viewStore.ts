@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../../engine/protocol';
 
-export type PanelId = 'why' | 'node' | 'events' | 'checks' | 'choosing' | 'done';
+export type PanelId = 'overview' | 'why' | 'node' | 'events' | 'checks' | 'choosing' | 'done';
 
 export interface ViewState {
   /** `focus` hides routine traffic, and `all` shows every message. */
@@ -16,6 +16,8 @@ export interface ViewState {
   /** Null when not zoomed in. Never part of the run, the share link or the undo history. */
   readonly zoom: { readonly scale: number; readonly x: number; readonly y: number } | null;
   readonly panel: PanelId | null;
+  /** The panel that is open unless the user chooses another, and that temporary panels return to. */
+  readonly defaultPanel: PanelId | null;
   /**
    * Whether the timeline is open. It takes focus if it was opened by keyboard (`timelineByKey`).
    */
@@ -33,6 +35,7 @@ export function createViewStore(): ViewStore {
     positions: {},
     zoom: null,
     panel: null,
+    defaultPanel: null,
     timeline: false,
     timelineByKey: false,
     named: [],

@@ -65,6 +65,7 @@ const helpTexts = {
     'How often the coordinator sends AreYouNormal to the other nodes. A follower that hears nothing for this long plus the reply timeout sends AreYouThere to the coordinator.',
   'param.pingWaitMs.label': 'AreYouThere timeout',
   'param.pingWaitMs': 'How long a follower waits for the coordinator to reply to AreYouThere.',
+  'column.s': 'State',
   'var.id': 'The node’s ID. This is the only state that must survive a crash.',
   'var.s':
     'The node’s state. NORMAL: working on its task. ELECTION: halted. REORGANIZATION: has a coordinator but no task yet. DOWN: crashed.',

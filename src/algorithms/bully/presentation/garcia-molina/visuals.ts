@@ -130,6 +130,7 @@ export const garciaMolinaPresentation: Presentation = {
   badge: () => null,
   sentences: buildCaptionFunctions(garciaMolinaRules, getCommonCaptionValues),
   variables: getVariables,
+  keyVariables: ['s'],
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

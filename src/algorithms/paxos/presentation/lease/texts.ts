@@ -65,6 +65,7 @@ const panelTexts = {
   'param.restartWaitMs.label': 'Wait after a restart',
   'param.restartWaitMs':
     'How long a restarted acceptor waits before replying (M). It should exceed the lease duration plus the longest retry timeout. When off, the acceptor replies immediately even though it has lost its state.',
+  'column.highestPromised': 'Promised ballot',
   'var.restarts':
     'The number of times this node has restarted. It is stored on disk and included in every ballot so that no ballot is used twice.',
   'var.run':

@@ -233,6 +233,7 @@ export const leasePresentation: Presentation = {
   badge: () => null,
   sentences: buildCaptionFunctions(leaseRuleTable, getLeaseValues),
   variables: getVariables,
+  keyVariables: ['highestPromised'],
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

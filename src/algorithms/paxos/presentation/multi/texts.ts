@@ -27,6 +27,7 @@ const roleChangeReasons = {
 const panelTexts = {
   'param.heartbeatMs.label': 'Heartbeat interval',
   'param.heartbeatMs': 'How often the leader sends a Heartbeat to the other nodes.',
+  'column.lastTried': 'Last tried',
   'var.accepted':
     'The values this node has accepted in the most recent slots, with their ballots. Stored on disk.',
   'var.ledger':

@@ -147,6 +147,7 @@ export const multiPaxosPresentation: Presentation = {
   },
   sentences: buildCaptionFunctions(multiPaxosRuleTable, getCommonSentenceValues),
   variables: getVariables,
+  keyVariables: ['lastTried'],
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

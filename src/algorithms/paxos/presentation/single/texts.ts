@@ -95,6 +95,7 @@ const panelTexts = {
   'var.phase': 'The proposer’s state: idle, preparing (phase 1) or accepting (phase 2).',
   'var.value': 'The value this node is proposing. Each ballot has only one value.',
   'var.acceptances': 'The acceptors from which this node has received Accepted, grouped by ballot.',
+  'column.maxVal': 'Accepted value',
   'var.chosen':
     'The chosen value, if this node has learned it. It is not stored on disk because it can be learned again.',
 };

@@ -186,6 +186,7 @@ export const singleDecreePresentation: Presentation = {
   },
   sentences: buildCaptionFunctions(singleDecreeRuleTable, getCommonSentenceValues),
   variables: getVariables,
+  keyVariables: ['maxVal'],
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

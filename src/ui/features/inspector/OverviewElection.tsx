@@ -1,0 +1,131 @@
+/** The Overview's section on one election: its outcome, duration and message counts up to the playhead. */
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { formatNumber, formatTime } from '../../../i18n/format';
+import type { CountsByType } from '../../../session/liveMessageCounts';
+import { LiveMessageCounts } from '../../../session/liveMessageCounts';
+import type { Election } from '../../../session/types';
+import { Button } from '../../components/Button';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { useTimeSlicedScan } from './useTimeSlicedScan';
+
+export function OverviewElection(): ReactNode {
+  const { t } = useTranslation();
+  const { session, stores } = useApp();
+  useSessionTick();
+  const playing = useStore(stores.player, (state) => state.playing);
+  /** Null follows the latest election. */
+  const [chosen, setChosen] = useState<number | null>(null);
+  const { elections, playhead } = session;
+  // The run's first election is under way before its first event.
+  const latest = elections.findLastIndex(({ startEvent }) => startEvent < Math.max(1, playhead.event));
+  const index = Math.min(chosen ?? latest, latest);
+  const election = elections[index];
+  const choose = (next: number): void => setChosen(next === latest ? null : next);
+  return (
+    <section className="overview__election">
+      <div className="overview__heading">
+        <h3 aria-live={playing ? 'off' : 'polite'}>
+          {latest < 1
+            ? t('overview.election')
+            : t('overview.electionOf', { number: index + 1, total: latest + 1 })}
+        </h3>
+        {latest >= 1 && (
+          <>
+            <Button
+              label={t('overview.previous')}
+              icon={ChevronLeft}
+              disabledReason={index === 0 ? t('overview.isFirst') : null}
+              onPress={() => choose(index - 1)}
+            />
+            <Button
+              label={t('overview.next')}
+              icon={ChevronRight}
+              disabledReason={index === latest ? t('overview.isLatest') : null}
+              onPress={() => choose(index + 1)}
+            />
+          </>
+        )}
+      </div>
+      {election === undefined ? <p>{t('overview.noElection')}</p> : <Outcome election={election} />}
+      <MessageCounts election={index} isLatest={index === latest} />
+    </section>
+  );
+}
+
+function Outcome({ election }: { readonly election: Election }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { playhead } = useApp().session;
+  const { startUs, endEvent, endUs, winner } = election;
+  const hasEnded = endEvent !== null && endUs !== null && endEvent < playhead.event;
+  const facts = [
+    { label: t('overview.winner'), value: hasEnded ? winner : t('overview.undecided') },
+    { label: t('overview.started'), value: formatTime(startUs, i18n.language) },
+    {
+      label: t(hasEnded ? 'overview.duration' : 'overview.elapsed'),
+      value: formatTime((hasEnded ? endUs : playhead.us) - startUs, i18n.language),
+    },
+  ];
+  return (
+    <dl className="overview__facts">
+      {facts.map(({ label, value }) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function MessageCounts(props: { readonly election: number; readonly isLatest: boolean }): ReactNode {
+  const { election, isLatest } = props;
+  const { t, i18n } = useTranslation();
+  const { session } = useApp();
+  const { revision } = session;
+  const counts = useMemo(() => {
+    // A fork replaces part of the run, so the counts start over.
+    void revision;
+    return new LiveMessageCounts(session);
+  }, [session, revision]);
+  if (!useTimeSlicedScan(counts)) return <p className="overview__note">{t('overview.counting')}</p>;
+  const { protocol, other } = counts.countTraffic(election, session.playhead.event);
+  const format = (count: number): string => formatNumber(count, 0, i18n.language);
+  const period = election < 0 ? 'run' : isLatest ? 'latest' : 'earlier';
+  const otherTypes = [...other].map(([type, count]) => `${type}\u00a0${format(count)}`);
+  return (
+    <>
+      {election >= 0 && (
+        <table className="overview__counts" aria-label={t('overview.messages')}>
+          <tbody>
+            <tr className="overview__total">
+              <th scope="row">{t('overview.messages')}</th>
+              <td>{format(sumCounts(protocol))}</td>
+            </tr>
+            {[...protocol].map(([type, count]) => (
+              <tr key={type}>
+                <th scope="row">{type}</th>
+                <td>{format(count)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      <p className="overview__other">
+        <span>{t('overview.other')}</span> <span>{format(sumCounts(other))}</span>
+      </p>
+      {other.size > 0 && (
+        <p className="overview__note">
+          {t(`overview.other.${period}`, { types: otherTypes.join(', ') })}
+        </p>
+      )}
+    </>
+  );
+}
+
+function sumCounts(counts: CountsByType): number {
+  return [...counts.values()].reduce((sum, count) => sum + count, 0);
+}

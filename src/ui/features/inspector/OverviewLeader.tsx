@@ -1,0 +1,41 @@
+/** The Overview's first section: the leader, a split brain, and any stale leaders. */
+import { CircleDashed, Crown, TriangleAlert } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { getCaptionAttemptLabelKey } from '../../../narration/attemptPhrase';
+import { formatNameList } from '../../../narration/phraseFormat';
+import { useApp, useSessionTick } from '../../state/context/app';
+import type { Claim } from './leaderStatus';
+import { getLeaderStatus } from './leaderStatus';
+
+const ICONS = { none: CircleDashed, one: Crown, split: TriangleAlert } as const;
+
+export function OverviewLeader(): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  useSessionTick();
+  const { leaders, stale, unconfirmed } = getLeaderStatus(session);
+  const attemptKey = getCaptionAttemptLabelKey(session);
+  const formatClaim = ({ node, attempt }: Claim): string => {
+    if (attemptKey === null || attempt === null) return node;
+    const word = t(attemptKey, { ns: getAlgorithmNamespace(session.algorithm) });
+    return t('overview.claim', { node, word, attempt });
+  };
+  const describe = (claims: readonly Claim[]) => ({
+    nodes: formatNameList(claims.map(formatClaim)),
+    count: claims.length,
+  });
+  const state = leaders.length === 0 ? 'none' : leaders.length === 1 ? 'one' : 'split';
+  const Icon = ICONS[state];
+  return (
+    <div className="overview__leader" data-state={state}>
+      <Icon size={22} aria-hidden />
+      <div>
+        <h3>{t(`overview.leader.${state}`, describe(leaders))}</h3>
+        {stale.length > 0 && <p>{t('overview.stale', describe(stale))}</p>}
+        {unconfirmed.length > 0 && <p>{t('overview.unconfirmed', describe(unconfirmed))}</p>}
+      </div>
+    </div>
+  );
+}

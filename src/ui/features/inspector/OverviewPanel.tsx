@@ -1,0 +1,20 @@
+/** The Overview panel: the leader, the election and the nodes at the playhead, for any algorithm. */
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { useApp } from '../../state/context/app';
+import { OverviewElection } from './OverviewElection';
+import { OverviewLeader } from './OverviewLeader';
+import { OverviewNodes } from './OverviewNodes';
+import './overview.css';
+
+export function OverviewPanel(): ReactNode {
+  const { stores } = useApp();
+  const opened = useStore(stores.player, (state) => state.opened);
+  return (
+    <div key={opened} className="overview">
+      <OverviewLeader />
+      <OverviewElection />
+      <OverviewNodes />
+    </div>
+  );
+}

@@ -1,0 +1,38 @@
+/** Determines who leads at the playhead, and which other nodes believe that they do. */
+import type { Attempt, NodeId } from '../../../engine/protocol';
+import { getAttemptLabelKey } from '../../../narration/attemptPhrase';
+import { isSplitBrain } from '../../../narration/leaderConflict';
+import { getRunHistory } from '../../../narration/runHistory';
+import type { RunView } from '../../../session/types';
+
+export interface Claim {
+  readonly node: NodeId;
+  readonly attempt: Attempt | null;
+}
+
+export interface LeaderStatus {
+  /** More than one in a split brain. */
+  readonly leaders: readonly Claim[];
+  /** Nodes that still believe they lead, although a leader is established in a later attempt. */
+  readonly stale: readonly Claim[];
+  /** Any other nodes that believe they lead. */
+  readonly unconfirmed: readonly Claim[];
+}
+
+export function getLeaderStatus(run: RunView): LeaderStatus {
+  const { leaderships } = run.world;
+  const leaders = isSplitBrain(run, leaderships)
+    ? leaderships
+    : leaderships.toSorted((a, b) => a.attempt - b.attempt).slice(-1);
+  const others = getRunHistory(run)
+    .believers.after(run.playhead.event)
+    .filter(({ node }) => leaders.every((leader) => leader.node !== node));
+  const isNumbered = getAttemptLabelKey(run) !== null;
+  const isStale = ({ attempt }: Claim): boolean =>
+    isNumbered && attempt !== null && leaders.some((leader) => leader.attempt > attempt);
+  return {
+    leaders,
+    stale: others.filter(isStale),
+    unconfirmed: others.filter((claim) => !isStale(claim)),
+  };
+}
