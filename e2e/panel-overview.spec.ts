@@ -39,7 +39,9 @@ test('shows the leader, each election and the nodes at the playhead', async ({ p
   expect(await readMessageCounts(page)).toEqual(first?.protocolMessages);
 
   const rows = panel.getByRole('grid', { name: 'Nodes' }).getByRole('row');
-  await expect(rows.filter({ hasText: 'crashed' }).getByRole('rowheader')).toHaveText(`${first?.winner}`);
+  await expect(rows.filter({ hasText: 'crashed' }).getByRole('rowheader')).toHaveText(
+    `${first?.winner}`,
+  );
   await rows.nth(2).click();
   await expect(conclave.node('n2')).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('ArrowDown');
@@ -52,27 +54,33 @@ test('shows the leader, each election and the nodes at the playhead', async ({ p
   expect(await readMessageCounts(page)).toEqual({});
 });
 
-test('is open by default, gives way to other modes, and stays closed once closed', SLOW, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  const overview = page.getByRole('tabpanel', { name: 'Overview' });
-  await conclave.open();
-  await expect(overview).toBeVisible();
-  const box = await conclave.details.boundingBox();
-  await new TimelinePage(conclave).open();
-  expect(await conclave.details.boundingBox(), 'the timeline takes none of its height').toEqual(box);
-  // These keys toggle presentation mode and the list of the user's actions.
-  for (const key of ['f', 'd']) {
-    await page.keyboard.press(key);
-    await expect(overview).toHaveCount(0);
-    await page.keyboard.press(key);
+test(
+  'is open by default, gives way to other modes, and stays closed once closed',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const overview = page.getByRole('tabpanel', { name: 'Overview' });
+    await conclave.open();
     await expect(overview).toBeVisible();
-  }
-  await conclave.button('Close details').click();
-  await conclave.openWithFullLoad();
-  await expect(conclave.details).toHaveCount(0);
-  await conclave.button('Details').click();
-  await conclave.openWithFullLoad();
-  await expect(overview).toBeVisible();
-  await page.setViewportSize({ width: 390, height: 844 });
-  await expect(conclave.details).toHaveCount(0);
-});
+    const box = await conclave.details.boundingBox();
+    await new TimelinePage(conclave).open();
+    expect(await conclave.details.boundingBox(), 'the timeline takes none of its height').toEqual(
+      box,
+    );
+    // These keys toggle presentation mode and the list of the user's actions.
+    for (const key of ['f', 'd']) {
+      await page.keyboard.press(key);
+      await expect(overview).toHaveCount(0);
+      await page.keyboard.press(key);
+      await expect(overview).toBeVisible();
+    }
+    await conclave.button('Close details').click();
+    await conclave.openWithFullLoad();
+    await expect(conclave.details).toHaveCount(0);
+    await conclave.button('Details').click();
+    await conclave.openWithFullLoad();
+    await expect(overview).toBeVisible();
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(conclave.details).toHaveCount(0);
+  },
+);

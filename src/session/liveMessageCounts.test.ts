@@ -14,7 +14,11 @@ function index(session: Session): LiveMessageCounts {
   return counts;
 }
 
-function listProtocolCounts(counts: LiveMessageCounts, elections: number, events: number): object[] {
+function listProtocolCounts(
+  counts: LiveMessageCounts,
+  elections: number,
+  events: number,
+): object[] {
   return Array.from({ length: elections }, (_, election) =>
     toObject(counts.countTraffic(election, events).protocol),
   );
@@ -47,8 +51,16 @@ describe.each(await loadVariants())('$name', ({ base }) => {
 });
 
 it('counts a TimeoutNow toward the election that it starts only once that election has started', async () => {
-  const commands = [{ atMs: 1000, do: 'act', node: 'leader', action: 'transfer', args: { to: 'n2' } }];
-  const session = await runDocument({ algorithm: 'raft', nodes: 3, seed: '3', commands, untilMs: 2000 });
+  const commands = [
+    { atMs: 1000, do: 'act', node: 'leader', action: 'transfer', args: { to: 'n2' } },
+  ];
+  const session = await runDocument({
+    algorithm: 'raft',
+    nodes: 3,
+    seed: '3',
+    commands,
+    untilMs: 2000,
+  });
   const counts = index(session);
   const start = session.elections[1]?.startEvent ?? 0;
   expect(counts.countTraffic(0, start).protocol.get('TimeoutNow')).toBe(1);
@@ -66,7 +78,10 @@ it('reports every other send once, across checkpoints and without network duplic
   });
   const { trace, elections } = session;
   expect(trace.sends).toBeGreaterThan(2048);
-  expect(new LiveMessageCounts(session).scan(() => false), 'out of time').toBe(false);
+  expect(
+    new LiveMessageCounts(session).scan(() => false),
+    'out of time',
+  ).toBe(false);
   const counts = index(session);
   const crash = elections[1]?.startEvent ?? 0;
   for (const [election, from, to] of [
@@ -75,6 +90,8 @@ it('reports every other send once, across checkpoints and without network duplic
   ] as const) {
     const { protocol, other } = counts.countTraffic(election, trace.length);
     expect([...other.keys()]).toEqual(['AppendEntries', 'AppendEntriesReply']);
-    expect({ ...toObject(protocol), ...toObject(other) }).toEqual(countSendsBetween(trace, from, to - 1));
+    expect({ ...toObject(protocol), ...toObject(other) }).toEqual(
+      countSendsBetween(trace, from, to - 1),
+    );
   }
 });

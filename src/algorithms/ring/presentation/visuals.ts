@@ -192,6 +192,7 @@ function createPresentation(
       ...getSharedVariables(state as RingState),
       ...getVariantVariables(state as RingState),
     ],
+    keyVariables: ['swallowed'],
     decorations: getDecorations,
     about: {
       assumes: ['about.assumes.1', 'about.assumes.2'],
@@ -234,7 +235,6 @@ export const petersonPresentation: Presentation = {
     (s) => [createVariable('tid', s.tid), createVariable('ntid', s.ntid)],
     ['about.differs.peterson'],
   ),
-  keyVariables: ['swallowed'],
   decorations: getPetersonDecorations,
   // A new election does not help, because a waiting node treats the first ID it receives as part of
   // its stalled phase.

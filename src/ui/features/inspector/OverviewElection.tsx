@@ -21,7 +21,9 @@ export function OverviewElection(): ReactNode {
   const [chosen, setChosen] = useState<number | null>(null);
   const { elections, playhead } = session;
   // The run's first election is under way before its first event.
-  const latest = elections.findLastIndex(({ startEvent }) => startEvent < Math.max(1, playhead.event));
+  const latest = elections.findLastIndex(
+    ({ startEvent }) => startEvent < Math.max(1, playhead.event),
+  );
   const index = Math.min(chosen ?? latest, latest);
   const election = elections[index];
   const choose = (next: number): void => setChosen(next === latest ? null : next);
@@ -81,7 +83,10 @@ function Outcome({ election }: { readonly election: Election }): ReactNode {
   );
 }
 
-function MessageCounts(props: { readonly election: number; readonly isLatest: boolean }): ReactNode {
+function MessageCounts(props: {
+  readonly election: number;
+  readonly isLatest: boolean;
+}): ReactNode {
   const { election, isLatest } = props;
   const { t, i18n } = useTranslation();
   const { session } = useApp();

@@ -29,6 +29,11 @@ export function OverviewNodes(): ReactNode {
   );
 }
 
+/** Returns the key of a variable's column heading in the algorithm's texts. */
+function getColumnKey(variable: string): string {
+  return `column.${variable}`;
+}
+
 function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
@@ -45,7 +50,10 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
   const { t } = useTranslation();
   const { session, stores, frames } = useApp();
   const selected = useStore(stores.selection, (state) => state.node);
-  const translate = useMemo(() => createAlgorithmTranslator(t, () => session.algorithm), [t, session]);
+  const translate = useMemo(
+    () => createAlgorithmTranslator(t, () => session.algorithm),
+    [t, session],
+  );
   const { roles, kinds } = session.algorithm.presentation;
   const ns = getAlgorithmNamespace(session.algorithm);
   const kindKey = props.isOnlyKind ? undefined : kinds?.[kind]?.word;
@@ -54,7 +62,7 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
     kindName ?? t('overview.node'),
     t('overview.role'),
     ...(badgeKey === null ? [] : [capitalize(translate(badgeKey))]),
-    ...variables.map((name) => t(`column.${name}`, { ns, defaultValue: name })),
+    ...variables.map((name) => t(getColumnKey(name), { ns, defaultValue: name })),
     ...(hasLeader ? [t('overview.follows')] : []),
   ];
   const describeRole = ({ up, paused, role }: NodeView): string => {
@@ -79,7 +87,9 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
     <table
       className="overview__nodes"
       role="grid"
-      aria-label={kindName === null ? t('overview.nodes') : t('overview.nodesOfKind', { kind: kindName })}
+      aria-label={
+        kindName === null ? t('overview.nodes') : t('overview.nodesOfKind', { kind: kindName })
+      }
     >
       <thead>
         <tr>

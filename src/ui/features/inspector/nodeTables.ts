@@ -29,13 +29,23 @@ export interface NodeTable {
 export function buildNodeTables(run: RunView): readonly NodeTable[] {
   const { world } = run;
   const nodes = world.ids.map((id) => world.node(id));
-  const kinds = new Set([...nodes.filter((node) => node.candidate), ...nodes].map(({ kind }) => kind));
+  const kinds = new Set(
+    [...nodes.filter((node) => node.candidate), ...nodes].map(({ kind }) => kind),
+  );
   return [...kinds].map((kind) =>
-    buildTable(run.algorithm.presentation, kind, nodes.filter((node) => node.kind === kind)),
+    buildTable(
+      run.algorithm.presentation,
+      kind,
+      nodes.filter((node) => node.kind === kind),
+    ),
   );
 }
 
-function buildTable(presentation: Presentation, kind: string, nodes: readonly NodeView[]): NodeTable {
+function buildTable(
+  presentation: Presentation,
+  kind: string,
+  nodes: readonly NodeView[],
+): NodeTable {
   const { badge = presentation.badge, variables = presentation.variables } =
     presentation.kinds?.[kind] ?? {};
   const states = nodes.map((node) => ({
@@ -53,7 +63,9 @@ function buildTable(presentation: Presentation, kind: string, nodes: readonly No
       ...names.map((name) => {
         const variable = values.find((one) => one.name === name);
         // A crash erases volatile state.
-        return node.up || variable?.durable === true ? formatStateValue(variable?.value) : NO_VALUE_TEXT;
+        return node.up || variable?.durable === true
+          ? formatStateValue(variable?.value)
+          : NO_VALUE_TEXT;
       }),
       ...(hasLeader ? [formatStateValue(node.up ? node.belief.leader : null)] : []),
     ],
@@ -65,7 +77,10 @@ function chooseVariables({ keyVariables = [] }: Presentation, all: Variables): r
   const declared = keyVariables.filter((name) => all.some((one) => one.name === name));
   if (declared.length > 0) return declared;
   return all
-    .filter(({ name, value }) => !REDUNDANT_VARIABLES.has(name) && (value === null || typeof value !== 'object'))
+    .filter(
+      ({ name, value }) =>
+        !REDUNDANT_VARIABLES.has(name) && (value === null || typeof value !== 'object'),
+    )
     .slice(0, DEFAULT_VARIABLE_COUNT)
     .map(({ name }) => name);
 }

@@ -23,7 +23,9 @@ describe('the leader status', () => {
   });
 
   it('lists both leaders of a split brain in Bully', async () => {
-    const { leaders, stale } = getLeaderStatus(await runDocument({ algorithm: 'bully', ...PARTITIONED }));
+    const { leaders, stale } = getLeaderStatus(
+      await runDocument({ algorithm: 'bully', ...PARTITIONED }),
+    );
     expect(leaders.map(({ node }) => node).toSorted()).toEqual(['n4', 'n5']);
     expect(stale).toEqual([]);
   });
@@ -41,7 +43,7 @@ describe('the node tables', async () => {
   });
 
   it.each(await loadVariants())('show every node and key variable of $name', async ({ base }) => {
-    const session = await runDocument({ ...base, untilMs: 500 });
+    const session = await runDocument({ ...base, nodes: 3, untilMs: 500 });
     const tables = buildNodeTables(session);
     const ids = tables.flatMap(({ rows }) => rows.map(({ node }) => node.id));
     expect(ids.toSorted()).toEqual(session.world.ids.toSorted());
@@ -52,7 +54,11 @@ describe('the node tables', async () => {
   });
 
   it("show the first simple variables of a workload's nodes", async () => {
-    const session = await runDocument({ algorithm: 'raft', workload: { kind: 'payments' }, untilMs: 500 });
+    const session = await runDocument({
+      algorithm: 'raft',
+      nodes: 3, workload: { kind: 'payments' },
+      untilMs: 500,
+    });
     const bank = buildNodeTables(session).find(({ kind }) => kind === 'bank');
     expect(bank).toMatchObject({ variables: ['maxToken', 'charges'], hasLeader: false });
   });
