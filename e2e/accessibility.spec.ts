@@ -116,7 +116,7 @@ for (const [how, prepare] of [
       await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
       await conclave.button('Skip to the next leader').click();
       expect(await conclave.leader()).not.toBe(old);
-      await conclave.button('Why').click();
+      await conclave.openPanel('Why');
       await expect(page.getByRole('tabpanel')).toBeInViewport();
       await expect(page.getByRole('tabpanel')).not.toBeEmpty();
       await page.getByRole('button', { name: 'Close details' }).click();

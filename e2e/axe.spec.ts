@@ -125,9 +125,8 @@ for (const theme of ['paper', 'night'] as const) {
       await expect(conclave.toolbar('n2')).toBeVisible();
       expect(await getAxeViolations(page), 'toolbar').toEqual([]);
       await page.keyboard.press('Escape');
-      await conclave.button('Why').click();
-      for (const name of ['Why', 'Node', 'Events', 'Checks']) {
-        await page.getByRole('tab', { name }).click();
+      for (const name of ['Overview', 'Why', 'Node', 'Events', 'Checks'] as const) {
+        await conclave.openPanel(name);
         await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty();
         expect(await getAxeViolations(page), name).toEqual([]);
       }
@@ -270,8 +269,8 @@ for (const theme of ['paper', 'night'] as const) {
       const alert = page.getByRole('alert').filter({ hasText: 'The cluster view stopped working' });
       await expect(alert.getByRole('list', { name: 'Node states' })).toBeVisible();
       expect(await getAxeViolations(page), 'a part').toEqual([]);
-      await injectRenderError(page, { name: 'data-panel', value: /open/ });
-      await page.getByRole('button', { name: 'Why', exact: true }).click();
+      await injectRenderError(page, { name: 'data-panel', value: /closed/ });
+      await page.getByRole('button', { name: 'Close details' }).click();
       await expect(page.getByRole('heading', { name: 'Something went wrong' })).toBeVisible();
       expect(await getAxeViolations(page), 'the page').toEqual([]);
     });
@@ -288,7 +287,7 @@ for (const theme of ['paper', 'night'] as const) {
           await page.setViewportSize({ width, height });
           await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 5)).fragment);
           expect(await getAxeViolations(page), `${width}`).toEqual([]);
-          await conclave.button('Why').click();
+          await conclave.openPanel('Why');
           await expect(page.getByRole('tabpanel')).not.toBeEmpty();
           expect(await getAxeViolations(page), `${width}, panel`).toEqual([]);
         }
@@ -312,7 +311,7 @@ for (const theme of ['paper', 'night'] as const) {
         ).toBeVisible();
         expect(await getAxeViolations(page), 'set-up').toEqual([]);
         await page.keyboard.press('Escape');
-        await conclave.button('Why').click();
+        await conclave.openPanel('Why');
         await expect(page.getByRole('tabpanel')).not.toBeEmpty();
         expect(await getAxeViolations(page), 'sheet').toEqual([]);
       },

@@ -197,7 +197,7 @@ for (const [width, height, lines] of [
     const healed = await findFirstMoment(getTwoLeadersScenario(), ({ us }) => us > 5_000_000);
     for (const { fragment } of [partitioned, healed]) {
       await conclave.openWithFullLoad(fragment);
-      if (width > 640) await conclave.button('Why').click();
+      if (width > 640) await conclave.openPanel('Why');
       for (let step = 0; step < 40; step++) {
         const caption = await getVisibleCaption(page).evaluate((element) => ({
           text: element.textContent,

@@ -34,15 +34,12 @@ interface SectionCase {
 }
 
 const createPanelCase = (
-  name: 'Why' | 'Node' | 'Events' | 'Checks',
+  name: 'Overview' | 'Why' | 'Node' | 'Events' | 'Checks',
   broken: RenderFault,
 ): SectionCase => ({
   called: `the panel ${name}`,
   broken,
-  open: async ({ page }) => {
-    await page.getByRole('button', { name: 'Why', exact: true }).click();
-    if (name !== 'Why') await page.getByRole('tab', { name }).click();
-  },
+  open: async (conclave) => conclave.openPanel(name),
   whole: ({ page }) => page.getByRole('tabpanel', { name }).locator('p, li, h3, select').first(),
   says: /stopped working\. Your run is not affected\./,
 });
@@ -98,6 +95,7 @@ const SECTIONS: readonly SectionCase[] = [
     whole: (conclave) => conclave.button('Slower'),
     says: /^The playback toolbar stopped working/,
   },
+  createPanelCase('Overview', { name: 'class', value: /^overview/ }),
   createPanelCase('Why', { name: 'class', value: /^why/ }),
   createPanelCase('Node', { name: 'class', value: /^node__/ }),
   createPanelCase('Events', { name: 'class', value: /^events/ }),
@@ -105,7 +103,7 @@ const SECTIONS: readonly SectionCase[] = [
   {
     called: 'the tabs of the details',
     broken: failOnClass('tabs'),
-    open: async (conclave) => conclave.button('Why').click(),
+    open: async (conclave) => conclave.button('Details').click(),
     whole: ({ page }) => page.getByRole('tablist', { name: 'Details' }),
     says: /^The panel stopped working/,
   },
@@ -219,8 +217,9 @@ test('after a full crash, the run can be saved and a retry restores the page', a
   const old = await conclave.leader();
   await page.keyboard.press('c');
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
+  await conclave.closePanel();
   await injectRenderError(page, { name: 'data-panel', value: /open/ });
-  await conclave.button('Why').click();
+  await conclave.button('Details').click();
   const screen = page.getByRole('alert').filter({ hasText: 'Something went wrong' });
   await expect(screen).toBeVisible();
   const buttonLabels = await screen.getByRole('button').allTextContents();
@@ -253,8 +252,9 @@ test('starting over after a crash opens the default scenario', SLOW, async ({ pa
   await installErrorInjection(page);
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('crashed', 'bully', 5)).fragment);
+  await conclave.closePanel();
   await injectRenderError(page, { name: 'data-panel', value: /open/ });
-  await conclave.button('Why').click();
+  await conclave.button('Details').click();
   await clearRenderError(page);
   await conclave.button('Start over').click();
   await expect(page.getByRole('combobox', { name: 'Algorithm' })).toHaveValue('raft');
@@ -270,6 +270,8 @@ async function simulateMissingChunk(
   part: RegExp,
   until: number,
 ): Promise<() => number> {
+  // An open panel would request its chunk as soon as the page loads.
+  await page.addInitScript(() => localStorage.setItem('conclave.inspector', 'closed'));
   let loads = 0;
   page.on('load', () => {
     loads += 1;
@@ -294,12 +296,12 @@ test('a chunk missing after a deployment causes one reload that keeps the run', 
   const next = await conclave.leader();
   await conclave.waitForUrlPosition();
   const at = await conclave.ms();
-  await conclave.button('Why').click();
+  await conclave.button('Details').click();
   await expect.poll(loads).toBe(2);
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
   await conclave.expectLeader(next);
   expect(await conclave.ms()).toBe(at);
-  await conclave.button('Why').click();
+  await conclave.button('Details').click();
   await expect(page.getByRole('tabpanel')).not.toBeEmpty();
   expect(loads()).toBe(2);
 });
@@ -312,10 +314,10 @@ test(
     const loads = await simulateMissingChunk(page, /assets\/InspectorPanels-[\w-]+\.js/, 99);
     await conclave.open();
     await conclave.pause();
-    await conclave.button('Why').click();
+    await conclave.button('Details').click();
     await expect.poll(loads).toBe(2);
     await expect(conclave.nodes.first()).toBeVisible();
-    await conclave.button('Why').click();
+    await conclave.button('Details').click();
     const errorMessage = page.getByRole('alert').filter({ hasText: 'The panel stopped working' });
     await expect(errorMessage).toBeVisible();
     expect(loads()).toBe(2);

@@ -16,8 +16,7 @@ test('the first frame shows a playing cluster with a leader', async ({ page }) =
   await expect(page.getByRole('combobox', { name: 'Algorithm' })).toHaveValue('raft');
   await expect(conclave.button('Start here')).toBeVisible();
   await expect(conclave.leaderBar).toBeVisible();
-  await expect(conclave.button('Why')).toBeVisible();
-  await expect(conclave.details).toHaveCount(0);
+  await expect(conclave.details.getByRole('tabpanel', { name: 'Overview' })).toBeVisible();
 });
 
 for (const [width, height] of [

@@ -87,7 +87,7 @@ test('a clicked definition stays open while the caption changes', SLOW, async ({
 
 test('terms are also linked in the details panel', SLOW, async ({ page }) => {
   const { conclave } = await openPartitionedRun(page);
-  await conclave.button('Why').click();
+  await conclave.openPanel('Why');
   const panel = page.getByRole('tabpanel', { name: 'Why' });
   await panel.getByRole('button', { name: 'leader', exact: true }).first().click();
   await expect(page.getByRole('dialog', { name: 'leader', exact: true })).toBeVisible();

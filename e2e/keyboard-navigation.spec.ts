@@ -124,10 +124,11 @@ test('a dialog traps focus and restores it on close', async ({ page }) => {
 test('arrow keys switch between the tabs of the details panel', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
-  await conclave.button('Why').focus();
+  await conclave.closePanel();
+  await conclave.button('Details').focus();
   await page.keyboard.press('Enter');
-  await page.getByRole('tab', { name: 'Why' }).focus();
-  for (const name of ['Node', 'Events', 'Checks', 'Why']) {
+  await page.getByRole('tab', { name: 'Overview' }).focus();
+  for (const name of ['Why', 'Node', 'Events', 'Checks', 'Overview']) {
     await page.keyboard.press('ArrowRight');
     await expect(page.getByRole('tab', { name, selected: true })).toBeFocused();
     await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty();

@@ -118,9 +118,8 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
         await page.keyboard.press('Escape');
         await page.keyboard.press('Escape');
       }
-      await conclave.button('Why').click();
-      for (const name of ['Why', 'Node', 'Events', 'Checks']) {
-        await page.getByRole('tab', { name }).click();
+      for (const name of ['Overview', 'Why', 'Node', 'Events', 'Checks'] as const) {
+        await conclave.openPanel(name);
         await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty();
         const { faults } = await checkLayout(page, sizes);
         expect(

@@ -13,8 +13,7 @@ import { expect, SLOW, test } from './support/fixtures';
 async function openChecks(page: Page, fragment: string): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
   await conclave.open(fragment);
-  await conclave.button('Why').click();
-  await page.getByRole('tab', { name: 'Checks' }).click();
+  await conclave.openPanel('Checks');
   return conclave;
 }
 
@@ -88,8 +87,7 @@ test('a difference from the real system is announced and listed', SLOW, async ({
   await expect(conclave.notices).toContainText(
     'a Raft leader with a stalled disk keeps its leadership',
   );
-  await conclave.button('Why').click();
-  await page.getByRole('tab', { name: 'Checks' }).click();
+  await conclave.openPanel('Checks');
   await expect(page.getByRole('tabpanel')).toContainText(
     'a Raft leader with a stalled disk keeps its leadership',
   );

@@ -10,8 +10,7 @@ import { expect, SLOW, test } from './support/fixtures';
 async function openEvents(page: Page, fragment: string): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
   await conclave.open(fragment);
-  await conclave.button('Why').click();
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await conclave.openPanel('Events');
   await expect(getList(page)).toBeVisible();
   return conclave;
 }
@@ -119,8 +118,7 @@ test('searching a long run keeps the page responsive', SLOW, async ({ page }) =>
   await conclave.open(await createOneHourLink());
   await conclave.pause();
   await seekToEndOfHour(conclave);
-  await conclave.button('Why').click();
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await conclave.openPanel('Events');
   const body = page.getByRole('tabpanel');
   await expect(page.getByText(/^[\d,]{7,} events$/)).toBeVisible();
   // Record long tasks during the search.

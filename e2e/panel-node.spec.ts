@@ -16,8 +16,7 @@ const CRASH: Scenario = {
 async function openNode(page: Page, fragment: string): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
   await conclave.open(fragment);
-  await conclave.button('Why').click();
-  await page.getByRole('tab', { name: 'Node' }).click();
+  await conclave.openPanel('Node');
   return conclave;
 }
 

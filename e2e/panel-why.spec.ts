@@ -27,7 +27,7 @@ const SPLIT: Scenario = {
 async function openWhy(page: Page, fragment: string): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
   await conclave.open(fragment);
-  await conclave.button('Why').click();
+  await conclave.openPanel('Why');
   await expect(page.getByRole('tabpanel', { name: 'Why' })).toBeVisible();
   return conclave;
 }
@@ -86,17 +86,17 @@ test('steps through rules and across events by keyboard', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(steps).toContainText('Rule T1 (1 of 2)');
   await expect(getCurrentRule(page)).toContainText('T1');
-  await expect(steps).toContainText(`Event ${vote.number} at`);
+  await expect(steps).toContainText(`Event ${vote.number + 1} at`);
 
   await page.keyboard.press('Enter');
   await expect(steps).toContainText('Rule E2 (2 of 2)');
-  await expect(steps).toContainText(`Event ${vote.number - 1} at`);
+  await expect(steps).toContainText(`Event ${vote.number} at`);
   await steps.getByRole('button', { name: 'Next rule' }).focus();
   for (const rule of ['T1 (1 of 2)', 'RV4 (2 of 2)']) {
     await page.keyboard.press('Enter');
     await expect(steps).toContainText(`Rule ${rule}`);
   }
-  await expect(steps).toContainText(`Event ${vote.number} at`);
+  await expect(steps).toContainText(`Event ${vote.number + 1} at`);
   await expect.poll(() => conclave.getLinkInUrl()?.at?.event).toBe(vote.number + 1);
 });
 

@@ -56,7 +56,7 @@ test('the half-open panel leaves the cluster visible, with no horizontal scrolli
 }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
-  await conclave.button('Why').tap();
+  await conclave.button('Details').tap();
   await expect(page.getByRole('tabpanel')).not.toBeEmpty();
   for (let index = 0; index < 5; index += 1) {
     const { y } = await conclave.getNodeCenter(`n${index + 1}`);
@@ -139,7 +139,7 @@ test(
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-    await conclave.button('Why').tap();
+    await conclave.button('Details').tap();
     await expect(page.getByRole('tabpanel')).not.toBeEmpty();
     const height = async (): Promise<number> => (await conclave.details.boundingBox())?.height ?? 0;
     const half = await height();
@@ -211,7 +211,7 @@ test.describe('in landscape', () => {
     async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-      await conclave.button('Why').tap();
+      await conclave.button('Details').tap();
       await expect(page.getByRole('tabpanel')).not.toBeEmpty();
       const panel = await conclave.details.boundingBox();
       expect((panel?.x ?? 0) + (panel?.width ?? 0)).toBe(844);

@@ -21,7 +21,7 @@ test('prints the cluster, caption and link on one page', async ({ page }) => {
   await expect(page.locator('[data-caption]')).toBeVisible();
   const read = decodeLink((await link.getAttribute('href')) ?? '');
   expect(read.ok && read.value.at?.hash).toBe(hash);
-  for (const button of ['Play', 'Share', 'Open details']) {
+  for (const button of ['Play', 'Share', 'Close details']) {
     await expect(conclave.button(button)).toBeHidden();
   }
   await page.emulateMedia({ media: null });

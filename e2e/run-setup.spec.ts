@@ -180,7 +180,7 @@ test('the theme follows the system, can be chosen and is remembered', async ({ p
   await expect(conclave.button('Dark mode')).toBeVisible();
 });
 
-test('opening the details panel neither moves nor covers any node', SLOW, async ({ page }) => {
+test('the details panel covers no node, and switching its tabs moves none', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
   const getPositions = () =>
@@ -193,7 +193,7 @@ test('opening the details panel neither moves nor covers any node', SLOW, async 
   await conclave.node('n1').click();
   await page.keyboard.press('Escape');
   const before = await getPositions();
-  await conclave.button('Why').click();
+  await conclave.openPanel('Why');
   await expect(page.getByRole('tabpanel')).not.toBeEmpty();
   expect(await getPositions()).toEqual(before);
   const panel = await conclave.details.boundingBox();
@@ -201,17 +201,16 @@ test('opening the details panel neither moves nor covers any node', SLOW, async 
     const [x = 0, , width = 0] = place.split(' ').map(Number);
     expect(x + width).toBeLessThanOrEqual(panel?.x ?? 0);
   }
-  await conclave.button('Close details').click();
-  expect(await getPositions()).toEqual(before);
 });
 
 test('the details panel describes the current event', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const election = await findStateMoment('election', 'raft', 5);
   await conclave.open(election.fragment);
-  await conclave.button('Why').click();
+  await conclave.openPanel('Why');
   const body = page.getByRole('tabpanel');
-  await expect(body).toContainText(`Event ${election.event - 1}`);
+  await expect(body).toContainText(`Event ${election.event} at`);
+  expect(await conclave.event(), 'the clock agrees').toBe(election.event);
   await page.getByRole('tab', { name: 'Events' }).click();
   await expect(body.getByRole('option').locator('visible=true').first()).toBeVisible();
   await page.getByRole('combobox', { name: 'Type' }).selectOption('commands');

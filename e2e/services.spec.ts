@@ -37,8 +37,7 @@ test('an invoice is charged twice without fencing, and once with fencing at the 
       })
       .toContain('The scenario has ended');
     await conclave.node('b1').click();
-    if (!(await conclave.details.isVisible())) await conclave.button('Why').click();
-    await page.getByRole('tab', { name: 'Node' }).click();
+    await conclave.openPanel('Node');
     return page.getByRole('tabpanel').getByRole('row', { name: /^doubleCharges/ });
   };
   await expect(await getFinalDoubleChargesRow()).toContainText('1');

@@ -29,8 +29,7 @@ test('two nodes lead briefly, and the Checks panel blames the short timeout', as
   });
   await conclave.open(over.fragment);
   await conclave.expectLeader('n4');
-  await conclave.button('Why').click();
-  await page.getByRole('tab', { name: 'Checks' }).click();
+  await conclave.openPanel('Checks');
   const overlap = conclave.details.getByRole('listitem').filter({ hasText: /B3/ });
   await expect(conclave.details).toContainText(/Safety: \d+ expected violation/);
   await expect(overlap).toContainText('n3 and n4 were both coordinators for 30 ms');
@@ -62,7 +61,7 @@ test(
     await expect(conclave.caption).toContainText(
       'The OK from n4 arrives 20 ms after n3 declared itself coordinator.',
     );
-    await conclave.button('Why').click();
+    await conclave.openPanel('Why');
     await expect(conclave.details).toContainText('it will do the same');
 
     const second = await findFirstMoment(scenario, ({ us, world }) => {

@@ -284,7 +284,7 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
     await expect(conclave.node('n3')).toHaveAttribute('aria-pressed', 'true');
     await press(page, 'Escape');
     await expect(conclave.node('n3')).toHaveAttribute('aria-pressed', 'false');
-    await conclave.button('Why').click();
+    await conclave.openPanel('Why');
     await expect(conclave.details).toBeVisible();
     await press(page, 'Escape');
     await expect(conclave.details).toHaveCount(0);

@@ -306,7 +306,7 @@ test.describe('a phone', () => {
       const { y } = await conclave.getNodeCenter('n1');
       expect(y).toBeLessThan((await timeline.region.boundingBox())?.y ?? 0);
       await timeline.button('Close the timeline').tap();
-      await conclave.button('Why').tap();
+      await conclave.button('Details').tap();
       await expect(conclave.details).toBeVisible();
       await expect(timeline.region).toHaveCount(0);
     },

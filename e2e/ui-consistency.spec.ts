@@ -73,8 +73,7 @@ async function openAll(page: Page): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await new TimelinePage(conclave).open();
-  await conclave.button('Why').click();
-  await page.getByRole('tab', { name: 'Node' }).click();
+  await conclave.openPanel('Node');
   return conclave;
 }
 

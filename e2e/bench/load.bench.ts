@@ -190,7 +190,7 @@ test('the layout does not shift after loading', async ({ page }) => {
       }),
     );
   const before = await getNodePositions();
-  await conclave.button('Why').click();
+  await conclave.openPanel('Why');
   await expect(conclave.details.getByRole('tabpanel')).toBeVisible();
   await settle(page);
   isStill.push(reportLayoutShifts('layout shift/panel opens', await shifts()));

@@ -55,7 +55,7 @@ test('election', async ({ page }) => {
   const candidate = conclave.stage.getByRole('button', { name: /: candidate/ });
   await page.keyboard.press('PageDown');
   await expect(candidate).toBeVisible();
-  await conclave.button('Why').click();
+  await conclave.openPanel('Why');
   await expect(conclave.details.getByRole('tabpanel')).toContainText('RequestVote');
   await saveAnnotated(page, 'election', [candidate, conclave.details]);
 });

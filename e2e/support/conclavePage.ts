@@ -60,6 +60,18 @@ export class ConclavePage {
     return this.page.getByRole('button', { name, exact: true });
   }
 
+  /** Shows a tab of the details panel, opening the panel first if it is closed. */
+  async openPanel(name: 'Overview' | 'Why' | 'Node' | 'Events' | 'Checks'): Promise<void> {
+    if (!(await this.details.isVisible())) await this.button('Details').click();
+    await this.details.getByRole('tab', { name }).click();
+  }
+
+  /** On a wide screen, the panel then stays closed across page loads. */
+  async closePanel(): Promise<void> {
+    await this.button('Close details').click();
+    await expect(this.details).toHaveCount(0);
+  }
+
   node(id: string): Locator {
     return this.stage.getByRole('button', { name: new RegExp(`^${id}:`) });
   }

@@ -143,7 +143,6 @@ export const pageTexts = {
   'panel.node': 'Node',
   'panel.events': 'Events',
   'panel.checks': 'Checks',
-  'panel.open': 'Open details',
   'panel.loading': 'Loading',
 
   'lesson.frame': 'Lesson',
