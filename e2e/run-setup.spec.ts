@@ -180,28 +180,32 @@ test('the theme follows the system, can be chosen and is remembered', async ({ p
   await expect(conclave.button('Dark mode')).toBeVisible();
 });
 
-test('the details panel covers no node, and switching its tabs moves none', SLOW, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
-  const getPositions = () =>
-    conclave.nodes.evaluateAll((all) =>
-      all.map((node) => {
-        const { x, y, width } = node.getBoundingClientRect();
-        return [x, y, width].map(Math.round).join(' ');
-      }),
-    );
-  await conclave.node('n1').click();
-  await page.keyboard.press('Escape');
-  const before = await getPositions();
-  await conclave.openPanel('Why');
-  await expect(page.getByRole('tabpanel')).not.toBeEmpty();
-  expect(await getPositions()).toEqual(before);
-  const panel = await conclave.details.boundingBox();
-  for (const place of before) {
-    const [x = 0, , width = 0] = place.split(' ').map(Number);
-    expect(x + width).toBeLessThanOrEqual(panel?.x ?? 0);
-  }
-});
+test(
+  'the details panel covers no node, and switching its tabs moves none',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+    const getPositions = () =>
+      conclave.nodes.evaluateAll((all) =>
+        all.map((node) => {
+          const { x, y, width } = node.getBoundingClientRect();
+          return [x, y, width].map(Math.round).join(' ');
+        }),
+      );
+    await conclave.node('n1').click();
+    await page.keyboard.press('Escape');
+    const before = await getPositions();
+    await conclave.openPanel('Why');
+    await expect(page.getByRole('tabpanel')).not.toBeEmpty();
+    expect(await getPositions()).toEqual(before);
+    const panel = await conclave.details.boundingBox();
+    for (const place of before) {
+      const [x = 0, , width = 0] = place.split(' ').map(Number);
+      expect(x + width).toBeLessThanOrEqual(panel?.x ?? 0);
+    }
+  },
+);
 
 test('the details panel describes the current event', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);

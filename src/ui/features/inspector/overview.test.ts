@@ -56,7 +56,8 @@ describe('the node tables', async () => {
   it("show the first simple variables of a workload's nodes", async () => {
     const session = await runDocument({
       algorithm: 'raft',
-      nodes: 3, workload: { kind: 'payments' },
+      nodes: 3,
+      workload: { kind: 'payments' },
       untilMs: 500,
     });
     const bank = buildNodeTables(session).find(({ kind }) => kind === 'bank');
