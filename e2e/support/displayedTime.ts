@@ -1,7 +1,7 @@
-/** Reads the times that the page displays: `812.4 ms`, `12.5 s` or `18:51.8725 min`. */
+/** Reads the times that the page displays: `812.4 ms`, `12.5 s` or `18:51.8725`. */
 
 /** Matches one time, and captures nothing. */
-export const TIME = /[\d,.]+ m?s\b|\d+:[\d.]+ min\b/;
+export const TIME = /[\d,.]+ m?s\b|\d+:\d\d(?:\.\d+)?/;
 
 /** Returns the first time in `text` in ms, or null if there is none. */
 export function findTimeMs(text: string): number | null {

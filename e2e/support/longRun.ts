@@ -29,7 +29,7 @@ export async function seekToEndOfHour({ page, leaderBar, clock }: ConclavePage):
   await leaderBar.focus();
   await page.keyboard.press('End');
   await page.keyboard.press('End');
-  await expect(clock).toContainText('60:00.0000 min', { timeout: 180_000 });
+  await expect(clock).toContainText('60:00.0000', { timeout: 180_000 });
 }
 
 /**

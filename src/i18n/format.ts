@@ -71,10 +71,10 @@ export function formatTime(us: Micros, language: string): string {
   return formatLongTime(us, 0, language) ?? `${formatNumber(us / 1000, 1, language)} ms`;
 }
 
-/** Always shows every decimal, so that the clock's width does not jitter. */
+/** Always shows every decimal, so that the clock's width does not jitter. `m:ss` needs no unit here. */
 export function formatClock(us: Micros, language: string): string {
   const long = formatLongTime(us, 4, language);
-  if (long !== null) return long;
+  if (long !== null) return long.replace(' min', '');
   const ms = us / 1000;
   const text =
     roundWithoutIntl(ms, 1, language)?.toFixed(1) ?? getNumberFormat(language, 1, 1).format(ms);

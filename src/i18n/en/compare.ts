@@ -98,7 +98,7 @@ export const compareTexts = {
   'promises.partly': 'Yes, but for a while two nodes believe that they are the leader',
   'promises.no': 'No',
   'promises.key':
-    'Safe: no safety property was violated. Stable leader: there was a leader most of the time, and it rarely changed. * For a while, two nodes believed that they were the leader.',
+    'Safe: no safety property was violated. Stable leader: there was a leader most of the time, and it rarely changed. An asterisk means that for a while, two nodes believed that they were the leader.',
   'promises.H': 'Safety holds.',
   'promises.b': 'Safety holds, but there is temporarily a stale leader.',
   'promises.B': 'Safety holds, but there are temporarily two leaders.',

@@ -12,7 +12,7 @@ import type { TimelineView, TimelineMessageLine, TimelinePlotArea, TimelineLabel
 export const TIMELINE_FONT_PX = 13;
 export const LABEL_LINE_HEIGHT_PX = 17;
 /** Shorter rows have no space for labels between the lanes. */
-const MIN_ROW_HEIGHT_PX = 30;
+const MIN_ROW_HEIGHT_PX = 24;
 /** With more labeled lines than this, no labels are shown, because they would hide the diagram. */
 const MAX_LABELED_LINES = 140;
 /** With more lines than this, labels avoid only the lines that are themselves labeled. */
@@ -36,7 +36,7 @@ const ROUTINE_LINE_WEIGHT = 0.25;
 /** Messages that arrive within this distance of each other can share a label. */
 const GROUPING_DISTANCE_PX = 56;
 /** Maximum number of lanes between a shared label and the point where its lines meet. */
-const MAX_GROUP_LABEL_LANES = 3;
+const MAX_GROUP_LABEL_LANES = 2;
 
 /** A label to be placed, with the lines that it describes. */
 interface LabelRequest {

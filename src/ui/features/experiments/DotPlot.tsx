@@ -21,6 +21,9 @@ const DOTS_PX = 170;
 const MARK_LINE_PX = 18;
 const TOP_PX = 2 * MARK_LINE_PX + 4;
 const AXIS_PX = 44;
+/** The widths of the 95th percentile's label and of the median's. */
+const LABEL_WIDTH_PX = 170;
+const MEDIAN_LABEL_PX = 115;
 const TICKS_MAX = 6;
 const COUNT_TICKS = 4;
 /** The width that one axis label needs. */
@@ -120,6 +123,8 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
   }));
   const spread = metric.measure(report);
   const [p50, p95] = [readStatistic(spread, 'p50'), readStatistic(spread, 'p95')];
+  // Both labels point the same way, so that neither crosses the other's line.
+  const isLeft = x(p95 ?? 0) > Math.max(widthPx - LABEL_WIDTH_PX, LABEL_WIDTH_PX - Y_AXIS_PX);
   return (
     <div className="many__chart" ref={container}>
       <svg
@@ -159,17 +164,17 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
           {p50 !== null && (
             <PercentileMarker
               x={x(p50)}
-              line={2}
+              line={isLeft ? 1 : 2}
               label={t('many.half', { value: formatValue(p50) })}
-              {...{ widthPx }}
+              isLeft={isLeft && x(p50) + Y_AXIS_PX > MEDIAN_LABEL_PX}
             />
           )}
           {p95 !== null && (
             <PercentileMarker
               x={x(p95)}
-              line={1}
+              line={isLeft ? 2 : 1}
               label={t('many.most', { value: formatValue(p95) })}
-              {...{ widthPx }}
+              isLeft={isLeft}
             />
           )}
           {dot !== undefined && (
@@ -211,15 +216,12 @@ interface PercentileMarkerProps {
   readonly label: string;
   /** The label's line, counted upward from the dots. */
   readonly line: number;
-  readonly widthPx: number;
+  /** Whether the label is left of the marker. */
+  readonly isLeft: boolean;
 }
 
-/** The space that a label needs to the right of its marker. */
-const LABEL_WIDTH_PX = 170;
-
-function PercentileMarker({ x, label, line, widthPx }: PercentileMarkerProps): ReactNode {
+function PercentileMarker({ x, label, line, isLeft }: PercentileMarkerProps): ReactNode {
   const top = -line * MARK_LINE_PX;
-  const isLeft = x > widthPx - LABEL_WIDTH_PX && x > widthPx / 2 - Y_AXIS_PX / 2;
   return (
     <g className="many__mark">
       <line x1={x} x2={x} y1={top} y2={DOTS_PX} />

@@ -307,7 +307,7 @@ function getChartTexts(
       }
     : {
         title: t('many.bands', {
-          figure: `${title}: ${first.name}`,
+          figure: `${first.name}: ${title}`,
           over: getSweepLabel(t, first.algorithm, over),
         }),
         how: null,
