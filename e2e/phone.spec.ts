@@ -146,11 +146,10 @@ test(
     expect(Math.round((await conclave.stage.boundingBox())?.height ?? 0)).toBe(240);
     await expect(page.locator('[data-caption]')).toBeInViewport();
     await expect(conclave.leaderBar).toBeInViewport();
-    await conclave.button('Shrink panel').tap();
-    expect(await height()).toBeLessThan(half);
-    await conclave.button('Expand panel').tap();
     await conclave.button('Expand panel').tap();
     expect(await height()).toBeGreaterThan(half);
+    await conclave.button('Shrink panel').tap();
+    expect(await height()).toBeLessThan(half);
     await page.getByRole('button', { name: 'Close details' }).tap();
     await expect(conclave.details).toHaveCount(0);
   },

@@ -193,7 +193,7 @@ test('the layout does not shift after loading', async ({ page }) => {
   await conclave.openPanel('Why');
   await expect(conclave.details.getByRole('tabpanel')).toBeVisible();
   await settle(page);
-  isStill.push(reportLayoutShifts('layout shift/panel opens', await shifts()));
+  isStill.push(reportLayoutShifts('layout shift/panel changes', await shifts()));
   const after = await getNodePositions();
   const moved = after.filter((place, index) => place !== before[index]).length;
   await new TimelinePage(conclave).open();

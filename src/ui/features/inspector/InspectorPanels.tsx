@@ -42,7 +42,7 @@ const MODES: {
   done: { Head: HistoryPanelHeader, Content: HistoryPanel },
 };
 
-/** Heights of the bottom sheet on narrow screens. */
+/** Heights of the bottom sheet on narrow screens. One button cycles through them. */
 const HEIGHTS = ['peek', 'half', 'full'] as const;
 
 export function InspectorPanels(props: {
@@ -60,6 +60,7 @@ export function InspectorPanels(props: {
       delete page.dataset['sheet'];
     };
   }, [height]);
+  const isTallest = height === HEIGHTS.length - 1;
   const mode = MODES[open];
   const Content = mode?.Content ?? TABS.find(({ id }) => id === open)?.Content ?? OverviewPanel;
   const tabs = TABS.map(({ id }) => ({ id, label: t(`panel.${id}`) }));
@@ -69,16 +70,9 @@ export function InspectorPanels(props: {
       {!mode && <TabList label={t('app.panels')} tabs={tabs} />}
       <span className="panel__sizes">
         <Button
-          label={t('panel.taller')}
-          icon={ChevronUp}
-          disabledReason={height === HEIGHTS.length - 1 ? t('panel.tallest') : null}
-          onPress={() => setHeight(height + 1)}
-        />
-        <Button
-          label={t('panel.shorter')}
-          icon={ChevronDown}
-          disabledReason={height === 0 ? t('panel.shortest') : null}
-          onPress={() => setHeight(height - 1)}
+          label={t(isTallest ? 'panel.shorter' : 'panel.taller')}
+          icon={isTallest ? ChevronDown : ChevronUp}
+          onPress={() => setHeight(isTallest ? 0 : height + 1)}
         />
       </span>
       <Button label={t('panel.close')} icon={X} iconSize={18} onPress={onClose} />

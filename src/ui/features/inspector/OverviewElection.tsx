@@ -104,7 +104,7 @@ function MessageCounts(props: {
   return (
     <>
       {election >= 0 && (
-        <table className="overview__counts" aria-label={t('overview.messages')}>
+        <div className="overview__protocol"><table className="overview__counts" aria-label={t('overview.messages')}>
           <tbody>
             <tr className="overview__total">
               <th scope="row">{t('overview.messages')}</th>
@@ -117,16 +117,14 @@ function MessageCounts(props: {
               </tr>
             ))}
           </tbody>
-        </table>
+        </table></div>
       )}
       <p className="overview__other">
         <span>{t('overview.other')}</span> <span>{format(sumCounts(other))}</span>
       </p>
-      {other.size > 0 && (
-        <p className="overview__note">
-          {t(`overview.other.${period}`, { types: otherTypes.join(', ') })}
-        </p>
-      )}
+      <p className="overview__note">
+        {other.size > 0 && t(`overview.other.${period}`, { types: otherTypes.join(', ') })}
+      </p>
     </>
   );
 }
