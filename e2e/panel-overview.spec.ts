@@ -1,7 +1,9 @@
 /** Tests the Overview panel, and when the details panel is open by default. */
 import type { Page } from 'playwright/test';
+import { loadAlgorithm } from '../src/algorithms/registry';
+import type { Algorithm } from '../src/engine/protocol';
 import { buildRunSummary } from '../src/session/summary';
-import { runDocument } from '../src/session/testing/runDocument';
+import { runToEnd } from '../src/session/runToEnd';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePage';
 import { expect, SLOW, test } from './support/fixtures';
@@ -25,7 +27,8 @@ async function readMessageCounts(page: Page): Promise<object> {
 }
 
 test('shows the leader, each election and the nodes at the playhead', async ({ page }) => {
-  const { elections } = buildRunSummary(await runDocument({ ...FAILOVER, untilMs: 2000 }));
+  const raft = (await loadAlgorithm('raft')) as Algorithm;
+  const { elections } = buildRunSummary(runToEnd({ ...FAILOVER, untilMs: 2000 }, raft, () => []));
   const [first, second] = elections;
   const conclave = new ConclavePage(page);
   await conclave.open((await findFirstMoment(FAILOVER, ({ us }) => us > 2_000_000)).fragment);

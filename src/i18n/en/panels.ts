@@ -41,6 +41,7 @@ export const panelTexts = {
   'overview.role': 'Role',
   'overview.follows': 'Known leader',
   'overview.crashed': 'crashed',
+  'overview.staleRole': '{{role}} (stale)',
   'overview.paused': '{{role}} (paused)',
 
   'why.start': 'Nothing has happened yet. The rules below describe how each node behaves.',

@@ -104,20 +104,22 @@ function MessageCounts(props: {
   return (
     <>
       {election >= 0 && (
-        <div className="overview__protocol"><table className="overview__counts" aria-label={t('overview.messages')}>
-          <tbody>
-            <tr className="overview__total">
-              <th scope="row">{t('overview.messages')}</th>
-              <td>{format(sumCounts(protocol))}</td>
-            </tr>
-            {[...protocol].map(([type, count]) => (
-              <tr key={type}>
-                <th scope="row">{type}</th>
-                <td>{format(count)}</td>
+        <div className="overview__protocol">
+          <table className="overview__counts" aria-label={t('overview.messages')}>
+            <tbody>
+              <tr className="overview__total">
+                <th scope="row">{t('overview.messages')}</th>
+                <td>{format(sumCounts(protocol))}</td>
               </tr>
-            ))}
-          </tbody>
-        </table></div>
+              {[...protocol].map(([type, count]) => (
+                <tr key={type}>
+                  <th scope="row">{type}</th>
+                  <td>{format(count)}</td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
       )}
       <p className="overview__other">
         <span>{t('overview.other')}</span> <span>{format(sumCounts(other))}</span>

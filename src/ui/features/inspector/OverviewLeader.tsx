@@ -29,7 +29,9 @@ export function OverviewLeader(): ReactNode {
   const state = leaders.length === 0 ? 'none' : leaders.length === 1 ? 'one' : 'split';
   const isUndisputed = stale.length + unconfirmed.length === 0;
   const candidates = session.world.candidates.map((id) => session.world.node(id));
-  const known = candidates.filter(({ up, belief }) => up && belief.leader === leaders[0]?.node).length;
+  const known = candidates.filter(
+    ({ up, belief }) => up && belief.leader === leaders[0]?.node,
+  ).length;
   const Icon = ICONS[state];
   return (
     <div className="overview__leader" data-state={state}>
@@ -38,7 +40,9 @@ export function OverviewLeader(): ReactNode {
         <h3>{t(`overview.leader.${state}`, describe(leaders))}</h3>
         {/* Keeps a second line in the usual states, so that the sections below do not move. */}
         {isUndisputed && state === 'none' && <p>{t('overview.noClaim')}</p>}
-        {isUndisputed && state === 'one' && <p>{t('overview.support', { known, count: candidates.length })}</p>}
+        {isUndisputed && state === 'one' && (
+          <p>{t('overview.support', { known, count: candidates.length })}</p>
+        )}
         {stale.length > 0 && <p>{t('overview.stale', describe(stale))}</p>}
         {unconfirmed.length > 0 && <p>{t('overview.unconfirmed', describe(unconfirmed))}</p>}
       </div>

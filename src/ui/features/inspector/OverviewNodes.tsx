@@ -11,6 +11,7 @@ import { toggleNodeSelection } from '../../state/actions/shortcutHandlers';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { getAlgorithmNamespace } from '../../../i18n/translations';
 import { createAlgorithmTranslator } from '../stage/stageLabels';
+import { getLeaderStatus } from './leaderStatus';
 import type { NodeTable } from './nodeTables';
 import { buildNodeTables } from './nodeTables';
 
@@ -65,11 +66,14 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
     ...variables.map((name) => t(getColumnKey(name), { ns, defaultValue: name })),
     ...(hasLeader ? [t('overview.follows')] : []),
   ];
-  const describeRole = ({ up, paused, role }: NodeView): string => {
+  const { leaders, stale } = getLeaderStatus(session);
+  const isLeader = (id: NodeId): boolean => leaders.some(({ node }) => node === id);
+  const describeRole = ({ id, up, paused, role }: NodeView): string => {
     if (!up) return t('overview.crashed');
     const key = roles[role]?.word;
     const name = key === undefined ? t('stage.node.starting') : translate(key);
-    return paused ? t('overview.paused', { role: name }) : name;
+    if (paused) return t('overview.paused', { role: name });
+    return stale.some(({ node }) => node === id) ? t('overview.staleRole', { role: name }) : name;
   };
   const select = (id: NodeId): void => {
     toggleNodeSelection(stores, id);
@@ -106,7 +110,7 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
             key={node.id}
             aria-selected={node.id === selected}
             tabIndex={node.id === tabStop ? 0 : -1}
-            data-state={!node.up ? 'down' : node.belief.leader === node.id ? 'leader' : undefined}
+            data-state={!node.up ? 'down' : isLeader(node.id) ? 'leader' : undefined}
             onClick={() => select(node.id)}
             onKeyDown={(event) => handleKey(event, node.id)}
           >
