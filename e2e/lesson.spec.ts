@@ -5,6 +5,7 @@
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
+import { dropFile } from './support/dropFile';
 
 /** A high speed keeps the test short. */
 const show = { pace: 1000 };
@@ -62,16 +63,6 @@ async function openFile(page: Page, document: unknown): Promise<void> {
     .setInputFiles({ name: 'lesson.json', mimeType: 'application/json', buffer });
 }
 
-/** Simulates dragging a file onto the page. */
-async function dropFile(page: Page, document: unknown): Promise<void> {
-  const data = await page.evaluateHandle((text) => {
-    const transfer = new DataTransfer();
-    transfer.items.add(new File([text], 'lesson.json', { type: 'application/json' }));
-    return transfer;
-  }, JSON.stringify(document));
-  await page.dispatchEvent('main', 'drop', { dataTransfer: data });
-}
-
 test("answers a question, solves a task and returns to the user's run by keyboard", async ({
   page,
 }) => {
@@ -96,14 +87,18 @@ test("answers a question, solves a task and returns to the user's run by keyboar
   for (const key of ['.', 'n', 'Shift+ArrowRight']) await page.keyboard.press(key);
   await conclave.expectMs(350_000);
   await page.keyboard.press('2');
-  await expect(lesson).toContainText('Not quite. Here is what happened.', { timeout: 20_000 });
+  await expect(lesson).toContainText('Incorrect.', { timeout: 20_000 });
+  await expect(lesson).toContainText('Your answer: The side with two');
+  await expect(lesson).toContainText('Correct answer: The side with three');
   await expect(lesson).toContainText('n5 got a majority.');
   await expect(conclave.button('Next')).toBeFocused();
   const end = await conclave.ms();
-  const event = await conclave.events.textContent();
+  // The scene hides the playback controls, which have the event counter.
+  const counter = page.locator('.transport__event');
+  const event = await counter.textContent();
   for (const key of ['.', 'n', 'End', 'End']) await page.keyboard.press(key);
   expect(await conclave.ms(), 'nothing after the scene is shown').toBe(end);
-  await expect(conclave.events).toHaveText(event ?? '');
+  await expect(counter).toHaveText(event ?? '');
 
   await page.keyboard.press('Enter');
   await expect(lesson).toContainText('Mouse and touch');
@@ -177,6 +172,7 @@ test('offers to continue an unfinished built-in lesson', SLOW, async ({ page }) 
   await conclave.dialog.getByRole('combobox').fill('lesson start here');
   await conclave.dialog.getByRole('option', { name: /^Lesson: Start here/ }).click();
   await expect(lesson).toContainText(/2 of \d/);
+  await conclave.button('Explore this run').click();
   await conclave.button('Scenarios').click();
   await expect(conclave.dialog.getByRole('region', { name: 'Lessons', exact: true })).toContainText(
     /2 of \d/,

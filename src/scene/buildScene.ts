@@ -23,6 +23,7 @@ import type { NodeMarkContext } from './nodeMarks';
 import { interpolateNodePositions } from './nodeLayout';
 import type { ClusterTopology, NodeLayout } from './nodeLayout';
 import { previewPartitionStroke } from './partitionTool';
+import { chooseSteadyLayout } from './steadyLayout';
 import type {
   PartitionTintMark,
   LinkMark,
@@ -85,14 +86,15 @@ function getLayoutKey(topology: ClusterTopology, view: SceneViewOptions): string
   }
   let places = '';
   for (const [id, place] of topology.places) places += `${id}:${place} `;
-  return `${topology.layout};${topology.ids.join(' ')};${topology.main.join(' ')};${places};${groups};${view.width}x${view.height}-${view.reserveRight}${view.present === true ? 'p' : ''};${positions}`;
+  return `${topology.layout};${topology.ids.join(' ')};${topology.main.join(' ')};${places};${groups};${view.width}x${view.height}-${view.reserveRight}${view.present === true ? 'p' : ''}${view.steady === true ? 's' : ''};${positions}`;
 }
 
 function getCachedLayout(run: RunView, view: SceneViewOptions, cache: SceneCache): CachedLayout {
   const topology = getClusterTopology(run);
   const key = getLayoutKey(topology, view);
   if (cache.layout?.key === key) return cache.layout;
-  cache.layout = { key, cast: topology, plan: chooseNodeLayout(topology, view), labels: new Map() };
+  const plan = (view.steady === true ? chooseSteadyLayout : chooseNodeLayout)(topology, view);
+  cache.layout = { key, cast: topology, plan, labels: new Map() };
   return cache.layout;
 }
 

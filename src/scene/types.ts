@@ -48,6 +48,8 @@ export interface SceneViewOptions {
   readonly plainLabels?: boolean;
   /** True in presentation mode, where messages keep their full labels even on a small circle. */
   readonly present?: boolean;
+  /** True in a lesson, where nodes stay large and a partition does not move them. */
+  readonly steady?: boolean;
   /** Manually set node positions, as fractions (0 to 1) of the stage without `reserveRight`. */
   readonly positions: { readonly [node: NodeId]: readonly [number, number] };
   /** Null or absent when the whole scene is shown. */

@@ -2,6 +2,7 @@
 export const answerTexts = {
   'answer.name': 'Your name (optional)',
   'answer.copy': 'Copy my answer',
+  'answer.submit': 'Submit my answer',
   'answer.unfinished': 'Submit unfinished',
   'answer.copied': 'Copied',
   'answer.solved': 'Solved. The link includes all of your actions.',

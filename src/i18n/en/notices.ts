@@ -22,6 +22,8 @@ export const noticeTexts: { readonly [key: string]: string } = {
   'message.none': 'No messages are in flight.',
   'notice.noLeader': 'There is no leader right now. Select a node first.',
   'notice.noReign': 'No new leader will be elected in the next 60 s or before the run ends.',
+  'notice.pausedAtHighlight': 'Paused at this scenario’s highlight.',
+  'notice.continue': 'Continue',
   'notice.noBeat': 'There are no more key events in the next 60 s or before the run ends.',
   'notice.answer': 'You are viewing the answer submitted by {{by}}.',
   'notice.loadFailed': 'Part of the page could not be loaded. Check your connection and try again.',

@@ -22,6 +22,7 @@ export const pageTexts = {
   'title.candidates_one': '{{count}} candidate',
   'title.candidates_other': '{{count}} candidates',
   'title.seed': 'Seed',
+  'title.backToLesson': 'Back to the lesson',
   'title.learnTip': 'Learn leader election in short, interactive lessons',
   'title.more': 'More options',
   'title.whose': 'Algorithm, nodes and seed',

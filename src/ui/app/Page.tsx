@@ -19,6 +19,7 @@ import { useCaption } from '../features/caption/useCaption';
 import { FaultButtons } from '../features/actions/FaultButtons';
 import { CrashPage } from './CrashPage';
 import { useIsPanelOpen } from '../state/context/useIsPanelOpen';
+import { useLessonLayout } from '../state/context/lessonLayout';
 import { ErrorBoundary, SectionBoundary } from '../components/ErrorBoundary';
 import { TimelineDock, TimelineTab } from './TimelineDock';
 import { lazyLoadStore } from '../components/lazyComponent';
@@ -110,6 +111,7 @@ function SingleRunLayout({
 function PageLayout({ children }: { readonly children: ReactNode }): ReactNode {
   const { stores } = useApp();
   const isDocked = useIsPanelOpen();
+  const lessonLayout = useLessonLayout();
   const timeline = useStore(stores.view, (state) => state.timeline);
   const messages = useStore(stores.view, (state) => state.messages);
   const present = useStore(pageStore, (state) => state.present);
@@ -120,6 +122,7 @@ function PageLayout({ children }: { readonly children: ReactNode }): ReactNode {
       data-timeline={timeline}
       data-messages={messages}
       data-present={present}
+      data-lesson-layout={lessonLayout}
     >
       {children}
       <PresentationControls />

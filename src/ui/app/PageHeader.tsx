@@ -2,11 +2,14 @@
  * The page header: the title, the cluster's setup and the main destinations. On narrow screens,
  * everything but the algorithm and Learn moves into the More menu.
  */
-import { ChevronDown } from 'lucide-react';
+import { ArrowLeft, ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../state/stores/pageStore';
+import { useApp } from '../state/context/app';
+import { useLessonLayout } from '../state/context/lessonLayout';
+import { Button } from '../components/Button';
 import { ActionButton } from '../features/actions/ActionButton';
 import { MenuButton } from '../features/menus/MenuButton';
 import { MoreButton } from '../features/menus/MoreButton';
@@ -25,13 +28,7 @@ export function PageHeader(): ReactNode {
         <ActionButton action="setup" showLabel iconSize={18} expanded={dialog === 'setup'} />
       </div>
       <span className="title-row__gap" />
-      <ActionButton
-        action="learn"
-        showLabel
-        className="title-row__learn"
-        tip={t('title.learnTip')}
-        iconSize={18}
-      />
+      <LearnButton />
       <div className="title-row__wide">
         <ActionButton
           action="scenarios"
@@ -47,5 +44,37 @@ export function PageHeader(): ReactNode {
       </div>
       <MoreButton />
     </header>
+  );
+}
+
+/** Opens the course or, while the learner explores a scene's run, leads back to its lesson. */
+function LearnButton(): ReactNode {
+  const { t } = useTranslation();
+  const { stores } = useApp();
+  if (useLessonLayout() !== 'exploring') {
+    return (
+      <ActionButton
+        action="learn"
+        showLabel
+        className="title-row__learn"
+        tip={t('title.learnTip')}
+        iconSize={18}
+      />
+    );
+  }
+  const returnToLesson = (): void => {
+    stores.lesson.setState({ isExploring: false });
+    stores.view.setState({ panel: null, timeline: false });
+  };
+  return (
+    <Button
+      className="button--strong title-row__lesson"
+      label={t('title.backToLesson')}
+      icon={ArrowLeft}
+      iconSize={18}
+      onPress={returnToLesson}
+    >
+      {t('title.backToLesson')}
+    </Button>
   );
 }

@@ -10,6 +10,7 @@ import { GlossaryText } from '../glossary/GlossaryText';
 import { Announcer } from '../../components/Announcer';
 import type { CaptionContent } from './useCaption';
 import { useHighlightCaptionNodes } from './useCaption';
+import { useReadingPause } from './useReadingPause';
 import './caption.css';
 
 /** Longer sentences use a slightly smaller font on narrow screens. */
@@ -26,6 +27,8 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
   const playing = useStore(stores.player, (state) => state.playing);
   const { text, when, aloud } = content;
   useHighlightCaptionNodes(content);
+  // Compared clusters share one clock, so none of them may stop it.
+  const waitMs = useReadingPause(content, speaker === undefined);
   return (
     <div className="caption" tabIndex={-1} data-terms>
       <p
@@ -42,6 +45,9 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
         {/* The key remounts the text, so that a new sentence does not count as the old one shifting. */}
         <GlossaryText key={text} text={text} />
       </p>
+      {waitMs > 0 && (
+        <span key={text} className="caption__wait" style={{ animationDuration: `${waitMs}ms` }} />
+      )}
       <Announcer
         text={aloud ? [speaker, text].filter(Boolean).join(': ') : null}
         playing={playing}

@@ -2,11 +2,10 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { NodeId, Phrase } from '../../../engine/protocol';
 import type { DeadEnd } from '../../../narration/deadEnd';
 import { findDeadEnd } from '../../../narration/deadEnd';
 import { getCurrentCaption, formatCaptionText } from '../../../narration/currentCaption';
-import type { RunView } from '../../../session/types';
+import type { KeyEvent } from '../../../narration/keyEvent';
 import { pageStore } from '../../state/stores/pageStore';
 import { setCaptionNodes } from '../../state/stores/viewStore';
 import { useApp, useSessionTick } from '../../state/context/app';
@@ -31,6 +30,8 @@ export interface CaptionContent {
   readonly end: DeadEnd | null;
   /** True for key events, manual steps and dead ends. False for status updates during playback. */
   readonly aloud: boolean;
+  /** The key event that the sentence describes during playback. */
+  readonly keyEvent: KeyEvent | null;
 }
 
 /** Updates on every tick. `maxChars` lowers the length limit where space is tight. */
@@ -55,7 +56,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   // that time is held.
   const end =
     isChoicePanelOpen && stuck?.remedy === 'unhold' && session.playhead.event > 0 ? null : stuck;
-  const silent = { when: '', end, aloud: true };
+  const silent = { when: '', end, aloud: true, keyEvent: null };
   // Describing the current state would give away the answer to the lesson's question.
   if (isQuestionOpen) return { ...silent, text: '', end: null };
   if (end !== null) {
@@ -64,7 +65,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   }
   const caption = getCurrentCaption(session, playing, pace);
   if (caption === null) return { ...silent, text: t('caption.start') };
-  const { us, beat: keyEvent, phrase } = caption;
+  const { us, beat: keyEvent } = caption;
   const isNarrow = present || isSmallPage();
   const layoutLimit =
     timeline && isLandscapePhone()
@@ -78,6 +79,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
     when: us === null ? '' : formatTime(us, i18n.language),
     end: null,
     aloud: !playing || keyEvent !== null,
+    keyEvent,
   };
 }
 

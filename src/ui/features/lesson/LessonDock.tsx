@@ -2,13 +2,15 @@
  * The lesson player panel beside the stage: progress, the scene's text and navigation. The lesson
  * controller drives the stage.
  */
-import { ArrowLeft, RotateCcw, X } from 'lucide-react';
+import { ArrowLeft, RotateCcw, SlidersHorizontal, X } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp, useSessionTick } from '../../state/context/app';
+import { useLessonLayout } from '../../state/context/lessonLayout';
 import { ActionButton } from '../actions/ActionButton';
 import { Button } from '../../components/Button';
 import { lessonTexts } from '../../../i18n/en/lesson';
@@ -25,10 +27,12 @@ import { LessonEnd } from './LessonEnd';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { getSectionTitleAt, getLessonSections } from './lessonSections';
 import { LessonText } from './LessonText';
+import { getOptionIndexForKey } from './optionLetter';
 import { PlaySceneButton } from './PlaySceneButton';
 import { SceneQuestion } from './SceneQuestion';
 import { SceneTask } from './SceneTask';
 import './lesson.css';
+import './focusedLayout.css';
 
 export { openLessonFromUrl } from './openLessonFromUrl';
 export { LessonCatalog } from './LessonCatalog';
@@ -69,6 +73,7 @@ function LessonView({ standing }: { readonly standing: ActiveLesson }): ReactNod
       aria-labelledby="lesson-title"
       tabIndex={-1}
       data-terms
+      data-has-task={scene?.task !== undefined}
       data-end={scene === undefined}
       data-asks={scene?.ask === undefined ? undefined : standing.phase}
       onKeyDown={(event) => handleKeyDown(app, event)}
@@ -88,14 +93,14 @@ function LessonView({ standing }: { readonly standing: ActiveLesson }): ReactNod
   );
 }
 
-/** While the lesson has focus, digit keys choose an answer and arrow keys move between answers. */
+/** While the lesson has focus, letter and digit keys choose an answer and arrow keys move between answers. */
 function handleKeyDown(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTMLElement>): void {
   const { active } = app.stores.lesson.getState();
   if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
   const options = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-option]')];
   if (active?.phase !== 'stands' || options.length === 0) return;
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  const chosen = Number(event.key) - 1;
+  const chosen = getOptionIndexForKey(event.key);
   if (step !== undefined) {
     const now = options.findIndex((option) => option === document.activeElement);
     options[(now + step + options.length) % options.length]?.focus();
@@ -107,6 +112,7 @@ function handleKeyDown(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTML
 /** Focuses the next control to use, unless the user is working outside the lesson. */
 function useFocusOnNext({ at, phase }: ActiveLesson) {
   const root = useRef<HTMLDivElement>(null);
+  const layout = useLessonLayout();
   useEffect(() => {
     if (phase === 'seen') scrollToFeedback(root.current);
     const { activeElement } = document;
@@ -118,7 +124,7 @@ function useFocusOnNext({ at, phase }: ActiveLesson) {
     if (!canTakeFocus || phase === 'opens') return;
     const next = root.current?.querySelector<HTMLElement>('[data-option], .button--strong');
     (next ?? root.current)?.focus({ preventScroll: true });
-  }, [at, phase]);
+  }, [at, phase, layout]);
   return root;
 }
 
@@ -152,7 +158,8 @@ function LessonHeader({
       {at < scenes.length && (
         <p className="lesson__place">{t('lesson.place', { at: at + 1, of: scenes.length })}</p>
       )}
-      <ActionButton action="present" iconSize={18} />
+      <ExploreButton />
+      <ActionButton action="present" className="lesson__present" iconSize={18} />
       <Button label={t('lesson.close')} icon={X} iconSize={18} onPress={() => leaveLesson(app)} />
       <h2 dir="auto" className="lesson__title" id="lesson-title">
         {scenes[at]?.title ?? t('lesson.end')}
@@ -165,6 +172,28 @@ function LessonHeader({
         ))}
       </div>
     </header>
+  );
+}
+
+/** Shows the full page. The header then has the button that leads back. */
+function ExploreButton(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  if (useLessonLayout() !== 'focused') return null;
+  const explore = (): void => {
+    flushSync(() => stores.lesson.setState({ isExploring: true }));
+    document.querySelector<HTMLElement>('.title-row__lesson')?.focus();
+  };
+  return (
+    <Button
+      className="lesson__explore"
+      label={t('lesson.explore')}
+      icon={SlidersHorizontal}
+      iconSize={16}
+      onPress={explore}
+    >
+      {t('lesson.explore')}
+    </Button>
   );
 }
 

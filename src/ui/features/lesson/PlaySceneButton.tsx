@@ -1,7 +1,5 @@
-/**
- * The button that plays or resumes a scene. During playback it is replaced by a prompt to watch.
- */
-import { Play } from 'lucide-react';
+/** The button that plays, pauses or resumes a scene. */
+import { Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -12,16 +10,16 @@ export function PlaySceneButton({ label }: { readonly label: string }): ReactNod
   const { stores, controls } = useApp();
   const { t } = useTranslation();
   const playing = useStore(stores.player, (state) => state.playing);
-  if (playing) return <p className="lesson__quiet">{t('lesson.watch')}</p>;
+  const text = playing ? t('lesson.pause') : label;
   return (
     <Button
-      className="button--strong"
-      icon={Play}
+      className={playing ? 'button--outlined' : 'button--strong'}
+      icon={playing ? Pause : Play}
       iconSize={18}
-      label={label}
-      onPress={() => controls.play()}
+      label={text}
+      onPress={() => controls.toggle()}
     >
-      {label}
+      {text}
     </Button>
   );
 }

@@ -10,6 +10,7 @@ import { useApp, useSessionTick } from '../../state/context/app';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { getSectionTitleAt } from './lessonSections';
 import { LessonText } from './LessonText';
+import { getOptionLetter } from './optionLetter';
 import { useFitFontSize } from './useFitFontSize';
 import './presentedLesson.css';
 
@@ -127,8 +128,8 @@ function PresentedQuestion({
       <ol className="room__options" aria-labelledby="room-ask">
         {options.map((option, index) => (
           <li key={index} data-right={revealed ? index === correctIndex : undefined}>
-            <span className="room__number" aria-hidden>
-              {index === correctIndex ? <Check /> : index + 1}
+            <span className="room__letter" aria-hidden>
+              {index === correctIndex ? <Check /> : getOptionLetter(index)}
             </span>
             <span dir="auto">
               {index === correctIndex && (

@@ -2,7 +2,7 @@
  * A scene's question. Shows the options and, after the scene has played, the correct answer with
  * its explanation. A wrong answer also gets an explanation and a link to the relevant scene.
  */
-import { Check } from 'lucide-react';
+import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AnswerOption, Question, SceneDryRun } from '../../../lessons';
@@ -12,6 +12,8 @@ import { answerQuestion, setAnswerRevealed, goToScene } from './lessonController
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { PlaySceneButton } from './PlaySceneButton';
 import { LessonText } from './LessonText';
+import { getOptionLetter } from './optionLetter';
+import { Verdict } from './Verdict';
 
 interface Props {
   readonly standing: ActiveLesson;
@@ -33,6 +35,7 @@ export function SceneQuestion({ standing, run, ask }: Props): ReactNode {
         <>
           {chosen !== null && (
             <p dir="auto" className="lesson__chosen">
+              {t('lesson.yourAnswer')}{' '}
               <LessonText text={run.fill(ask.options[chosen]?.text ?? '')} />
             </p>
           )}
@@ -68,11 +71,11 @@ function Options({ run, options }: Pick<Props, 'run'> & Pick<Question, 'options'
               type="button"
               className="lesson__option"
               data-option
-              aria-keyshortcuts={String(index + 1)}
+              aria-keyshortcuts={`${getOptionLetter(index)} ${index + 1}`}
               onClick={() => void answerQuestion(app, index)}
             >
-              <span className="lesson__number" aria-hidden>
-                {index + 1}
+              <span className="lesson__letter" aria-hidden>
+                {getOptionLetter(index)}
               </span>
               <span>
                 <LessonText noGlossary text={run.fill(text)} />
@@ -98,14 +101,11 @@ function Feedback({ standing: { at, chosen }, run, ask }: Props): ReactNode {
   return (
     <>
       {chosen !== null && (
-        <p className="lesson__verdict" data-right={isRight}>
-          {isRight && <Check size={20} aria-hidden />}
-          {t(isRight ? 'lesson.right' : 'lesson.wrong')}
-        </p>
+        <Verdict isCorrect={isRight}>{t(isRight ? 'lesson.right' : 'lesson.wrong')}</Verdict>
       )}
-      {correctOption !== undefined && <Explanation run={run} option={correctOption} at={at} />}
-      {!isRight && answered !== undefined && (
-        <Explanation run={run} option={answered} at={at} isChosen />
+      {!isRight && answered !== undefined && <Explanation run={run} option={answered} at={at} />}
+      {correctOption !== undefined && (
+        <Explanation run={run} option={correctOption} at={at} isCorrect />
       )}
       {isChanged && <p className="lesson__quiet">{t('lesson.changed')}</p>}
     </>
@@ -116,21 +116,25 @@ interface ExplanationProps {
   readonly run: SceneDryRun;
   readonly option: AnswerOption;
   readonly at: number;
-  readonly isChosen?: boolean;
+  readonly isCorrect?: boolean;
 }
 
 /** Explains why an option is right or wrong, with a link to the scene that covers it. */
-function Explanation({ run, option, at, isChosen = false }: ExplanationProps): ReactNode {
+function Explanation({ run, option, at, isCorrect = false }: ExplanationProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { text, because, see } = option;
   const scenes = app.stores.lesson.getState().active?.loaded.lesson.scenes ?? [];
   const explainingScene = see === undefined ? -1 : scenes.findIndex(({ title }) => title === see);
-  const optionText = run.fill(text);
+  const Icon = isCorrect ? Check : X;
   return (
-    <div className="lesson__because" data-chosen={isChosen}>
-      <p dir="auto">
-        <strong>{isChosen ? t('lesson.chosen', { option: optionText }) : optionText}</strong>
+    <div className="lesson__because" data-correct={isCorrect}>
+      <p dir="auto" className="lesson__because-title">
+        <Icon size={18} strokeWidth={3} aria-hidden />
+        <span>
+          {t(isCorrect ? 'lesson.correctAnswer' : 'lesson.yourAnswer')}{' '}
+          <LessonText noGlossary text={run.fill(text)} />
+        </span>
       </p>
       <p dir="auto">
         <LessonText text={run.fill(because)} />

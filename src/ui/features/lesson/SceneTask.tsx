@@ -2,11 +2,9 @@
  * A scene's task: instructions, changes used, an optional hint and, once solved, why the solution
  * works. The learner can submit any started attempt.
  */
-import { Check, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import type { SceneDryRun, Task } from '../../../lessons';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp, useSessionTick } from '../../state/context/app';
@@ -15,7 +13,9 @@ import { isAtRunEnd } from '../../state/player/runEnd';
 import { getTaskEndMessageKey, getTaskState } from './lessonController';
 import { TaskSubmission } from './TaskSubmission';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { isBuiltInLesson } from '../../state/stores/lessonProgress';
 import { LessonText } from './LessonText';
+import { Verdict } from './Verdict';
 
 interface Props {
   readonly standing: ActiveLesson;
@@ -35,6 +35,10 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
   const isDone = phase === 'seen';
   const isOver = isAtRunEnd(app.session);
   const hasStarted = app.session.commands.some(({ origin }) => origin === 'hand');
+  // A teacher's own lesson usually expects an answer. A built-in one is mostly self-study.
+  const isAssigned = !isBuiltInLesson(standing.id);
+  const showsSubmission = isSubmitting || (isDone && isAssigned);
+  const submitLabel = t(isDone ? 'answer.submit' : 'answer.unfinished');
   return (
     <>
       <p dir="auto" className="lesson__ask" id="lesson-ask" data-task>
@@ -46,12 +50,7 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
         </p>
       )}
       <div role="status">
-        {isDone && (
-          <p className="lesson__verdict" data-right>
-            <Check size={20} aria-hidden />
-            {t('lesson.done')}
-          </p>
-        )}
+        {isDone && <Verdict isCorrect>{t('lesson.done')}</Verdict>}
         {isDone && solved !== null && (
           <p dir="auto">
             <LessonText text={solved} />
@@ -67,58 +66,34 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
           </p>
         )}
       </div>
-      {!isDone && (
-        <div className="lesson__row">
-          {!isOver && <PlayOrPause />}
-          {hint !== undefined && !isHinted && (
-            <Button
-              className="button--outlined"
-              label={t('lesson.hint')}
-              onPress={() => setHinted(true)}
-            >
-              {t('lesson.hint')}
-            </Button>
-          )}
-          {hasStarted && !isSubmitting && (
-            <Button
-              className="button--outlined"
-              label={t('answer.unfinished')}
-              onPress={() => setSubmitting(true)}
-            >
-              {t('answer.unfinished')}
-            </Button>
-          )}
-        </div>
-      )}
-      {(isSubmitting || isDone) && (
+      <div className="lesson__row">
+        {!isDone && hint !== undefined && !isHinted && (
+          <Button
+            className="button--outlined"
+            label={t('lesson.hint')}
+            onPress={() => setHinted(true)}
+          >
+            {t('lesson.hint')}
+          </Button>
+        )}
+        {(hasStarted || isDone) && !showsSubmission && (
+          <Button className="lesson__see" label={submitLabel} onPress={() => setSubmitting(true)}>
+            {submitLabel}
+          </Button>
+        )}
+      </div>
+      {showsSubmission && (
         <TaskSubmission task={run.scene.scene.title} lesson={loaded.lesson.title} />
       )}
-      <Button
-        className="lesson__see lesson__teachers"
-        label={t('lesson.answers')}
-        onPress={() => pageStore.setState({ dialog: 'answers' })}
-      >
-        {t('lesson.answers')}
-      </Button>
+      {(isAssigned || showsSubmission) && (
+        <Button
+          className="lesson__see lesson__teachers"
+          label={t('lesson.answers')}
+          onPress={() => pageStore.setState({ dialog: 'answers' })}
+        >
+          {t('lesson.answers')}
+        </Button>
+      )}
     </>
-  );
-}
-
-/** Repeated beside the task, because on a phone the playback bar is far away. */
-function PlayOrPause(): ReactNode {
-  const { stores, controls } = useApp();
-  const { t } = useTranslation();
-  const playing = useStore(stores.player, (state) => state.playing);
-  const label = t(playing ? 'lesson.pause' : 'lesson.play');
-  return (
-    <Button
-      className="button--outlined"
-      icon={playing ? Pause : Play}
-      iconSize={18}
-      label={label}
-      onPress={() => controls.toggle()}
-    >
-      {label}
-    </Button>
   );
 }

@@ -48,6 +48,7 @@ export function openLesson(
     const whole = runAccess.content().scenario;
     stores.lesson.setState({ before: { scenario, withCommands: whole, place, beside: others } });
   }
+  stores.lesson.setState({ isExploring: false });
   stores.view.setState({ panel: null, timeline: false });
   pageStore.setState({ dialog: null, loadError: null });
   void openScene(app, { loaded, id, tried }, at, { entry: isFirst ? 'push' : 'keep' });

@@ -13,6 +13,7 @@ import { closeActionMenu } from '../../state/stores/actionMenuStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
+import { getLessonLayout } from '../../state/context/lessonLayout';
 import { useThrowToBoundary } from '../../components/ErrorBoundary';
 import type { RunStores } from '../../state/stores/stores';
 import type { StageHandle } from '../../state/context/gestureState';
@@ -90,6 +91,7 @@ function getCurrentView(
     zoom,
     named: mutable.hovered === null ? named : [...named, mutable.hovered],
     present,
+    steady: getLessonLayout(stores) !== undefined,
     selected: node,
     gathered: partitionGroup,
     pickedMessage: message ?? pointed ?? (subject?.of === 'message' ? subject.sent : null),
@@ -138,8 +140,8 @@ function startPainting(
     fail,
   );
   const wake = (): void => frames.invalidate();
-  const { selection, view, tool, acts } = stores;
-  const viewStores = [selection, view, tool, acts, pageStore] as const;
+  const { selection, view, tool, acts, lesson } = stores;
+  const viewStores = [selection, view, tool, acts, lesson, pageStore] as const;
   const cleanups = viewStores.map((store) => store.subscribe(wake));
   const remeasure = pageStore.subscribe(({ present }, before) => {
     if (present !== before.present) measure();

@@ -11,7 +11,9 @@ import type { AutoSpeed } from '../../../narration/playbackSpeed';
 import { computeAutoSpeed, easeSpeed } from '../../../narration/playbackSpeed';
 import type { Session } from '../../../session/types';
 import type { FrameTiming, FrameLoop } from '../../lib/frameLoop';
+import { closeNotice, noticeStore, notify } from '../stores/noticeStore';
 import type { RunStores } from '../stores/stores';
+import { createReadingPauseTimer } from './readingPause';
 import { isAtRunEnd } from './runEnd';
 import { createLoopController } from './playbackLoop';
 import { roundSpeedForDisplay } from './playbackSpeed';
@@ -65,6 +67,7 @@ export function createPlayer(ports: PlayerDependencies): Player {
   /** The playhead's time, including the fraction of a microsecond that the playhead cannot hold. */
   let exactUs = session.playhead.us;
   const loop = createLoopController({ session, stores });
+  const waitForReading = createReadingPauseTimer(session, stores.player);
   /** Stops at the end of the loop or at the first breakpoint hit. */
   const advanceTo = (us: Micros, eventsMax: number): boolean =>
     (stores.time.getState().gate ?? session).advanceTo(loop.clamp(us), eventsMax);
@@ -116,10 +119,12 @@ export function createPlayer(ports: PlayerDependencies): Player {
     exactUs = session.playhead.us;
     stores.player.setState({ playing: false });
     onSettled();
+    announceHighlightPause(ports);
     return true;
   };
   const advancePlayback = ({ elapsedMs }: FrameTiming): boolean => {
     const { playing, pace } = stores.player.getState();
+    if (waitForReading(elapsedMs)) return true;
     if (!playing) return false;
     if (loop.update(elapsedMs) === 'rests') return true;
     if (Math.abs(exactUs - session.playhead.us) >= 1) exactUs = session.playhead.us;
@@ -158,6 +163,23 @@ export function createPlayer(ports: PlayerDependencies): Player {
       unsubscribeTick();
     },
   };
+}
+
+/** Explains why playback stopped. The notice closes as soon as the playhead moves on. */
+function announceHighlightPause({ session, stores, onSettled }: PlayerDependencies): void {
+  const resume = (): void => {
+    stores.player.setState({ playing: true });
+    onSettled();
+  };
+  const { next: id } = noticeStore.getState();
+  const way = { key: 'notice.continue', go: resume };
+  notify({ key: 'notice.pausedAtHighlight', values: {}, tone: 'info', way });
+  const { event } = session.playhead;
+  const unsubscribe = stores.player.subscribe(({ playing }) => {
+    if (!playing && session.playhead.event === event) return;
+    closeNotice(id);
+    unsubscribe();
+  });
 }
 
 /** Triggers periodic panel updates during playback or a long seek. */

@@ -66,7 +66,9 @@ export function saveLessonProgress(progress: LessonProgress): void {
   writeLocalStorage('lessons', JSON.stringify(places));
 }
 
+export const isBuiltInLesson = (id: string): boolean => !id.startsWith('file ');
+
 /** Returns the most recent built-in lesson that was left unfinished, or null. */
 export function findUnfinishedLesson(places: readonly LessonProgress[]): LessonProgress | null {
-  return places.findLast(({ id, at, of }) => !id.startsWith('file ') && at < of) ?? null;
+  return places.findLast(({ id, at, of }) => isBuiltInLesson(id) && at < of) ?? null;
 }

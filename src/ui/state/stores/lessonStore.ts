@@ -68,6 +68,8 @@ export interface LessonState {
   /** Reserves space for the panel while a lesson loads. */
   readonly isLoading: boolean;
   readonly active: ActiveLesson | null;
+  /** Whether the learner has switched from the focused layout to the full page. */
+  readonly isExploring: boolean;
   readonly before: RunBeforeLesson | null;
   /** The lesson that the URL refers to, or null if the URL refers to a run. */
   readonly lessonInUrl: LoadedLesson | null;
@@ -81,6 +83,7 @@ export function createLessonStore(): LessonStore {
   return createStore<LessonState>(() => ({
     isLoading: false,
     active: null,
+    isExploring: false,
     before: null,
     lessonInUrl: null,
     writing: false,

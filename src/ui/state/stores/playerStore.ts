@@ -13,6 +13,8 @@ export interface PlayerState {
   readonly pace: PlaybackSpeed;
   /** The current Auto speed, rounded for display, and a key for the reason. */
   readonly auto: { readonly msPerSecond: number; readonly why: string };
+  /** Set while playback waits for a caption to be read. Each wait is a new object. */
+  readonly readingPause: { readonly ms: number } | null;
   /** True if the device cannot keep up with the requested speed. */
   readonly behind: boolean;
   /** The progress of a seek past the frontier in percent, or null if there is no such seek. */
@@ -30,6 +32,7 @@ export function createPlayerStore(): PlayerStore {
     playing: false,
     pace: 'auto',
     auto: { msPerSecond: 50, why: 'quiet' },
+    readingPause: null,
     behind: false,
     computing: null,
     tick: 0,

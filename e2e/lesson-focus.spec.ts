@@ -1,0 +1,109 @@
+/** Tests the focused lesson layout, and the pauses that give time to read a caption. */
+import type { Page } from 'playwright/test';
+import { getReadingTimeMs } from '../src/narration/readingTime';
+import { ConclavePage } from './support/conclavePage';
+import { dropFile } from './support/dropFile';
+import { expect, SLOW, test } from './support/fixtures';
+
+const PARTITION = {
+  v: 2,
+  algorithm: 'bully',
+  nodes: 5,
+  seed: '1',
+  initial: { leader: 'n5' },
+  commands: [{ atMs: 100, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
+};
+
+const LESSON = {
+  v: 1,
+  title: 'Partitions',
+  scenes: [
+    { title: 'Watch', scenario: PARTITION, from: { atMs: 90 }, until: { atMs: 110 }, say: 'Look.' },
+    {
+      title: 'Try it',
+      scenario: PARTITION,
+      task: { text: 'Crash a node.', goal: { when: 'crashes' } },
+    },
+  ],
+};
+
+/** Measures on the page's own frame clock how long playback stays at one time, and what it shows. */
+function measureWait(page: Page): Promise<{ ms: number; caption: string }> {
+  return page.evaluate(async () => {
+    const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
+    const read = (selector: string): string => document.querySelector(selector)?.textContent ?? '';
+    let startMs = await nextFrame();
+    while (document.querySelector('.caption__wait') === null) startMs = await nextFrame();
+    const clock = read('[data-clock]');
+    const caption = read('[data-caption]').slice(read('.caption__when').length);
+    let endMs = startMs;
+    while (read('[data-clock]') === clock) endMs = await nextFrame();
+    return { ms: endMs - startMs, caption };
+  });
+}
+
+test('a scene shows only the controls it needs, and waits while its caption is read', async ({
+  page,
+}) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  await dropFile(page, LESSON);
+  const lesson = page.getByRole('complementary', { name: 'Lesson' });
+  const algorithm = page.getByRole('combobox', { name: 'Algorithm' });
+  await expect(lesson).toContainText('Look.');
+  await expect(algorithm).toBeHidden();
+  await expect(conclave.button('Crash leader')).toBeHidden();
+
+  await conclave.button('Explore this run').click();
+  await expect(algorithm).toBeVisible();
+  await expect(conclave.button('Crash leader')).toBeVisible();
+  await expect(conclave.button('Back to the lesson')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(algorithm).toBeHidden();
+  await expect(conclave.button('Play')).toBeFocused();
+
+  const [wait] = await Promise.all([measureWait(page), page.keyboard.press('Enter')]);
+  expect(wait.caption).toMatch(/partition/);
+  // The measurement starts up to a frame after the wait does.
+  expect(wait.ms).toBeGreaterThan(0.8 * getReadingTimeMs(wait.caption));
+
+  await lesson.getByRole('button', { name: 'Next' }).click();
+  await expect(algorithm).toBeHidden();
+  await expect(conclave.button('Play')).toBeVisible();
+  await conclave.button('Crash leader').click();
+  await expect(lesson).toContainText('Done.');
+});
+
+test(
+  'a built-in task asks for a name only when the answer is submitted',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await page.addInitScript(() => {
+      const progress = [{ id: 'course/1-start-here', at: 4, of: 20 }];
+      localStorage.setItem('conclave.lessons', JSON.stringify(progress));
+    });
+    await conclave.open();
+    await conclave.button('Learn').click();
+    const lesson = page.getByRole('complementary', { name: 'Lesson' });
+    await expect(lesson).toContainText('Actions used: 0');
+    await conclave.button('Crash leader').click();
+    await expect(lesson).toContainText('Done.', { timeout: 20_000 });
+    const name = lesson.getByRole('textbox', { name: 'Your name (optional)' });
+    await expect(name).toHaveCount(0);
+    await conclave.button('Submit my answer').click();
+    await expect(name).toBeVisible();
+  },
+);
+
+test('playback says so when it pauses at a highlight', async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  const point = { when: 'crashes', say: 'The leader is gone.' };
+  await dropFile(page, { ...PARTITION, commands: [{ atMs: 100, do: 'crash', node: 'n5' }], point });
+  await expect(conclave.notices).toContainText('Paused at this scenario’s highlight.');
+  await conclave.expectPlaying(false);
+  await conclave.button('Continue').click();
+  await conclave.expectPlaying(true);
+  await expect(conclave.notices).not.toContainText('highlight');
+});

@@ -1,0 +1,123 @@
+/**
+ * Measures every scene of every built-in lesson, before and after its answer, on a phone and a
+ * laptop. Tasks are measured at their start.
+ */
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import type { Page } from 'playwright/test';
+import type { Lesson, Scene } from '../src/lessons/types';
+import { ConclavePage } from './support/conclavePage';
+import { dropFile } from './support/dropFile';
+import { expect, SLOW, test } from './support/fixtures';
+import type { MinimumSizes } from './support/layoutChecks';
+import { checkLayout, DESKTOP_MIN_SIZES } from './support/layoutChecks';
+
+const COURSE = 'src/lessons/course/1-start-here.json';
+const LESSON_FILES = [
+  ...readdirSync('src/lessons/course').map((file) => `src/lessons/course/${file}`),
+  ...readdirSync('src/algorithms').map((folder) => `src/algorithms/${folder}/lesson.json`),
+].filter((file) => existsSync(file));
+
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const LAPTOP = { viewport: { width: 1366, height: 768 } };
+const MIN_NODE_DIAMETER = 40;
+/** Messages move, so they may pass over a label. */
+const MIN_SIZES: MinimumSizes = { ...DESKTOP_MIN_SIZES, caption: 16, clearOfPills: false };
+
+const readLesson = (file: string): Lesson => JSON.parse(readFileSync(file, 'utf8')) as Lesson;
+
+/** Returns the cluster view's box and each node's disc once pending frames are painted. */
+function measurePicture(page: Page) {
+  return page.evaluate(async () => {
+    for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+    const nodes = [...document.querySelectorAll<SVGGraphicsElement>('[data-node]')].map((node) => {
+      const { a: scale, e: x, f: y } = node.getScreenCTM()!;
+      const radius = node.querySelector<SVGCircleElement>('.node-disc')!.r.baseVal.value;
+      return { id: node.dataset['node'], x, y, diameter: 2 * radius * scale };
+    });
+    const { x, y, width, height } = document
+      .querySelector('svg[role=group]')!
+      .getBoundingClientRect();
+    return { frame: { x, y, width, height }, nodes };
+  });
+}
+
+type Picture = Awaited<ReturnType<typeof measurePicture>>;
+
+async function checkPicture(page: Page, where: string): Promise<Picture> {
+  const picture = await measurePicture(page);
+  const { nodes } = picture;
+  expect(nodes.length, where).toBeGreaterThan(2);
+  const problems = [...(await checkLayout(page, MIN_SIZES)).faults];
+  nodes.forEach(({ id, x, y, diameter }, index) => {
+    if (diameter < MIN_NODE_DIAMETER) problems.push(`${id} is ${diameter} px across`);
+    for (const other of nodes.slice(index + 1)) {
+      if (Math.hypot(x - other.x, y - other.y) < diameter)
+        problems.push(`${id} overlaps ${other.id}`);
+    }
+  });
+  expect.soft(problems, where).toEqual([]);
+  return picture;
+}
+
+/** Answers the question, if there is one, and skips the playback. */
+async function finishScene(page: Page, { ask }: Scene): Promise<void> {
+  if (ask !== undefined) await page.keyboard.press('a');
+  await expect
+    .poll(async () => {
+      // Inside the lesson's text, End scrolls instead of seeking.
+      await page.locator('.lesson').focus();
+      await page.keyboard.press('End');
+      return page.locator('.lesson__on .button--strong').count();
+    })
+    .toBe(1);
+}
+
+async function checkLesson(page: Page, lesson: Lesson, mustFit: boolean): Promise<void> {
+  await new ConclavePage(page).open();
+  await dropFile(page, lesson);
+  const body = page.locator('.lesson__body');
+  const picturesByCluster = new Map<string, Picture>();
+  for (const [index, scene] of lesson.scenes.entries()) {
+    const where = `scene ${index + 1}, ${scene.title}`;
+    await expect(page.locator('#lesson-title')).toHaveText(scene.title);
+    await body.locator('#lesson-say, #lesson-ask').first().waitFor();
+    const before = await checkPicture(page, where);
+    const cluster = before.nodes.map(({ id }) => id).join();
+    expect.soft(before, `${where}: same cluster`).toEqual(picturesByCluster.get(cluster) ?? before);
+    picturesByCluster.set(cluster, before);
+    if (mustFit) {
+      const hidden = await body.evaluate((text) => text.scrollHeight - text.clientHeight);
+      expect.soft(hidden, `${where}: text below the fold`).toBe(0);
+    }
+    if (scene.task === undefined) {
+      await finishScene(page, scene);
+      expect.soft(await checkPicture(page, `${where}, at its end`), where).toEqual(before);
+    }
+    await page.locator('.lesson__on .button').click();
+  }
+  await expect(page.locator('#lesson-title')).toHaveText('Lesson complete');
+}
+
+for (const [name, device] of Object.entries({ phone: PHONE, laptop: LAPTOP })) {
+  test.describe(`on a ${name}`, () => {
+    test.use(device);
+    const mustFit = device === LAPTOP;
+
+    test('the partition and fencing scenes keep a large, steady picture', async ({ page }) => {
+      const course = readLesson(COURSE);
+      // Without the rest of the course, links to other scenes would be invalid.
+      const scenes = JSON.parse(
+        JSON.stringify(course.scenes.slice(11, 14)),
+        (key, value: unknown) => (key === 'see' ? undefined : value),
+      ) as Scene[];
+      await checkLesson(page, { ...course, scenes }, mustFit);
+    });
+
+    for (const file of LESSON_FILES) {
+      test(`every scene of ${file} keeps a large, steady picture`, SLOW, async ({ page }) => {
+        test.slow();
+        await checkLesson(page, readLesson(file), mustFit);
+      });
+    }
+  });
+}

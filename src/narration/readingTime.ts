@@ -1,0 +1,22 @@
+/** Decides which captions playback waits for, and for how long. */
+import type { KeyEvent } from './keyEvent';
+import { KEY_EVENT_KINDS } from './keyEvent';
+
+/** A typical rate for reading aloud. */
+const WORDS_PER_MINUTE = 150;
+
+export function getReadingTimeMs(text: string): number {
+  return ((text.match(/\S+/g)?.length ?? 0) * 60_000) / WORDS_PER_MINUTE;
+}
+
+/**
+ * `previous` is the last key event that playback waited for. Of several attempts in a row only the
+ * first counts, because a node that cannot win may retry forever.
+ */
+export function shouldWaitForCaption(keyEvent: KeyEvent, previous: KeyEvent | null): boolean {
+  const { kind, event, gravity } = keyEvent;
+  if (kind === 'ended' || gravity < KEY_EVENT_KINDS.electionOpened.gravity) return false;
+  if (previous === null) return true;
+  if (previous.event === event && previous.kind === kind) return false;
+  return !(KEY_EVENT_KINDS[kind].isFrequent && KEY_EVENT_KINDS[previous.kind].isFrequent);
+}

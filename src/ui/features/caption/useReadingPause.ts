@@ -1,0 +1,33 @@
+/** In lessons and presentation mode, makes playback wait while a key event's caption is read aloud. */
+import { useLayoutEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import type { KeyEvent } from '../../../narration/keyEvent';
+import { getReadingTimeMs, shouldWaitForCaption } from '../../../narration/readingTime';
+import { useApp } from '../../state/context/app';
+import { pageStore } from '../../state/stores/pageStore';
+import type { CaptionContent } from './useCaption';
+
+/** Returns the length of the current wait in ms, or 0 if playback is not waiting. */
+export function useReadingPause({ text, keyEvent }: CaptionContent, isEnabled: boolean): number {
+  const { session, stores } = useApp();
+  const previous = useRef<KeyEvent | null>(null);
+  const opened = useStore(stores.player, (state) => state.opened);
+  const playing = useStore(stores.player, (state) => state.playing);
+  /** Key events up to here happened before playback started, so they do not delay it. */
+  const startEvent = useRef(0);
+  useLayoutEffect(() => {
+    previous.current = null;
+    startEvent.current = session.playhead.event;
+  }, [session, opened, playing]);
+  // A layout effect runs before the next frame, so the playhead is still where the caption applies.
+  useLayoutEffect(() => {
+    if (!isEnabled || keyEvent === null || keyEvent.until <= startEvent.current) return;
+    if (!pageStore.getState().present && stores.lesson.getState().active === null) return;
+    const { pace } = stores.player.getState();
+    const isSpeedChosenByUser = pace !== 'auto' && pace !== session.scenario.view?.pace;
+    if (isSpeedChosenByUser || !shouldWaitForCaption(keyEvent, previous.current)) return;
+    previous.current = keyEvent;
+    stores.player.setState({ readingPause: { ms: getReadingTimeMs(text) } });
+  }, [session, stores, isEnabled, keyEvent, text]);
+  return useStore(stores.player, ({ readingPause }) => readingPause?.ms ?? 0);
+}
