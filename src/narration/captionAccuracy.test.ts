@@ -9,12 +9,17 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithmRegistry } from '../algorithms/registry';
 import { qualifyRaftLeaderInCaption } from '../algorithms/shared/raftLeaderCaptions';
 import type { Algorithm } from '../engine/protocol';
+import type { Command } from '../scenario/types';
 import {
   defineCaptionAccuracyTests,
   defineCaptionAccuracyTest,
   createTrialSeeds,
   verifyRandomRuns,
 } from './testing/captionAccuracySuite';
+import { verifyClaims } from './testing/captionClaim';
+import { generalCaptionClaims } from './testing/generalCaptionClaims';
+import { IndependentRunRecord } from './testing/independentRunRecord';
+import { RecordedRun } from './testing/recordedRun';
 import type { CaptionTransform } from './testing/verifyTrialCaptions';
 import { verifyTrialCaptions } from './testing/verifyTrialCaptions';
 
@@ -96,6 +101,27 @@ describe('the caption verifier', () => {
     expect(isFound).toBe(true);
     const unknownNode = verifyWithInjectedError((_sentence, text) => text.replace(/^n1\b/, 'n77'));
     expect(unknownNode.length).toBeGreaterThan(50);
+  });
+
+  it('accepts a claim about blocked messages only while a block is in effect', () => {
+    const record = new IndependentRunRecord();
+    const commands: readonly Command[] = [
+      { atMs: 100, do: 'block', types: ['RequestVote'] },
+      { atMs: 200, do: 'unblock', types: ['RequestVote'] },
+    ];
+    const scenario = { v: 2, algorithm: 'raft', nodes: 3, commands } as const;
+    const run: RecordedRun = new RecordedRun(scenario, raft, (step) =>
+      record.recordStep(step, run.trace, run.facts),
+    );
+    const countErrorsAt = (us: number): number => {
+      run.runUntil(us);
+      const now = record.after.at(-1)!;
+      const events = record.after.length - 1;
+      const context = { record, was: now, now, events, step: null, ids: [], rank: () => 0 };
+      const text = 'and some message types are blocked';
+      return verifyClaims(generalCaptionClaims, text, context).wrong.length;
+    };
+    expect([50_000, 150_000, 250_000].map(countErrorsAt)).toEqual([1, 0, 1]);
   });
 
   it('reports a sentence that matches no claim', () => {

@@ -654,7 +654,10 @@ const deadEndClaims: readonly CaptionClaim[] = [
     words: globalRegex('partition separates the servers|No live client can reach a server'),
     holds: ({ now }) => now.cuts.size > 0,
   },
-  { words: globalRegex('and some message types are blocked'), holds: () => true },
+  {
+    words: globalRegex('and some message types are blocked'),
+    holds: ({ now }) => now.hasBlockedMessages,
+  },
   {
     words: globalRegex('[Nn]o leader can be elected'),
     holds: ({ now }) => now.seats.length === 0,

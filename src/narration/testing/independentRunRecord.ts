@@ -44,6 +44,8 @@ export interface ClusterSnapshot {
   readonly seats: readonly Leadership[];
   /** The directed links that are down, written as `n1>n2`. */
   readonly cuts: ReadonlySet<string>;
+  /** True while a `block` command is in effect for any message type. */
+  readonly hasBlockedMessages: boolean;
   /** The voter groups actually in force, or null if every node is a voter. */
   readonly voters: Voters;
 }
@@ -62,6 +64,7 @@ const EMPTY_SNAPSHOT: ClusterSnapshot = {
   nodes: new Map(),
   seats: [],
   cuts: new Set(),
+  hasBlockedMessages: false,
   voters: null,
 };
 
@@ -89,6 +92,7 @@ export class IndependentRunRecord {
   /** When each timer was last set, keyed by node ID and timer name. */
   private readonly setAt = new Map<string, { readonly localUs: Micros; readonly event: number }>();
   private facts = 0;
+  private hasBlockedMessages = false;
 
   /** Records a step. Must be called immediately after the step, while its world is current. */
   recordStep(step: Step, trace: Trace, facts: readonly Fact[]): void {
@@ -115,6 +119,7 @@ export class IndependentRunRecord {
       nodes,
       seats: leaderships,
       cuts: getCutLinks(world),
+      hasBlockedMessages: this.hasBlockedMessages,
       voters: getEffectiveVoters(world),
     });
   }
@@ -123,6 +128,7 @@ export class IndependentRunRecord {
     for (; this.facts < facts.length; this.facts++) {
       const fact = facts[this.facts] as Fact;
       if (fact.fact === 'clock') this.clockSet.set(fact.node, fact.event);
+      if (fact.fact === 'blocks') this.hasBlockedMessages = fact.blocked.length > 0;
     }
   }
 
