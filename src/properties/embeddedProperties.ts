@@ -46,20 +46,20 @@ function checker(property: Property, run: RunInfo, embedding: LayerEmbedding): C
       return isIrrelevant && step.params === run.params ? null : checker.see(layerStep, layerFacts);
     },
     ...(judge && {
-      judge: (world, faultStats) =>
-        getChecker(world).judge?.(getEmbeddedWorld(world, embedding), faultStats) ?? null,
+      judge: (world, faultStats, us) =>
+        getChecker(world).judge?.(getEmbeddedWorld(world, embedding), faultStats, us) ?? null,
     }),
     ...(assumed && {
-      assumed: (faultStats, world) =>
-        getChecker(world).assumed?.(faultStats, getEmbeddedWorld(world, embedding)) ?? {
+      assumed: (faultStats, world, us) =>
+        getChecker(world).assumed?.(faultStats, getEmbeddedWorld(world, embedding), us) ?? {
           held: true,
           why: '',
         },
     }),
     ...(occurred && { occurred: () => started?.occurred?.() === true }),
     ...(remark && {
-      remark: (world, faultStats) =>
-        getChecker(world).remark?.(getEmbeddedWorld(world, embedding), faultStats) ?? '',
+      remark: (world, faultStats, us) =>
+        getChecker(world).remark?.(getEmbeddedWorld(world, embedding), faultStats, us) ?? '',
     }),
     mark: () => started?.mark() ?? null,
     rewind: (mark) => {
