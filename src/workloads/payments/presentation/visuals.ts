@@ -13,7 +13,7 @@ import type {
   LayerState,
   WorldView,
 } from '../../../engine/protocol';
-import { EMPTY_COUNTS, getCountAt, sumCounts } from '../../shared/chunkedCounts';
+import { EMPTY_COUNTS, getCountAt, sumCounts } from '../../../lib/chunkedCounts';
 import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { getInvoiceNumber } from '../protocol/customer';
 import { countDuplicateCharges } from '../metrics';

@@ -3,6 +3,7 @@
  * importing handlers.
  */
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
+import { getCountAt } from '../../../lib/chunkedCounts';
 import type { BankState, PaymentsParams } from '../protocol/types';
 import type { FaultStats } from '../../../properties/types';
 import { readWorkloadParams } from '../../../properties/steps';
@@ -35,12 +36,7 @@ export function getSentMessages(
 
 /** Returns how many times the bank has charged an invoice. Invoice numbers start at 1. */
 export function getChargeCount({ stable }: BankState, invoice: number): number {
-  for (let at = 0, left = invoice - 1; at < stable.charges.length; at++) {
-    const chunk = stable.charges[at] ?? [];
-    if (left < 64) return chunk[left] ?? 0;
-    left -= 64;
-  }
-  return 0;
+  return getCountAt(stable.charges, invoice - 1);
 }
 
 /** Returns how many times an invoice has been charged across all banks. */

@@ -4,7 +4,7 @@
  * atomic, and the highest token survives a crash (Burrows 2006, 2.4; Kleppmann 2016).
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
-import { EMPTY_COUNTS, getCountAt, incrementCountAt } from '../../shared/chunkedCounts';
+import { EMPTY_COUNTS, getCountAt, incrementCountAt } from '../../../lib/chunkedCounts';
 import type { WithWorkloadParams } from '../../types';
 import { MESSAGES_TO_BANK, MESSAGES_TO_DATABASE, MESSAGES_TO_SERVERS } from './messages';
 import type {

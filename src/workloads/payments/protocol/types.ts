@@ -4,7 +4,7 @@
  * import them.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { ChunkedCounts } from '../../shared/chunkedCounts';
+import type { ChunkedCounts } from '../../../lib/chunkedCounts';
 import type { WithWorkloadParams } from '../../types';
 import type {
   MESSAGES_TO_BANK,
