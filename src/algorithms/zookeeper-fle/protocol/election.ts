@@ -86,7 +86,6 @@ function onLookingVote(s: FleState, m: Notification, ctx: FleMessageContext): vo
   const quorum = getMajoritySize(ctx.all.length);
   if (!ctx.when('NO5', count >= quorum, { count, quorum })) return;
   s.finalizing = true;
-  s.agreedAtUs = ctx.now;
   ctx.cancelTimer('resend');
   ctx.setTimer('finalize', ctx.params.finalizeWaitUs);
 }

@@ -112,11 +112,6 @@ export interface FleState {
   outofelection: Votes;
   /** While LOOKING, true if a quorum agrees and the server is waiting for better votes. */
   finalizing: boolean;
-  /**
-   * While LOOKING, the local time at which a quorum agreed. Informational only: no protocol
-   * decision depends on it.
-   */
-  agreedAtUs: Micros;
   /** While LOOKING, how long the server waits for a notification before resending its vote. */
   notTimeoutUs: Micros;
   /** While FOLLOWING, the number of attempts to connect to the leader. */
