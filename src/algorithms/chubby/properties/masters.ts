@@ -10,6 +10,8 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
+import { createFailoverProperty } from '../../../properties/election/failover';
+import { findLargestLiveGroup } from '../../../properties/livenessAssumptions';
 import type { FaultStats, Property } from '../../../properties/types';
 import {
   DURABILITY_ASSUMPTION,
@@ -124,19 +126,6 @@ export const noServiceAfterLease: Property = {
 /** Election deadline, in lease-plus-backoff periods. It allows for occasional split votes. */
 const LEASES_TO_ELECT = 20;
 
-/** Returns the largest group of connected replicas that are up and not paused. */
-function findLargestLiveGroup(world: WorldView): readonly NodeId[] {
-  let largest: readonly NodeId[] = [];
-  for (const group of world.groups) {
-    const live = group.filter((id) => {
-      const { candidate, up, paused } = world.node(id);
-      return candidate && up && !paused;
-    });
-    if (live.length > largest.length) largest = live;
-  }
-  return largest;
-}
-
 /** Explains why no master can be elected; returns '' if one can. */
 function explainNoQuorum(world: WorldView, voters: readonly NodeId[]): string {
   const live = findLargestLiveGroup(world);
@@ -161,47 +150,19 @@ function explainTimingFailure(params: ChubbyParams, faultStats: FaultStats): str
   return explainClockDrift(faultStats, params);
 }
 
-/** True if the step dropped a message although its link and its receiver were up. */
-function losesMessage({ event, node, from, world }: Step): boolean {
-  if (event.kind !== 'drop' || node === null || from === null) return false;
-  return world.node(node).up && world.linked(from, node);
-}
-
-export const masterEventuallyElected: Property = {
+export const masterEventuallyElected: Property = createFailoverProperty<ChubbyParams>({
   id: 'C6',
-  kind: 'IF',
-  liveness: true,
   claim: 'A master is elected soon after the last fault.',
   assumes:
     'A majority is running and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Burrows 2006, sections 2.1 and 4.1: elections take a few seconds',
-  start: (run) => {
-    const lost = createRewindableValue<number>(0);
-    return createStatefulChecker([lost], {
-      see: (step) => {
-        if (losesMessage(step)) lost.now = step.event.us;
-        return null;
-      },
-      judge: (world, faultStats) => {
-        const { leaseUs, backoffUs } = run.params as ChubbyParams;
-        const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
-        if (world.leaderships.length > 0 || explainNoQuorum(world, run.candidates) !== '')
-          return null;
-        if (waitedUs <= LEASES_TO_ELECT * (leaseUs + backoffUs[1])) return null;
-        const why = `there has been no master for ${waitedUs / 1000} ms, even though a majority is running and connected`;
-        return { event: world.events - 1, us: world.us, why, nodes: [] };
-      },
-      assumed: (faultStats, world) => {
-        const held = world.holding.length > 0 ? 'messages or timers are being held manually' : '';
-        const manual = faultStats.byHand > 0 ? 'messages or timers were scheduled manually' : '';
-        const why =
-          explainNoQuorum(world, run.candidates) ||
-          held ||
-          manual ||
-          explainTimingFailure(run.params as ChubbyParams, faultStats);
-        return { held: why === '', why };
-      },
-      remark: (world) => explainNoQuorum(world, run.candidates),
-    });
+  findAvailabilityProblem: explainNoQuorum,
+  findTimingProblem: explainTimingFailure,
+  getTimeLimitUs: ({ leaseUs, backoffUs }) => LEASES_TO_ELECT * (leaseUs + backoffUs[1]),
+  formatViolation: (ms) =>
+    `there has been no master for ${ms} ms, even though a majority is running and connected`,
+  manualControlTexts: {
+    holding: 'messages or timers are being held manually',
+    scheduled: 'messages or timers were scheduled manually',
   },
-};
+});

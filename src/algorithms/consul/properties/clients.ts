@@ -3,13 +3,13 @@
  * elected (K6), and at most one believes it is the leader (K7).
  */
 import type { ConsulParams } from '../protocol/types';
-import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import type { NodeId, Micros, WorldView } from '../../../engine/protocol';
 import {
   createViolation,
-  createRewindableValue,
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
+import { createFailoverProperty } from '../../../properties/election/failover';
 import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import {
   findSelfBelievedLeaders,
@@ -188,54 +188,22 @@ function findBrokenTimingAssumption(params: ConsulParams, faultStats: FaultStats
   return hasClockDrift ? 'clock rates differed by more than 10%' : '';
 }
 
-/** True if the step dropped a message even though its link and receiver were up. */
-function losesMessage({ event, node, from, world }: Step): boolean {
-  if (event.kind !== 'drop' || node === null || from === null) return false;
-  return world.node(node).up && world.linked(from, node);
-}
-
 /** Election timeouts allowed for electing a Raft leader, with room for split votes. */
 const TIMEOUTS_TO_ELECT = 50;
 
-export const eventualLeaderProperty: Property = {
+export const eventualLeaderProperty: Property = createFailoverProperty<ConsulParams>({
   id: 'K6',
-  kind: 'IF',
-  liveness: true,
   claim:
     'After a fault, a new leader is elected once the old sessions have expired and the lock-delay has passed.',
   assumes:
     'A majority of the servers are up and reachable, no messages are lost or held back, and message delays are short.',
   source: 'consul docs: sessions, application leader election',
-  start: (run) => {
-    const lost = createRewindableValue<Micros>(0);
-    const params = run.params as ConsulParams;
-    return createStatefulChecker([lost], {
-      see: (step) => {
-        if (losesMessage(step)) lost.now = step.event.us;
-        return null;
-      },
-      judge: (world, faultStats) => {
-        const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
-        if (world.leaderships.length > 0 || findAvailabilityProblem(world) !== '') return null;
-        const { ttlUs, lockDelayUs, retryUs, electionTimeoutUsMax } = params;
-        // Allow for the expiry of a failed client's session and of a session whose replies were
-        // lost.
-        const failoverUs = 3 * (2 * ttlUs + lockDelayUs + retryUs);
-        if (waitedUs <= failoverUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax) return null;
-        const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;
-        return { event: world.events - 1, us: world.us, why, nodes: [] };
-      },
-      assumed: (faultStats, world): AssumptionStatus => {
-        const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
-        const manual = faultStats.byHand > 0 ? 'messages or timers were controlled manually' : '';
-        const why =
-          findAvailabilityProblem(world) ||
-          held ||
-          manual ||
-          findBrokenTimingAssumption(params, faultStats);
-        return { held: why === '', why };
-      },
-      remark: findAvailabilityProblem,
-    });
+  findAvailabilityProblem,
+  findTimingProblem: findBrokenTimingAssumption,
+  getTimeLimitUs: ({ ttlUs, lockDelayUs, retryUs, electionTimeoutUsMax }) => {
+    // Allow for the expiry of a failed client's session and of a session whose replies were lost.
+    const failoverUs = 3 * (2 * ttlUs + lockDelayUs + retryUs);
+    return failoverUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax;
   },
-};
+  formatViolation: (ms) => `there was no leader for ${ms} ms although the service was available`,
+});

@@ -3,13 +3,14 @@
  * that a leader is eventually elected (K6), and that at most one believes it leads (K7).
  */
 import type { ClientState, EtcdParams, LeaseKeepAliveReply, RangeReply } from '../protocol/types';
-import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import {
   createViolation,
   createRewindableValue,
   createStatefulChecker,
   createStatelessChecker,
 } from '../../../properties/rewindable';
+import { createFailoverProperty } from '../../../properties/election/failover';
 import type { RewindableValue } from '../../../properties/rewindable';
 import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import {
@@ -265,53 +266,22 @@ function findBrokenTimingAssumption(params: EtcdParams, faultStats: FaultStats):
   return hasClockDrift ? 'clock rates differed by more than 10%' : '';
 }
 
-/** True if the step dropped a message even though its link and receiver were up. */
-function losesMessage({ event, node, from, world }: Step): boolean {
-  if (event.kind !== 'drop' || node === null || from === null) return false;
-  return world.node(node).up && world.linked(from, node);
-}
-
 /** Election timeouts allowed for electing a Raft leader, with room for split votes. */
 const TIMEOUTS_TO_ELECT = 50;
 
-export const eventualLeaderProperty: Property = {
+export const eventualLeaderProperty: Property = createFailoverProperty<EtcdParams>({
   id: 'K6',
-  kind: 'IF',
-  liveness: true,
   claim:
     'After a fault, a new leader is elected once etcd is available and the old leases have expired.',
   assumes:
     'A majority of the servers are up and reachable, no messages are lost or held back, and message delays are short.',
   source: 'etcd: client/v3/concurrency/election.go; server/lease/lessor.go',
-  start: (run) => {
-    const lost = createRewindableValue<Micros>(0);
-    return createStatefulChecker([lost], {
-      see: (step) => {
-        if (losesMessage(step)) lost.now = step.event.us;
-        return null;
-      },
-      judge: (world, faultStats) => {
-        const { ttlUs, ttlLeastUs, checkUs, electionTimeoutUsMax } = run.params as EtcdParams;
-        const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
-        if (world.leaderships.length > 0 || findAvailabilityProblem(world) !== '') return null;
-        // Allow for the expiry of a failed client's lease and of a lease whose replies were lost.
-        const leasesUs = 3 * (Math.max(ttlUs, ttlLeastUs) + checkUs);
-        if (waitedUs <= leasesUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax) return null;
-        const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;
-        return { event: world.events - 1, us: world.us, why, nodes: [] };
-      },
-      assumed: (faultStats, world): AssumptionStatus => {
-        const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
-        const manual = faultStats.byHand > 0 ? 'messages or timers were controlled manually' : '';
-        const params = run.params as EtcdParams;
-        const why =
-          findAvailabilityProblem(world) ||
-          held ||
-          manual ||
-          findBrokenTimingAssumption(params, faultStats);
-        return { held: why === '', why };
-      },
-      remark: findAvailabilityProblem,
-    });
+  findAvailabilityProblem,
+  findTimingProblem: findBrokenTimingAssumption,
+  getTimeLimitUs: ({ ttlUs, ttlLeastUs, checkUs, electionTimeoutUsMax }) => {
+    // Allow for the expiry of a failed client's lease and of a lease whose replies were lost.
+    const leasesUs = 3 * (Math.max(ttlUs, ttlLeastUs) + checkUs);
+    return leasesUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax;
   },
-};
+  formatViolation: (ms) => `there was no leader for ${ms} ms although the service was available`,
+});

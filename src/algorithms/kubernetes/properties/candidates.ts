@@ -10,6 +10,7 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
+import { createFailoverProperty } from '../../../properties/election/failover';
 import type { FaultStats, Property } from '../../../properties/types';
 import { getCandidateTransition, explainDiskWipe, getLocalTime, getParams } from './stateAccessors';
 
@@ -207,49 +208,17 @@ function computeElectionTimeLimit(params: KubernetesParams, faultStats: FaultSta
   return (2 * (leaseUs + 3 * pollUs) * 1_000_000) / faultStats.slowestPpm;
 }
 
-/** True if the step dropped a message although the link and the receiver were up. */
-function losesMessage({ event, node, from, world }: Step): boolean {
-  if (event.kind !== 'drop' || node === null || from === null) return false;
-  return world.node(node).up && world.linked(from, node);
-}
-
-export const eventualLeaderProperty: Property = {
+export const eventualLeaderProperty: Property = createFailoverProperty<KubernetesParams>({
   id: 'K6',
-  kind: 'IF',
-  liveness: true,
   claim: 'A leader is elected soon after the last fault.',
   assumes:
     'The API server is up and reachable, no messages are lost or held back, and replies arrive promptly.',
   source: 'client-go, leaderelection.go: acquire',
-  start: (run) => {
-    const lost = createRewindableValue<number>(0);
-    const params = run.params as KubernetesParams;
-    return createStatefulChecker([lost], {
-      see: (step) => {
-        if (losesMessage(step)) lost.now = step.event.us;
-        return null;
-      },
-      judge: (world, faultStats) => {
-        const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
-        if (world.leaderships.length > 0 || explainNoLeaderPossible(world, run.candidates) !== '')
-          return null;
-        if (waitedUs <= computeElectionTimeLimit(params, faultStats)) return null;
-        const why = `there was no leader for ${waitedUs / 1000} ms although the API server was reachable`;
-        return { event: world.events - 1, us: world.us, why, nodes: [] };
-      },
-      assumed: (faultStats, world) => {
-        const roundTripUs = 2 * faultStats.delayUsMax + 2 * faultStats.writeUsMax;
-        const slow =
-          3 * roundTripUs >= params.callUs
-            ? 'replies are too slow for the configured deadlines'
-            : '';
-        const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
-        const manualReason =
-          faultStats.byHand > 0 ? 'messages or timers were controlled manually' : '';
-        const why = explainNoLeaderPossible(world, run.candidates) || held || manualReason || slow;
-        return { held: why === '', why };
-      },
-      remark: (world) => explainNoLeaderPossible(world, run.candidates),
-    });
+  findAvailabilityProblem: explainNoLeaderPossible,
+  findTimingProblem: ({ callUs }, { delayUsMax, writeUsMax }) => {
+    const roundTripUs = 2 * delayUsMax + 2 * writeUsMax;
+    return 3 * roundTripUs >= callUs ? 'replies are too slow for the configured deadlines' : '';
   },
-};
+  getTimeLimitUs: computeElectionTimeLimit,
+  formatViolation: (ms) => `there was no leader for ${ms} ms although the API server was reachable`,
+});

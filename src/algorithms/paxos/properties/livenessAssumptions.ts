@@ -2,15 +2,10 @@
  * Checks the assumptions of the liveness property: when the run was last disturbed, and whether a
  * connected majority can make progress.
  */
-import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import type { Fact, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
+import { findLargestLiveGroup, losesMessage } from '../../../properties/livenessAssumptions';
 import { getMajoritySize } from '../../../properties/steps';
-
-/** True if the step dropped a message even though its link and receiver were up. */
-function losesMessage(step: Step): boolean {
-  if (step.event.kind !== 'drop' || step.node === null || step.from === null) return false;
-  return step.world.node(step.node).up && step.world.linked(step.from, step.node);
-}
 
 /**
  * True if the step involved a manual action, a command, a lost message, a crash, or a node coming
@@ -22,19 +17,6 @@ export function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
   return facts.some(
     ({ fact }) => fact === 'resumed' || fact === 'command' || fact === 'crashed' || fact === 'up',
   );
-}
-
-/** Returns the largest connected group of nodes that are up and not paused. */
-export function findLargestLiveGroup(world: WorldView): readonly NodeId[] {
-  let largest: readonly NodeId[] = [];
-  for (const group of world.groups) {
-    const live = group.filter((id) => {
-      const node = world.node(id);
-      return node.candidate && node.up && !node.paused;
-    });
-    if (live.length > largest.length) largest = live;
-  }
-  return largest;
 }
 
 /**

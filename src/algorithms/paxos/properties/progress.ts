@@ -9,10 +9,10 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
+import { findLargestLiveGroup } from '../../../properties/livenessAssumptions';
 import type { RewindableValue, RewindableMap } from '../../../properties/rewindable';
 import type { Violation, Checker, FaultStats, Property, RunInfo } from '../../../properties/types';
 import {
-  findLargestLiveGroup,
   isDisturbed,
   getMaxRoundTripUs,
   findTimingInterference,

@@ -11,6 +11,7 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
+import { findLargestLiveGroup, losesMessage } from '../../../properties/livenessAssumptions';
 import type { RewindableMap } from '../../../properties/rewindable';
 import type { AssumptionStatus, Violation, FaultStats, Property } from '../../../properties/types';
 import { getOwn } from '../../../lib/getOwn';
@@ -32,19 +33,6 @@ interface PendingRequest {
   readonly term: number;
   readonly index: number;
   readonly us: Micros;
-}
-
-/** Returns the largest connected group of servers that are up and not paused. */
-function findLargestLiveGroup(world: WorldView): readonly NodeId[] {
-  let largest: readonly NodeId[] = [];
-  for (const group of world.groups) {
-    const live = group.filter((id) => {
-      const node = world.node(id);
-      return node.candidate && node.up && !node.paused;
-    });
-    if (live.length > largest.length) largest = live;
-  }
-  return largest;
 }
 
 /**
@@ -196,12 +184,6 @@ function getEffectiveTimeouts(params: RaftParams): {
     mostUs: most * tickUs,
     beatUs: ticks(heartbeatUs) * tickUs,
   };
-}
-
-/** True if the step dropped a message although the link and the receiver were up. */
-function losesMessage(step: Step): boolean {
-  if (step.event.kind !== 'drop' || step.node === null || step.from === null) return false;
-  return step.world.node(step.node).up && step.world.linked(step.from, step.node);
 }
 
 interface CheckerState {

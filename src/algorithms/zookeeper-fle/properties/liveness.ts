@@ -10,6 +10,7 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
+import { findLargestLiveGroup } from '../../../properties/livenessAssumptions';
 import type { Violation, FaultStats, Property } from '../../../properties/types';
 import { getMajoritySize } from '../../../properties/steps';
 
@@ -19,19 +20,6 @@ import { getMajoritySize } from '../../../properties/steps';
 const TIMEOUT_MARGIN = 10;
 /** The number of failed elections tolerated before a leader must exist. */
 const MAX_FAILED_ELECTIONS = 4;
-
-/** Returns the running servers of the connected group that has the most of them. */
-function findLargestLiveGroup(world: WorldView): readonly NodeId[] {
-  let largest: readonly NodeId[] = [];
-  for (const group of world.groups) {
-    const live = group.filter((id) => {
-      const { candidate, up, paused } = world.node(id);
-      return candidate && up && !paused;
-    });
-    if (live.length > largest.length) largest = live;
-  }
-  return largest;
-}
 
 /**
  * Returns the reason why no group can be expected to keep a leader, or an empty string if one can.

@@ -2,8 +2,8 @@
  * Property Z7 (liveness): while ZooKeeper is available, a leader is elected within a bounded time.
  */
 import type { ZooKeeperParams } from '../protocol/types';
-import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { createRewindableValue, createStatefulChecker } from '../../../properties/rewindable';
+import type { NodeId, WorldView } from '../../../engine/protocol';
+import { createFailoverProperty } from '../../../properties/election/failover';
 import type { FaultStats, Property } from '../../../properties/types';
 import { getServerIds } from './stateAccessors';
 
@@ -56,49 +56,17 @@ function findTimingProblem(
   return '';
 }
 
-/** True if the step dropped a message although the receiver and the link were up. */
-function losesMessage({ event, node, from, world }: Step): boolean {
-  if (event.kind !== 'drop' || node === null || from === null) return false;
-  return world.node(node).up && world.linked(from, node);
-}
-
-export const eventualLeader: Property = {
+export const eventualLeader: Property = createFailoverProperty<ZooKeeperParams>({
   id: 'Z7',
-  kind: 'IF',
-  liveness: true,
   claim: 'After a fault, a new leader is elected once the old sessions have expired.',
   assumes:
     'A majority of the servers are up and reachable, no messages are lost or held back, and message delays are short.',
   source: 'ZooKeeper recipes, Leader Election; SessionTrackerImpl.java',
-  start: (run) => {
-    const lost = createRewindableValue<number>(0);
-    return createStatefulChecker([lost], {
-      see: (step) => {
-        if (losesMessage(step)) lost.now = step.event.us;
-        return null;
-      },
-      judge: (world, faultStats) => {
-        const params = run.params as ZooKeeperParams;
-        const { sessionTimeoutUs, tickUs, replicas, syncLimitUs, initLimitUs } = params;
-        const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
-        if (world.leaderships.length > 0 || findConnectivityProblem(world, run.candidates) !== '')
-          return null;
-        const electUs = replicas > 1 ? 20 * (syncLimitUs + initLimitUs) : 0;
-        if (waitedUs <= MAX_SESSION_TIMEOUTS * (sessionTimeoutUs + tickUs) + electUs) return null;
-        const why = `there was no leader for ${waitedUs / 1000} ms although ZooKeeper was available`;
-        return { event: world.events - 1, us: world.us, why, nodes: [] };
-      },
-      assumed: (faultStats, world) => {
-        const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
-        const manual = faultStats.byHand > 0 ? 'messages or timers were controlled manually' : '';
-        const why =
-          findConnectivityProblem(world, run.candidates) ||
-          held ||
-          manual ||
-          findTimingProblem(run.params as ZooKeeperParams, faultStats);
-        return { held: why === '', why };
-      },
-      remark: (world) => findConnectivityProblem(world, run.candidates),
-    });
+  findAvailabilityProblem: findConnectivityProblem,
+  findTimingProblem,
+  getTimeLimitUs: ({ sessionTimeoutUs, tickUs, replicas, syncLimitUs, initLimitUs }) => {
+    const electUs = replicas > 1 ? 20 * (syncLimitUs + initLimitUs) : 0;
+    return MAX_SESSION_TIMEOUTS * (sessionTimeoutUs + tickUs) + electUs;
   },
-};
+  formatViolation: (ms) => `there was no leader for ${ms} ms although ZooKeeper was available`,
+});
