@@ -95,49 +95,49 @@ const restartsSilently: LayerMutation = (part) => ({
 
 export const mutants: readonly Mutant[] = [
   createMutant(
-    'answer-ignored',
+    'ok-ignored',
     'A node ignores OK and continues as if no higher node were alive.',
     ['B3', 'B4'],
     ignoresOk,
   ),
   createMutant(
-    'lower-accepted',
+    'lower-coordinator-accepted',
     'A node accepts a coordinator with a lower ID.',
     ['B4'],
     acceptsLowerCoordinator,
   ),
   createMutant(
-    'lower-ignored',
+    'lower-coordinator-ignored',
     'A node ignores COORDINATOR from a lower node instead of starting an election.',
     ['B4'],
     ignoresLowerCoordinator,
   ),
   createMutant(
-    'asks-everybody',
+    'election-sent-to-all',
     'A node also sends ELECTION to nodes with lower IDs.',
     ['B4'],
     sendsElectionToAll,
   ),
   createMutant(
-    'answers-announcements',
+    'unsolicited-ok',
     'A node replies to COORDINATOR with an unsolicited OK.',
     ['B4'],
     repliesOkToCoordinator,
   ),
   createMutant(
-    'hardly-waits',
+    'ok-timeout-too-short',
     'A node waits for only an eighth of the OK timeout.',
     ['B3', 'B4'],
     shortensOkTimeout,
   ),
   createMutant(
-    'tells-nobody',
+    'coordinator-not-announced',
     'The winner becomes the coordinator without sending COORDINATOR.',
     ['B1', 'B2', 'liveness'],
     skipsAnnouncement,
   ),
   createMutant(
-    'answers-and-sleeps',
+    'ok-without-election',
     'A node replies OK but does not start its own election.',
     ['B1', 'B2', 'B4', 'liveness'],
     repliesWithoutElecting,
@@ -149,13 +149,13 @@ export const mutants: readonly Mutant[] = [
     neverSuspects,
   ),
   createMutant(
-    'waits-for-ever',
+    'no-coordinator-timeout',
     'A node that has received an OK waits forever for COORDINATOR.',
     ['B2', 'B4', 'liveness'],
     omitsCoordinatorTimeout,
   ),
   createMutant(
-    'returns-in-silence',
+    'no-election-on-restart',
     'A node sends no messages when it restarts.',
     ['B1', 'B2', 'liveness'],
     restartsSilently,

@@ -121,7 +121,7 @@ const noJeopardy = wrapTimerHandler('clientLease', (handle) => (state, ctx, key)
 
 export const mutants: readonly Mutant[] = [
   createReplicaMutant(
-    'chubby-promises-twice',
+    'chubby-votes-twice',
     'A replica votes again before its promise expires.',
     ['C1'],
     promisesTwice,
@@ -132,7 +132,12 @@ export const mutants: readonly Mutant[] = [
     ['C8'],
     servesPastLease,
   ),
-  createReplicaMutant('chubby-same-epoch', 'A new master reuses the old epoch.', ['M1'], sameEpoch),
+  createReplicaMutant(
+    'chubby-reuses-epoch',
+    'A new master reuses the old epoch.',
+    ['M1'],
+    sameEpoch,
+  ),
   createReplicaMutant(
     'chubby-no-lock-delay',
     'The lock is available as soon as its holder’s session expires.',
@@ -140,25 +145,25 @@ export const mutants: readonly Mutant[] = [
     noLockDelay,
   ),
   createReplicaMutant(
-    'chubby-same-generation',
+    'chubby-reuses-generation',
     'The lock is granted again with the same generation number.',
     ['C2'],
     sameGeneration,
   ),
   createReplicaMutant(
-    'chubby-evicts',
+    'chubby-grants-held-lock',
     'The lock is granted to any client that requests it, even while it is held.',
     ['C2'],
     evictsHolder,
   ),
   createReplicaMutant(
-    'chubby-forgets',
+    'chubby-never-persists',
     'Replicas never write to disk.',
     ['M1', 'C2', 'C3', 'C1', 'liveness'],
     wrapHandlerContexts(MESSAGE_TYPES, withoutPersistence),
   ),
   createClientMutant(
-    'chubby-no-jeopardy',
+    'chubby-ignores-jeopardy',
     'A client requests the lock while in jeopardy.',
     ['C5'],
     noJeopardy,

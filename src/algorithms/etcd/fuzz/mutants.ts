@@ -154,28 +154,33 @@ export const seeds = 60;
 
 export const mutants: readonly Mutant[] = [
   defineServerMutant(
-    'etcd-hasty',
-    'Leases expire after two thirds of their TTL',
+    'etcd-expires-early',
+    'Leases expire after two thirds of their TTL.',
     ['K2'],
     expiresLeasesEarly,
   ),
   defineServerMutant(
     'etcd-keeps-keys',
-    'A revoked lease leaves its keys behind',
+    'A revoked lease leaves its keys behind.',
     ['K1'],
     keepsKeys,
   ),
   defineServerMutant(
-    'etcd-own-revisions',
-    'One server numbers revisions differently from the others',
+    'etcd-revisions-diverge',
+    'One server numbers revisions differently from the others.',
     ['K1'],
     divergesRevisions,
   ),
-  defineServerMutant('etcd-reversed', 'The newest key comes first', ['K1', 'K3'], reversesKeyOrder),
+  defineServerMutant(
+    'etcd-key-order-reversed',
+    'The newest key comes first.',
+    ['K1', 'K3'],
+    reversesKeyOrder,
+  ),
   {
-    id: 'etcd-unguarded',
+    id: 'etcd-ignores-write-guard',
     of: 'etcd',
-    breaks: 'Guarded writes are always accepted',
+    breaks: 'Guarded writes are always accepted.',
     noticedBy: ['K4'],
     exhibit: (algorithm, play) =>
       play(
@@ -186,26 +191,26 @@ export const mutants: readonly Mutant[] = [
       ),
   },
   defineClientMutant(
-    'etcd-not-looking',
-    'A candidate assumes leadership as soon as its watch fires',
+    'etcd-no-recheck-after-watch',
+    'A candidate assumes leadership as soon as its watch fires.',
     ['K9'],
     leadsWithoutRange,
   ),
   defineClientMutant(
-    'etcd-blind',
-    'A candidate becomes the leader even after finding that its key is gone',
+    'etcd-ignores-missing-key',
+    'A candidate becomes the leader even after finding that its key is gone.',
     ['K5'],
     ignoresMissingKey,
   ),
   defineClientMutant(
-    'etcd-clinging',
-    'A resigning leader keeps acting as leader until the reply arrives',
+    'etcd-leads-while-resigning',
+    'A resigning leader keeps acting as leader until the reply arrives.',
     ['K7'],
     leadsWhileResigning,
   ),
   defineClientMutant(
-    'etcd-never-ends',
-    'A leader ignores the expiry of its lease',
+    'etcd-ignores-lease-expiry',
+    'A leader ignores the expiry of its lease.',
     ['K8'],
     ignoresLeaseExpiry,
   ),

@@ -101,7 +101,7 @@ const staleSnapshot: LayerMutation = (part) => {
 
 export const membershipMutants: readonly Mutant[] = [
   createMutant(
-    'quorum-of-old-members',
+    'quorum-of-old-configuration',
     'A leader counts replicas under the old configuration until the change is committed.',
     ['R9', 'R17'],
     wrapMessageHandler('AppendEntriesReply', withFakeMembership(getPreviousConfiguration)),
@@ -113,13 +113,13 @@ export const membershipMutants: readonly Mutant[] = [
     wrapMessageHandler('AppendEntriesReply', withFakeMembership(countLearnersAsVoters)),
   ),
   createMutant(
-    'hasty-change',
+    'premature-membership-change',
     'A leader changes the membership without waiting for its first entry or the previous change to be committed.',
     ['R18'],
     skipsSafetyChecks,
   ),
   createMutant(
-    'members-not-adopted',
+    'configuration-not-adopted',
     'A follower stores a new configuration but keeps using the old one.',
     ['R17'],
     keepsOldMembership,

@@ -155,7 +155,7 @@ export const mutants: readonly Mutant[] = [
     majorityOffByOne,
   ),
   createMutant(
-    'old-term-counted',
+    'commits-old-term-entry',
     'A leader commits an entry from an earlier term because a majority has stored it.',
     ['R4', 'R5', 'R8'],
     oldTermCounted,
@@ -167,19 +167,19 @@ export const mutants: readonly Mutant[] = [
     noConsistencyCheck,
   ),
   createMutant(
-    'commit-past-the-end',
+    'commit-index-beyond-log',
     "A follower adopts the leader's commit index without checking its own log.",
     ['R5', 'R7'],
     commitPastTheEnd,
   ),
   createMutant(
-    'answers-before-writing',
+    'ack-before-persist',
     'A follower acknowledges entries before writing them to disk.',
     ['R9'],
     repliesBeforePersisting,
   ),
   createMutant(
-    'keeps-the-lead',
+    'no-step-down',
     'A leader that sees a higher term adopts it without stepping down.',
     ['R1', 'R10'],
     neverStepsDown,
@@ -191,7 +191,7 @@ export const mutants: readonly Mutant[] = [
     termNotAdopted,
   ),
   createMutant(
-    'term-not-raised',
+    'term-not-incremented',
     'A candidate starts an election without incrementing its term, although it may already have voted in that term.',
     ['R1', 'R6', 'R10'],
     termNotRaised,

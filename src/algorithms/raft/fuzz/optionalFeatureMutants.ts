@@ -51,7 +51,7 @@ export const optionalFeatureMutants: readonly Mutant[] = [
     adoptsPreVoteTerm,
   ),
   createMutant(
-    'pre-vote-by-fewer',
+    'pre-vote-majority-off-by-one',
     'A pre-candidate starts an election with one pre-vote fewer than a majority.',
     ['R15'],
     preVoteOffByOne,
@@ -63,7 +63,7 @@ export const optionalFeatureMutants: readonly Mutant[] = [
     quorumNotChecked,
   ),
   createMutant(
-    'not-applied',
+    'entries-not-applied',
     'A follower marks entries as applied without updating its state machine.',
     ['R5'],
     notApplied,

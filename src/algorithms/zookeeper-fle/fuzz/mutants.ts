@@ -123,13 +123,13 @@ const commitsWithoutQuorum = wrapMessageHandler('ACK', (handle) => (state, m, ct
 
 export const mutants: readonly Mutant[] = [
   createMutant(
-    'hardly-settles',
+    'finalize-wait-too-short',
     'A server waits only one microsecond for better votes.',
     ['F7'],
     skipsFinalizeWait,
   ),
   createMutant(
-    'no-check-leader',
+    'leader-not-confirmed',
     'A server joins a leader without confirmation from that leader.',
     ['F6'],
     noCheckLeader,
@@ -147,37 +147,37 @@ export const mutants: readonly Mutant[] = [
     ignoresZxid,
   ),
   createMutant(
-    'acknowledges-twice',
+    'epoch-acknowledged-twice',
     'A server acknowledges an epoch to a second leader.',
     ['F1', 'F3'],
     acknowledgesTwice,
   ),
   createMutant(
-    'epoch-not-written',
+    'epoch-not-durable',
     'A server acknowledges an epoch without writing it to disk.',
     ['F1', 'F2', 'F3'],
     epochNotWritten,
   ),
   createMutant(
-    'serves-at-once',
+    'serves-before-sync',
     'An elected server starts serving before a quorum has synchronized with its log.',
     ['F4'],
     servesBeforeSync,
   ),
   createMutant(
-    'cuts-nothing',
+    'log-not-truncated',
     'A follower keeps transactions that its new leader does not have.',
     ['F9', 'F10'],
     neverTruncatesLog,
   ),
   createMutant(
-    'answers-nobody',
+    'no-reply-to-looking',
     'A FOLLOWING or LEADING server does not reply to LOOKING servers.',
     ['F12', 'liveness'],
     ignoresLookingServers,
   ),
   createMutant(
-    'commits-alone',
+    'commits-without-quorum',
     'A leader commits a transaction that only one server has stored.',
     ['F8', 'F11'],
     commitsWithoutQuorum,

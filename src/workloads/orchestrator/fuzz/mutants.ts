@@ -13,7 +13,7 @@ const createMutant = createWorkloadMutantFactory('orchestrator');
 
 export const mutants: readonly WorkloadMutant[] = [
   createMutant(
-    'starts-at-once',
+    'restarts-too-early',
     'A worker restarts a node in half the required time.',
     ['ORC1'],
     mutateWorkloadServers(
@@ -24,7 +24,7 @@ export const mutants: readonly WorkloadMutant[] = [
     ),
   ),
   createMutant(
-    'everyone-watches-all',
+    'follower-restarts-workers',
     'A worker restarts other workers even though it is not the leader.',
     ['ORC2'],
     mutateWorkloadServers(
@@ -36,7 +36,7 @@ export const mutants: readonly WorkloadMutant[] = [
     ),
   ),
   createMutant(
-    'knows-better',
+    'ignores-leader-order',
     'A worker keeps its API servers in service regardless of the leader’s order.',
     ['ORC4'],
     mutateWorkloadServers(
@@ -46,7 +46,7 @@ export const mutants: readonly WorkloadMutant[] = [
     ),
   ),
   createMutant(
-    'never-starts',
+    'never-restarts',
     'A worker notices that a server is down but does not restart it.',
     ['ORC3'],
     mutateWorkloadServers(

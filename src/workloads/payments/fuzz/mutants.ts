@@ -26,19 +26,19 @@ const createMutant = createWorkloadMutantFactory('payments');
 
 export const mutants: readonly WorkloadMutant[] = [
   createMutant(
-    'open-door',
+    'bank-forgets-token',
     'The bank forgets the highest token between two charges.',
     ['PAY2'],
     mutateWorkloadNodeKind('bank', forgetsMaxToken('Charge')),
   ),
   createMutant(
-    'open-file',
+    'database-forgets-token',
     'The database forgets the highest token between two marks.',
     ['PAY3'],
     mutateWorkloadNodeKind('database', forgetsMaxToken('Mark')),
   ),
   createMutant(
-    'key-of-the-attempt',
+    'idempotency-key-per-server',
     'The idempotency key depends on the server as well as the invoice, so the bank does not recognize a retry.',
     ['PAY1'],
     mutateWorkloadNodeKind(
@@ -61,7 +61,7 @@ export const mutants: readonly WorkloadMutant[] = [
     ),
   ),
   createMutant(
-    'says-paid-at-once',
+    'unpaid-invoice-marked-paid',
     'A server treats an unpaid invoice as paid.',
     ['PAY5'],
     mutateWorkloadServers(
@@ -72,7 +72,7 @@ export const mutants: readonly WorkloadMutant[] = [
     ),
   ),
   createMutant(
-    'everyone-leads',
+    'follower-accepts-orders',
     'A server accepts orders even when it is not the leader.',
     ['PAY6'],
     mutateWorkloadServers(

@@ -11,7 +11,7 @@ const asServerState = (state: object): ServerState => state as ServerState;
 
 export const mutants: readonly WorkloadMutant[] = [
   createMutant(
-    'answers-at-once',
+    'read-without-quorum',
     'A leader answers a read from its own copy instead of contacting a majority.',
     ['REG1'],
     mutateWorkloadServers(

@@ -120,7 +120,7 @@ describe('mutant detection', () => {
     // The two classic Paxos bugs. Both allow two values to be chosen.
     ['forgets-promise', 'P1', OVERLAP],
     [
-      'half-is-enough',
+      'majority-off-by-one',
       'P1',
       {
         nodes: 4,
@@ -137,16 +137,16 @@ describe('mutant detection', () => {
         ],
       },
     ],
-    ['another-name', 'P2', { params: { proposers: ['n3'] } }],
-    ['learns-from-one', 'P3', {}],
-    ['says-first', 'P4', { disk: { writeMs: 5 } }],
-    ['accepts-all', 'P4', OVERLAP],
-    ['promises-all', 'P4', { network: { delayMs: [1, 40] } }],
-    ['same-numbers', 'P5', { params: { proposers: ['n1', 'n2'], proposeAtMs: [1, 5] } }],
-    ['two-values', 'P5', ACCEPTED_BUT_NOT_LEARNED],
-    ['own-value', 'P6', ACCEPTED_BUT_NOT_LEARNED],
+    ['unproposed-value', 'P2', { params: { proposers: ['n3'] } }],
+    ['learns-without-quorum', 'P3', {}],
+    ['accepted-before-persist', 'P4', { disk: { writeMs: 5 } }],
+    ['accepts-lower-ballot', 'P4', OVERLAP],
+    ['promises-lower-ballot', 'P4', { network: { delayMs: [1, 40] } }],
+    ['ballots-not-unique', 'P5', { params: { proposers: ['n1', 'n2'], proposeAtMs: [1, 5] } }],
+    ['two-values-per-ballot', 'P5', ACCEPTED_BUT_NOT_LEARNED],
+    ['ignores-accepted-values', 'P6', ACCEPTED_BUT_NOT_LEARNED],
     [
-      'gives-up',
+      'never-retries',
       'P7',
       {
         params: { proposers: ['n1'] },
@@ -157,7 +157,7 @@ describe('mutant detection', () => {
       },
     ],
     [
-      'skips-reported',
+      'skips-reported-slot',
       'P1',
       {
         nodes: 5,
@@ -180,7 +180,7 @@ describe('mutant detection', () => {
   it('P7: detects a Multi-Paxos cluster that never elects a leader', () => {
     const never = checkProperties(
       createScenario({ ...MULTI_PAXOS_FAILOVER, untilMs: 30_000 }),
-      'gives-up',
+      'never-retries',
     ).get('P7');
     expect(never).toMatchObject({ verdict: 'stalled' });
     expect(never?.breach?.why).toMatch(
