@@ -9,7 +9,7 @@ export type GoldenScenarioTemplate = Omit<Scenario, 'v' | 'algorithm'> & {
 
 const SIZES: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'one node alone',
+    name: 'single node',
     nodes: 1,
     commands: [
       { atMs: 500, do: 'crash', node: 'n1' },
@@ -18,7 +18,7 @@ const SIZES: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'two nodes, one is lost',
+    name: 'two nodes, leader crash',
     nodes: 2,
     seed: '2',
     commands: [
@@ -39,13 +39,13 @@ const SIZES: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'five nodes, nothing happens',
+    name: 'five nodes, no faults',
     nodes: 5,
     seed: '3',
     untilMs: 5000,
   },
   {
-    name: 'nine nodes, leaders fall one after the other',
+    name: 'nine nodes, repeated leader crashes',
     nodes: 9,
     seed: '9',
     commands: [
@@ -68,7 +68,7 @@ const SIZES: readonly GoldenScenarioTemplate[] = [
 /** Every delay distribution, plus loss, duplication, ordering and per-link rules. */
 const NETWORKS: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'every delay the same',
+    name: 'constant delay',
     nodes: 5,
     seed: '11',
     network: { delayMs: 10 },
@@ -76,7 +76,7 @@ const NETWORKS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'delays about a median',
+    name: 'normally distributed delays',
     nodes: 5,
     seed: '12',
     network: { delayMs: { dist: 'normal', p50: 12, p99: 30, min: 2 } },
@@ -84,7 +84,7 @@ const NETWORKS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'delays with a long tail',
+    name: 'long-tailed delays',
     nodes: 5,
     seed: '13',
     network: { delayMs: { dist: 'longTail', p50: 8, p99: 120, min: 1 } },
@@ -92,7 +92,7 @@ const NETWORKS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'a tenth lost, a tenth doubled',
+    name: '10% loss and 10% duplication',
     nodes: 5,
     seed: '14',
     network: { delayMs: [1, 40], loss: 0.1, duplicate: 0.1 },
@@ -100,14 +100,14 @@ const NETWORKS: readonly GoldenScenarioTemplate[] = [
     untilMs: 4000,
   },
   {
-    name: 'links that keep the order',
+    name: 'FIFO links',
     nodes: 5,
     seed: '15',
     network: { delayMs: [1, 90], duplicate: 0.3, fifo: true },
     untilMs: 3000,
   },
   {
-    name: 'links that differ',
+    name: 'per-link settings',
     nodes: 5,
     seed: '16',
     network: {
@@ -137,7 +137,7 @@ const MACHINES: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'clocks that run apart',
+    name: 'clock drift',
     nodes: 5,
     seed: '22',
     clocks: {
@@ -150,14 +150,14 @@ const MACHINES: readonly GoldenScenarioTemplate[] = [
     untilMs: 4000,
   },
   {
-    name: 'timers that run already',
+    name: 'random initial timers',
     nodes: 7,
     seed: '23',
     initial: { timers: 'random' },
     untilMs: 2500,
   },
   {
-    name: 'a seated leader falls',
+    name: 'initial leader crashes',
     nodes: 5,
     seed: '24',
     initial: { leader: 'n5' },

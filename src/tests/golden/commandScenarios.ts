@@ -9,7 +9,7 @@ const ALL_NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 /** Crashes, disk loss, pauses and clock faults. */
 const NODE_FAULTS: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'messages wait for a crashed node',
+    name: 'inbox kept during a crash',
     nodes: 5,
     seed: '31',
     network: { crashedInbox: 'kept' },
@@ -21,7 +21,7 @@ const NODE_FAULTS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'an emptied disk',
+    name: 'disk wipe',
     nodes: 5,
     seed: '32',
     disk: { writeMs: 3 },
@@ -35,7 +35,7 @@ const NODE_FAULTS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'pauses of both orders',
+    name: 'pauses with both resume orders',
     nodes: 5,
     seed: '33',
     commands: [
@@ -48,7 +48,7 @@ const NODE_FAULTS: readonly GoldenScenarioTemplate[] = [
     untilMs: 4000,
   },
   {
-    name: 'clocks are set while it runs',
+    name: 'clock changes during the run',
     nodes: 5,
     seed: '34',
     commands: [
@@ -61,7 +61,7 @@ const NODE_FAULTS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'everybody restarts',
+    name: 'full cluster restart',
     nodes: 5,
     seed: '35',
     commands: [
@@ -75,7 +75,7 @@ const NODE_FAULTS: readonly GoldenScenarioTemplate[] = [
 /** Links that are cut, restored and reconfigured. */
 const LINK_FAULTS: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'cut apart and healed',
+    name: 'partition and heal',
     nodes: 5,
     seed: '41',
     commands: [
@@ -85,7 +85,7 @@ const LINK_FAULTS: readonly GoldenScenarioTemplate[] = [
     untilMs: 4000,
   },
   {
-    name: 'one way only',
+    name: 'one-way link failures',
     nodes: 5,
     seed: '42',
     commands: [
@@ -97,7 +97,7 @@ const LINK_FAULTS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'the network changes and changes back',
+    name: 'network settings changed and restored',
     nodes: 5,
     seed: '43',
     commands: [
@@ -116,7 +116,7 @@ const LINK_FAULTS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'single links change',
+    name: 'link settings changed during the run',
     nodes: 5,
     seed: '44',
     commands: [
@@ -139,7 +139,7 @@ const LINK_FAULTS: readonly GoldenScenarioTemplate[] = [
 /** Commands on single messages and timers, holds, and command ordering. */
 const MANUAL_COMMANDS: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'hands on single messages',
+    name: 'commands on individual messages',
     nodes: 5,
     seed: '51',
     network: { delayMs: 10 },
@@ -155,7 +155,7 @@ const MANUAL_COMMANDS: readonly GoldenScenarioTemplate[] = [
     untilMs: 2000,
   },
   {
-    name: 'timers made to ring',
+    name: 'manually fired timers',
     nodes: 5,
     seed: '52',
     commands: [
@@ -167,7 +167,7 @@ const MANUAL_COMMANDS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'held, chosen and let go',
+    name: 'events held, chosen and released',
     nodes: 5,
     seed: '53',
     network: { delayMs: 10 },
@@ -186,14 +186,14 @@ const MANUAL_COMMANDS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'a hold without an end',
+    name: 'hold that is never released',
     nodes: 3,
     seed: '54',
     commands: [{ atMs: 400, do: 'hold', kinds: ['messages', 'writes'] }],
     untilMs: 1500,
   },
   {
-    name: 'many at one instant, in a given place',
+    name: 'simultaneous commands in a given order',
     nodes: 5,
     seed: '55',
     commands: [
@@ -212,7 +212,7 @@ const MANUAL_COMMANDS: readonly GoldenScenarioTemplate[] = [
 /** Many kinds of faults in one run. */
 const COMBINED_FAULTS: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'a storm',
+    name: 'many kinds of faults combined',
     nodes: 7,
     seed: 'storm',
     network: {
@@ -240,7 +240,7 @@ const COMBINED_FAULTS: readonly GoldenScenarioTemplate[] = [
     untilMs: 4000,
   },
   {
-    name: 'twenty seconds with a fault a second',
+    name: 'one fault per second for twenty seconds',
     nodes: 5,
     seed: 'long',
     network: { loss: 0.02, duplicate: 0.02 },

@@ -7,7 +7,7 @@ import { garciaMolinaGoldenScenarios } from './goldenScenariosGarciaMolina';
 /** Scenarios that exercise Bully's own options, messages, timers and parameters. */
 const BULLY_SCENARIOS: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'the lowest notices',
+    name: 'lowest node detects the crash',
     nodes: 5,
     seed: '71',
     initial: { leader: 'n5' },
@@ -18,7 +18,7 @@ const BULLY_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 2500,
   },
   {
-    name: 'the shortcut, announced to all',
+    name: 'shortcut with announcement to all nodes',
     nodes: 5,
     seed: '72',
     params: { shortcut: true, announceTo: 'all', incumbent: 'coordinator' },
@@ -31,7 +31,7 @@ const BULLY_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'a wait that is too short',
+    name: 'timeout that is too short',
     nodes: 5,
     seed: '73',
     params: { okWaitMs: 40, pingWaitMs: 200 },
@@ -44,7 +44,7 @@ const BULLY_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 2500,
   },
   {
-    name: 'no announcements for a while',
+    name: 'announcements temporarily blocked',
     nodes: 5,
     seed: '74',
     commands: [
@@ -56,7 +56,7 @@ const BULLY_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 4500,
   },
   {
-    name: 'pings often, then seldom',
+    name: 'ping interval increased during the run',
     nodes: 5,
     seed: '75',
     params: { pingEveryMs: 60 },
@@ -68,7 +68,7 @@ const BULLY_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 4000,
   },
   {
-    name: 'timers are chosen',
+    name: 'manually chosen timers',
     nodes: 5,
     seed: '76',
     initial: { leader: 'n5' },
@@ -83,7 +83,7 @@ const BULLY_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'priorities against the order of the list',
+    name: 'priorities that differ from the list order',
     nodes: [
       { id: 'n1', priority: 50 },
       { id: 'n2', priority: 40 },

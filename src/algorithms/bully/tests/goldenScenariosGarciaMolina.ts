@@ -3,7 +3,7 @@ import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenar
 
 export const garciaMolinaGoldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'the paper’s own, coordinators fall and return',
+    name: 'Garcia-Molina, coordinator crashes and restarts',
     nodes: 6,
     seed: '78',
     params: { variant: 'garcia-molina', pingEveryMs: 300 },
@@ -17,7 +17,7 @@ export const garciaMolinaGoldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 5000,
   },
   {
-    name: 'the paper’s own, calls are lost and doubled',
+    name: 'Garcia-Molina, loss and duplication',
     nodes: 5,
     seed: '79',
     params: { variant: 'garcia-molina', okWaitMs: 40, coordinatorWaitMs: 100, pingEveryMs: 250 },
@@ -29,7 +29,7 @@ export const garciaMolinaGoldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'the paper’s own, cut in two',
+    name: 'Garcia-Molina, network partition',
     nodes: 5,
     seed: '80',
     params: { variant: 'garcia-molina', pingEveryMs: 200 },

@@ -15,7 +15,7 @@ const FAST_PARAMS = {
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'the times of the paper, masters and a primary lost',
+    name: 'timeouts from the paper, master and primary failures',
     nodes: 5,
     seed: '101',
     commands: [
@@ -27,7 +27,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 150_000,
   },
   {
-    name: 'slow disks, loss and copies, three clients',
+    name: 'slow disks, loss and duplication, three clients',
     nodes: 5,
     seed: '102',
     disk: { writeMs: [1, 6] },
@@ -42,7 +42,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 14_000,
   },
   {
-    name: 'cuts between cell and clients, clocks at their own rates',
+    name: 'clients partitioned from the cell, clock drift',
     nodes: 4,
     seed: '103',
     initial: { leader: 'n2' },
@@ -57,7 +57,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 12_000,
   },
   {
-    name: 'one replica, six clients, asked by hand',
+    name: 'one replica, six clients, manual actions',
     nodes: 1,
     seed: '104',
     params: { ...FAST_PARAMS, clients: 6 },

@@ -14,7 +14,7 @@ const SHORT_TIMEOUTS = {
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'the usual times, one server, a leader lost and one that lets go',
+    name: 'default timeouts, one server, leader failure and resignation',
     nodes: 3,
     seed: '131',
     commands: [
@@ -26,7 +26,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 90_000,
   },
   {
-    name: 'three servers, slow disks, loss and copies, leaders of both tiers lost',
+    name: 'three servers, slow disks, loss and duplication, leader and Raft leader failures',
     nodes: 4,
     seed: '132',
     disk: { writeMs: [1, 6] },
@@ -42,7 +42,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 11_000,
   },
   {
-    name: 'keys deleted with their sessions, clocks at their own rates, a long pause',
+    name: 'keys deleted with their sessions, clock drift, long pause',
     nodes: 3,
     seed: '133',
     clocks: { n1: { ppm: 20_000 }, n2: { ppm: -300_000 }, s1: { ppm: 150_000, offsetMs: -500 } },

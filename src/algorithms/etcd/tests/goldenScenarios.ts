@@ -7,7 +7,7 @@ const SHORT_LEASES = { ttlMs: 3000, keepAliveMs: 800 };
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'the times of the sources, one replica',
+    name: 'default timeouts, one replica',
     nodes: 4,
     seed: '301',
     commands: [
@@ -19,7 +19,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 130_000,
   },
   {
-    name: 'three replicas, slow disks, loss and copies',
+    name: 'three replicas, slow disks, loss and duplication',
     nodes: 3,
     seed: '302',
     disk: { writeMs: [1, 6] },
@@ -34,7 +34,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 16_000,
   },
   {
-    name: 'five replicas, cuts and clocks, asked by hand',
+    name: 'five replicas, partitions, clock faults and manual actions',
     nodes: 3,
     seed: '303',
     params: {

@@ -6,7 +6,7 @@ import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenar
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'the usual times, two leaders lost and one that lets go',
+    name: 'default timeouts, two leader failures and a resignation',
     nodes: 4,
     seed: '121',
     commands: [
@@ -19,7 +19,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 130_000,
   },
   {
-    name: 'slow disks, loss and copies, clocks at their own rates, the API server down',
+    name: 'slow disks, loss and duplication, clock drift, API server outage',
     nodes: 5,
     seed: '122',
     disk: { writeMs: [1, 6] },

@@ -12,7 +12,7 @@ function put(atMs: number, node: string, value: string): Command {
 
 const SINGLE: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'five propose, slow disks',
+    name: 'five proposers, slow disks',
     nodes: 5,
     seed: '101',
     disk: { writeMs: [1, 6] },
@@ -24,7 +24,7 @@ const SINGLE: readonly GoldenScenarioTemplate[] = [
     untilMs: 2500,
   },
   {
-    name: 'two duel',
+    name: 'dueling proposers',
     nodes: 3,
     seed: '102',
     network: { delayMs: 10 },
@@ -33,7 +33,7 @@ const SINGLE: readonly GoldenScenarioTemplate[] = [
     untilMs: 2000,
   },
   {
-    name: 'refused in silence, all learn, messages are lost and doubled',
+    name: 'silent rejections, all nodes learn, loss and duplication',
     nodes: 7,
     seed: '103',
     network: { delayMs: [2, 40], loss: 0.15, duplicate: 0.15 },
@@ -45,7 +45,7 @@ const SINGLE: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'a disk is emptied',
+    name: 'disk wipe',
     nodes: 3,
     seed: '104',
     params: { proposers: ['n1', 'n3'], proposeAtMs: [0, 400] },
@@ -77,7 +77,7 @@ const MULTI: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'log, laid down with gaps between the nodes',
+    name: 'log, initial logs that differ',
     nodes: 5,
     seed: '106',
     initial: { leader: 'n2', logs: { n1: [1, 1, 3], n2: [1], n3: [1, 2, 2, 2], n5: [1, 1] } },
@@ -85,7 +85,7 @@ const MULTI: readonly GoldenScenarioTemplate[] = [
     untilMs: 1500,
   },
   {
-    name: 'log, the leader is cut off and returns',
+    name: 'log, leader is isolated and rejoins',
     nodes: 5,
     seed: '107',
     params: { nack: false },
@@ -99,7 +99,7 @@ const MULTI: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'log, messages are lost, doubled and overtake each other',
+    name: 'log, loss, duplication and reordering',
     nodes: 6,
     seed: '108',
     network: { delayMs: { dist: 'longTail', p50: 8, p99: 60, min: 1 }, loss: 0.1, duplicate: 0.1 },

@@ -6,7 +6,7 @@ import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenar
 
 export const leaseGoldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'lease, the holder crashes and returns',
+    name: 'lease, holder crashes and restarts',
     nodes: 5,
     seed: '91',
     params: { variant: 'lease' },
@@ -18,7 +18,7 @@ export const leaseGoldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 26_000,
   },
   {
-    name: 'lease, messages are lost, doubled and late',
+    name: 'lease, loss, duplication and long delays',
     nodes: 5,
     seed: '92',
     params: { variant: 'lease', leaseMs: 2000, retryMs: [400, 700], restartWaitMs: 3000 },
@@ -35,7 +35,7 @@ export const leaseGoldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 14_000,
   },
   {
-    name: 'lease, refusals unsaid, three acceptors restart',
+    name: 'lease, silent rejections, three acceptors restart',
     nodes: 5,
     seed: '93',
     params: {
@@ -56,7 +56,7 @@ export const leaseGoldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 8000,
   },
   {
-    name: 'lease, two holders by clocks and by amnesia',
+    name: 'lease, two holders due to clock drift and lost state',
     nodes: 3,
     seed: '94',
     params: { variant: 'lease', leaseMs: 2000, retryMs: 400, restartWaitMs: null },

@@ -33,7 +33,7 @@ const CORE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'logs that disagree are mended',
+    name: 'conflicting logs are repaired',
     nodes: 7,
     seed: '62',
     params: { noop: true },
@@ -52,7 +52,7 @@ const CORE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 2000,
   },
   {
-    name: 'a seated leader with a log is cut off',
+    name: 'initial leader with a log is isolated',
     nodes: 5,
     seed: '63',
     initial: { leader: 'n1', logs: { n1: [1, 2], n2: [1, 2], n3: [1, 2], n4: [1] } },
@@ -65,7 +65,7 @@ const CORE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'no votes for a while',
+    name: 'votes temporarily blocked',
     nodes: 5,
     seed: '64',
     commands: [
@@ -84,7 +84,7 @@ const CORE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 2000,
   },
   {
-    name: 'parameters change while it runs',
+    name: 'parameter changes during the run',
     nodes: 5,
     seed: '66',
     commands: [
@@ -94,7 +94,7 @@ const CORE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'timers and writes are chosen',
+    name: 'manually chosen timers and writes',
     nodes: 3,
     seed: '67',
     network: { delayMs: 5 },
@@ -112,7 +112,7 @@ const CORE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
 
 const OPTIONAL_FEATURE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'a server returns, with PreVote',
+    name: 'server rejoins with PreVote',
     nodes: 5,
     seed: '161',
     params: { preVote: true },
@@ -125,7 +125,7 @@ const OPTIONAL_FEATURE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'PreVote as etcd reads it, on ticks',
+    name: 'etcd-style PreVote with ticks',
     nodes: 5,
     seed: '162',
     params: { preVote: true, preVoteReading: 'etcd', checkQuorum: true, tickMs: 25 },
@@ -139,7 +139,7 @@ const OPTIONAL_FEATURE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 4000,
   },
   {
-    name: 'reads under a lease that ends',
+    name: 'reads under an expiring lease',
     nodes: 5,
     seed: '163',
     params: { reads: 'lease', leaderLease: true, noop: true },
@@ -155,7 +155,7 @@ const OPTIONAL_FEATURE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'ReadIndex, and leadership handed over',
+    name: 'ReadIndex and leadership transfer',
     nodes: 5,
     seed: '164',
     params: { reads: 'readIndex', checkQuorum: true },
@@ -179,7 +179,7 @@ function change(atMs: number, action: string, args: Json): Command {
 
 const MEMBERSHIP_AND_SNAPSHOT_SCENARIOS: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'members come and go',
+    name: 'membership changes',
     nodes: 5,
     seed: '165',
     params: { members: 3, checkQuorum: true, preVote: true },
@@ -197,7 +197,7 @@ const MEMBERSHIP_AND_SNAPSHOT_SCENARIOS: readonly GoldenScenarioTemplate[] = [
     untilMs: 4500,
   },
   {
-    name: 'a snapshot for one that was away',
+    name: 'snapshot sent to a lagging follower',
     nodes: 5,
     seed: '166',
     params: { snapshotAfter: 4, noop: true },

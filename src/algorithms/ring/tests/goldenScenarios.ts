@@ -14,7 +14,7 @@ const UNSORTED_NODES: GoldenScenarioTemplate['nodes'] = [40, 10, 70, 30, 60, 20,
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'chang-roberts closes up over the dead',
+    name: 'chang-roberts skips crashed nodes',
     nodes: UNSORTED_NODES,
     seed: '81',
     params: { ackWaitMs: 50, restartMs: 600, pingEveryMs: 300 },
@@ -26,7 +26,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 4000,
   },
   {
-    name: 'the lowest wins, ids at random, messages are lost',
+    name: 'lowest ID wins, random placement, message loss',
     nodes: 6,
     seed: '82',
     params: { winner: 'min', placement: 'random', ackWaitMs: 40, restartMs: 500 },
@@ -35,7 +35,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 3000,
   },
   {
-    name: 'passive, two begin',
+    name: 'passive, two initiators',
     nodes: UNSORTED_NODES,
     seed: '83',
     params: { variant: 'passive', initiators: ['n2', 'n5'] },
@@ -46,7 +46,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 2500,
   },
   {
-    name: 'list, two rings and one again',
+    name: 'list, partition and heal',
     nodes: 5,
     seed: '84',
     params: { variant: 'list', pingEveryMs: 200 },

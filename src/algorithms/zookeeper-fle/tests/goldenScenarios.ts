@@ -3,7 +3,7 @@ import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenar
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'one server alone, asked before and after a crash',
+    name: 'single server, requests before and after a crash',
     nodes: 1,
     seed: '91',
     commands: [
@@ -15,7 +15,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 2500,
   },
   {
-    name: 'leaders fall while they are asked, on slow disks',
+    name: 'leader crashes during requests, slow disks',
     nodes: 5,
     seed: '92',
     disk: { writeMs: [1, 6] },
@@ -31,7 +31,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 5000,
   },
   {
-    name: 'logs of several epochs',
+    name: 'logs from several epochs',
     nodes: 5,
     seed: '93',
     initial: {
@@ -47,7 +47,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 6000,
   },
   {
-    name: 'messages are lost, and doubled for those that can be',
+    name: 'loss, and duplication where the protocol allows it',
     nodes: 5,
     seed: '94',
     network: { delayMs: [2, 40], loss: 0.08, duplicate: 0.1 },
@@ -62,7 +62,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 5000,
   },
   {
-    name: 'a clock that is slow, a pause, and votes by hand',
+    name: 'slow clock, pause and manually triggered votes',
     nodes: 7,
     seed: '95',
     initial: { leader: 'n3' },

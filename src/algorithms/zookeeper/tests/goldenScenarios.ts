@@ -6,7 +6,7 @@ import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenar
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'one server, leaders die, resign and come back',
+    name: 'one server, leaders crash, resign and rejoin',
     nodes: 5,
     seed: '111',
     network: { delayMs: [2, 20] },
@@ -20,7 +20,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 7000,
   },
   {
-    name: 'a herd under loss and long delays',
+    name: 'herd effect with loss and long delays',
     nodes: 8,
     seed: '112',
     params: { variant: 'herd' },
@@ -34,7 +34,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 8000,
   },
   {
-    name: 'three servers, their leader lost and cut off',
+    name: 'three servers, ensemble leader crash and isolation',
     nodes: 4,
     seed: '113',
     params: { replicas: 3 },
@@ -49,7 +49,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 11_000,
   },
   {
-    name: 'five servers, clocks at their own rates, a leader that will not listen',
+    name: 'five servers, clock drift, isolated leader',
     nodes: 3,
     seed: '114',
     params: { replicas: 5, tickMs: 100 },

@@ -3,7 +3,7 @@ import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenar
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'workers and servers fall, clocks run apart',
+    name: 'worker and server crashes, clock drift',
     algorithm: 'raft',
     nodes: 5,
     seed: '411',
@@ -18,7 +18,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 5000,
   },
   {
-    name: 'the lease is lost with its holder',
+    name: 'lease holder fails',
     algorithm: 'kubernetes',
     nodes: 3,
     seed: '412',

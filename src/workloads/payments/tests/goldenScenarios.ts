@@ -3,7 +3,7 @@ import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenar
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
-    name: 'a fence at the bank, a pause and a crash',
+    name: 'fencing at the bank, pause and crash',
     algorithm: 'raft',
     nodes: 3,
     seed: '401',
@@ -19,7 +19,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'two leaders, a key, a database that fences',
+    name: 'split brain with idempotency keys and database fencing',
     algorithm: 'bully',
     nodes: 4,
     seed: '402',
@@ -31,7 +31,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 3500,
   },
   {
-    name: 'a lease runs out behind a pause',
+    name: 'lease expires during a pause',
     algorithm: 'etcd',
     nodes: 3,
     seed: '403',

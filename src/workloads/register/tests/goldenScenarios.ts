@@ -5,7 +5,7 @@ import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenar
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   ...(['readIndex', 'lease'] as const).map((reads, index): GoldenScenarioTemplate => ({
-    name: `${reads}, a leader cut off and one paused`,
+    name: `${reads}, leader isolation and pause`,
     algorithm: 'raft',
     nodes: 3,
     seed: `42${index + 1}`,
@@ -19,7 +19,7 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     untilMs: 4000,
   })),
   {
-    name: 'two sides write, and meet',
+    name: 'writes on both sides of a partition, then heal',
     algorithm: 'bully',
     nodes: 4,
     seed: '423',
