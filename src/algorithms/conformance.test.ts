@@ -119,8 +119,8 @@ describe.each(sampleTestCases(allVariants).map((one) => [one.name, one] as const
         );
         if (schema?.['*'] === undefined) expect(fields.sort(), type).toEqual(declared.sort());
         const style = presentation.messages[type]?.(message);
-        expect(texts[style?.word ?? ''], `word of ${type}`).toBeTypeOf('string');
-        expect((style?.initial ?? '').length, `initial of ${type}`).toBeGreaterThan(0);
+        expect(texts[style?.word ?? ''], `plain label of ${type}`).toBeTypeOf('string');
+        expect((style?.initial ?? '').length, `abbreviation of ${type}`).toBeGreaterThan(0);
         expect(presentation.routine(message)).toBeTypeOf('boolean');
       }
       const outer = [...seen.keys()].filter((type) => !type.includes('/'));

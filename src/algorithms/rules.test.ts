@@ -98,7 +98,7 @@ describe.each(sampleTestCases(allVariants).map((variant) => [variant.name, varia
       const written = algorithm.rules.map((rule) => rule.id);
       expect(new Set(written).size).toBe(written.length);
       for (const id of applied)
-        expect(written, `rule ${id} is applied but not written`).toContain(id);
+        expect(written, `rule ${id} is applied but not documented`).toContain(id);
       for (const id of written) expect([...applied], `rule ${id} is never applied`).toContain(id);
     }, 60_000);
 

@@ -29,8 +29,8 @@ async function check(...argv: readonly string[]): Promise<Outcome> {
   const io: CliIo = {
     out: (text) => out.push(text),
     say: (line) => stderr.push(line),
-    read: () => Promise.reject(new Error('nothing is read')),
-    lines: () => Promise.reject(new Error('nothing is written')),
+    read: () => Promise.reject(new Error('Unexpected read')),
+    lines: () => Promise.reject(new Error('Unexpected write')),
   };
   const code = await runCommandLine(['check', ...argv], io);
   const text = out.join('');

@@ -45,7 +45,7 @@ async function runInMemory(...argv: readonly string[]) {
     out: (text) => out.push(text),
     say: (line) => said.push(line),
     read: (path) => Promise.resolve(new TextEncoder().encode(JSON.stringify(FILES[path]))),
-    lines: () => Promise.reject(new Error('nothing is written')),
+    lines: () => Promise.reject(new Error('Unexpected write')),
   };
   const code = await runCommandLine(argv, io);
   return { code, out: out.join(''), said: said.join('\n') };

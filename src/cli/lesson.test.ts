@@ -40,7 +40,7 @@ async function runLesson(argv: readonly string[], files: { readonly [name: strin
     out: (text) => out.push(text),
     say: (line) => said.push(line),
     read: (path) => Promise.resolve(new TextEncoder().encode(JSON.stringify(files[path]))),
-    lines: () => Promise.reject(new Error('nothing is written')),
+    lines: () => Promise.reject(new Error('Unexpected write')),
   };
   const code = await runCommandLine(['lesson', ...argv], io);
   return { code, out: out.join(''), said: said.join('\n') };

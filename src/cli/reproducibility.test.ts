@@ -36,7 +36,7 @@ async function runOnLink(
   ...options: readonly string[]
 ): Promise<{ readonly code: number; readonly said: string; readonly out: string }> {
   const link = encodeLink({ scenario: SCENARIO, made: getCurrentVersions(raft), ...content });
-  if (!link.ok) throw new Error('The link cannot be made');
+  if (!link.ok) throw new Error('Failed to encode the link');
   const said: string[] = [];
   const out: string[] = [];
   const nothing = () => Promise.reject(new Error('no files here'));

@@ -253,8 +253,7 @@ function getMessageTypes(part: ProtocolLayer, prefix: string): readonly Compiled
 
 function compileTypes(part: ProtocolLayer, prefix: string): readonly CompiledMessageType[] {
   const types: CompiledMessageType[] = [];
-  // The result is only a lookup table, so key order cannot affect the run.
-  // oxlint-disable-next-line conclave/no-restricted-syntax -- see above: nothing of a run hangs on it
+  // oxlint-disable-next-line conclave/no-restricted-syntax -- the result is a lookup table, so key order cannot affect a run
   for (const [type, fields] of Object.entries({ ...part.messages, ...part.sends })) {
     const wire = prefix + type;
     const schema = compileSchema(fields);

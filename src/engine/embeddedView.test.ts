@@ -135,7 +135,7 @@ describe('an embedded layer', () => {
 
   it('is projected with unprefixed names and its own states', () => {
     const [step] = helloSteps;
-    if (step === undefined) throw new Error('nothing was heard');
+    if (step === undefined) throw new Error('No message was received');
     const embeddedStep = getEmbeddedStep(step, embedding);
     expect(embeddedStep.message?.type).toBe('Hello');
     expect(embeddedStep.event.kind).toBe('deliver');

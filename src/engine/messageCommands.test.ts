@@ -16,7 +16,7 @@ function startWithClaimsInFlight(options: { writeUs?: number } = {}): ClusterDri
 
 function getLastCommand(driver: ClusterDriver): Extract<Fact, { fact: 'command' }> {
   const fact = driver.facts.findLast((one) => one.fact === 'command');
-  if (fact?.fact !== 'command') throw new Error('no command was fired');
+  if (fact?.fact !== 'command') throw new Error('No command was executed');
   return fact;
 }
 

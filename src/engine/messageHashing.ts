@@ -98,9 +98,7 @@ const isOptional = (kind: FieldKind): boolean => typeof kind === 'object' && 'ma
 
 /** Compiles a message schema. Fields are hashed in the order in which they are declared. */
 export function compileSchema(schema: MessageSchema): CompiledSchema {
-  // Key order matters here, but is deterministic because a schema is a literal in the algorithm's
-  // source.
-  // oxlint-disable-next-line conclave/no-restricted-syntax -- see above: nothing of a run hangs on it
+  // oxlint-disable-next-line conclave/no-restricted-syntax -- key order is deterministic, because a schema is an object literal in the source
   const entries = Object.entries(schema);
   return {
     fields: entries.map(([name]) => name),
@@ -132,7 +130,7 @@ export function hashMessageFields(
   let hasSkippedKey = false;
   // Iterating over keys is much faster than looking them up by name, and most messages list their
   // fields in schema order.
-  // oxlint-disable-next-line conclave/no-restricted-syntax -- a key out of its turn is passed over, and asked for below
+  // oxlint-disable-next-line conclave/no-restricted-syntax -- a key that is out of order is skipped here and looked up by name below
   for (const name in record) {
     if (at < fields.length && name === fields[at]) {
       const field = record[name];

@@ -66,7 +66,7 @@ describe('coverage report', () => {
 
   const getFirstExperiment = (id: string): FaultExperiment => {
     const experiment = getFaultExperiments(id)[0];
-    if (experiment === undefined) throw new Error(`${id} has no cells`);
+    if (experiment === undefined) throw new Error(`${id} has no fault experiments`);
     return experiment;
   };
   const runExperiment = (experiment: FaultExperiment): CoverageRow => {

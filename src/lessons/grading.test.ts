@@ -49,7 +49,7 @@ function gradeSingleLink(link: string): GradedAnswer {
 /** Rewrites the contents of a link, as a cheating student could. */
 function tamperWithLink(link: string, change: (content: LinkContent) => unknown): string {
   const text = unpackScenarioFragment(link);
-  if (!text.ok) throw new Error('no link');
+  if (!text.ok) throw new Error('Failed to encode the link');
   return packScenarioFragment(JSON.stringify(change(JSON.parse(text.value) as LinkContent)));
 }
 

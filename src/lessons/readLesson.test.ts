@@ -25,10 +25,10 @@ async function getProblems(document: unknown, mode?: 'link'): Promise<readonly P
 type Case = readonly [name: string, document: unknown, path: string, words: RegExp];
 
 const SCHEMA_CASES: readonly Case[] = [
-  ['no object', [], '', /A lesson must be a JSON object, not a list/],
-  ['no version', { title: 'x', scenes: [SCENE] }, 'v', /A required key is missing/],
+  ['not an object', [], '', /A lesson must be a JSON object, not a list/],
+  ['missing version', { title: 'x', scenes: [SCENE] }, 'v', /A required key is missing/],
   [
-    'no such version',
+    'invalid version',
     { ...lesson(SCENE), v: 'x' },
     'v',
     /not a valid lesson format version.*Use 1/,
@@ -42,37 +42,37 @@ const SCHEMA_CASES: readonly Case[] = [
   ['no scenes', lesson(), 'scenes', /too few scenes \(0\)/],
   ['a scene without a scenario', lesson({ title: 'x' }), 'scenes[0].scenario', /missing/],
   [
-    'one answer',
+    'only one answer',
     scene({ ask: { text: 'a', options: [RIGHT] } }),
     'scenes[0].ask.options',
     /too few answers \(1\).*at least 2/,
   ],
   [
-    'no command allowed',
+    'a command limit of 0',
     scene({ task: { text: 'a', goal: CRASH, atMost: 0 } }),
     'scenes[0].task.atMost',
     /0 is too small/,
   ],
   [
-    'no condition',
+    'invalid condition',
     goal('x'),
     'scenes[0].task.goal',
     /"x" is not a valid condition.*when, figure, all/,
   ],
   ['an empty condition', goal({}), 'scenes[0].task.goal', /an object is not a valid condition/],
   [
-    'two in one',
+    'two conditions in one object',
     goal({ when: 'crashes', not: CRASH }),
     'scenes[0].task.goal',
     /only one of when and not/,
   ],
   [
-    'no such event',
+    'unknown event',
     goal({ when: 'explodes' }),
     'scenes[0].task.goal.when',
     /"explodes" is not a valid value/,
   ],
-  ['no duration', goal({ when: 'leaderless' }), 'scenes[0].task.goal.forMs', /missing/],
+  ['missing duration', goal({ when: 'leaderless' }), 'scenes[0].task.goal.forMs', /missing/],
   [
     'an event with a duration',
     goal({ when: 'seated', forMs: 5 }),
@@ -80,55 +80,65 @@ const SCHEMA_CASES: readonly Case[] = [
     /"seated" is not.*Use led/,
   ],
   ['an empty list', goal({ all: [] }), 'scenes[0].task.goal.all', /too few conditions \(0\)/],
-  ['too deep', goal(nested(5)), 'scenes[0].task.goal.not.not.not.not', /nested too deeply/],
+  [
+    'nested too deeply',
+    goal(nested(5)),
+    'scenes[0].task.goal.not.not.not.not',
+    /nested too deeply/,
+  ],
 ];
 
 const SEMANTIC_CASES: readonly Case[] = [
   [
-    'no such scenario',
+    'unknown scenario',
     scene({ scenario: 'raft/nothing' }),
     'scenes[0].scenario',
     /no scenario named "raft\/nothing".*raft\/old-leader/,
   ],
   [
-    'no such shelf',
+    'unknown library section',
     scene({ scenario: 'nothing' }),
     'scenes[0].scenario',
     /no scenario named "nothing"/,
   ],
   [
-    'a scenario with a mistake',
+    'invalid inline scenario',
     scene({ scenario: { ...BULLY, nodes: 0 } }),
     'scenes[0].scenario.nodes',
     /0 is too small/,
   ],
   [
-    'a scenario of nothing',
+    'a scenario that is not an object',
     scene({ scenario: 5 }),
     'scenes[0].scenario',
     /A scenario must be a JSON object, not 5/,
   ],
-  ['twins', lesson(SCENE, SCENE), 'scenes[1].title', /Another scene already has the title "One"/],
   [
-    'no such scene',
+    'duplicate scene titles',
+    lesson(SCENE, SCENE),
+    'scenes[1].title',
+    /Another scene already has the title "One"/,
+  ],
+  [
+    'unknown scene',
     option({ see: 'Two' }),
     'scenes[0].ask.options[0].see',
     /no scene titled "Two"/,
   ],
   [
-    'a wait for the end',
+    'a start condition that needs the end of the run',
     scene({ from: { not: CRASH } }),
     'scenes[0].from',
     /only be evaluated at the end/,
   ],
   [
-    'a wait for an upper bound',
+    'an end condition with only an upper bound',
     scene({ until: { figure: 'crashes', atMost: 1 } }),
     'scenes[0].until',
     /only be evaluated at the end/,
   ],
   [
-    'something after the end',
+    'a step after a condition that needs the end of the run',
     goal({ then: [{ not: CRASH }, CRASH] }),
     'scenes[0].task.goal.then[0]',
     /no step can follow it.*Make it the last step/,
@@ -140,50 +150,55 @@ const SEMANTIC_CASES: readonly Case[] = [
     /must end after it starts/,
   ],
   [
-    'an instant after the end',
+    'a time after the end of the run',
     scene({ scenario: { ...BULLY, untilMs: 100 }, until: { atMs: 200 } }),
     'scenes[0].until.atMs',
     /after the end of the run \(100 ms\)/,
   ],
   [
-    'no such node',
+    'unknown node',
     scene({ show: { select: 'n9' } }),
     'scenes[0].show.select',
     /no node "n9".*n1, n2/,
   ],
   [
-    'no such node in a list',
+    'unknown node in a list',
     goal({ when: 'seated', node: ['n1', 'n9'] }),
     'scenes[0].task.goal.node[1]',
     /no node "n9"/,
   ],
   [
-    'a node for nobody',
+    'a node on a condition that takes none',
     goal({ when: 'leaderless', forMs: 1, node: 'n1' }),
     'scenes[0].task.goal.node',
     /does not take a node/,
   ],
-  ['no type', goal({ when: 'delivered' }), 'scenes[0].task.goal.type', /requires a message type/],
   [
-    'no such message',
+    'missing message type',
+    goal({ when: 'delivered' }),
+    'scenes[0].task.goal.type',
+    /requires a message type/,
+  ],
+  [
+    'unknown message type',
     goal({ when: 'lost', type: 'Hello' }),
     'scenes[0].task.goal.type',
     /raft has no message named "Hello"/,
   ],
   [
-    'no such rule',
+    'unknown rule',
     goal({ when: 'applies', rule: 'X' }),
     'scenes[0].task.goal.rule',
     /raft has no rule named "X"/,
   ],
   [
-    'no such figure',
+    'unknown metric',
     goal({ figure: 'doubleCharges', atLeast: 1 }),
     'scenes[0].task.goal.figure',
     /no metric named "doubleCharges".*leaderlessMs/,
   ],
   [
-    'a figure without a bound',
+    'a metric without a bound',
     goal({ figure: 'crashes' }),
     'scenes[0].task.goal',
     /does not specify a bound/,
@@ -195,19 +210,19 @@ const SEMANTIC_CASES: readonly Case[] = [
     /at least 2 and at most 1/,
   ],
   [
-    'no such figure in a text',
+    'unknown metric in a text',
     scene({ say: 'It took {{timeMs}}.' }),
     'scenes[0].say',
     /no metric named "timeMs".*leader/,
   ],
   [
-    'no such figure in what is said of a solved task',
+    'unknown metric in the completion text of a task',
     scene({ task: { text: 'x', goal: CRASH, done: '{{timeMs}}' } }),
     'scenes[0].task.done',
     /no metric named "timeMs"/,
   ],
   [
-    'a figure after the last scene',
+    'a metric in the closing text',
     { ...scene({}), end: 'It took {{lengthMs}}.' },
     'end',
     /closing text is not associated with a run/,
@@ -215,8 +230,8 @@ const SEMANTIC_CASES: readonly Case[] = [
 ];
 
 describe.each([
-  ['its form', SCHEMA_CASES],
-  ['what it means', SEMANTIC_CASES],
+  ['a schema error', SCHEMA_CASES],
+  ['a semantic error', SEMANTIC_CASES],
 ])('rejects a lesson because of %s', (_, cases) => {
   it.each(cases)('%s', async (_name, document, path, message) => {
     const problems = await getProblems(document);

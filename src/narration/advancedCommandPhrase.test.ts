@@ -272,11 +272,11 @@ describe('every event has an accurate sentence in runs with random commands', ()
   it.each([
     ['raft', raft],
     [
-      'raft without sentences of its own',
+      'raft with generic captions',
       { ...raft, presentation: { ...raft.presentation, sentences: {} } },
     ],
     ['bully', bully],
-    ['the toy', toyAlgorithm],
+    ['the toy algorithm', toyAlgorithm],
   ] as readonly (readonly [string, Algorithm])[])('%s', (_, algorithm) => {
     const commands = fc.array(fc.tuple(fc.integer({ min: 1, max: 900 }), commandArbitrary), {
       minLength: 8,

@@ -47,14 +47,14 @@ const restoreLeaderWording: CaptionTransform = ({ key }, text) => {
 
 describe('captions match what happened in the run', async () => {
   await defineCaptionAccuracyTests(algorithmRegistry.filter((_, index) => index % 2 === 0));
-  defineCaptionAccuracyTest('raft without sentences of its own', 12, withoutRuleSentences(raft));
+  defineCaptionAccuracyTest('raft with generic captions', 12, withoutRuleSentences(raft));
   defineCaptionAccuracyTest(
-    'raft among the servers of a store',
+    'raft inside a coordination service',
     12,
     withServerWording(raft),
     restoreLeaderWording,
   );
-  defineCaptionAccuracyTest('bully without sentences of its own', 12, withoutRuleSentences(bully));
+  defineCaptionAccuracyTest('bully with generic captions', 12, withoutRuleSentences(bully));
 });
 
 describe('the caption verifier', () => {

@@ -105,11 +105,12 @@ describe('findDeadEnd', () => {
         Array.from({ length: 5 }, () => 'n5'),
       );
     }
-    expect(findDeadEnd(runCase('peterson', heal)), 'there not even the leader helps').toMatchObject(
-      {
-        remedy: 'replay',
-      },
-    );
+    expect(
+      findDeadEnd(runCase('peterson', heal)),
+      'Peterson cannot recover, even through the leader',
+    ).toMatchObject({
+      remedy: 'replay',
+    });
   });
 
   it('explains why nodes cut off from a chosen Paxos leader keep following it', () => {
@@ -213,7 +214,7 @@ describe('findDeadEnd for algorithms without voting', () => {
     ]).runUntil(2e6);
     expect(findDeadEnd(paused)).toMatchObject({ remedy: 'resume', node: 'n1' });
     const two = runBully([{ atMs: 1000, do: 'crash', node: ['n3', 'n4', 'n5'] }]).runUntil(3e6);
-    expect(findDeadEnd(two), 'two are enough here').toBeNull();
+    expect(findDeadEnd(two), 'two live nodes are enough for Bully').toBeNull();
   });
 
   it('names the final leaders when no events remain', () => {

@@ -64,10 +64,10 @@ function checkAllSentences(
 describe('every event of a complete run has an accurate sentence', () => {
   for (const [name, algorithm] of [
     ['raft', raft],
-    ['raft without sentences of its own', withoutRuleSentences(raft)],
+    ['raft with generic captions', withoutRuleSentences(raft)],
     ['bully', bully],
-    ['bully without sentences of its own', withoutRuleSentences(bully)],
-    ['the toy', toyAlgorithm],
+    ['bully with generic captions', withoutRuleSentences(bully)],
+    ['the toy algorithm', toyAlgorithm],
   ] as const) {
     it(name, () => {
       for (let seed = 1; seed <= 4; seed++) {
@@ -135,7 +135,7 @@ describe('findSentenceErrors', () => {
     ).not.toEqual([]);
     expect(
       checkWithInjectedError((output) => ({ ...output, key: 'narration:noSuch' })).join(),
-    ).toContain('in words');
+    ).toContain('unformatted value');
     const dropSendClause = (output: Phrase): Phrase => ({
       ...output,
       key: output.key.replace(/_many$/, '_'),

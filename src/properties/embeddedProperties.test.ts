@@ -22,7 +22,7 @@ it('passes the evaluation time to an embedded checker', () => {
   };
   const run = new ObservedRun(
     buildRunSpec({ v: 2, algorithm: 'etcd', nodes: 3 }, etcd),
-    embedProperties([property], createRaftEmbedding('server')),
+    embedProperties([property], createRaftEmbedding('replica')),
   );
   run.kernel.step();
   run.findings(123);

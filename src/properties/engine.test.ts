@@ -143,11 +143,11 @@ const after = (us: number, matches: (step: Step) => boolean) => (step: Step) =>
 
 describe('engine self-checks pass on correct runs', () => {
   it.each<[string, Algorithm, Partial<Scenario>]>([
-    ['raft under everything', raft, {}],
-    ['bully under everything', bully, {}],
-    ['toy under everything', toyAlgorithm, {}],
+    ['raft with all faults', raft, {}],
+    ['bully with all faults', bully, {}],
+    ['toy with all faults', toyAlgorithm, {}],
     ['raft with inboxes kept', raft, { network: { crashedInbox: 'kept', delayMs: [1, 60] } }],
-    ['bully on ordered links', bully, { network: { fifo: true, delayMs: [1, 60] } }],
+    ['bully on FIFO links', bully, { network: { fifo: true, delayMs: [1, 60] } }],
     ['raft with all delays equal', raft, { network: { delayMs: 10 }, disk: { writeMs: 0 } }],
     [
       'raft with a wide spread of delays',

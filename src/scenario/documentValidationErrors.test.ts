@@ -24,36 +24,56 @@ const DEEP_X = `params.tries${'.x'.repeat(14)}`;
 const DEEP_TRIES = `params${'.tries'.repeat(9)}`.slice(0, 59) + '…';
 
 const DOCUMENT: readonly Case[] = [
-  ['no object', [], '', /A scenario must be a JSON object, not a list/],
-  ['nothing at all', null, '', /not null/],
-  ['no version', { algorithm: 'toy', nodes: 3 }, 'v', /format version is missing/],
-  ['no such version', { ...SMALL, v: '1' }, 'v', /"1" is not a valid format version/],
+  ['not an object', [], '', /A scenario must be a JSON object, not a list/],
+  ['null', null, '', /not null/],
+  ['missing version', { algorithm: 'toy', nodes: 3 }, 'v', /format version is missing/],
+  ['invalid version', { ...SMALL, v: '1' }, 'v', /"1" is not a valid format version/],
   ['a newer version', { ...SMALL, v: 3 }, 'v', /newer version of Conclave .*Reload the page/],
   ['another algorithm', { ...SMALL, algorithm: 'bare' }, 'algorithm', /for "bare", not toy/],
-  ['half a character', { ...SMALL, name: 'a\ud800' }, 'name', /incomplete Unicode character/],
-  ['too deep', { ...SMALL, params: createNestedObject(20) }, DEEP_X, /more than 16 levels/],
-  ['endless', { ...SMALL, params: createCyclicObject() }, DEEP_TRIES, /more than 16 levels/],
-  ['a number without end', { ...SMALL, untilMs: Infinity }, 'untilMs', /not a finite number/],
-  ['not a number', { ...SMALL, untilMs: NaN }, 'untilMs', /NaN is not a finite number/],
+  ['a lone surrogate', { ...SMALL, name: 'a\ud800' }, 'name', /incomplete Unicode character/],
+  [
+    'nested too deeply',
+    { ...SMALL, params: createNestedObject(20) },
+    DEEP_X,
+    /more than 16 levels/,
+  ],
+  [
+    'a cyclic object',
+    { ...SMALL, params: createCyclicObject() },
+    DEEP_TRIES,
+    /more than 16 levels/,
+  ],
+  ['Infinity', { ...SMALL, untilMs: Infinity }, 'untilMs', /not a finite number/],
+  ['NaN', { ...SMALL, untilMs: NaN }, 'untilMs', /NaN is not a finite number/],
 ];
 
 const NODES: readonly Case[] = [
   ['no nodes', { v: 2, algorithm: 'toy' }, 'nodes', /A required key is missing/],
   ['too few nodes', { ...SMALL, nodes: 0 }, 'nodes', /0 is too small.*from 1 to 50/],
   ['too many nodes', { ...SMALL, nodes: 51 }, 'nodes', /51 is too large/],
-  ['half a node', { ...SMALL, nodes: 2.5 }, 'nodes', /not a whole number/],
-  ['nodes in words', { ...SMALL, nodes: '5' }, 'nodes', /Expected a whole number, but found "5"/],
+  ['fractional node count', { ...SMALL, nodes: 2.5 }, 'nodes', /not a whole number/],
+  [
+    'node count given as a string',
+    { ...SMALL, nodes: '5' },
+    'nodes',
+    /Expected a whole number, but found "5"/,
+  ],
   ['an empty node list', { ...SMALL, nodes: [] }, 'nodes', /too few nodes \(0\)/],
   ['51 listed nodes', { ...SMALL, nodes: createNodeList(51) }, 'nodes', /too many nodes \(51\)/],
   [
-    'twins',
+    'duplicate node IDs',
     { ...SMALL, nodes: [{ id: 'a' }, { id: 'a' }] },
     'nodes[1].id',
     /Two nodes have the ID a/,
   ],
-  ['a role as id', { ...SMALL, nodes: [{ id: 'leader' }] }, 'nodes[0].id', /reserved word/],
-  ['an odd id', { ...SMALL, nodes: [{ id: 'n>1' }] }, 'nodes[0].id', /not a valid node ID/],
-  ['a long id', { ...SMALL, nodes: [{ id: 'n'.repeat(17) }] }, 'nodes[0].id', /too long/],
+  [
+    'a reserved word as an ID',
+    { ...SMALL, nodes: [{ id: 'leader' }] },
+    'nodes[0].id',
+    /reserved word/,
+  ],
+  ['an invalid ID', { ...SMALL, nodes: [{ id: 'n>1' }] }, 'nodes[0].id', /not a valid node ID/],
+  ['a long ID', { ...SMALL, nodes: [{ id: 'n'.repeat(17) }] }, 'nodes[0].id', /too long/],
   [
     'equal priorities',
     { ...SMALL, nodes: [{ id: 'a', priority: 2 }, { id: 'b' }] },
@@ -64,7 +84,7 @@ const NODES: readonly Case[] = [
 
 const TEXTS: readonly Case[] = [
   ['a long label', { ...SMALL, name: 'x'.repeat(81) }, 'name', /longer than 80 characters/],
-  ['81 wide signs', { ...SMALL, name: '🗳'.repeat(81) }, 'name', /longer than 80 characters/],
+  ['81 emoji', { ...SMALL, name: '🗳'.repeat(81) }, 'name', /longer than 80 characters/],
   ['a huge label', { ...SMALL, name: 'x'.repeat(1 << 20) }, 'name', /longer than 80/],
   [
     'a control character',
@@ -84,20 +104,30 @@ const TEXTS: readonly Case[] = [
 
 const NETWORK: readonly Case[] = [
   ['a negative delay', network({ delayMs: -1 }), 'network.delayMs', /-1 is too small/],
-  ['no delay at all', network({ delayMs: 0 }), 'network.delayMs', /0 is too small/],
+  ['a delay of 0', network({ delayMs: 0 }), 'network.delayMs', /0 is too small/],
   ['a delay over 4 h', network({ delayMs: 14_400_001 }), 'network.delayMs', /too large/],
   ['an empty range', network({ delayMs: [15, 5] }), 'network.delayMs', /range \[15, 5\] is empty/],
   ['three numbers', network({ delayMs: [1, 2, 3] }), 'network.delayMs', /this one has 3/],
-  ['a range of words', network({ delayMs: ['a', 2] }), 'network.delayMs[0]', /but found "a"/],
-  ['a delay in words', network({ delayMs: 'slow' }), 'network.delayMs', /a number or a range/],
   [
-    'no such curve',
+    'a range that contains a string',
+    network({ delayMs: ['a', 2] }),
+    'network.delayMs[0]',
+    /but found "a"/,
+  ],
+  [
+    'a delay given as a string',
+    network({ delayMs: 'slow' }),
+    'network.delayMs',
+    /a number or a range/,
+  ],
+  [
+    'unknown distribution',
     network({ delayMs: { dist: 'bell', p50: 1, p99: 2, min: 1 } }),
     'network.delayMs.dist',
     /"bell"/,
   ],
   [
-    'half a curve',
+    'incomplete distribution',
     network({ delayMs: { dist: 'normal', p50: 1, p99: 2 } }),
     'network.delayMs.min',
     /missing/,
@@ -115,15 +145,20 @@ const NETWORK: readonly Case[] = [
     /minimum delay .* is greater than the median/,
   ],
   ['loss over 1', network({ loss: 1.1 }), 'network.loss', /too large.*0 to 1/],
-  ['fifo in words', network({ fifo: 'yes' }), 'network.fifo', /true or false, but found "yes"/],
   [
-    'no link name',
+    'fifo given as a string',
+    network({ fifo: 'yes' }),
+    'network.fifo',
+    /true or false, but found "yes"/,
+  ],
+  [
+    'invalid link name',
     network({ links: { 'n1-n2': {} } }),
     'network.links["n1-n2"]',
     /not a valid network link name/,
   ],
   [
-    'a link to nobody',
+    'a link to an unknown node',
     network({ links: { 'n1>n9': {} } }),
     'network.links["n1>n9"]',
     /no node "n9".*n1, n2 or n3/,
@@ -135,17 +170,32 @@ const NETWORK: readonly Case[] = [
     /two different nodes/,
   ],
   [
-    'a curve on a link',
+    'invalid distribution on a link',
     network({ links: { 'n1>n2': { delayMs: { dist: 'normal', p50: 2, p99: 1, min: 1 } } } }),
     'network.links["n1>n2"].delayMs.p99',
     /must be greater than the median/,
   ],
-  ['no such inbox', network({ crashedInbox: 'eaten' }), 'network.crashedInbox', /Use lost or kept/],
-  ['a network in words', { ...SMALL, network: 'fast' }, 'network', /an object, but found "fast"/],
-  ['a negative write', { ...SMALL, disk: { writeMs: -1 } }, 'disk.writeMs', /too small/],
-  ['a clock of nobody', { ...SMALL, clocks: { n7: {} } }, 'clocks.n7', /no node "n7"/],
-  ['a mad clock', { ...SMALL, clocks: { n1: { ppm: 500_001 } } }, 'clocks.n1.ppm', /too large/],
-  ['clocks in a list', { ...SMALL, clocks: [] }, 'clocks', /an object, but found a list/],
+  [
+    'invalid crashedInbox',
+    network({ crashedInbox: 'eaten' }),
+    'network.crashedInbox',
+    /Use lost or kept/,
+  ],
+  [
+    'network given as a string',
+    { ...SMALL, network: 'fast' },
+    'network',
+    /an object, but found "fast"/,
+  ],
+  ['a negative write time', { ...SMALL, disk: { writeMs: -1 } }, 'disk.writeMs', /too small/],
+  ['clock of an unknown node', { ...SMALL, clocks: { n7: {} } }, 'clocks.n7', /no node "n7"/],
+  [
+    'clock drift too large',
+    { ...SMALL, clocks: { n1: { ppm: 500_001 } } },
+    'clocks.n1.ppm',
+    /too large/,
+  ],
+  ['clocks given as a list', { ...SMALL, clocks: [] }, 'clocks', /an object, but found a list/],
 ];
 
 function createNestedObject(levels: number): object {
@@ -166,7 +216,7 @@ function createNodeList(count: number): object[] {
 
 describe('validation errors', () => {
   describe.each([
-    ['whole', DOCUMENT],
+    ['document', DOCUMENT],
     ['nodes', NODES],
     ['texts', TEXTS],
     ['network', NETWORK],

@@ -41,7 +41,7 @@ describe('an embed URL', () => {
   it('also opens as a regular share link', () => {
     const made = { engine: 1, algorithm: 1 };
     const link = encodeLink({ scenario: { v: 2, algorithm: 'raft', nodes: 5, seed: '7' }, made });
-    if (!link.ok) throw new Error('no link');
+    if (!link.ok) throw new Error('Failed to encode the link');
     const framed = formatEmbedLink(link.value, { ...DEFAULT_EMBED_OPTIONS, toMs: 900 });
     expect(findFirstPastedLink(`https://example.org/#${framed.slice(1)}`)?.fragment).toBe(
       link.value,

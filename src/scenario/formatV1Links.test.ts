@@ -17,7 +17,7 @@ const getScenarioIds = (algorithm: string, names: string): readonly string[] =>
 
 /** Scenarios that now run differently, grouped by the fix that changed them. */
 const CHANGED_BY_FIX: { readonly [mistake: string]: readonly string[] } = {
-  'a leader of Raft that hands over says so once': getScenarioIds('raft', 'hand-over'),
+  'a Raft leader announces a leadership transfer only once': getScenarioIds('raft', 'hand-over'),
   'Bully handles the messages that arrive at a deadline before it times out': [
     ...getScenarioIds(
       'bully',
@@ -34,28 +34,29 @@ const CHANGED_BY_FIX: { readonly [mistake: string]: readonly string[] } = {
     'payments/rank-token',
     'register/bully-split',
   ],
-  'the record of Kubernetes holds whole seconds': [
+  'the Kubernetes Lease stores whole seconds': [
     ...getScenarioIds(
       'kubernetes',
       'best cut-off drift lost-answer no-server pause race typical worst',
     ),
     'payments/granted-token',
   ],
-  'clients of etcd count their lease from the answer, ask again after 500 ms, and lead unchecked': [
-    ...getScenarioIds(
-      'etcd',
-      'all-restart best drift fenced just-too-late mid-queue pause pre-vote proclaim',
-    ),
-    ...getScenarioIds('etcd', 'split-vote stale-store store-cut typical worst'),
-  ],
-  'clients of Consul ask again as its library does, and their renewals are a loop of their own': [
+  'etcd clients measure the lease from the reply, retry after 500 ms, and do not recheck before leading':
+    [
+      ...getScenarioIds(
+        'etcd',
+        'all-restart best drift fenced just-too-late mid-queue pause pre-vote proclaim',
+      ),
+      ...getScenarioIds('etcd', 'split-vote stale-store store-cut typical worst'),
+    ],
+  'Consul clients retry as the client library does, and renew in a separate loop': [
     ...getScenarioIds(
       'consul',
       'all-restart best delete drift lock-delay pause pre-vote stale-store',
     ),
     ...getScenarioIds('consul', 'store-leader typical worst'),
   ],
-  'each stage of an activation in ZooKeeper has its own limit, and a connection begins with the last vote':
+  'each phase of ZooKeeper leader activation has its own timeout, and a new connection starts with the last vote':
     getScenarioIds(
       'zookeeper-fle',
       'best cut-off elected-dies forgetful hasty late-joiner longest-log majority-lost typical',
@@ -67,7 +68,7 @@ const CHANGED_BY_FIX: { readonly [mistake: string]: readonly string[] } = {
     ),
     ...getScenarioIds('chubby', 'stale-answer typical worn-out worst'),
   ],
-  'clients of ZooKeeper end their session themselves after 4/3 of its timeout': [
+  'ZooKeeper clients expire their own session after 4/3 of its timeout': [
     ...getScenarioIds(
       'zookeeper',
       'cut-off-server drift expiry-saved hard-times lost-create moved pause',

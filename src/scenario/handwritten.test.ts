@@ -17,13 +17,13 @@ const scenario = JSON.parse(RAFT) as unknown;
 
 describe('a scenario', () => {
   it.each([
-    ['a comment before it', `// crash the leader, see https://example.org\n${RAFT}`],
-    ['comments in it', RAFT.replace('{', '{ /* five { nodes */').replace('}]', '} // now\n]')],
-    ['commas too many', RAFT.replace('}]', '}, ]').replace(/\}$/, ',\n}')],
-    ['spaces of a web page', RAFT.replaceAll(' ', '\u00a0')],
-    ['a block of Markdown', `\`\`\`json\n${RAFT}\n\`\`\`\n`],
-    ['a block in a letter', `Try this:\n\n~~~\n// so\n${RAFT}\n~~~\n\nWhat do you see?`],
-    ['what npm prints', `\n> conclave@0.1.0 sim\n> node scripts/sim.mjs open x\n\n${RAFT}\n`],
+    ['a leading comment', `// crash the leader, see https://example.org\n${RAFT}`],
+    ['inline comments', RAFT.replace('{', '{ /* five { nodes */').replace('}]', '} // now\n]')],
+    ['trailing commas', RAFT.replace('}]', '}, ]').replace(/\}$/, ',\n}')],
+    ['non-breaking spaces', RAFT.replaceAll(' ', '\u00a0')],
+    ['a Markdown code block', `\`\`\`json\n${RAFT}\n\`\`\`\n`],
+    ['a code block in an email', `Try this:\n\n~~~\n// so\n${RAFT}\n~~~\n\nWhat do you see?`],
+    ['the npm banner', `\n> conclave@0.1.0 sim\n> node scripts/sim.mjs open x\n\n${RAFT}\n`],
   ])('loads with %s', async (_, text) => {
     expect(await loadSummary(text)).toEqual({ scenario, notes: undefined });
   });

@@ -77,9 +77,9 @@ describe(
     it('the mixed classes generate both valid and invalid inputs', () => {
       for (const name of [
         'wrong types',
-        'odd numbers',
-        'odd texts',
-        'text cut and pasted wrongly',
+        'unusual numbers',
+        'unusual strings',
+        'badly pasted text',
       ]) {
         const inputs = MALICIOUS_INPUT_CLASSES.find((one) => one.name === name)?.inputs;
         if (inputs === undefined) throw new Error(`No class ${name}`);

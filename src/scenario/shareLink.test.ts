@@ -37,7 +37,7 @@ function encodeOrThrow(content: LinkContent): string {
 /** Returns the first problem of a URL that must fail to open. */
 function getProblemText(url: string): string {
   const opened = open(url);
-  if (opened.ok) throw new Error('The link opened');
+  if (opened.ok) throw new Error('Expected the link to be rejected');
   const [first] = opened.problems;
   return `${first?.path}: ${first?.problem} ${first?.hint}`;
 }
@@ -149,7 +149,7 @@ describe('an invalid link', () => {
 
   it('is rejected when truncated at any length', () => {
     for (let end = 0; end < link.length; end++) {
-      expect(open(link.slice(0, end)).ok, `cut to ${end}`).toBe(false);
+      expect(open(link.slice(0, end)).ok, `truncated to ${end}`).toBe(false);
     }
   });
 

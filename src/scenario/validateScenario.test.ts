@@ -234,12 +234,12 @@ describe('parseAlgorithmId', () => {
   });
 
   it.each([
-    ['no object', 'toy', '', /A scenario must be a JSON object/],
+    ['not an object', 'toy', '', /A scenario must be a JSON object/],
     ['none', {}, 'algorithm', /does not specify an algorithm/],
-    ['an unknown one', { algorithm: 'tao' }, 'algorithm', /Unknown algorithm "tao"/],
-    ['no text', { algorithm: 7 }, 'algorithm', /Unknown algorithm 7/],
+    ['an unknown name', { algorithm: 'tao' }, 'algorithm', /Unknown algorithm "tao"/],
+    ['not a string', { algorithm: 7 }, 'algorithm', /Unknown algorithm 7/],
     [
-      'an inherited one',
+      'an inherited property name',
       Object.create({ algorithm: 'toy' }),
       'algorithm',
       /does not specify an algorithm/,

@@ -71,7 +71,7 @@ describe('the playhead', () => {
       const sought = open();
       sought.seekEvent(known);
       sought.seekUs(0);
-      expect(sought.playhead, `sought from ${known}`).toEqual({ event: atStart, us: 0 });
+      expect(sought.playhead, `after a seek from ${known}`).toEqual({ event: atStart, us: 0 });
       const advanced = open();
       advanced.seekEvent(known);
       expect(advanced.advanceTo(0, 100)).toBe(true);

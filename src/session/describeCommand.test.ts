@@ -121,7 +121,7 @@ describe('command descriptions', () => {
   it.each([
     ['to nodes', NODES],
     ['to links', LINKS],
-    ['to messages and what is held', MESSAGES],
+    ['to messages and held events', MESSAGES],
   ])('describes commands applied %s', async (_, list) => {
     const commands = await summarizeCommands(list.map(([given]) => given));
     expect(commands.map(({ effect, did, why }) => [effect, did, why])).toEqual(

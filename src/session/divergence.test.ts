@@ -35,7 +35,7 @@ const SCENARIO: Scenario = {
 /** Runs `work` with the random draw numbered `wrong` shifted by 0.5. */
 function withWrongDraw<T>(wrong: number, work: () => T): T {
   const original = Object.getOwnPropertyDescriptor(RandomStream.prototype, 'draw');
-  if (original === undefined) throw new Error('A stream draws by another name now');
+  if (original === undefined) throw new Error('The name of a random stream has changed');
   let draws = 0;
   RandomStream.prototype.draw = function draw(this: RandomStream): number {
     const value = (original.value as () => number).call(this);
@@ -140,7 +140,7 @@ describe('two runs', () => {
       return { session, at };
     });
     const [one, other] = sessions;
-    if (one === undefined || other === undefined) throw new Error('Two were made');
+    if (one === undefined || other === undefined) throw new Error('The stream was created twice');
     const divergence = findFirstDivergence(
       toComparableSession(one.session),
       toComparableSession(other.session),

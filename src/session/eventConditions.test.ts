@@ -181,7 +181,7 @@ describe('raft', () => {
 
 it("does not treat a bank's reply as a vote", async () => {
   const loaded = (await findLibraryEntry('payments/no-election'))!.load();
-  if (!loaded.ok) throw new Error('The scenario is refused');
+  if (!loaded.ok) throw new Error('Invalid scenario');
   const { scenario, algorithm } = loaded.value;
   await loadProperties(algorithm.id, algorithm.workload?.id);
   const run = createSession(scenario, algorithm);

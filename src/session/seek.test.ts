@@ -100,7 +100,7 @@ it(
     let pairs = 0;
     for (const { name, scenario } of GOLDEN_SCENARIOS) {
       const loaded = await loadScenarioDocument(scenario, 'link');
-      if (!loaded.ok) throw new Error(`${name} is refused`);
+      if (!loaded.ok) throw new Error(`Invalid scenario ${name}`);
       const session = createSession(
         loaded.value.scenario,
         loaded.value.algorithm,

@@ -52,7 +52,7 @@ const app: ProtocolLayer<ProbeState, { readonly Knock: object; readonly Answer: 
 async function createHostAlgorithm(): Promise<Algorithm> {
   const raft = await loadAlgorithm('raft');
   const kind = raft?.kinds[raft.candidates];
-  if (raft === null || kind === undefined) throw new Error('There is no raft');
+  if (raft === null || kind === undefined) throw new Error('Failed to load Raft');
   return {
     ...raft,
     kinds: {

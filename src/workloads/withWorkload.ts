@@ -70,9 +70,10 @@ function mergePresentations(
 function buildVariantOverrides(algorithm: Algorithm, workload: Workload): VariantOverrides {
   const { candidates, kinds, otherNodes, leadershipRule } = algorithm;
   const kind = kinds[candidates];
-  if (kind === undefined) throw new Error(`${algorithm.id} has no kind ${candidates}`);
+  if (kind === undefined) throw new Error(`${algorithm.id} has no node kind named ${candidates}`);
   const taken = Object.keys(workload.kinds).find((name) => Object.hasOwn(kinds, name));
-  if (taken !== undefined) throw new Error(`${algorithm.id} has a kind ${taken} of its own`);
+  if (taken !== undefined)
+    throw new Error(`${algorithm.id} already has a node kind named ${taken}`);
   const host: NodeKind = {
     parts: { ...kind.parts, [WORKLOAD_LAYER]: workload.app },
     order: [...kind.order, WORKLOAD_LAYER],

@@ -4,7 +4,7 @@
  * Upcalls: `role` (the leader and term) and `apply` (one committed entry). Also provides the rules
  * and presentation that a host needs.
  */
-/* oxlint-disable conclave/no-restricted-syntax -- tables are made from tables: the order of their keys decides no run */
+/* oxlint-disable conclave/no-restricted-syntax -- these are lookup tables, so key order cannot affect a run */
 import { getEmbeddedStep, getEmbeddedWorld } from '../../engine/embeddedView';
 import type { LayerEmbedding } from '../../engine/embeddedView';
 import type {

@@ -97,8 +97,7 @@ function wrapHandler<A extends readonly unknown[]>(
 
 /** Applies `wrapHandler` to every handler in a table. */
 function wrapHandlers<T extends object>(table: T, ctxIndex: 0 | 1): T {
-  // Handlers are looked up by name, so key order does not affect determinism.
-  // oxlint-disable-next-line conclave/no-restricted-syntax -- see above: nothing of a run hangs on it
+  // oxlint-disable-next-line conclave/no-restricted-syntax -- handlers are looked up by name, so key order cannot affect a run
   const entries = Object.entries(table).map(
     ([name, handle]) =>
       [name, wrapHandler(handle as Handler<readonly unknown[]>, ctxIndex)] as readonly [
@@ -158,8 +157,6 @@ export const embeddedFleLayer: ProtocolLayer<FleState, FleMessages, FleTimer, Fl
     size: onSize,
   },
 };
-
-// ------------------------------------------------------- property checking and presentation
 
 /** Describes `fle` as the second layer in nodes of the given kind. */
 export function createFleEmbedding(kind: string): LayerEmbedding {
@@ -272,7 +269,7 @@ function mapEntries<A, B>(
   name: (name: string) => string,
   make: (value: A, name: string) => B,
 ): { readonly [name: string]: B } {
-  // oxlint-disable-next-line conclave/no-restricted-syntax -- a table is looked up by name: its order decides nothing
+  // oxlint-disable-next-line conclave/no-restricted-syntax -- this is a lookup table, so key order cannot affect a run
   const entries = Object.entries(table).map(
     ([oldName, value]) => [name(oldName), make(value, oldName)] as const,
   );

@@ -189,7 +189,7 @@ export class ClusterDriver {
       if (this.kernel.flights().length === 0 && !this.isWriting()) return this;
       if (!this.kernel.step()) return this;
     }
-    throw new Error('The cluster does not settle');
+    throw new Error('The cluster did not stabilize');
   }
 
   private isWriting(): boolean {

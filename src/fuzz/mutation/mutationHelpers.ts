@@ -23,7 +23,7 @@ export function withMutatedLayer(algorithm: Algorithm, mutate: LayerMutation): A
   const name = kind?.order[0] ?? '';
   const part = kind?.parts[name];
   if (kind === undefined || part === undefined) {
-    throw new Error(`Algorithm ${algorithm.id} has no part that elects`);
+    throw new Error(`Algorithm ${algorithm.id} has no election layer`);
   }
   const parts = { ...kind.parts, [name]: mutate(part) };
   return { ...algorithm, kinds: { ...kinds, [candidates]: { ...kind, parts } } };
@@ -40,7 +40,7 @@ export function wrapMessageHandler(
 ): LayerMutation {
   return (part) => {
     const handle = part.on[type];
-    if (handle === undefined) throw new Error(`There is no message ${type} to mishandle`);
+    if (handle === undefined) throw new Error(`No handler for message ${type}`);
     return { ...part, on: { ...part.on, [type]: mutate(handle) } };
   };
 }
@@ -51,7 +51,7 @@ export function wrapTimerHandler(
 ): LayerMutation {
   return (part) => {
     const handle = part.timeouts[name];
-    if (handle === undefined) throw new Error(`There is no timer ${name} to mishandle`);
+    if (handle === undefined) throw new Error(`No handler for timer ${name}`);
     return { ...part, timeouts: { ...part.timeouts, [name]: mutate(handle) } };
   };
 }
@@ -128,7 +128,7 @@ export function mutateWorkloadNodeKind(
   return (workload) => {
     const kind = workload.kinds[name];
     const part = kind?.parts['app'];
-    if (kind === undefined || part === undefined) throw new Error(`There is no kind ${name}`);
+    if (kind === undefined || part === undefined) throw new Error(`Unknown node kind ${name}`);
     const parts: { readonly [part: string]: ProtocolLayer } = { app: mutate(part) };
     return { ...workload, kinds: { ...workload.kinds, [name]: { ...kind, parts } } };
   };

@@ -19,7 +19,7 @@ function playTask(scene: LoadedScene, commands: readonly Command[]): LinkContent
     createSession(scene.scenario, scene.algorithm, undefined, () => []);
   const dryRun = startSceneDryRun(scene, createFreshSession());
   while (dryRun.from === null && !dryRun.advance());
-  if (dryRun.from === null) throw new Error(`${scene.scene.title} never opens`);
+  if (dryRun.from === null) throw new Error(`Scene ${scene.scene.title} never starts`);
   return playSceneWithCommands(scene, dryRun.from, commands, createFreshSession()).toLink();
 }
 

@@ -133,11 +133,11 @@ export class RecordedRun implements RunView {
   }
   flights(): readonly InFlightMessage[] {
     if (this.playheadUs === null || this.playheadUs >= this.kernel.us) return this.kernel.flights();
-    throw new Error('This recording knows its flights at the frontier only');
+    throw new Error('This recording has in-flight messages only at the frontier');
   }
   pending(): readonly PendingEvent[] {
     if (this.playheadUs === null || this.playheadUs >= this.kernel.us) return this.kernel.pending();
-    throw new Error('This recording knows what is pending at the frontier only');
+    throw new Error('This recording has pending events only at the frontier');
   }
   step(event: number): Step {
     const step = this.steps[event];

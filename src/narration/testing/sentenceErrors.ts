@@ -22,7 +22,7 @@ export function findSentenceErrors(sentence: Phrase, step: Step, run: RunView): 
   const text = formatPhrase(sentence, createTestTranslator(run.algorithm.presentation.texts.en));
   const errors: string[] = [];
   if (text === sentence.key || /[{}\p{Cc}]|narration:|undefined/u.test(text)) {
-    errors.push(`not in words: ${text}`);
+    errors.push(`contains an unformatted value: ${text}`);
   }
   if (!/\.$/.test(text)) errors.push(`not a sentence: ${text}`);
   const { number } = step.event;
@@ -97,7 +97,7 @@ function findKeyErrors(
   };
   if (step.event.kind === 'drop') {
     const fate = run.trace.sent(step.event.message ?? -1).fate;
-    check(FATE_BY_KEY[name] === fate, `claims another fate than ${fate}`);
+    check(FATE_BY_KEY[name] === fate, `claims an outcome other than ${fate}`);
   }
   if (name.startsWith('arrive')) {
     const node = step.world.node(String(values['to']));

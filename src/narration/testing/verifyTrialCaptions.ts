@@ -86,7 +86,7 @@ export function verifyTrialCaptions(
   const verify = (sentence: Phrase, from: number, events: number, step: Step | null): void => {
     const was = record.after[from];
     const now = record.after[events];
-    if (was === undefined || now === undefined) throw new Error(`nothing is known of ${from}`);
+    if (was === undefined || now === undefined) throw new Error(`No snapshot for event ${from}`);
     const text = transform(sentence, formatPhrase(sentence, translate));
     const context: ClaimContext = { record, was, now, events, step, ids, rank };
     // A presentation's sentences about the cluster state are checked with the general claims.

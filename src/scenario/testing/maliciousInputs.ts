@@ -223,17 +223,17 @@ export const MALICIOUS_INPUT_CLASSES: readonly MaliciousInputClass[] = [
     refused: true,
   },
   {
-    name: 'random bytes, packed',
+    name: 'compressed random bytes',
     inputs: fc.uint8Array({ maxLength: 400 }).map((bytes) => asLink(encodeUnvalidatedLink(bytes))),
     refused: true,
   },
   {
-    name: 'cut off',
+    name: 'truncated links',
     inputs: fc.tuple(links, fc.nat()).map(([link, at]) => asLink(link.slice(0, at % link.length))),
     refused: true,
   },
   {
-    name: 'one bit turned',
+    name: 'single bit flips',
     inputs: fc.tuple(packed, fc.nat()).map(([bytes, at]) => {
       const flipped = Uint8Array.from(bytes);
       const bit = at % (flipped.length * 8);
@@ -243,7 +243,7 @@ export const MALICIOUS_INPUT_CLASSES: readonly MaliciousInputClass[] = [
     refused: false,
   },
   {
-    name: 'wrong base64',
+    name: 'invalid base64',
     inputs: fc
       .tuple(links, fc.nat(), fc.constantFrom('+', '/', '=', ' ', '%', '.', 'é', '\u0000', '"'))
       .map(([link, at, letter]) => {
@@ -282,10 +282,10 @@ export const MALICIOUS_INPUT_CLASSES: readonly MaliciousInputClass[] = [
     refused: true,
   },
   { name: 'wrong types', inputs: withReplacedValue(wrongTypes), refused: false },
-  { name: 'odd numbers', inputs: withReplacedValue(oddNumbers), refused: false },
-  { name: 'odd texts', inputs: withReplacedValue(oddTexts), refused: false },
-  { name: 'keys into prototypes', inputs: forbidden, refused: true },
-  { name: 'keys given twice', inputs: duplicateKeys, refused: true },
+  { name: 'unusual numbers', inputs: withReplacedValue(oddNumbers), refused: false },
+  { name: 'unusual strings', inputs: withReplacedValue(oddTexts), refused: false },
+  { name: 'prototype keys', inputs: forbidden, refused: true },
+  { name: 'duplicate keys', inputs: duplicateKeys, refused: true },
   {
     name: 'unknown versions',
     inputs: fc
@@ -298,11 +298,11 @@ export const MALICIOUS_INPUT_CLASSES: readonly MaliciousInputClass[] = [
     refused: true,
   },
   { name: 'impossible scenarios', inputs: impossible, refused: false },
-  { name: 'text cut and pasted wrongly', inputs: splicedTexts, refused: false },
+  { name: 'badly pasted text', inputs: splicedTexts, refused: false },
   {
     name: 'any JSON',
     inputs: fc.tuple(fc.json(), isLinkArbitrary).map(([text, link]) => asFileOrLink(text, link)),
     refused: true,
   },
-  { name: 'any text', inputs: fc.string({ unit: 'binary' }).map(asFile), refused: true },
+  { name: 'arbitrary text', inputs: fc.string({ unit: 'binary' }).map(asFile), refused: true },
 ];

@@ -99,7 +99,7 @@ describe('fault table', () => {
       const column = all[index];
       // Sample a different row for each column. Skip the last row, which only tests validation.
       const row = FAULT_TABLE_ROWS[(index * 5 + 3) % (FAULT_TABLE_ROWS.length - 1)];
-      if (column === undefined || row === undefined) throw new Error('no such cell');
+      if (column === undefined || row === undefined) throw new Error('Unknown fault experiment');
       expect(letters(column, row)).toBe(shown.get(getCellKey(column.id, row.id)));
     },
     60_000,

@@ -50,7 +50,7 @@ const specs = new Map<string, RunSpec>();
 
 function getSpec(name: string): RunSpec {
   const spec = specs.get(name);
-  if (spec === undefined) throw new Error(`${name} was not made ready`);
+  if (spec === undefined) throw new Error(`Golden scenario ${name} was not loaded`);
   return spec;
 }
 
@@ -85,10 +85,10 @@ function createObservers(spec: RunSpec): readonly (readonly [string, Observer])[
   let steps = 0;
   const onStep = () => void steps++;
   return [
-    ['with its trace', { trace: trace(), facts: null, onStep: null }],
-    ['with its facts', { trace: null, facts: facts(), onStep: null }],
-    ['step by step', { trace: null, facts: null, onStep }],
-    ['with all of it', { trace: trace(), facts: facts(), onStep }],
+    ['with a trace', { trace: trace(), facts: null, onStep: null }],
+    ['with facts', { trace: null, facts: facts(), onStep: null }],
+    ['with a step callback', { trace: null, facts: null, onStep }],
+    ['with all observers', { trace: trace(), facts: facts(), onStep }],
   ];
 }
 
@@ -109,7 +109,7 @@ function exerciseSession(session: Session, random: RandomStream): void {
 function describeDivergence(name: string, run: RecordedRun): string {
   const other = toComparableRecording(recordRun(getSpec(name)));
   const divergence = findFirstDivergence(toComparableRecording(run), other);
-  return `${name}: ${divergence === null ? 'differs now and then' : formatDivergence(divergence)}`;
+  return `${name}: ${divergence === null ? 'differs intermittently' : formatDivergence(divergence)}`;
 }
 
 describe('the golden scenarios', () => {
@@ -164,10 +164,10 @@ describe('the golden scenarios', () => {
     // The hash is cumulative, so equal final hashes imply equal hashes after every event.
     const again = recordRun(spec);
     const isSame = again.hashes.at(-1) === first.hashes[3] && again.lines.length === first.events;
-    expect(isSame ? 'the same twice' : describeDivergence(name, again)).toBe('the same twice');
+    expect(isSame ? 'repeatable' : describeDivergence(name, again)).toBe('repeatable');
     const difference = describeCheckpointMismatch(golden, first);
-    expect(difference === null ? 'as written down' : `${name} ${difference}`).toBe(
-      'as written down',
+    expect(difference === null ? 'matches the stored hashes' : `${name} ${difference}`).toBe(
+      'matches the stored hashes',
     );
   });
 });
@@ -210,9 +210,9 @@ describe('a golden run depends only on its scenario', () => {
     for (const { name, scenario } of sampleTestCases(GOLDEN_SCENARIOS)) {
       const { algorithm } = getSpec(name);
       const link = encodeLink({ scenario, made: versionsNow(algorithm) });
-      if (!link.ok) throw new Error(`${name} fits into no link`);
+      if (!link.ok) throw new Error(`${name} is too large for a share link`);
       const loaded = await loadScenarioLink(link.value);
-      if (!loaded.ok) throw new Error(`The link of ${name} cannot be opened`);
+      if (!loaded.ok) throw new Error(`Failed to load the share link of ${name}`);
       const spec = buildRunSpec(loaded.value.scenario, loaded.value.algorithm);
       expect(computeCheckpoints(spec, stored[name]?.events), name).toEqual(stored[name]);
     }

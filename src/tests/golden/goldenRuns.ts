@@ -22,7 +22,7 @@ export async function loadGoldenSpec({ name, scenario }: GoldenScenario): Promis
   const loaded = await loadScenarioDocument(scenario, 'link');
   if (!loaded.ok) {
     const problems = loaded.problems.map(({ path, problem }) => `${path}: ${problem}`);
-    throw new Error(`${name} is refused: ${problems.join(' ')}`);
+    throw new Error(`Invalid scenario ${name}: ${problems.join(' ')}`);
   }
   return buildRunSpec(loaded.value.scenario, loaded.value.algorithm);
 }

@@ -27,7 +27,7 @@ function patchMethod<S extends object, A extends unknown[], R>(
   buggy: BuggyMethod<S, A, R>,
 ): Mutant['exhibit'] {
   return (algorithm, play) => {
-    if (!(method in prototype)) throw new Error(`There is no method ${method} to break`);
+    if (!(method in prototype)) throw new Error(`Cannot patch unknown method ${method}`);
     const original = Reflect.get(prototype, method) as (this: S, ...args: A) => R;
     function broken(this: S, ...args: A): R {
       return buggy(this, (...given) => original.apply(this, given), ...args);

@@ -45,7 +45,8 @@ function createClientMutant(
 function withMutatedClient(algorithm: Algorithm, change: LayerMutation): Algorithm {
   const { client } = algorithm.kinds;
   const part = client?.parts['client'];
-  if (client === undefined || part === undefined) throw new Error('There are no clients');
+  if (client === undefined || part === undefined)
+    throw new Error('The client node kind was not found');
   const kinds = { ...algorithm.kinds, client: { ...client, parts: { client: change(part) } } };
   return { ...algorithm, kinds };
 }

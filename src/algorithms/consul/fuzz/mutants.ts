@@ -36,7 +36,8 @@ function defineServerMutant(
 function withServers(algorithm: Algorithm, change: LayerMutation): Algorithm {
   const { replica } = algorithm.kinds;
   const part = replica?.parts['store'];
-  if (replica === undefined || part === undefined) throw new Error('There are no servers');
+  if (replica === undefined || part === undefined)
+    throw new Error('The server node kind was not found');
   const parts = { ...replica.parts, store: change(part) };
   return { ...algorithm, kinds: { ...algorithm.kinds, replica: { ...replica, parts } } };
 }
@@ -62,7 +63,7 @@ const expiresAfterOneTtl = wrapMessageHandler('SessionRenew', (handle) => (state
 /** Each server writes its local time into the key, so the databases diverge. */
 const writesLocalTime: LayerMutation = (part) => {
   const apply = part.ups?.['apply'];
-  if (apply === undefined) throw new Error('Nothing is applied');
+  if (apply === undefined) throw new Error('The apply handler was not found');
   return {
     ...part,
     ups: {
@@ -79,7 +80,7 @@ const writesLocalTime: LayerMutation = (part) => {
 
 const resetsLockIndex: LayerMutation = (part) => {
   const apply = part.ups?.['apply'];
-  if (apply === undefined) throw new Error('Nothing is applied');
+  if (apply === undefined) throw new Error('The apply handler was not found');
   return {
     ...part,
     ups: {

@@ -33,7 +33,8 @@ function withStore(algorithm: Algorithm, change: LayerMutation): Algorithm {
   const { kinds } = algorithm;
   const kind = kinds['replica'];
   const part = kind?.parts['store'];
-  if (kind === undefined || part === undefined) throw new Error('etcd has no store');
+  if (kind === undefined || part === undefined)
+    throw new Error('The etcd server layer was not found');
   const replica = { ...kind, parts: { ...kind.parts, store: change(part) } };
   return { ...algorithm, kinds: { ...kinds, replica } };
 }
@@ -61,7 +62,7 @@ function onApply(
 ): LayerMutation {
   return (part) => {
     const handle = part.ups?.['apply'];
-    if (handle === undefined) throw new Error('There is nothing to apply');
+    if (handle === undefined) throw new Error('The apply handler was not found');
     return { ...part, ups: { ...part.ups, apply: change(handle) } };
   };
 }

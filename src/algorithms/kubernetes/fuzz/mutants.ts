@@ -41,7 +41,8 @@ function createServerMutant(
 function withMutatedServer(algorithm: Algorithm, change: LayerMutation): Algorithm {
   const { replica } = algorithm.kinds;
   const part = replica?.parts['store'];
-  if (replica === undefined || part === undefined) throw new Error('There is no API server');
+  if (replica === undefined || part === undefined)
+    throw new Error('The API server node kind was not found');
   const kinds = { ...algorithm.kinds, replica: { ...replica, parts: { store: change(part) } } };
   return { ...algorithm, kinds };
 }

@@ -21,7 +21,7 @@ function findDelivery(driver: ClusterDriver, type: string, from: string, to: str
       one.from === from &&
       one.node === to,
   );
-  if (step === undefined) throw new Error(`${from} sent ${to} no ${type}`);
+  if (step === undefined) throw new Error(`${from} did not send ${type} to ${to}`);
   return step;
 }
 

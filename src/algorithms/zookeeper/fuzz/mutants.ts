@@ -37,7 +37,8 @@ function withMutatedServers(algorithm: Algorithm, change: LayerMutation): Algori
   for (const kind of ['server', 'replica']) {
     const was = kinds[kind];
     const part = was?.parts['zookeeper'];
-    if (was === undefined || part === undefined) throw new Error('There are no servers');
+    if (was === undefined || part === undefined)
+      throw new Error('The server node kind was not found');
     kinds[kind] = { ...was, parts: { ...was.parts, zookeeper: change(part) } };
   }
   return { ...algorithm, kinds };

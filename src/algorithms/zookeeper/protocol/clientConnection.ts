@@ -36,8 +36,6 @@ export function scheduleReconnect(s: ClientState, ctx: ClientContext): void {
   ctx.setTimer('reconnect', ctx.random.between(0, ctx.params.reconnectUs));
 }
 
-// ----------------------------------------------------------------------------- disconnected
-
 /** Clears the pending requests, watch and timers of the current connection. */
 export function clearConnectionState(s: ClientState, ctx: ClientContext): void {
   s.asked = [];
@@ -64,8 +62,6 @@ export function disconnect(s: ClientState, reason: string, ctx: ClientContext): 
   ctx.becomes('suspended', reason);
   ctx.believes(null, null);
 }
-
-// ---------------------------------------------------------------------------------- packets
 
 /**
  * Records a message from the server, from which both the read timeout and the session timeout are

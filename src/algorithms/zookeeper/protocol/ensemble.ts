@@ -98,8 +98,6 @@ export function onCommitted(s: ServerState, _event: LayerCall, ctx: ServerContex
   if (txns.length > 0) applyCommittedTransactions(s, txns, ctx);
 }
 
-// ------------------------------------------------------------------------ forwarded requests
-
 function isLeaderOfEpoch(s: ServerState, epoch: number): boolean {
   return s.role === 'leading' && s.epoch === epoch;
 }
@@ -149,8 +147,6 @@ export function onTouch(s: ServerState, m: Touch, ctx: ServerMessageContext): vo
   ctx.rule('TO2');
   for (const session of m.sessions) touchSession(s, session, ctx);
 }
-
-// ----------------------------------------------------------------------------------- expiry
 
 /**
  * Closes expired sessions on each tick. One transaction closes a session and deletes its znodes.

@@ -155,8 +155,6 @@ export function onNodeDeleted(s: ClientState, m: ZnodePacket, ctx: ClientMessage
   readQueue(s, ctx);
 }
 
-// ---------------------------------------------------------------------------------- resigning
-
 /** True if the candidate is connected, has a znode and is not already resigning. */
 function canResign({ link, node, asked }: ClientState): boolean {
   return link === 'connected' && node !== null && !asked.includes('delete');

@@ -29,8 +29,6 @@ import type {
 } from './types';
 import { routeWrite, countProposedTransactions } from './writePipeline';
 
-// ------------------------------------------------------------------------------ connections
-
 export function onConnect(s: ServerState, m: Connect, ctx: ServerMessageContext): void {
   const { from: client } = ctx;
   // Ignore a Connect that the user duplicated in flight, as TCP would. A second session would take
@@ -77,8 +75,6 @@ export function onGone(s: ServerState, _m: object, ctx: ServerMessageContext): v
   ctx.rule('CX2');
   removeConnection(s, ctx.from);
 }
-
-// ---------------------------------------------------------------------------------- packets
 
 /**
  * Validates a packet and returns its connection, or null if the packet is rejected. Every accepted

@@ -18,8 +18,6 @@ import type {
 import type { ClientRule, ServerRule } from '../presentation/rules';
 import type { FleParams } from '../../zookeeper-fle/embedded';
 
-// --------------------------------------------------------------------------------- the tree
-
 /** An open client session. */
 export interface Session {
   /** The session ID, which is the zxid of the transaction that opened the session. */
@@ -71,8 +69,6 @@ export type Transaction =
   | ({ readonly op: 'create'; readonly session: number; readonly guid: number } & ReplyRoute)
   | ({ readonly op: 'delete'; readonly session: number; readonly node: number } & ReplyRoute)
   | { readonly op: 'close'; readonly session: number };
-
-// ---------------------------------------------------------------------------------- servers
 
 /**
  * `serving` is the role of a standalone server. The others are the FLE roles of ensemble members.
@@ -156,8 +152,6 @@ export interface ServerState extends LayerState {
   touched: readonly number[];
 }
 
-// ------------------------------------------------------------------------------- candidates
-
 /**
  * A candidate's role. `outside`: no session or no znode. `queued`: watching another znode.
  * `suspended`: a disconnected former leader. `apart`: disconnected while waiting in the queue.
@@ -206,8 +200,6 @@ export interface ClientState extends LayerState {
   target: number | null;
   watching: number | null;
 }
-
-// --------------------------------------------------------------------------------- messages
 
 export type ClientToServerMessages = MessagesOf<typeof CLIENT_TO_SERVER_MESSAGES>;
 export type ServerToClientMessages = MessagesOf<typeof SERVER_TO_CLIENT_MESSAGES>;

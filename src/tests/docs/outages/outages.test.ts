@@ -24,7 +24,7 @@ function parseTable(text: string): readonly (readonly string[])[] {
 
 async function measureColumn(service: CoordinationService): Promise<readonly string[]> {
   const algorithm = await loadAlgorithm(service.algorithm);
-  if (algorithm === null) throw new Error(`There is no ${service.algorithm}`);
+  if (algorithm === null) throw new Error(`Unknown algorithm ${service.algorithm}`);
   const cells = SERVICE_FAULTS.map((outage) => formatOutageCell(service, outage, algorithm));
   return [service.algorithm, '---', service.documentedBehavior, ...cells];
 }

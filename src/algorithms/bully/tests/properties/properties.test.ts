@@ -110,16 +110,20 @@ describe('when assumptions are not met', () => {
 
   it.each<[string, Partial<Scenario>, string]>([
     [
-      'a message over the window: two leaders for longer than a delay',
+      'a delay beyond the bound: two leaders for longer than one message delay',
       { network: { delayMs: 10, links: { 'n4>n3': { delayMs: 80 } } } },
       'B3',
     ],
     [
-      'lost messages: somebody declares itself beside a live leader',
+      'lost messages: a node declares itself coordinator while the leader is alive',
       { network: { loss: 0.4 } },
       'B3',
     ],
-    ['announcements that never arrive: nobody agrees in time', { network: { loss: 0.8 } }, 'B2'],
+    [
+      'undelivered announcements: no agreement within the time limit',
+      { network: { loss: 0.8 } },
+      'B2',
+    ],
   ])('%s', (_, overrides, id) => {
     const commands: Command[] = [
       { atMs: 300, do: 'crash', node: 'n5' },
@@ -394,7 +398,7 @@ describe('the Garcia-Molina variant', () => {
     const kind = variant?.kinds?.['replica'];
     const original = kind?.parts['bully'];
     if (variant === undefined || kind === undefined || original === undefined)
-      throw new Error('no form');
+      throw new Error('Protocol layer not found');
     const twice: ProtocolLayer = {
       ...original,
       timeouts: {

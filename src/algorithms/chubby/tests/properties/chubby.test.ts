@@ -44,7 +44,7 @@ function evaluate(
 /** Returns Chubby with a modified replica layer. */
 function mutateReplica(change: (part: ProtocolLayer) => ProtocolLayer): Algorithm {
   const part = algorithm.kinds['replica']?.parts['chubby'];
-  if (part === undefined) throw new Error('there is no such part');
+  if (part === undefined) throw new Error('Protocol layer not found');
   const replica = { parts: { chubby: change(part) }, order: ['chubby'] };
   return { ...algorithm, kinds: { ...algorithm.kinds, replica } };
 }

@@ -59,7 +59,7 @@ function withChangedLayer(
   const nodeKind = algorithm.kinds[kind];
   const name = nodeKind?.order[0] ?? '';
   const part = nodeKind?.parts[name];
-  if (nodeKind === undefined || part === undefined) throw new Error('there is no such part');
+  if (nodeKind === undefined || part === undefined) throw new Error('Protocol layer not found');
   const parts = { ...nodeKind.parts, [name]: change(part) };
   return { ...algorithm, kinds: { ...algorithm.kinds, [kind]: { ...nodeKind, parts } } };
 }

@@ -54,7 +54,7 @@ function withChangedLayer(
 ): Algorithm {
   const node = algorithm.kinds[kind];
   const part = node?.parts[name];
-  if (node === undefined || part === undefined) throw new Error('there is no such part');
+  if (node === undefined || part === undefined) throw new Error('Protocol layer not found');
   const parts = { ...node.parts, [name]: change(part) };
   return { ...algorithm, kinds: { ...algorithm.kinds, [kind]: { ...node, parts } } };
 }

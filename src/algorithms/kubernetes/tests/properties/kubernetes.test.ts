@@ -48,7 +48,7 @@ function mutateLayer(
   const of = algorithm.kinds[kind];
   const name = of?.order[0] ?? '';
   const part = of?.parts[name];
-  if (of === undefined || part === undefined) throw new Error('there is no such part');
+  if (of === undefined || part === undefined) throw new Error('Protocol layer not found');
   const kinds = { ...algorithm.kinds, [kind]: { ...of, parts: { [name]: change(part) } } };
   return { ...algorithm, kinds };
 }

@@ -35,7 +35,7 @@ function checkProperties(scenario: Scenario, mutant?: string): ReadonlyMap<strin
     runToEnd(scenario, played, getLoadedProperties).findings();
   const selectedMutant = mutants.find(({ id }) => id === `paxos-${mutant}`);
   if (mutant !== undefined && selectedMutant === undefined)
-    throw new Error(`there is no ${mutant}`);
+    throw new Error(`Unknown mutant ${mutant}`);
   const all =
     selectedMutant === undefined
       ? findings(algorithm)
@@ -69,11 +69,14 @@ describe('the correct implementation', () => {
   it.each<[string, ScenarioOverrides]>([
     ['five proposers at once', { nodes: 5 }],
     ['one proposer', { params: { proposers: 'one' } }],
-    ['a duel without end', { params: { ...OVERLAP.params, retryMs: 30 } }],
-    ['every node learns by itself', { nodes: 4, params: { learners: 'all' } }],
+    ['an endless duel', { params: { ...OVERLAP.params, retryMs: 30 } }],
+    ['every node is a learner', { nodes: 4, params: { learners: 'all' } }],
     ['slow disks', { nodes: 5, disk: { writeMs: [1, 20] } }],
-    ['loss and copies', { nodes: 5, network: { delayMs: [1, 40], loss: 0.2, duplicate: 0.2 } }],
-    ['a log, its leader crashes', MULTI_PAXOS_FAILOVER],
+    [
+      'loss and duplication',
+      { nodes: 5, network: { delayMs: [1, 40], loss: 0.2, duplicate: 0.2 } },
+    ],
+    ['Multi-Paxos with a leader crash', MULTI_PAXOS_FAILOVER],
   ])('violates no property: %s', (_, given) => {
     for (const seed of ['1', '2', '3']) {
       const findings = checkProperties(createScenario({ ...given, seed }));
@@ -173,7 +176,7 @@ describe('mutant detection', () => {
   ])('detects %s with %s', (mutant, id, given) => {
     expect(checkProperties(createScenario(given)).get(id)?.breach).toBeNull();
     const finding = checkProperties(createScenario(given), mutant).get(id);
-    expect(finding?.breach, `${mutant} is not seen by ${id}`).not.toBeNull();
+    expect(finding?.breach, `${mutant} is not detected by ${id}`).not.toBeNull();
     expect(['bug', 'stalled']).toContain(finding?.verdict);
   });
 

@@ -186,7 +186,7 @@ describe('R13', () => {
 
   it.each<[string, Algorithm]>([
     [
-      'asks everybody twice',
+      'sends every RequestVote twice',
       createRaftMutant({
         timeouts: {
           ...part.timeouts,
@@ -199,9 +199,9 @@ describe('R13', () => {
         },
       }),
     ],
-    ['does not answer', withMessageHandlers({ RequestVote: () => undefined })],
+    ['does not reply', withMessageHandlers({ RequestVote: () => undefined })],
     [
-      'forgets a follower',
+      'skips a follower',
       createRaftMutant({
         timeouts: {
           ...part.timeouts,

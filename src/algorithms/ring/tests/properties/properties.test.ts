@@ -42,7 +42,7 @@ function createMutant(
 ): Algorithm {
   const variant = algorithm.variants?.['chang-roberts'];
   const layer = variant?.kinds?.['replica']?.parts['ring'];
-  if (layer === undefined) throw new Error('there is no such form');
+  if (layer === undefined) throw new Error('Protocol layer not found');
   const parts = { ring: { ...layer, on: { ...layer.on, [type]: handle(layer) } } };
   const kinds = { replica: { parts, order: ['ring'] } };
   return {

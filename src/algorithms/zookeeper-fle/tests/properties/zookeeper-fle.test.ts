@@ -47,7 +47,7 @@ function checkProperties(
 /** Returns the algorithm with a modified `fle` layer. */
 function withModifiedLayer(change: (part: ProtocolLayer) => Partial<ProtocolLayer>): Algorithm {
   const part = algorithm.kinds['replica']?.parts['fle'];
-  if (part === undefined) throw new Error('there is no such part');
+  if (part === undefined) throw new Error('Protocol layer not found');
   const parts = { fle: { ...part, ...change(part) } };
   return { ...algorithm, kinds: { replica: { parts, order: ['fle'] } } };
 }
