@@ -27,7 +27,7 @@ function patchMethod<S extends object, A extends unknown[], R>(
   buggy: BuggyMethod<S, A, R>,
 ): Mutant['exhibit'] {
   return (algorithm, play) => {
-    if (!(method in prototype)) throw new Error(`There is no method ${method} to break`);
+    if (!(method in prototype)) throw new Error(`Cannot patch unknown method ${method}`);
     const original = Reflect.get(prototype, method) as (this: S, ...args: A) => R;
     function broken(this: S, ...args: A): R {
       return buggy(this, (...given) => original.apply(this, given), ...args);
@@ -207,58 +207,53 @@ const dependsOnEarlierRuns = patchMethod<EffectExecutor, [MessageEnvelope], void
 );
 
 export const engineMutants: readonly Mutant[] = [
+  createEngineMutant('canceled-timer-fires', 'A canceled timer fires.', ['E5'], canceledTimerFires),
+  createEngineMutant('fifo-violated', 'A FIFO link reorders messages.', ['E6'], fifoBroken),
   createEngineMutant(
-    'cancelled-timer-rings',
-    'A cancelled timer rings.',
-    ['E5'],
-    canceledTimerFires,
-  ),
-  createEngineMutant(
-    'fifo-broken',
-    'A link that keeps order lets messages overtake.',
-    ['E6'],
-    fifoBroken,
-  ),
-  createEngineMutant(
-    'delivers-to-the-dead',
+    'delivers-to-crashed-node',
     'A message is handled by a node that is down.',
     ['E4'],
     deliversToCrashedNode,
   ),
-  createEngineMutant('cut-ignored', 'A message crosses a cut.', ['E4'], cutIgnored),
   createEngineMutant(
-    'wakes-for-mail',
+    'partition-ignored',
+    'A message is delivered over a link that is down.',
+    ['E4'],
+    cutIgnored,
+  ),
+  createEngineMutant(
+    'delivers-to-paused-node',
     'A paused node handles messages.',
     ['E4', 'E11'],
     deliversToPausedNode,
   ),
   createEngineMutant(
-    'loss-forgotten',
-    'A lost message arrives all the same, half-way.',
+    'lost-message-delivered',
+    'A lost message is delivered anyway, after half of its delay.',
     ['E2'],
     deliversLostMessage,
   ),
   createEngineMutant(
     'restart-keeps-memory',
-    'A crashed node still knows what was only in its memory.',
+    'A node keeps its volatile state after a crash.',
     ['E5'],
     restartKeepsMemory,
   ),
   createEngineMutant(
     'write-lost',
-    'A disk write that ended has written nothing.',
+    'A completed disk write is not persisted.',
     ['R1', 'R6', 'R9', 'R10'],
     writeLost,
   ),
   createEngineMutant(
-    'torn-write',
-    'A write that a crash interrupts is on disk all the same.',
+    'interrupted-write-persists',
+    'A disk write is persisted even though a crash interrupted it.',
     ['E5'],
     tornWrite,
   ),
   createEngineMutant(
     'timer-outlives-crash',
-    'A timer that was armed before a crash rings after it.',
+    'A timer that was set before a crash fires after it.',
     ['E5'],
     timerOutlivesCrash,
   ),
@@ -269,32 +264,32 @@ export const engineMutants: readonly Mutant[] = [
     deliveredTwice,
   ),
   createEngineMutant(
-    'too-late',
+    'delay-exceeds-limit',
     'One message in 16 takes a second longer than its link allows.',
     ['E2', 'E3'],
     deliveredLate,
   ),
   createEngineMutant(
     'message-vanishes',
-    'One message in 16 is never heard of again.',
+    'One message in 16 is neither delivered nor reported as dropped.',
     ['E3'],
     messageVanishes,
   ),
   createEngineMutant(
     'inbox-lost',
-    'What waited for a paused node is lost.',
+    'The messages queued for a paused node are lost.',
     ['E3', 'E11'],
     inboxLost,
   ),
   createEngineMutant(
     'timer-lost-in-pause',
-    'A timer that falls due in a pause never rings.',
+    'A timer that expires during a pause never fires.',
     ['E11'],
     timerLostInPause,
   ),
   createEngineMutant(
-    'luck-of-the-past',
-    'How long a message takes depends on what ran before.',
+    'nondeterministic-delay',
+    'Message delays depend on earlier runs.',
     ['nondeterminism'],
     dependsOnEarlierRuns,
   ),

@@ -36,7 +36,8 @@ function defineServerMutant(
 function withServers(algorithm: Algorithm, change: LayerMutation): Algorithm {
   const { replica } = algorithm.kinds;
   const part = replica?.parts['store'];
-  if (replica === undefined || part === undefined) throw new Error('There are no servers');
+  if (replica === undefined || part === undefined)
+    throw new Error('The server node kind was not found');
   const parts = { ...replica.parts, store: change(part) };
   return { ...algorithm, kinds: { ...algorithm.kinds, replica: { ...replica, parts } } };
 }
@@ -62,7 +63,7 @@ const expiresAfterOneTtl = wrapMessageHandler('SessionRenew', (handle) => (state
 /** Each server writes its local time into the key, so the databases diverge. */
 const writesLocalTime: LayerMutation = (part) => {
   const apply = part.ups?.['apply'];
-  if (apply === undefined) throw new Error('Nothing is applied');
+  if (apply === undefined) throw new Error('The apply handler was not found');
   return {
     ...part,
     ups: {
@@ -79,7 +80,7 @@ const writesLocalTime: LayerMutation = (part) => {
 
 const resetsLockIndex: LayerMutation = (part) => {
   const apply = part.ups?.['apply'];
-  if (apply === undefined) throw new Error('Nothing is applied');
+  if (apply === undefined) throw new Error('The apply handler was not found');
   return {
     ...part,
     ups: {
@@ -116,31 +117,31 @@ export const seeds = 60;
 export const mutants: readonly Mutant[] = [
   defineServerMutant(
     'consul-no-lock-delay',
-    'The lock is available immediately after its session is invalidated',
+    'The lock is available immediately after its session is invalidated.',
     ['K3'],
     skipsLockDelay,
   ),
   defineServerMutant(
-    'consul-once-ttl',
-    'A server expires a session after one TTL instead of two',
+    'consul-expires-after-one-ttl',
+    'A server expires a session after one TTL instead of two.',
     ['K2'],
     expiresAfterOneTtl,
   ),
   defineServerMutant(
-    'consul-own-clock',
-    'Each server writes its local time into the key',
+    'consul-stores-local-time',
+    'Each server writes its local time into the key.',
     ['K1'],
     writesLocalTime,
   ),
   defineServerMutant(
-    'consul-same-index',
-    'The LockIndex restarts whenever the lock is freed',
+    'consul-resets-lock-index',
+    'The LockIndex restarts whenever the lock is freed.',
     ['K4'],
     resetsLockIndex,
   ),
   defineClientMutant(
-    'consul-trusts-twice',
-    'A client treats its session as valid for two TTLs, as the servers do',
+    'consul-client-ttl-doubled',
+    'A client treats its session as valid for two TTLs, as the servers do.',
     ['K5'],
     trustsSessionForTwoTtls,
   ),

@@ -41,7 +41,8 @@ function createServerMutant(
 function withMutatedServer(algorithm: Algorithm, change: LayerMutation): Algorithm {
   const { replica } = algorithm.kinds;
   const part = replica?.parts['store'];
-  if (replica === undefined || part === undefined) throw new Error('There is no API server');
+  if (replica === undefined || part === undefined)
+    throw new Error('The API server node kind was not found');
   const kinds = { ...algorithm.kinds, replica: { ...replica, parts: { store: change(part) } } };
   return { ...algorithm, kinds };
 }
@@ -123,44 +124,44 @@ const stopsPolling = wrapTimerHandler('retry', (handle) => (state, ctx, key) => 
 
 export const mutants: readonly Mutant[] = [
   createServerMutant(
-    'kubernetes-blind',
-    'The API server ignores the resourceVersion of an update',
+    'kubernetes-ignores-resource-version',
+    'The API server ignores the resourceVersion of an update.',
     ['K1'],
     ignoresResourceVersion,
   ),
   createMutant(
-    'kubernetes-stored-time',
-    'A candidate compares the stored renewTime with its own clock',
+    'kubernetes-trusts-renew-time',
+    'A candidate compares the stored renewTime with its own clock.',
     ['K2', 'liveness'],
     trustsStoredTime,
   ),
   createMutant(
-    'kubernetes-impatient',
-    'A candidate waits for only half the lease duration',
+    'kubernetes-takes-over-early',
+    'A candidate waits for only half the lease duration.',
     ['K2'],
     waitsHalfLease,
   ),
   createMutant(
-    'kubernetes-same-count',
-    'A new holder does not increment leaderTransitions',
+    'kubernetes-transitions-not-counted',
+    'A new holder does not increment leaderTransitions.',
     ['K4'],
     keepsTransitionCount,
   ),
   createMutant(
-    'kubernetes-never-stops',
-    'A leader keeps acting without renewing its lease',
+    'kubernetes-ignores-renew-deadline',
+    'A leader keeps acting without renewing its lease.',
     ['K5'],
     neverStepsDown,
   ),
   createMutant(
-    'kubernetes-counts-late',
-    'The renew deadline is measured from the reply instead of the request',
+    'kubernetes-deadline-from-reply',
+    'The renew deadline is measured from the reply instead of the request.',
     ['K5'],
     measuresFromReply,
   ),
   createMutant(
-    'kubernetes-gives-up',
-    'A candidate stops polling once it has seen the Lease object',
+    'kubernetes-stops-polling',
+    'A candidate stops polling once it has seen the Lease object.',
     ['liveness'],
     stopsPolling,
   ),

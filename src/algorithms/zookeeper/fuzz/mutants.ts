@@ -37,7 +37,8 @@ function withMutatedServers(algorithm: Algorithm, change: LayerMutation): Algori
   for (const kind of ['server', 'replica']) {
     const was = kinds[kind];
     const part = was?.parts['zookeeper'];
-    if (was === undefined || part === undefined) throw new Error('There are no servers');
+    if (was === undefined || part === undefined)
+      throw new Error('The server node kind was not found');
     kinds[kind] = { ...was, parts: { ...was.parts, zookeeper: change(part) } };
   }
   return { ...algorithm, kinds };
@@ -131,56 +132,56 @@ export const seeds = 60;
 
 export const mutants: readonly Mutant[] = [
   createClientMutant(
-    'zookeeper-leads-when-woken',
-    'A candidate assumes leadership as soon as its watch fires',
+    'zookeeper-no-recheck-after-watch',
+    'A candidate assumes leadership as soon as its watch fires.',
     ['Z2', 'Z8'],
     leadsWhenWatchFires,
   ),
   createClientMutant(
     'zookeeper-no-guid',
-    'A candidate creates a second znode after a lost reply',
+    'A candidate creates a second znode after a lost reply.',
     ['Z5'],
     createsAgain,
   ),
   createClientMutant(
-    'zookeeper-ignores-silence',
-    'A leader keeps acting after its server stops responding',
+    'zookeeper-ignores-disconnect',
+    'A leader keeps acting after its server stops responding.',
     ['Z3'],
     ignoresSilence,
   ),
   createClientMutant(
-    'zookeeper-never-stops',
-    'A leader ignores the “careful” setting',
+    'zookeeper-ignores-careful-setting',
+    'A leader ignores the “careful” setting.',
     ['Z3'],
     ignoresCarefulSetting,
   ),
   createClientMutant(
-    'zookeeper-herd',
-    'Every candidate watches the first znode',
+    'zookeeper-herd-effect',
+    'Every candidate watches the first znode.',
     ['Z4'],
     watchesFirstZnode,
   ),
   createServerMutant(
     'zookeeper-expires-early',
-    'The server expires an active session',
+    'The server expires an active session.',
     ['Z8', 'liveness'],
     expiresAtOnce,
   ),
   createServerMutant(
-    'zookeeper-keeps-nodes',
-    'An ephemeral znode outlives its session',
+    'zookeeper-keeps-ephemeral-znodes',
+    'An ephemeral znode outlives its session.',
     ['Z1', 'liveness'],
     keepsEphemeralZnodes,
   ),
   createServerMutant(
-    'zookeeper-same-number',
-    'A new znode reuses the previous sequence number',
+    'zookeeper-reuses-sequence-number',
+    'A new znode reuses the previous sequence number.',
     ['Z1'],
     reusesSequenceNumbers,
   ),
   createServerMutant(
     'zookeeper-never-expires',
-    'The sessions of crashed candidates never expire',
+    'The sessions of crashed candidates never expire.',
     ['Z7', 'liveness'],
     neverExpires,
   ),

@@ -35,7 +35,7 @@ function checkProperties(scenario: Scenario, mutant?: string): ReadonlyMap<strin
     runToEnd(scenario, played, getLoadedProperties).findings();
   const selectedMutant = mutants.find(({ id }) => id === `paxos-${mutant}`);
   if (mutant !== undefined && selectedMutant === undefined)
-    throw new Error(`there is no ${mutant}`);
+    throw new Error(`Unknown mutant ${mutant}`);
   const all =
     selectedMutant === undefined
       ? findings(algorithm)
@@ -69,11 +69,14 @@ describe('the correct implementation', () => {
   it.each<[string, ScenarioOverrides]>([
     ['five proposers at once', { nodes: 5 }],
     ['one proposer', { params: { proposers: 'one' } }],
-    ['a duel without end', { params: { ...OVERLAP.params, retryMs: 30 } }],
-    ['every node learns by itself', { nodes: 4, params: { learners: 'all' } }],
+    ['an endless duel', { params: { ...OVERLAP.params, retryMs: 30 } }],
+    ['every node is a learner', { nodes: 4, params: { learners: 'all' } }],
     ['slow disks', { nodes: 5, disk: { writeMs: [1, 20] } }],
-    ['loss and copies', { nodes: 5, network: { delayMs: [1, 40], loss: 0.2, duplicate: 0.2 } }],
-    ['a log, its leader crashes', MULTI_PAXOS_FAILOVER],
+    [
+      'loss and duplication',
+      { nodes: 5, network: { delayMs: [1, 40], loss: 0.2, duplicate: 0.2 } },
+    ],
+    ['Multi-Paxos with a leader crash', MULTI_PAXOS_FAILOVER],
   ])('violates no property: %s', (_, given) => {
     for (const seed of ['1', '2', '3']) {
       const findings = checkProperties(createScenario({ ...given, seed }));
@@ -120,7 +123,7 @@ describe('mutant detection', () => {
     // The two classic Paxos bugs. Both allow two values to be chosen.
     ['forgets-promise', 'P1', OVERLAP],
     [
-      'half-is-enough',
+      'majority-off-by-one',
       'P1',
       {
         nodes: 4,
@@ -137,16 +140,16 @@ describe('mutant detection', () => {
         ],
       },
     ],
-    ['another-name', 'P2', { params: { proposers: ['n3'] } }],
-    ['learns-from-one', 'P3', {}],
-    ['says-first', 'P4', { disk: { writeMs: 5 } }],
-    ['accepts-all', 'P4', OVERLAP],
-    ['promises-all', 'P4', { network: { delayMs: [1, 40] } }],
-    ['same-numbers', 'P5', { params: { proposers: ['n1', 'n2'], proposeAtMs: [1, 5] } }],
-    ['two-values', 'P5', ACCEPTED_BUT_NOT_LEARNED],
-    ['own-value', 'P6', ACCEPTED_BUT_NOT_LEARNED],
+    ['unproposed-value', 'P2', { params: { proposers: ['n3'] } }],
+    ['learns-without-quorum', 'P3', {}],
+    ['accepted-before-persist', 'P4', { disk: { writeMs: 5 } }],
+    ['accepts-lower-ballot', 'P4', OVERLAP],
+    ['promises-lower-ballot', 'P4', { network: { delayMs: [1, 40] } }],
+    ['ballots-not-unique', 'P5', { params: { proposers: ['n1', 'n2'], proposeAtMs: [1, 5] } }],
+    ['two-values-per-ballot', 'P5', ACCEPTED_BUT_NOT_LEARNED],
+    ['ignores-accepted-values', 'P6', ACCEPTED_BUT_NOT_LEARNED],
     [
-      'gives-up',
+      'never-retries',
       'P7',
       {
         params: { proposers: ['n1'] },
@@ -157,7 +160,7 @@ describe('mutant detection', () => {
       },
     ],
     [
-      'skips-reported',
+      'skips-reported-slot',
       'P1',
       {
         nodes: 5,
@@ -173,14 +176,14 @@ describe('mutant detection', () => {
   ])('detects %s with %s', (mutant, id, given) => {
     expect(checkProperties(createScenario(given)).get(id)?.breach).toBeNull();
     const finding = checkProperties(createScenario(given), mutant).get(id);
-    expect(finding?.breach, `${mutant} is not seen by ${id}`).not.toBeNull();
+    expect(finding?.breach, `${mutant} is not detected by ${id}`).not.toBeNull();
     expect(['bug', 'stalled']).toContain(finding?.verdict);
   });
 
   it('P7: detects a Multi-Paxos cluster that never elects a leader', () => {
     const never = checkProperties(
       createScenario({ ...MULTI_PAXOS_FAILOVER, untilMs: 30_000 }),
-      'gives-up',
+      'never-retries',
     ).get('P7');
     expect(never).toMatchObject({ verdict: 'stalled' });
     expect(never?.breach?.why).toMatch(
