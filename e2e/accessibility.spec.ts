@@ -114,7 +114,7 @@ for (const [how, prepare] of [
       await conclave.node(old).click();
       await conclave.toolbar(old).getByRole('button', { name: 'Crash' }).click();
       await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
-      await conclave.button('Skip to the next leader').click();
+      await conclave.chooseFromMenu('Skip to the next leader');
       expect(await conclave.leader()).not.toBe(old);
       await conclave.openPanel('Why');
       await expect(page.getByRole('tabpanel')).toBeInViewport();
@@ -165,13 +165,13 @@ test('selection, focus and marks are distinguishable in forced colors', async ({
       const { backgroundColor, color, borderColor } = getComputedStyle(element);
       return { backgroundColor, color, borderColor };
     });
-  const [focus, all] = [await getColors('Focus'), await getColors('All')];
-  expect(focus.backgroundColor).not.toBe(all.backgroundColor);
-  expect(focus.color).not.toBe(focus.backgroundColor);
-  await conclave.button('All').focus();
+  const [primary, plain] = [await getColors('Play'), await getColors('Partition')];
+  expect(primary.backgroundColor).not.toBe(plain.backgroundColor);
+  expect(primary.color).not.toBe(primary.backgroundColor);
+  await conclave.button('Partition').focus();
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Tab');
-  await expect(conclave.button('All')).toHaveCSS('outline-style', 'solid');
+  await expect(conclave.button('Partition')).toHaveCSS('outline-style', 'solid');
   const marks = await conclave.stage.evaluate((stage) => {
     const ground = getComputedStyle(document.body).backgroundColor;
     const paint = (selector: string): string => {
@@ -228,7 +228,7 @@ test.describe('reduced motion', () => {
     await page.keyboard.press('Shift+Digit2');
     await page.keyboard.press('k');
     await page.keyboard.press('Enter');
-    await expect(conclave.button('Heal')).toBeVisible();
+    await expect(conclave.button('Heal')).toBeEnabled();
     await expect.poll(getPositions).not.toBe(before);
     const at = await getPositions();
     await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => done(null))));
@@ -246,11 +246,11 @@ test('the theme follows the system until the user chooses one, and can follow it
   await expect(root).toHaveAttribute('data-theme', 'paper');
   await page.emulateMedia({ colorScheme: 'dark' });
   await expect(root).toHaveAttribute('data-theme', 'night');
-  await conclave.button('Light mode').click();
+  await conclave.chooseFromMenu('Light mode');
   await expect(root).toHaveAttribute('data-theme', 'paper');
   await page.reload();
   await expect(root, 'the choice is remembered').toHaveAttribute('data-theme', 'paper');
-  await conclave.button('Dark mode').click();
+  await conclave.chooseFromMenu('Match the system');
   await expect(root).toHaveAttribute('data-theme', 'night');
   await page.emulateMedia({ colorScheme: 'light' });
   await expect(root, 'it follows again').toHaveAttribute('data-theme', 'paper');

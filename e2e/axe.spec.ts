@@ -135,8 +135,9 @@ for (const theme of ['paper', 'night'] as const) {
     test(`the main dialogs have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open();
-      for (const name of ['Scenarios', 'Share', 'Shortcuts']) {
-        await conclave.button(name).click();
+      for (const name of ['Scenarios', 'Share', 'Shortcuts', 'Nodes and seed', 'About Conclave']) {
+        if (['Scenarios', 'Share'].includes(name)) await conclave.button(name).click();
+        else await conclave.chooseFromMenu(name);
         await expect(conclave.dialog).toBeVisible();
         await expect(conclave.dialog.getByText(/^(Loading|Creating)/)).toHaveCount(0);
         expect(await getAxeViolations(page), name).toEqual([]);
@@ -236,7 +237,7 @@ for (const theme of ['paper', 'night'] as const) {
         await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
         expect(await getAxeViolations(page), 'present').toEqual([]);
         await page.keyboard.press('f');
-        await conclave.button('Timeline').click();
+        await conclave.openTimeline();
         await expect(page.getByRole('grid')).toBeVisible();
         expect(await getAxeViolations(page), 'timeline').toEqual([]);
         await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 5)).fragment);
@@ -302,10 +303,10 @@ for (const theme of ['paper', 'night'] as const) {
         const conclave = new ConclavePage(page);
         await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
         expect(await getAxeViolations(page)).toEqual([]);
-        await conclave.button('Settings and more').click();
-        await expect(conclave.dialog).toBeVisible();
+        await conclave.button('More options').click();
+        await expect(conclave.menuItem('Settings')).toBeVisible();
         expect(await getAxeViolations(page), 'more').toEqual([]);
-        await conclave.dialog.getByRole('button', { name: 'Settings', exact: true }).click();
+        await conclave.menuItem('Settings').click();
         await expect(
           conclave.dialog.getByRole('textbox', { name: 'Heartbeat interval' }),
         ).toBeVisible();

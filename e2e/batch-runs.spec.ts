@@ -34,7 +34,7 @@ test('100 runs plot 100 dots, and the slowest run opens by keyboard', async ({ p
     valuePattern.exec((await dots.getAttribute('aria-valuetext')) ?? '') ?? [];
   await page.keyboard.press('Enter');
   await expect(dialog).toHaveCount(0);
-  await expect(page.getByRole('textbox', { name: 'Seed' })).toHaveValue(seed);
+  await conclave.expectSeed(seed);
   await expect(conclave.caption).toContainText('crashes');
   await page.getByRole('button', { name: 'Back to all runs' }).click();
   await expect(dots).toHaveAttribute('aria-valuemax', '100');

@@ -39,7 +39,7 @@ test('pauses each time a leader is established, at the highest speed', async ({ 
   await dialog.getByRole('button', { name: 'Close' }).click();
   await expect(dialog).toHaveCount(0);
   for (let step = 0; step < 16; step++) await page.keyboard.press('+');
-  await expect(page.getByText('100,000 ms/s')).toBeVisible();
+  await expect(conclave.speed).toHaveText('Speed: 100× faster');
 
   const first = await findFirstMoment(CRASH, ({ world }) => world.leaderships.length === 1);
   await page.keyboard.press('Space');

@@ -38,17 +38,17 @@ test('runs commands by mouse and finds page actions', SLOW, async ({ page }) => 
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const open = async (text: string): Promise<void> => {
-    await conclave.button('Search commands').click();
+    await conclave.chooseFromMenu('Search commands');
     await getSearchField(conclave).fill(text);
   };
   await open('n1 n4 cut');
   await conclave.dialog
     .getByRole('option', { name: /^Link n1 – n4: Cut: both directions/ })
     .click();
-  await expect(conclave.button('Heal')).toBeVisible();
+  await expect(conclave.button('Heal')).toBeEnabled();
   await open('heal');
   await conclave.dialog.getByRole('option', { name: /^All links: Heal/ }).click();
-  await expect(conclave.button('Heal')).toHaveCount(0);
+  await expect(conclave.button('Heal')).toBeDisabled();
   await open('xyzzy');
   await expect(conclave.dialog.getByText(/^No matching commands/)).toBeVisible();
   await getSearchField(conclave).fill('next leader');

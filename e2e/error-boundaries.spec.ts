@@ -78,9 +78,15 @@ const SECTIONS: readonly SectionCase[] = [
     says: /^The caption stopped working/,
   },
   {
-    called: 'the invitation',
-    broken: failOnClass('invitation'),
-    whole: (conclave) => conclave.button('Start here'),
+    called: 'the fault buttons',
+    broken: failOnClass('faults'),
+    whole: (conclave) => conclave.button('Crash leader'),
+    says: /^The fault toolbar stopped working/,
+  },
+  {
+    called: 'the suggestion',
+    broken: failOnClass('next'),
+    whole: ({ page }) => page.locator('.caption-row:has(.next)'),
     says: /^The suggestion button stopped working/,
   },
   {
@@ -92,7 +98,7 @@ const SECTIONS: readonly SectionCase[] = [
   {
     called: 'the row of controls',
     broken: failOnClass('transport__pace'),
-    whole: (conclave) => conclave.button('Slower'),
+    whole: ({ speed }) => speed,
     says: /^The playback toolbar stopped working/,
   },
   createPanelCase('Overview', { name: 'class', value: /^overview/ }),
@@ -110,7 +116,7 @@ const SECTIONS: readonly SectionCase[] = [
   {
     called: 'the timeline',
     broken: failOnClass('timeline__plot'),
-    open: async (conclave) => conclave.button('Timeline').click(),
+    open: async (conclave) => conclave.openTimeline(),
     whole: ({ page }) => page.locator('canvas'),
     says: /^The timeline stopped working/,
   },

@@ -177,7 +177,7 @@ test(
   async ({ page }) => {
     test.slow();
     const conclave = await openAt(page, 'crashed');
-    await conclave.button('Compare').click();
+    await conclave.chooseFromMenu('Compare');
     await conclave.dialog.getByRole('button', { name: /^Compare Raft with/ }).click();
     await expect(conclave.stage).toHaveCount(2);
     await conclave.button('Share').click();
@@ -218,8 +218,7 @@ test(
 test('the Export dialog opens from the phone menu and the context menu', SLOW, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = await openAt(page, 'crashed');
-  await conclave.button('Settings and more').click();
-  await conclave.button('Export').click();
+  await conclave.chooseFromMenu('Export');
   await expect(conclave.dialog.getByRole('img', { name: 'Image preview' })).toBeVisible();
   const wide = await conclave.dialog.evaluate((sheet) => sheet.scrollWidth - sheet.clientWidth);
   expect(wide).toBeLessThanOrEqual(0);

@@ -12,9 +12,11 @@ test('the first frame shows a playing cluster with a leader', async ({ page }) =
   expect(await conclave.leaders.count(), 'a leader in the first picture').toBe(1);
   await conclave.expectPlaying(true);
   await expect(page).toHaveTitle(/Conclave/);
-  await expect(page.getByRole('heading', { level: 1, name: 'Conclave' })).toBeVisible();
+  await expect(
+    page.getByRole('heading', { level: 1, name: 'Conclave: leader election' }),
+  ).toBeVisible();
   await expect(page.getByRole('combobox', { name: 'Algorithm' })).toHaveValue('raft');
-  await expect(conclave.button('Start here')).toBeVisible();
+  await expect(conclave.button('Learn')).toBeVisible();
   await expect(conclave.leaderBar).toBeVisible();
   await expect(conclave.details.getByRole('tabpanel', { name: 'Overview' })).toBeVisible();
 });
@@ -56,26 +58,29 @@ test('one key crashes the leader and another skips to the next leader', async ({
   await expect(conclave.caption).toContainText(next);
 });
 
-test('two clicks crash the leader and one skips to the next leader', SLOW, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  const old = await conclave.leader();
-  await conclave.node(old).click();
-  await conclave.toolbar(old).getByRole('button', { name: 'Crash' }).click();
-  await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
-  await expect(conclave.toolbar(old)).toHaveCount(0);
-  await conclave.button('Skip to the next leader').click();
-  expect(await conclave.leader()).not.toBe(old);
-});
+test(
+  'two clicks crash the leader and a menu item skips to the next leader',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    const old = await conclave.leader();
+    await conclave.node(old).click();
+    await conclave.toolbar(old).getByRole('button', { name: 'Crash' }).click();
+    await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
+    await expect(conclave.toolbar(old)).toHaveCount(0);
+    await conclave.chooseFromMenu('Skip to the next leader');
+    expect(await conclave.leader()).not.toBe(old);
+  },
+);
 
-test('the suggestion button crashes the leader, and playback at Auto speed elects a new one', async ({
+test('the Crash leader button crashes the leader, and playback at Auto speed elects a new one', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const old = await conclave.leader();
-  await conclave.button('Not now').click();
-  await conclave.button('Crash the leader.').click();
+  await conclave.button('Crash leader').click();
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
   await expect(conclave.leaders, 'within Auto’s own time').toHaveCount(1, { timeout: 20_000 });
   expect(await conclave.leader()).not.toBe(old);
@@ -92,22 +97,4 @@ test('clicking a message opens its card', async ({ page }) => {
   if (box === null) throw new Error('no request is drawn');
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   await expect(page.getByRole('region', { name: /^Message n\d>n\d#\d+/ })).toBeVisible();
-});
-
-test('the message counter matches the cluster view in every frame', async ({ page }) => {
-  await new ConclavePage(page).open();
-  const mismatches = await page.evaluate(async () => {
-    const found: string[] = [];
-    for (let framesWithTicks = 0; framesWithTicks < 8;) {
-      await new Promise(requestAnimationFrame);
-      const paths = [...document.querySelectorAll('svg[data-us] path.tick')];
-      const drawn = paths.flatMap((path) => path.getAttribute('d')?.match(/M/g) ?? []).length;
-      const text = document.querySelector('.transport__count')?.textContent ?? '';
-      const counted = Number(/(\d+) small/.exec(text)?.[1] ?? 0);
-      if (counted !== drawn) found.push(`"${text}" with ${drawn} drawn`);
-      if (drawn > 0) framesWithTicks++;
-    }
-    return found;
-  });
-  expect(mismatches).toEqual([]);
 });

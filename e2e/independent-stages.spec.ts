@@ -92,7 +92,7 @@ const INTERACTIONS: { readonly [name: string]: (page: Page, side: Locator) => Pr
       .toBeLessThan(2);
   },
   play: async (_, side) => {
-    const clock = side.getByRole('button', { name: /^Simulated time/ });
+    const clock = side.locator('[data-clock]');
     const before = (await clock.textContent()) ?? '';
     await side.getByRole('button', { name: 'Play', exact: true }).click();
     await expect(clock).not.toHaveText(before);

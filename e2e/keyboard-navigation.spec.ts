@@ -37,8 +37,14 @@ test('crashes the leader and reaches a new one with Tab, arrows and Enter', asyn
   await page.keyboard.press('Enter');
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
   await expect(conclave.node(old), 'the focus returns to the node').toBeFocused();
-  await tabTo(page, /^Skip to the next leader$/);
+  await tabTo(page, /^More options$/);
   await page.keyboard.press('Enter');
+  await expect(conclave.menuItem('Undo')).toBeFocused();
+  await page.keyboard.type('play');
+  await page.keyboard.press('ArrowRight');
+  await expect(conclave.menuItem('Skip to the next leader')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(conclave.button('More options')).toBeFocused();
   expect(await conclave.leader()).not.toBe(old);
 });
 
@@ -88,10 +94,11 @@ test(
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-    await page.getByRole('textbox', { name: 'Seed' }).press('c');
-    await expect(conclave.leaders).toHaveCount(1);
+    const seed = await conclave.openSeedField();
+    await seed.press('c');
+    await seed.fill('3');
     await page.keyboard.press('Escape');
-    await page.getByRole('textbox', { name: 'Seed' }).fill('3');
+    await expect(conclave.leaders).toHaveCount(1);
     await page.getByRole('heading', { level: 1 }).click();
     await page.keyboard.press('?');
     await expect(

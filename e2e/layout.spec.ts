@@ -260,7 +260,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
       expect.soft(isUnder, 'the menu covers its own node').toBe(false);
       await page.keyboard.press('Escape');
       await page.keyboard.press('Escape');
-      await conclave.button('Timeline').click();
+      await conclave.openTimeline();
       await expect(page.getByRole('grid')).toBeVisible();
       expect.soft(await getLayoutProblems(), 'timeline').toEqual([]);
       await page.keyboard.press('Escape');

@@ -27,7 +27,7 @@ test(
     const open = async (): Promise<Locator> => {
       const tab = await context.newPage();
       await tab.goto('./');
-      await tab.getByRole('button', { name: 'Write a lesson' }).click();
+      await new ConclavePage(tab).chooseFromMenu('Write a lesson');
       await getEditorPanel(tab).getByRole('button', { name: 'Add scene' }).click();
       return getEditorPanel(tab);
     };
@@ -69,7 +69,7 @@ test('scenes can be copied, reordered, trimmed, previewed and deleted', SLOW, as
   test.setTimeout(90_000);
   const conclave = new ConclavePage(page);
   await conclave.open();
-  await conclave.button('Start here').click();
+  await conclave.button('Learn').click();
   const lesson = page.getByRole('complementary', { name: 'Lesson', exact: true });
   await expect(lesson.getByRole('list', { name: /How many times/ })).toBeVisible();
   await page.keyboard.press('Shift+L');

@@ -129,8 +129,7 @@ test.describe('on a phone', () => {
     async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open();
-      await page.getByRole('button', { name: 'Settings and more' }).tap();
-      await conclave.dialog.getByRole('button', { name: 'Share' }).tap();
+      await conclave.chooseFromMenu('Share');
       await openFile(page, LESSON);
       const lesson = page.getByRole('complementary', { name: 'Lesson' });
       const wrong = lesson.getByRole('button', { name: 'The side with two' });
@@ -157,12 +156,12 @@ test.describe('on a phone', () => {
 test('offers to continue an unfinished built-in lesson', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
-  await conclave.button('Start here').click();
+  await conclave.button('Learn').click();
   const lesson = page.getByRole('complementary', { name: 'Lesson' });
   await lesson.getByRole('button', { name: 'Skip' }).click();
   await expect(lesson).toContainText(/2 of \d/);
   // Opening another run closes the lesson but keeps its progress.
-  await conclave.button('New seed').click();
+  await page.keyboard.press('Shift+R');
   await expect(lesson).toHaveCount(0);
   await page.reload();
   await page.getByRole('button', { name: /^Continue lesson: 2 of \d/ }).click();

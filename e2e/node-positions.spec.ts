@@ -83,7 +83,7 @@ test('Esc cancels a drag and leaves nothing to undo', SLOW, async ({ page }) => 
   await page.keyboard.press('Escape');
   await page.mouse.up();
   await expectAt(conclave, 'n3', home);
-  await expect(conclave.button('Undo')).toHaveAttribute('aria-disabled', 'true');
+  await expect(conclave.button('Undo'), 'there is nothing to undo').toHaveCount(0);
 });
 
 test(

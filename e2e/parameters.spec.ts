@@ -129,8 +129,7 @@ test('nothing is clipped or too small to tap at 390 px and 320 px', SLOW, async 
   const { dialog } = conclave;
   for (const width of [390, 320]) {
     await page.setViewportSize({ width, height: 640 });
-    await conclave.button('Settings and more').click();
-    await dialog.getByRole('button', { name: 'Settings', exact: true }).click();
+    await conclave.chooseFromMenu('Settings');
     await expect(dialog.getByRole('textbox', { name: 'Heartbeat interval' })).toBeVisible();
     await dialog.getByText(/^Advanced/).click();
     await conclave.button('About Heartbeat interval').click();

@@ -30,14 +30,11 @@ test('a drag previews the cut and isolates the leader, which becomes stale', asy
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
-  await conclave.button('Partition').click();
+  await conclave.chooseFromMenu('Draw a partition');
   await dragToIsolate(page, conclave, old);
   await expect(page.getByText('4 links, 2 groups')).toBeVisible();
   await page.mouse.up();
-  await expect(conclave.button('Partition'), 'one cut returns to the hand').toHaveAttribute(
-    'aria-pressed',
-    'false',
-  );
+  await expect(conclave.button('Partition'), 'one cut turns the tool off').toBeVisible();
   await expect(conclave.leaders, 'its mandate is gone with its links').toHaveCount(0);
   await expect(conclave.node(old)).toHaveAccessibleName(/claims leadership/);
   await page.keyboard.press('n');
@@ -46,7 +43,7 @@ test('a drag previews the cut and isolates the leader, which becomes stale', asy
   await expect.poll(() => conclave.getCommands()).toMatchObject([{ do: 'partition' }]);
 
   await conclave.button('Heal').click();
-  await expect(conclave.button('Heal')).toHaveCount(0);
+  await expect(conclave.button('Heal')).toBeDisabled();
   await conclave.button('Play').click();
   await expect(conclave.node(old), 'it hears of the new term').toHaveAccessibleName(
     /follower.*follows n\d/,
@@ -59,13 +56,13 @@ test('Esc cancels a drag and the Partition tool without cutting', SLOW, async ({
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
   await page.keyboard.press('k');
-  await expect(conclave.button('Partition')).toHaveAttribute('aria-pressed', 'true');
+  await expect(conclave.button('Cancel drawing')).toBeVisible();
   await dragToIsolate(page, conclave, old);
   await page.keyboard.press('Escape');
   await page.mouse.up();
-  await expect(conclave.button('Partition')).toHaveAttribute('aria-pressed', 'false');
+  await expect(conclave.button('Partition')).toBeVisible();
   await conclave.expectLeader(old);
-  await expect(conclave.button('Heal')).toHaveCount(0);
+  await expect(conclave.button('Heal')).toBeDisabled();
 });
 
 test('Shift+digits select a group, K and Enter partition it, and H heals', async ({ page }) => {
@@ -88,7 +85,7 @@ test('Shift+digits select a group, K and Enter partition it, and H heals', async
     .poll(() => conclave.getCommands())
     .toMatchObject([{ do: 'partition', groups: [[old, other], ['rest']] }]);
   await page.keyboard.press('h');
-  await expect(conclave.button('Heal')).toHaveCount(0);
+  await expect(conclave.button('Heal')).toBeDisabled();
   await expect
     .poll(() => conclave.getCommands())
     .toMatchObject([{ do: 'partition' }, { do: 'heal' }]);
@@ -103,7 +100,7 @@ test('Alt-drag cuts links without selecting the Partition tool', SLOW, async ({ 
   await page.mouse.up();
   await page.keyboard.up('Alt');
   await expect(conclave.leaders).toHaveCount(0);
-  await expect(conclave.button('Heal')).toBeVisible();
+  await expect(conclave.button('Heal')).toBeEnabled();
 });
 
 test('dragging a node moves it and cuts nothing', async ({ page }) => {

@@ -28,7 +28,7 @@ async function getItemLabel(line: Locator): Promise<string> {
 
 test('holds, chooses and releases events by mouse', SLOW, async ({ page }) => {
   const conclave = await openMidElection(page);
-  await conclave.button('Choose what happens next').click();
+  await conclave.chooseFromMenu('Choose what happens next');
   await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
   await expect(conclave.stage.locator('xpath=..').getByText('Events on hold')).toBeVisible();
   const lines = getPendingItems(page);
@@ -116,8 +116,7 @@ test('a link created during a hold opens with events still on hold', SLOW, async
 test('on a phone, the list is a bottom sheet below the cluster view', SLOW, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = await openMidElection(page);
-  await conclave.button('Settings and more').click();
-  await conclave.dialog.getByRole('button', { name: 'Choose what happens next' }).click();
+  await conclave.chooseFromMenu('Choose what happens next');
   const lines = getPendingItems(page);
   await expect(lines.first()).toBeVisible();
   const panelBox = await conclave.details.boundingBox();

@@ -12,7 +12,7 @@ test('crashes the leader and skips to the next one by touch', async ({ page }) =
   await conclave.node(old).tap();
   await conclave.toolbar(old).getByRole('button', { name: 'Crash' }).tap();
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
-  await conclave.button('Skip to the next leader').tap();
+  await conclave.chooseFromMenu('Skip to the next leader');
   expect(await conclave.leader()).not.toBe(old);
 });
 
@@ -21,7 +21,7 @@ test('partitions the network by touch', async ({ page }) => {
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
   const node = await conclave.getNodeCenter(old);
-  await conclave.button('Partition').tap();
+  await conclave.chooseFromMenu('Draw a partition');
   const stage = await conclave.stage.boundingBox();
   if (stage === null) throw new Error('no stage');
   const center = { x: stage.x + stage.width / 2, y: stage.y + stage.height / 2 };
@@ -38,7 +38,7 @@ test('partitions the network by touch', async ({ page }) => {
   for (let step = -9; step <= 10; step += 1) await send('touchMove', step / 10);
   await send('touchEnd', 1);
   await expect(conclave.leaders).toHaveCount(0);
-  await expect(conclave.button('Heal')).toBeVisible();
+  await expect(conclave.button('Heal')).toBeEnabled();
 });
 
 test('scrubs the leader bar by touch', async ({ page }) => {
@@ -73,9 +73,12 @@ test('the half-open panel leaves the cluster visible, with no horizontal scrolli
 test('the More button gives access to settings and scenarios', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
-  await conclave.button('Settings and more').tap();
+  await conclave.button('More options').tap();
+  await conclave.menuItem('Nodes and seed').tap();
   await expect(conclave.dialog.getByRole('combobox', { name: 'Nodes' })).toBeVisible();
-  await conclave.dialog.getByRole('button', { name: 'Scenarios' }).tap();
+  await conclave.dialog.getByRole('button', { name: 'Close' }).tap();
+  await conclave.button('More options').tap();
+  await conclave.menuItem('Scenarios').tap();
   await conclave.dialog.getByRole('listitem').getByRole('button').first().tap();
   await expect(conclave.dialog).toHaveCount(0);
   await expect(conclave.nodes.first()).toBeVisible();
@@ -158,8 +161,7 @@ test(
 test('the cluster stays readable while choosing the next event', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-  await conclave.button('Settings and more').tap();
-  await conclave.dialog.getByRole('button', { name: 'Choose what happens next' }).tap();
+  await conclave.chooseFromMenu('Choose what happens next');
   await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
   const radii = await conclave.stage.evaluate((stage) =>
     [...stage.querySelectorAll<SVGCircleElement>('.node-disc')].map(

@@ -49,7 +49,7 @@ test(
     await conclave.pause();
     // The run has no new actions, and the same event still has the same hash.
     expect(conclave.getUserCommands()).toEqual([]);
-    await conclave.clock.click();
+    await conclave.chooseFromMenu('Go to an event or time');
     await page.getByRole('textbox', { name: 'Event' }).fill(String(position.event));
     await page.keyboard.press('Enter');
     await expect.poll(() => conclave.getLinkInUrl()?.at?.hash).toBe(position.hash);
@@ -118,7 +118,7 @@ test('the timeline shows the loop, and a new run clears it', SLOW, async ({ page
   await timeline.open();
   await timeline.button('Run').click();
   await expect.poll(() => timeline.loop()).toBe('AB');
-  await conclave.button('New seed').click();
+  await conclave.chooseFromMenu('New seed');
   await expect.poll(() => timeline.loop()).toBe('');
   await expect(page.locator('[data-loop]')).toHaveCount(0);
 });

@@ -100,13 +100,18 @@ test('scrubs the leader bar by mouse and by keyboard', async ({ page }) => {
 test('the speed can be set manually and reset to Auto', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
-  const auto = conclave.button('Auto');
-  await expect(auto).toHaveAttribute('aria-pressed', 'true');
+  await expect(conclave.speed).toHaveText('Speed: Automatic');
+  await conclave.speed.click();
+  await conclave.menuItem('Real time').click();
+  await expect(conclave.speed).toHaveText('Speed: Real time');
   await page.keyboard.press('+');
-  await expect(auto).toHaveAttribute('aria-pressed', 'false');
-  await conclave.button('Slower').click();
+  await expect(conclave.speed).toHaveText('Speed: 2× faster');
+  await page.keyboard.press('-');
+  await conclave.speed.click();
+  await conclave.menuItem('Slower').click();
+  await expect(conclave.speed).toHaveText('Speed: 2× slower');
   await page.keyboard.press('0');
-  await expect(auto).toHaveAttribute('aria-pressed', 'true');
+  await expect(conclave.speed).toHaveText('Speed: Automatic');
 });
 
 test(
@@ -116,31 +121,31 @@ test(
     const conclave = new ConclavePage(page);
     const pace = page.getByRole('group', { name: 'Speed' });
     await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-    await expect(pace).toContainText(/50 ms\/s\s*adapts to activity/);
+    await expect(pace).toContainText(/20× slower$/);
     await conclave.button('Play').click();
-    await expect(pace).toContainText(/ms\/s\s*(quiet|slow)/);
+    await expect(pace).toContainText(/slower\s*(quiet|slow)/);
     await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 5)).fragment);
-    await expect(pace).toContainText(/8 ms\/s\s*adapts to activity/);
-    await expect(pace).not.toContainText('slow');
+    await expect(pace).toContainText(/130× slower$/);
   },
 );
 
-test('All shows the messages that Focus de-emphasizes', SLOW, async ({ page }) => {
+test('labels the de-emphasized heartbeats on request', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const rest = await findStateMoment('rest', 'raft', 5);
   await conclave.open(rest.fragment);
-  await expect(page.getByText(/^in flight: .*(small|hidden)$/)).toBeVisible();
-  await conclave.button('All').click();
-  await expect(page.getByText(/^in flight: \d+ large$/)).toBeVisible();
+  const labels = conclave.stage.getByText(/^(AE|AppendEntries)/).locator('visible=true');
+  await expect(labels).toHaveCount(0);
+  await conclave.chooseFromMenu('Label every message');
+  await expect(labels.first()).toBeVisible();
 });
 
 test('shows the time and event count, and jumps to a typed event or time', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const election = await findStateMoment('election', 'raft', 5);
   await conclave.open(election.fragment);
-  const clock = page.getByRole('button', { name: new RegExp(`event ${election.event}$`) });
-  await expect(clock).toHaveAccessibleName(/Simulated time.* ms/);
-  await clock.click();
+  await expect(conclave.events).toHaveText(`event ${election.event}`);
+  await expect(conclave.clock).toHaveText(/Simulated time.* ms/);
+  await conclave.chooseFromMenu('Go to an event or time');
   const dialog = page.getByRole('dialog', { name: 'Go to' });
   const event = dialog.getByRole('textbox', { name: 'Event' });
   await expect(event).toBeFocused();
@@ -148,7 +153,8 @@ test('shows the time and event count, and jumps to a typed event or time', async
   await event.fill('100');
   await page.keyboard.press('Enter');
   await expect(dialog).toHaveCount(0);
-  await expect(page.getByRole('button', { name: /event 100$/ })).toBeFocused();
+  await expect(conclave.events).toHaveText('event 100');
+  await expect(conclave.button('More options')).toBeFocused();
   await expect.poll(() => conclave.getLinkInUrl()?.at?.event).toBe(100);
 
   await page.keyboard.press('g');

@@ -116,7 +116,7 @@ const SCENES: readonly SceneSpec[] = [
 const NAME = 'Who decides?';
 const SUMMARY = 'A majority elects one leader. Whoever does the work checks its term.';
 /** The number of user actions needed to prepare the lesson. It must stay below 45. */
-const EXPECTED_ACTIONS = 31;
+const EXPECTED_ACTIONS = 32;
 
 /** True if the scene has a question rather than a task. */
 const hasAnswer = (spec: SceneSpec | undefined): boolean =>
@@ -138,7 +138,7 @@ async function typeInto(page: Page, field: Locator, text: string): Promise<void>
 async function prepareLesson(page: Page): Promise<string> {
   const { dialog } = new ConclavePage(page);
   const panel = page.getByRole('complementary', { name: 'Write a lesson' });
-  await page.getByRole('button', { name: 'Write a lesson' }).click();
+  await new ConclavePage(page).chooseFromMenu('Write a lesson');
   await typeInto(page, panel.getByRole('textbox', { name: 'Lesson title' }), NAME);
   await panel.getByRole('button', { name: 'Browse scenarios' }).click();
   for (const { find, title, of } of SCENES) {

@@ -99,7 +99,7 @@ test('shows only the cluster view, legend, caption and leader bar until Esc or F
 }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
-  await conclave.button('Present').click();
+  await conclave.chooseFromMenu('Present');
   await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
   await expect(getAlgorithmPicker(page)).toBeHidden();
   await expect(conclave.button('Partition')).toBeHidden();

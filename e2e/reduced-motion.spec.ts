@@ -29,7 +29,7 @@ test.describe('with reduced motion', () => {
     await page.keyboard.press('Shift+Digit3');
     await page.keyboard.press('k');
     await page.keyboard.press('Enter');
-    await expect(conclave.button('Heal')).toBeVisible();
+    await expect(conclave.button('Heal')).toBeEnabled();
     const distinctLayouts = await page.evaluate(async () => {
       const read = () =>
         [...document.querySelectorAll('[data-node]')].map((node) => node.getAttribute('transform'));

@@ -107,18 +107,18 @@ test('the legend never shows raw i18n keys while switching algorithms', SLOW, as
 test('sets a custom seed, generates a new one and undoes both', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
-  const seed = page.getByRole('textbox', { name: 'Seed' });
+  const seed = await conclave.openSeedField();
   const first = await seed.inputValue();
   await seed.fill('my own seed');
   await seed.press('Enter');
   await expect.poll(() => conclave.getLinkInUrl()?.document['seed']).toBe('my own seed');
   await conclave.button('New seed').click();
   await expect(seed).not.toHaveValue('my own seed');
-  await page.getByRole('heading', { level: 1 }).click();
+  await conclave.dialog.getByRole('button', { name: 'Close' }).click();
   await page.keyboard.press('u');
-  await expect(seed).toHaveValue('my own seed');
+  await conclave.expectSeed('my own seed');
   await page.keyboard.press('u');
-  await expect(seed).toHaveValue(first);
+  await expect(await conclave.openSeedField()).toHaveValue(first);
 });
 
 test('library scenarios open, run and show their description', SLOW, async ({ page }) => {
@@ -171,13 +171,13 @@ test('the theme follows the system, can be chosen and is remembered', async ({ p
   await conclave.open();
   const getBackground = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
   const night = await getBackground();
-  await conclave.button('Light mode').click();
+  await conclave.chooseFromMenu('Light mode');
   const paper = await getBackground();
   expect(paper).not.toBe(night);
   await page.reload();
   await expect(conclave.nodes.first()).toBeVisible();
   expect(await getBackground()).toBe(paper);
-  await expect(conclave.button('Dark mode')).toBeVisible();
+  await expect(await conclave.revealMenuItem('Light mode')).toBeChecked();
 });
 
 test(

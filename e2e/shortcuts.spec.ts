@@ -48,12 +48,14 @@ function checkOpensDialog(key: string, heading: string): ShortcutCheck {
   };
 }
 
-const readSpeed = async (page: Page): Promise<number> =>
-  Number(
-    /([\d,.]+)/
-      .exec((await page.getByRole('group', { name: 'Speed' }).textContent()) ?? '')?.[1]
-      ?.replaceAll(',', ''),
-  );
+/** Returns the speed as a multiple of real time. */
+async function readSpeed(page: Page): Promise<number> {
+  const text = (await page.getByRole('group', { name: 'Speed' }).textContent()) ?? '';
+  if (text.includes('Real time')) return 1;
+  const [, digits = '', direction] = /([\d,.]+)× (slower|faster)/.exec(text) ?? [];
+  const factor = parseFloat(digits.replaceAll(',', ''));
+  return direction === 'slower' ? 1 / factor : factor;
+}
 
 const TIME: Readonly<Record<string, ShortcutCheck>> = {
   toggle: async (conclave, page) => {
@@ -101,9 +103,9 @@ const TIME: Readonly<Record<string, ShortcutCheck>> = {
     await expect.poll(() => readSpeed(page)).toBeLessThan(before);
   },
   autoPace: async (conclave, page) => {
-    await expect(conclave.button('Auto')).toHaveAttribute('aria-pressed', 'false');
+    await expect(conclave.speed).not.toHaveText('Speed: Automatic');
     await press(page, '0');
-    await expect(conclave.button('Auto')).toHaveAttribute('aria-pressed', 'true');
+    await expect(conclave.speed).toHaveText('Speed: Automatic');
   },
   hold: async (conclave, page) => {
     await press(page, 'w');
@@ -120,13 +122,13 @@ const TIME: Readonly<Record<string, ShortcutCheck>> = {
     await expect.poll(() => conclave.ms()).toBeLessThan(800);
     await press(page, 'Space');
   },
-  newSeed: async (_conclave, page) => {
-    const seed = page.getByRole('textbox', { name: 'Seed' });
-    const before = await seed.inputValue();
+  newSeed: async (conclave, page) => {
+    const getSeed = (): unknown => conclave.getLinkInUrl()?.document['seed'];
+    const before = getSeed();
     await press(page, 'Shift+R');
-    await expect(seed).not.toHaveValue(before);
+    await expect.poll(getSeed).not.toBe(before);
     await press(page, 'u');
-    await expect(seed).toHaveValue(before);
+    await conclave.expectSeed(before);
   },
 };
 
@@ -201,9 +203,9 @@ const NETWORK: Readonly<Record<string, ShortcutCheck>> = {
   },
   knife: async (conclave, page) => {
     await press(page, 'k');
-    await expect(conclave.button('Partition')).toHaveAttribute('aria-pressed', 'true');
+    await expect(conclave.button('Cancel drawing')).toBeVisible();
     await press(page, 'k');
-    await expect(conclave.button('Partition')).toHaveAttribute('aria-pressed', 'false');
+    await expect(conclave.button('Partition')).toBeVisible();
   },
   ...Object.fromEntries(
     DIGITS.map((digit): [string, ShortcutCheck] => [
@@ -223,11 +225,11 @@ const NETWORK: Readonly<Record<string, ShortcutCheck>> = {
     await press(page, 'k');
     await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
     await press(page, 'Enter');
-    await expect(conclave.button('Heal')).toBeVisible();
+    await expect(conclave.button('Heal')).toBeEnabled();
   },
   heal: async (conclave, page) => {
     await press(page, 'h');
-    await expect(conclave.button('Heal')).toHaveCount(0);
+    await expect(conclave.button('Heal')).toBeDisabled();
   },
 };
 
@@ -368,10 +370,12 @@ test('shortcuts are ignored in fields, menus and sliders', async ({ page }) => {
     );
     await expect(conclave.node('n2'), where).toHaveAttribute('aria-pressed', 'false');
   };
-  await page.getByRole('textbox', { name: 'Seed' }).focus();
+  const seed = await conclave.openSeedField();
+  await seed.focus();
   for (const letter of letters) await press(page, letter);
+  await seed.fill('3');
+  await press(page, 'Escape');
   await expectNoEffect('a field');
-  await page.getByRole('textbox', { name: 'Seed' }).fill('3');
   await conclave.leaderBar.focus();
   for (const letter of letters) await press(page, letter);
   await expectNoEffect('the slider');

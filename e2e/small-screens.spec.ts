@@ -65,7 +65,7 @@ test.describe('a phone', () => {
       expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
       await conclave.notices.getByRole('button', { name: 'Close' }).tap();
       expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
-      await expect(conclave.button('Undo').getByText('Undo')).toBeVisible();
+      await expect(conclave.button('Next key event').getByText('Next')).toBeVisible();
 
       // A tap just outside the disc, where messages pass, must still select the node.
       const { x, y } = await conclave.getNodeCenter('n1');
@@ -95,7 +95,7 @@ test.describe('a tablet in landscape', () => {
     await page.keyboard.press('Shift+Digit1');
     await page.keyboard.press('k');
     await page.keyboard.press('Enter');
-    await expect(conclave.button('Heal')).toBeVisible();
+    await expect(conclave.button('Heal')).toBeEnabled();
     expect(await findSmallOrOffscreenControls(page, 24)).toEqual([]);
     expect(await findCoveredElements(page)).toEqual([]);
   });

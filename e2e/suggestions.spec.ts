@@ -10,7 +10,7 @@ const SEE_WHY = /^See why n\d won\.$/;
 
 async function getVisibleSuggestions(page: Page): Promise<readonly string[]> {
   const all = page.getByRole('button', {
-    name: /^(Start here|Crash the leader|Crash n\d|See why|Isolate n\d|Restart n\d|Share this run)/,
+    name: /^(Continue lesson|See why|Share this run)/,
   });
   return all.allTextContents();
 }
@@ -23,11 +23,9 @@ async function followAllSuggestions(
   const conclave = new ConclavePage(page);
   await conclave.open();
   const first = await conclave.leader();
-  expect(await getVisibleSuggestions(page)).toEqual(['Start here']);
-  await press(/^Not now$/);
-  expect(await getVisibleSuggestions(page)).toEqual(['Crash the leader.']);
+  expect(await getVisibleSuggestions(page)).toEqual([]);
 
-  await press(/^Crash the leader\.$/);
+  await press(/^Crash leader$/);
   await expect(conclave.node(first)).toHaveAccessibleName(`${first}: crashed`);
   // The "See why" suggestion appears only after playback has elected a new leader.
   await expect(conclave.leaders).toHaveCount(1, { timeout: 20_000 });
@@ -42,24 +40,6 @@ async function followAllSuggestions(
   await expect(conclave.caption).toContainText(second);
   await page.keyboard.press('Escape');
   await expect(conclave.details).toHaveCount(0);
-  // If the playhead is before the election, "Skip to the next leader" is offered first.
-  const next = page.locator('.next').getByRole('button', { name: 'Skip to the next leader' });
-  if (await next.isVisible()) await press(/^Skip to the next leader$/);
-  expect(await getVisibleSuggestions(page)).toEqual([`Isolate ${second} from the other nodes.`]);
-
-  await press(/^Isolate n\d from the other nodes\.$/);
-  await expect(conclave.node(first), 'nothing is taken back').toHaveAccessibleName(
-    `${first}: crashed`,
-  );
-  await expect
-    .poll(() => conclave.getUserCommands().map((act) => act['do']))
-    .toEqual(['crash', 'partition']);
-  await expect
-    .poll(async () => (await conclave.leaders.count()) === 1 && conclave.leader(), {
-      message: 'the others choose another',
-      timeout: 20_000,
-    })
-    .not.toBe(second);
   expect(await getVisibleSuggestions(page)).toEqual(['Share this run as a link.']);
 
   await press(/^Share this run as a link\.$/);
@@ -68,7 +48,7 @@ async function followAllSuggestions(
   expect(await getVisibleSuggestions(page)).toEqual([]);
 }
 
-// Each test plays two elections at Auto speed.
+// Each test plays an election at Auto speed.
 test.describe.configure({ timeout: 90_000 });
 
 test('follows all suggestions by mouse', SLOW, async ({ page }) => {
@@ -101,29 +81,18 @@ test(
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
-    await conclave.button('Not now').click();
-    expect(await getVisibleSuggestions(page)).toEqual(['Crash the leader.']);
-    await conclave.button('Not now').click();
-    expect(await getVisibleSuggestions(page)).toHaveLength(1);
-    expect((await getVisibleSuggestions(page))[0]).toMatch(SEE_WHY);
-    await conclave.button('Not now').click();
-    expect((await getVisibleSuggestions(page))[0]).toMatch(/^Isolate n\d/);
+    await page.keyboard.press('c');
+    await page.keyboard.press('n');
+    await expect(page.getByRole('button', { name: SEE_WHY })).toBeVisible();
     await conclave.button('Not now').click();
     expect(await getVisibleSuggestions(page)).toEqual(['Share this run as a link.']);
     await conclave.button('Not now').click();
     expect(await getVisibleSuggestions(page)).toEqual([]);
+    await conclave.waitForUrlPosition();
     await page.reload();
-    await expect(conclave.button('Start here')).toBeVisible();
+    await expect(page.getByRole('button', { name: SEE_WHY })).toBeVisible();
   },
 );
-
-test('a suggestion disappears when the user performs its action directly', async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  await conclave.button('Not now').click();
-  await page.keyboard.press('c');
-  await expect(conclave.button('Crash the leader.')).toHaveCount(0);
-});
 
 test(
   'when all nodes are down, the caption says so and a button restarts one',

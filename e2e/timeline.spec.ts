@@ -286,7 +286,7 @@ test.describe('a phone', () => {
       const conclave = new ConclavePage(page);
       await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
       const timeline = new TimelinePage(conclave);
-      await conclave.button('Timeline').tap();
+      await conclave.openTimeline();
       await expect.poll(() => timeline.lines()).toBeGreaterThan(20);
       await expect(conclave.leaderBar).toBeInViewport();
       for (const name of ['Detail', 'Election', 'Run', 'Zoom in', 'Event list']) {

@@ -24,10 +24,11 @@ test('a link restores the view settings and passes them on', async ({ page }) =>
     await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '7', view: VIEW }),
   );
   await conclave.expectPlaying(false);
-  await expect(page.getByRole('button', { name: /event 120$/ })).toBeVisible();
-  await expect(page.getByText('200 ms/s')).toBeVisible();
-  await expect(conclave.button('Auto')).toHaveAttribute('aria-pressed', 'false');
-  await expect(conclave.button('All')).toHaveAttribute('aria-pressed', 'true');
+  await expect(conclave.events).toHaveText('event 120');
+  await expect(conclave.speed).toHaveText('Speed: 5× slower');
+  const allMessages = await conclave.revealMenuItem('Label every message');
+  await expect(allMessages).toBeChecked();
+  await allMessages.click();
   await expect(conclave.node('n3')).toHaveAttribute('aria-pressed', 'true');
   await expect(timeline.region).toBeVisible();
   await expect.poll(() => timeline.window()).toEqual({ fromMs: 100, toMs: 400 });
@@ -42,7 +43,7 @@ test('a link restores the view settings and passes them on', async ({ page }) =>
     .toEqual({ pace: 200, messages: 'all', select: 'n3', windowMs: [100, 400], seats: VIEW.seats });
   await expect.poll(() => conclave.getLinkInUrl()?.at?.event).toBe(121);
   await timeline.button('Close the timeline').click();
-  await conclave.button('Focus').click();
+  await conclave.chooseFromMenu('De-emphasize heartbeats');
   await page.keyboard.press('.');
   await expect.poll(view).toEqual({ pace: 200, select: 'n3', seats: VIEW.seats });
 });

@@ -93,11 +93,11 @@ test('50 nodes with 500 messages stay within the frame budget', async ({ page })
   await installFrameTimer(page);
   const conclave = new ConclavePage(page);
   await conclave.open(fragment);
-  if ((await conclave.button('All').getAttribute('aria-pressed')) !== 'true') {
-    await conclave.button('All').click();
-  }
+  await conclave.chooseFromMenu('Label every message');
   await conclave.button('Play').click();
-  await expect(page.getByText(/^in flight: (4[5-9]|5[0-9])\d large$/)).toBeVisible();
+  await conclave.revealMenuItem('Label every message');
+  await expect(page.getByText(/^Messages \((4[5-9]|5[0-9])\d in flight\)$/)).toBeVisible();
+  await conclave.menuItem('Label every message').click();
   checkFrameGoals('stage/raft-50-messages-500', await measureBestOfThree(page), {
     scriptMs: 2,
     fps: 57,

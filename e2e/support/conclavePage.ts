@@ -10,6 +10,33 @@ import { expect } from './fixtures';
 
 const LEADER_LABEL = /is the leader/;
 
+/** The items of the Tools menu, which is a submenu of More on narrow pages. */
+const TOOLS_ITEMS = [
+  'Compare',
+  'Run many times',
+  'Breakpoints and loop',
+  'Export',
+  'Draw a partition',
+  'Actions for all links',
+  'Choose what happens next',
+  'Present',
+  'Write a lesson',
+];
+
+/** The submenus of More, with the items that tests use. Wide pages show the Help items directly. */
+const SUBMENU_ITEMS: Readonly<Record<string, readonly string[]>> = {
+  Tools: TOOLS_ITEMS,
+  Playback: ['Skip to the next leader', 'Go to an event or time'],
+  'Theme and messages': [
+    'Light mode',
+    'Dark mode',
+    'Match the system',
+    'De-emphasize heartbeats',
+    'Label every message',
+  ],
+  Help: ['Glossary', 'Leader bar legend', 'Shortcuts', 'Search commands'],
+};
+
 export class ConclavePage {
   /** The cluster view, which contains one button per node. */
   readonly stage: Locator;
@@ -25,6 +52,8 @@ export class ConclavePage {
   readonly clock: Locator;
   /** The event counter next to the clock. */
   readonly events: Locator;
+  /** The button that opens the Speed menu. Its name includes the chosen speed. */
+  readonly speed: Locator;
   readonly details: Locator;
   readonly notices: Locator;
   readonly dialog: Locator;
@@ -37,7 +66,8 @@ export class ConclavePage {
     this.leaderBar = page.getByRole('slider', { name: 'Leader bar' });
     this.caption = page.getByRole('status', { name: 'Caption' });
     this.clock = page.getByText('Simulated time', { exact: true }).locator('xpath=..');
-    this.events = page.getByRole('button', { name: /^Simulated time/ }).getByText(/^event /);
+    this.events = this.clock.locator('xpath=..').getByText(/^event /);
+    this.speed = page.getByRole('button', { name: /^Speed: / });
     this.details = page.getByRole('complementary', { name: 'Details' });
     this.notices = page.getByRole('log', { name: 'Notifications' });
     this.dialog = page.getByRole('dialog');
@@ -70,6 +100,50 @@ export class ConclavePage {
   async closePanel(): Promise<void> {
     await this.button('Close details').click();
     await expect(this.details).toHaveCount(0);
+  }
+
+  /** Finds an item of an open menu by its exact name. */
+  menuItem(name: string): Locator {
+    const options = { name, exact: true };
+    return this.page
+      .getByRole('menuitem', options)
+      .or(this.page.getByRole('menuitemradio', options));
+  }
+
+  /** Opens the menu that has this item at the current page size, and returns the item. */
+  async revealMenuItem(name: string): Promise<Locator> {
+    const [tools, more] = [this.button('Tools'), this.button('More options')];
+    await expect(more).toBeVisible();
+    await (TOOLS_ITEMS.includes(name) && (await tools.isVisible()) ? tools : more).click();
+    await expect(this.page.getByRole('menuitem').first()).toBeVisible();
+    const item = this.menuItem(name);
+    const submenu = Object.keys(SUBMENU_ITEMS).find((one) => SUBMENU_ITEMS[one]?.includes(name));
+    if (submenu !== undefined && (await item.count()) === 0) await this.menuItem(submenu).click();
+    return item;
+  }
+
+  /** Opens the Tools or More menu and clicks an item. */
+  async chooseFromMenu(name: string): Promise<void> {
+    await (await this.revealMenuItem(name)).click();
+  }
+
+  /** Opens the timeline with its button, or from the More menu on a phone. */
+  async openTimeline(): Promise<void> {
+    const button = this.button('Timeline');
+    await expect(this.leaderBar).toBeVisible();
+    if (await button.isVisible()) await button.click();
+    else await this.chooseFromMenu('Timeline');
+  }
+
+  /** Opens the Nodes and seed dialog and returns its Seed field. */
+  async openSeedField(): Promise<Locator> {
+    await this.chooseFromMenu('Nodes and seed');
+    return this.dialog.getByRole('textbox', { name: 'Seed' });
+  }
+
+  /** Waits until the run in the URL has this seed. */
+  async expectSeed(seed: unknown): Promise<void> {
+    await expect.poll(() => this.getLinkInUrl()?.document['seed']).toBe(seed);
   }
 
   node(id: string): Locator {
@@ -182,8 +256,7 @@ export class ConclavePage {
   }
 
   async chooseTheme(theme: 'paper' | 'night'): Promise<void> {
-    const toggle = this.button(theme === 'night' ? 'Dark mode' : 'Light mode');
-    if (await toggle.isVisible()) await toggle.click();
+    await this.chooseFromMenu(theme === 'night' ? 'Dark mode' : 'Light mode');
   }
 }
 

@@ -23,7 +23,7 @@ export class TimelinePage {
 
   /** Opens the timeline and waits until it is drawn. */
   async open(): Promise<void> {
-    await this.conclave.button('Timeline').click();
+    await this.conclave.openTimeline();
     await expect(this.region.locator('canvas[data-lines]')).toBeAttached();
   }
 

@@ -127,7 +127,7 @@ export function captureMarks(): MarksSnapshot {
       words: text(entry),
     })),
     linksInWords: all('ul[aria-label="Network links"] > li').map((item) => text(item)),
-    title: all('.title-row select, .title-row input').map((one) => field(one)),
+    title: all('.title-row select').map((one) => field(one)),
     why: text(document.querySelector('.why__said')),
   };
 }

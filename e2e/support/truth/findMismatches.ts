@@ -14,13 +14,7 @@ import type { PageSnapshot } from './pageSnapshot';
 import { readCaption } from './readCaption';
 import { readNodeNames, readStage } from './readStage';
 import { readLeaderBar, readLeaderBarText } from './readLeaderBar';
-import {
-  readClock,
-  readMessageCounts,
-  readNodePanel,
-  readNodeStateList,
-  readRunSummary,
-} from './readTexts';
+import { readClock, readNodePanel, readNodeStateList, readRunSummary } from './readTexts';
 import type { ExpectedState } from './referenceRun';
 
 const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
@@ -34,7 +28,6 @@ const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
   readNodeStateList,
   readRunSummary,
   readClock,
-  readMessageCounts,
   readLeadershipMarks,
   readLegend,
   readLinkDescriptions,

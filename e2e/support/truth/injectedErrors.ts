@@ -13,7 +13,7 @@ export interface InjectedError {
 
 /** The snapshot must show an established leader, a follower, a message and an open timeline. */
 export function injectGeneralErrors(painted: PageSnapshot): readonly InjectedError[] {
-  const { nodes, strip, timeline, panel, caption, counts } = painted;
+  const { nodes, strip, timeline, panel, caption } = painted;
   const leader = nodes.find(({ classes }) => classes.includes('is-seated'));
   const other = nodes.find(({ classes }) => !classes.includes('is-seated'));
   if (leader === undefined || other === undefined || timeline === null || panel === null) {
@@ -137,9 +137,6 @@ export function injectGeneralErrors(painted: PageSnapshot): readonly InjectedErr
     inject('clock', 'an event too many', { event: 'event 1' }),
     inject('text twin', 'a node missing', { twin: painted.twin.slice(1) }),
     inject('clock', 'a frame behind', { clock: `${(painted.us / 1000 - 1.6).toFixed(1)} ms` }),
-    inject('counts', 'one message more', {
-      counts: counts.replace(/\d+/, (digits) => String(Number(digits) + 1)),
-    }),
   ];
 }
 

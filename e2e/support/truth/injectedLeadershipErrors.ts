@@ -71,7 +71,7 @@ export function injectLeaderErrors(painted: PageSnapshot): readonly InjectedErro
       legend: legend.filter(({ look }) => !look.includes('is-seated')),
     }),
     inject('text twin', 'all links whole', { linksInWords: ['All links are up.'] }),
-    inject('title row', 'another seed', { title: marks.title.with(-1, '77') }),
+    inject('title row', 'another node count', { title: marks.title.with(-1, '77') }),
     injectCaption(
       painted,
       'everyone agrees beside two leaders',

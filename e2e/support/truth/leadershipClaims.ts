@@ -52,7 +52,7 @@ export type LeadershipClaim =
   | { readonly on: 'step'; readonly from: string; readonly to: string; readonly skips: boolean }
   /** Whether any node is seeking leadership. */
   | { readonly on: 'asked'; readonly is: boolean }
-  /** The algorithm, node count and seed shown in the header. */
+  /** The algorithm and node count shown in the header. */
   | { readonly on: 'setup'; readonly is: readonly string[] };
 
 const LEADERSHIP_CLAIM_TYPES: ReadonlySet<string> = new Set<LeadershipClaim['on']>([

@@ -47,7 +47,6 @@ export interface PageSnapshot {
   /** Paths that draw many small messages at once. */
   readonly small: readonly { readonly look: string; readonly d: string }[];
   readonly messages: 'focus' | 'all';
-  readonly counts: string;
   readonly clock: string;
   readonly event: string;
   readonly twin: readonly string[];
@@ -204,10 +203,7 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     labels,
     pills,
     small,
-    messages: all('.transport__messages [aria-pressed="true"]').some((one) => text(one) === 'All')
-      ? 'all'
-      : 'focus',
-    counts: text(document.querySelector('.transport__count')),
+    messages: document.querySelector('.page[data-messages="all"]') === null ? 'focus' : 'all',
     clock: text(document.querySelector('[data-clock]')),
     event: text(document.querySelector('.transport__event')),
     twin: all('ul[aria-label="Node states"] > li').map((item) => text(item)),

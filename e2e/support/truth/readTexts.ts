@@ -1,4 +1,4 @@
-/** Extracts claims from the text alternative, the Node panel, the clock and the message counts. */
+/** Extracts claims from the text alternative, the Node panel and the clock. */
 import { findTimeMs } from '../displayedTime';
 import type { UiClaim } from './uiClaims';
 import { readNodeDescription } from './readNodeDescription';
@@ -97,24 +97,4 @@ export function readClock({ clock, event }: PageSnapshot): readonly UiClaim[] {
     { by, on: 'instant', ms, within: 0.051 },
     { by, on: 'events', count: parseNumber(count) },
   ];
-}
-
-/**
- * Parses `in flight: 3 large, 5 small, 2 hidden`. The sum is the number in flight, and `small` must
- * equal the number of dashes drawn.
- */
-export function readMessageCounts({ counts, small }: PageSnapshot): readonly UiClaim[] {
-  const by = 'counts';
-  const [large, little, hidden] = ['large', 'small', 'hidden'].map((kind) =>
-    parseNumber(new RegExp(`(\\d[\\d,]*) ${kind}`).exec(counts)?.[1] ?? '0'),
-  ) as [number, number, number];
-  const isNone = counts === 'no messages in flight';
-  if (isNone === large + little + hidden > 0) return [{ by, on: 'unreadable', text: counts }];
-  const dashes = small
-    .filter(({ look }) => look.startsWith('tick'))
-    .reduce((sum, { d }) => sum + d.split('M').length - 1, 0);
-  if (dashes !== little) {
-    return [{ by, on: 'unreadable', text: `${counts}, with ${dashes} dashes drawn` }];
-  }
-  return [{ by, on: 'count', of: large + little + hidden }];
 }

@@ -216,7 +216,7 @@ export class ReferenceRun {
         (node, attempt) => (this.seatedBy.get(`${node} ${attempt}`) ?? events) < events,
       ),
       heard: (voter, node, says) => this.answers.has(events, voter, node, says),
-      setup: [algorithm, String(view.candidates.length), seed],
+      setup: [algorithm, String(view.candidates.length)],
     };
   }
 

@@ -19,8 +19,7 @@ export type UiArea =
   | 'legend'
   | 'title row'
   | 'text twin'
-  | 'clock'
-  | 'counts';
+  | 'clock';
 
 /** How a timeline lane is drawn at a given time. */
 export type LaneStyle = 'leads' | 'claims' | 'stands' | 'down' | 'plain';

@@ -59,7 +59,7 @@ export const pageTexts = {
   'faults.noLeader': 'There is no leader to crash right now.',
   'faults.partition': 'Partition',
   'faults.partitionTip':
-    'Split the network, with the leader in the minority. To choose the groups, use Draw a partition in Tools',
+    'Split the network, with the leader in the minority. You can also draw a partition from the Tools menu',
   'faults.partitioned': 'The network is already partitioned. Heal it first.',
   'faults.oneNode': 'A partition needs at least two nodes.',
   'faults.stopDrawing': 'Cancel drawing',

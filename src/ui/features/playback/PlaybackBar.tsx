@@ -137,7 +137,7 @@ export function SpeedControl(): ReactNode {
   const label = t('pace.button', { speed: isAuto ? t('button.autoPace') : speed });
   const getStatusLines = (): readonly string[] => {
     if (computing !== null) return [t('pace.computing', { percent: computing })];
-    if (!playing) return [];
+    if (!playing) return isAuto ? [speed] : [];
     if (behind) return [t('pace.behind')];
     return isAuto ? [speed, t(auto.why, { ns: NARRATION_NAMESPACE })] : [];
   };

@@ -34,7 +34,7 @@ export function notify(notice: Omit<Notice, 'id'>): void {
   }));
 }
 
-/** The version warning is an alert, because an open panel closes `watch` notices. It still ends with its run. */
+/** The version warning is an alert, because a lesson closes `watch` notices. It still ends with its run. */
 export const VERSION_WARNING_KEY = 'opened.otherVersion';
 
 /** Removes the notifications about a run that is no longer open. */
