@@ -206,7 +206,7 @@ for (const theme of ['paper', 'night'] as const) {
       const conclave = new ConclavePage(page);
       await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
       await page.keyboard.press('Shift+L');
-      const panel = page.getByRole('complementary', { name: 'Write a lesson' });
+      const panel = page.getByRole('complementary', { name: 'Create a lesson' });
       const question = panel.getByRole('button', { name: 'Which node will be the next leader?' });
       await expect(question).toBeVisible();
       expect(await getAxeViolations(page), 'a scene').toEqual([]);

@@ -5,7 +5,7 @@ import { expect, LONG, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 
 const getEditorPanel = (page: Page): Locator =>
-  page.getByRole('complementary', { name: 'Write a lesson' });
+  page.getByRole('complementary', { name: 'Create a lesson' });
 
 test(
   'a draft survives a closed tab, syncs between tabs and can be saved when storage is full',
@@ -27,7 +27,7 @@ test(
     const open = async (): Promise<Locator> => {
       const tab = await context.newPage();
       await tab.goto('./');
-      await new ConclavePage(tab).chooseFromMenu('Write a lesson');
+      await new ConclavePage(tab).chooseFromMenu('Create a lesson');
       await getEditorPanel(tab).getByRole('button', { name: 'Add scene' }).click();
       return getEditorPanel(tab);
     };

@@ -137,8 +137,8 @@ async function typeInto(page: Page, field: Locator, text: string): Promise<void>
 /** Writes the lesson, with notes and a question for each topic. Returns a link to its exercise. */
 async function prepareLesson(page: Page): Promise<string> {
   const { dialog } = new ConclavePage(page);
-  const panel = page.getByRole('complementary', { name: 'Write a lesson' });
-  await new ConclavePage(page).chooseFromMenu('Write a lesson');
+  const panel = page.getByRole('complementary', { name: 'Create a lesson' });
+  await new ConclavePage(page).chooseFromMenu('Create a lesson');
   await typeInto(page, panel.getByRole('textbox', { name: 'Lesson title' }), NAME);
   await panel.getByRole('button', { name: 'Browse scenarios' }).click();
   for (const { find, title, of } of SCENES) {

@@ -20,7 +20,7 @@ const TOOLS_ITEMS = [
   'Actions for all links',
   'Choose what happens next',
   'Present',
-  'Write a lesson',
+  'Create a lesson',
 ];
 
 /** The submenus of More, with the items that tests use. Wide pages show the Help items directly. */

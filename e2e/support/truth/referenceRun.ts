@@ -200,7 +200,7 @@ export class ReferenceRun {
     if (this.last?.message) collectNumbers(this.last.message, numbers);
     if (this.last?.before) collectNumbers(this.last.before, numbers);
     const { events } = this.kernel;
-    const { algorithm, seed = '1' } = this.scenario;
+    const { algorithm } = this.scenario;
     return {
       us,
       events,

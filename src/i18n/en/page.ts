@@ -147,7 +147,7 @@ export const pageTexts = {
   'panel.loading': 'Loading',
 
   'lesson.frame': 'Lesson',
-  'writing.frame': 'Write a lesson',
+  'writing.frame': 'Create a lesson',
 
   'timeline.tab': 'Timeline',
 

@@ -479,7 +479,7 @@ export const PAGE_ACTIONS = {
   },
   write: {
     group: 'page',
-    words: 'Write a lesson',
+    words: 'Create a lesson',
     keys: [],
     icon: NotebookPen,
     go: (app) => app.modes.openLessonEditor(app, 'turn'),
