@@ -85,6 +85,7 @@ test(
     });
     await conclave.open();
     await conclave.button('Learn').click();
+    await conclave.dialog.getByRole('button', { name: /^Start here.*scene 5 of/ }).click();
     const lesson = page.getByRole('complementary', { name: 'Lesson' });
     await expect(lesson).toContainText('Actions used: 0');
     await conclave.button('Crash leader').click();

@@ -1,5 +1,5 @@
 /**
- * Tests finding scenarios by category, by search and from the command palette, and showing their
+ * Tests finding lessons and scenarios by browsing, by search and from the command palette, and showing their
  * descriptions.
  */
 import type { Scenario } from '../src/scenario/types';
@@ -7,7 +7,7 @@ import { expect, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 import { createShareLink } from './support/runMoments';
 
-test('finds a scenario by category, search and command palette, and shows its name in the header and tab', async ({
+test('finds a scenario by browsing, search and command palette, and shows its name in the header and tab', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
@@ -17,17 +17,19 @@ test('finds a scenario by category, search and command palette, and shows its na
   await conclave.open();
   await expect(page).toHaveTitle('Raft – Conclave');
   await conclave.button('Scenarios').click();
-  // Each category shows a few scenarios, starting with those of the current algorithm.
-  const crashes = dialog.getByRole('region', { name: 'What if a node crashes?' });
-  await expect(crashes.getByRole('listitem')).toHaveCount(4);
-  await expect(crashes.getByRole('listitem').first()).toContainText('Raft, beginner');
-  expect(await cards.count()).toBeLessThan(40);
-  await crashes.getByRole('button', { name: /^\d+ more/ }).click();
-  expect(await crashes.getByRole('listitem').count()).toBeGreaterThan(20);
+  const essentials = dialog.getByRole('region', { name: 'Essential scenarios' });
+  await expect(essentials.getByRole('heading')).toBeInViewport();
+  await expect(essentials.getByRole('listitem').first()).toContainText('Raft, beginner');
+  // Only visible thumbnails are drawn.
+  await expect(essentials.locator('.thumbnail').first().locator('.node')).toHaveCount(5);
+  await expect(dialog.locator('.thumbnail').last()).toHaveAttribute('data-state', 'pending');
+  await expect(dialog.locator('.thumbnail').locator('text, [tabindex]')).toHaveCount(0);
+  await dialog.getByRole('button', { name: 'Lessons', exact: true }).click();
+  await expect(dialog.getByRole('button', { name: /^The Bully algorithm/ })).toBeInViewport();
 
-  const field = dialog.getByRole('searchbox', { name: 'Search scenarios' });
-  await field.fill('fence');
-  await expect(cards.first()).toContainText(/^Fencing at the/);
+  const field = dialog.getByRole('searchbox', { name: 'Search the library' });
+  await field.fill('liveness');
+  await expect(cards.first()).toContainText('something good eventually happens');
   await field.fill('split vote');
   await expect(cards.first()).toContainText('Split vote');
   await cards.first().getByRole('button').click();

@@ -134,8 +134,6 @@ test('library scenarios open, run and show their description', SLOW, async ({ pa
   const openLibrary = async () => {
     await conclave.button('Scenarios').click();
     await expect(conclave.dialog.getByRole('listitem').first()).toBeVisible();
-    const more = conclave.dialog.getByRole('button', { name: /^\d+ more$/ });
-    while ((await more.count()) > 0) await more.first().click();
     return entries;
   };
   const count = await (await openLibrary()).count();

@@ -19,6 +19,8 @@ export interface LibraryEntry {
   /** Unique across the library, for example `raft/split-vote`. */
   readonly id: string;
   readonly algorithm: string;
+  /** Null if the algorithm has no variants. */
+  readonly variant: string | null;
   readonly title: string;
   /** A description of what to watch for during the run. */
   readonly watch: string;
@@ -48,9 +50,11 @@ function createEntry(owner: string, preset: Preset, algorithm: Algorithm): Libra
   // noticeable delay.
   const scenario = preset.scenario as unknown as Scenario;
   const texts = getTextsWithPresets(algorithm);
+  const variant = scenario.params?.['variant'] ?? algorithm.variantNames[0];
   return {
     id: `${owner}/${preset.id}`,
     algorithm: algorithm.id,
+    variant: typeof variant === 'string' ? variant : null,
     title: texts[preset.title] ?? preset.title,
     watch: texts[preset.watch] ?? preset.watch,
     point: getPresetHighlightField(owner, preset.id).point?.say ?? '',

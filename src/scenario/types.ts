@@ -305,6 +305,16 @@ export interface PresetHighlights {
   readonly [example: string]: ScenarioHighlight;
 }
 
+/** How the library lists an algorithm or workload. Exported by the optional `listing.ts` in its folder. */
+export interface LibraryListing {
+  /** Authors, abbreviations and other names that find it in a search. */
+  readonly names?: readonly string[];
+  /** Further names that find only one variant, by variant ID. */
+  readonly variantNames?: { readonly [variant: string]: readonly string[] };
+  /** IDs of the presets that the library shows first. */
+  readonly essentials?: readonly string[];
+}
+
 /** Saved view settings. They never affect the run or its identity. */
 export interface ViewHints {
   /** Playhead position, as the number of events handled when the scenario was copied. */

@@ -2,11 +2,9 @@
 export const dialogTexts = {
   'dialog.close': 'Close',
 
-  'scenarios.title': 'Scenarios',
-  'scenarios.intro':
-    'Each scenario demonstrates one idea. Opening a scenario replaces your current run, which you can restore with Undo.',
-  'scenarios.open': 'Open: {{title}}',
-  'scenarios.loading': 'Loading scenarios',
+  'lessons.title': 'Library',
+  'scenarios.title': 'Library',
+  'scenarios.loading': 'Loading the library',
   'scenarios.failed': 'The scenarios could not be loaded.',
 
   'share.title': 'Share this run',

@@ -41,12 +41,6 @@ export const lessonTexts = {
   'lesson.next': 'Next',
   'lesson.finish': 'Finish',
 
-  'lesson.shelf': 'Lessons',
-  'lesson.moreLessons_one': '{{count}} more lesson',
-  'lesson.moreLessons_other': '{{count}} more lessons',
-  'lesson.fewer': 'Show fewer lessons',
-  'lesson.through': 'completed',
-
   'lesson.end': 'Lesson complete',
   'lesson.endSaid': 'You have finished “{{title}}”.',
   'lesson.score': 'Correct on the first try: {{right}} of {{all}}.',

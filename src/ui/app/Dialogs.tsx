@@ -34,7 +34,8 @@ addPageTexts({ ...compareTexts, ...dialogTexts, ...libraryTexts, ...settingsText
 
 const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   about: AboutScenarioDialog,
-  scenarios: ScenarioLibrary,
+  lessons: () => <ScenarioLibrary section="lessons" />,
+  scenarios: () => <ScenarioLibrary section="scenarios" />,
   share: ShareDialog,
   compare: CompareDialog,
   promises: GuaranteesDialog,

@@ -47,14 +47,16 @@ export function PageHeader(): ReactNode {
   );
 }
 
-/** Opens the course or, while the learner explores a scene's run, leads back to its lesson. */
+/** Opens the list of lessons or, while the learner explores a scene's run, leads back to its lesson. */
 function LearnButton(): ReactNode {
   const { t } = useTranslation();
   const { stores } = useApp();
+  const isLibraryOpen = useStore(pageStore, ({ dialog }) => dialog === 'lessons');
   if (useLessonLayout() !== 'exploring') {
     return (
       <ActionButton
-        action="learn"
+        action="lessons"
+        expanded={isLibraryOpen}
         showLabel
         className="title-row__learn"
         tip={t('title.learnTip')}

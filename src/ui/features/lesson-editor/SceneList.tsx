@@ -53,7 +53,7 @@ export function SceneList(): ReactNode {
         label={t('writing.findScenario')}
         icon={Search}
         iconSize={18}
-        onPress={() => pageStore.setState({ dialog: 'scenarios' })}
+        onPress={() => pageStore.setState({ dialog: 'lessons' })}
       >
         {t('writing.findScenario')}
       </Button>

@@ -35,7 +35,6 @@ import './lesson.css';
 import './focusedLayout.css';
 
 export { openLessonFromUrl } from './openLessonFromUrl';
-export { LessonCatalog } from './LessonCatalog';
 export { resumeLatestLesson, openCatalogLesson, openLessonText } from './openLessons';
 
 addPageTexts(lessonTexts);

@@ -54,7 +54,7 @@ export function LessonEnd({ standing }: { readonly standing: ActiveLesson }): Re
         <Button
           className="button--outlined"
           label={t('lesson.more')}
-          onPress={() => pageStore.setState({ dialog: 'scenarios' })}
+          onPress={() => pageStore.setState({ dialog: 'lessons' })}
         >
           {t('lesson.more')}
         </Button>

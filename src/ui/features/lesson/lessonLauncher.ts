@@ -21,11 +21,11 @@ export function launchLessons(app: App): void {
   );
 }
 
-/** Opens a built-in lesson at its saved position. */
-export function launchLesson(app: App, lesson: CatalogLesson): void {
+/** Opens a built-in lesson at scene `at`, or else at its saved position. */
+export function launchLesson(app: App, lesson: CatalogLesson, at?: number): void {
   trackOpening(
     app,
-    loadLessonPlayer().then(({ openCatalogLesson }) => openCatalogLesson(app, lesson)),
+    loadLessonPlayer().then(({ openCatalogLesson }) => openCatalogLesson(app, lesson, at)),
   );
 }
 

@@ -5,19 +5,21 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { notify } from '../../state/stores/noticeStore';
 import { Button } from '../../components/Button';
-import type { LibraryItem } from './libraryItems';
+import { loadLessonEditor } from '../lesson-editor/openEditor';
+import type { ScenarioItem, SceneItem } from './libraryItems';
 
 interface Props {
-  readonly offer: LibraryItem;
+  readonly item: ScenarioItem | SceneItem;
   readonly onAdded: () => void;
 }
 
-export function AddToLessonButton({ offer: { title, add }, onAdded }: Props): ReactNode {
+export function AddToLessonButton({ item, onAdded }: Props): ReactNode {
   const { t } = useTranslation();
   const [isAdded, setAdded] = useState(false);
   const handlePress = async (): Promise<void> => {
     try {
-      await add();
+      const { addLibraryScenario, addScene } = await loadLessonEditor();
+      await (item.kind === 'scene' ? addScene(item.scene) : addLibraryScenario(item.example));
       setAdded(true);
       onAdded();
     } catch {
@@ -27,7 +29,7 @@ export function AddToLessonButton({ offer: { title, add }, onAdded }: Props): Re
   return (
     <Button
       className="button--outlined"
-      label={t(isAdded ? 'library.added' : 'library.add', { title })}
+      label={t(isAdded ? 'library.added' : 'library.add', { title: item.title })}
       icon={isAdded ? Check : Plus}
       iconSize={18}
       onPress={() => void handlePress()}

@@ -1,216 +1,206 @@
-/**
- * The library of built-in scenarios, searchable and grouped by the question they answer. Scenarios
- * for the current algorithm come first, then the easiest.
- */
+/** The library dialog: the built-in lessons and scenarios, with filters and a search that includes the glossary. */
 import type { ReactNode } from 'react';
-import { Suspense, useId, useMemo, useState } from 'react';
+import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { DIFFICULTY_LEVELS, SCENARIO_TOPICS } from '../../../scenario/classifyScenario';
-import type { DifficultyLevel } from '../../../scenario/classifyScenario';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/app';
-import { ErrorBoundary } from '../../components/ErrorBoundary';
-import { createLazyComponent } from '../../components/lazyComponent';
-import { loadLessonPlayer } from '../lesson/lessonLauncher';
-import { loadLessonEditor } from '../lesson-editor/openEditor';
+import { glossaryTexts } from '../../../i18n/en/glossary';
+import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
+import { addPageTexts } from '../../../i18n/translations';
+import type { CatalogLesson } from '../../../lessons';
+import { DIFFICULTY_LEVELS } from '../../../scenario/classifyScenario';
 import { Button } from '../../components/Button';
+import { useApp } from '../../state/context/app';
+import { useLessonCatalog } from '../lesson/openLessons';
 import type { ExampleScenario } from './exampleScenarios';
-import { AddToLessonButton } from './AddToLessonButton';
 import { useExampleScenarios } from './exampleScenarios';
+import { LibraryCards } from './LibraryCards';
 import type { LibraryItem } from './libraryItems';
-import { useLessonSceneItems, useScenarioItems } from './libraryItems';
+import { OWNER_NAMES, buildLibraryItems, buildSceneItems } from './libraryItems';
+import { LibrarySections } from './LibrarySections';
 import { createLibrarySearch } from './search';
 import './library.css';
 
-const LessonCatalog = createLazyComponent(async () => (await loadLessonPlayer()).LessonCatalog);
-const YourLessons = createLazyComponent(async () => (await loadLessonEditor()).YourLessons);
+addPageTexts(glossaryTexts);
 
-/** Number of cards shown per question before the group is expanded. */
-const INITIAL_CARD_COUNT = 4;
 const MAX_SEARCH_RESULTS = 30;
+const NO_LESSONS: readonly CatalogLesson[] = [];
+const SECTIONS = ['lessons', 'scenarios', 'drafts'] as const;
 
-export function ScenarioLibrary(): ReactNode {
+type LibrarySection = (typeof SECTIONS)[number];
+
+interface Filter {
+  readonly query: string;
+  /** An algorithm or workload ID. Like `level`, it is empty to show all. */
+  readonly owner: string;
+  readonly level: string;
+}
+
+const NO_FILTER: Filter = { query: '', owner: '', level: '' };
+
+export function ScenarioLibrary({ section }: Pick<BrowserProps, 'section'>): ReactNode {
   const { t } = useTranslation();
-  const found = useExampleScenarios();
-  if (found === 'failed') return <p role="alert">{t('scenarios.failed')}</p>;
-  if (found === null) return <p>{t('scenarios.loading')}</p>;
-  return <LibraryBrowser all={found} />;
+  const examples = useExampleScenarios();
+  const lessons = useLessonCatalog();
+  if (examples === 'failed') return <p role="alert">{t('scenarios.failed')}</p>;
+  if (examples === null || lessons === null) return <p>{t('scenarios.loading')}</p>;
+  return (
+    <>
+      {lessons === 'failed' && <p role="alert">{t('library.lessonsFailed')}</p>}
+      <LibraryBrowser
+        examples={examples}
+        lessons={lessons === 'failed' ? NO_LESSONS : lessons}
+        section={section}
+      />
+    </>
+  );
 }
 
-/** After a search result is added, select the query so that typing starts a new search. */
-function selectSearchText(): void {
-  const field = document.querySelector<HTMLInputElement>('.library__search');
-  if (field === null || field.value === '') return;
-  field.focus();
-  field.select();
+interface BrowserProps {
+  readonly examples: readonly ExampleScenario[];
+  readonly lessons: readonly CatalogLesson[];
+  /** The section to open at. */
+  readonly section: LibrarySection;
 }
 
-/**
- * Sorts scenarios for the current algorithm or workload first, then by level, then in registry
- * order.
- */
-function useRankedExamples(all: readonly ExampleScenario[]): readonly ExampleScenario[] {
-  const { session } = useApp();
-  const { algorithm, workload } = session.scenario;
-  const own = workload?.kind ?? algorithm;
+/** While a lesson is being edited, the library offers only what can be added to it: scenes and scenarios. */
+function useLibraryItems({ examples, lessons }: BrowserProps, isEditing: boolean) {
+  const { t } = useTranslation();
   return useMemo(() => {
-    const rank = ({ shelf, level }: ExampleScenario): number =>
-      (shelf.id === own ? 0 : DIFFICULTY_LEVELS.length) + DIFFICULTY_LEVELS.indexOf(level);
-    return [...all].sort((a, b) => rank(a) - rank(b));
-  }, [all, own]);
+    const items = buildLibraryItems(examples, lessons, t);
+    if (!isEditing) return items;
+    const scenes = lessons.flatMap((lesson) => buildSceneItems(lesson, t));
+    return [...scenes, ...items.filter(({ kind }) => kind === 'scenario')];
+  }, [examples, lessons, isEditing, t]);
 }
 
-/**
- * Returns the scenarios and, while a lesson is being edited, the built-in lessons' scenes.
- * `isShort` is true if those scenes failed to load.
- */
-function useLibraryItems(all: readonly ExampleScenario[]) {
-  const { stores } = useApp();
-  const isWritten = useStore(stores.lesson, ({ writing }) => writing);
-  const names = useMemo(() => new Map(all.map(({ shelf: { id, name } }) => [id, name])), [all]);
-  const scenarios = useScenarioItems(useRankedExamples(all));
-  const scenes = useLessonSceneItems(names);
-  return useMemo(
-    () => ({
-      names,
-      isWritten,
-      isShort: isWritten && scenes === 'failed',
-      offers: isWritten && scenes !== 'failed' ? [...scenes, ...scenarios] : scenarios,
-    }),
-    [names, isWritten, scenes, scenarios],
-  );
-}
-
-function LibraryBrowser({ all }: { readonly all: readonly ExampleScenario[] }): ReactNode {
-  const { t } = useTranslation();
-  const [query, setQuery] = useState('');
-  const [shelf, setShelf] = useState('');
-  const [level, setLevel] = useState<DifficultyLevel | ''>('');
-  const { names, isWritten, isShort, offers } = useLibraryItems(all);
-  const shown = useMemo(
+function useFilteredItems(items: readonly LibraryItem[], filter: Filter, openOwner: string) {
+  const { query, owner, level } = filter;
+  const isSearching = query.trim() !== '';
+  // The index is built on the first keystroke, so that it does not delay opening the dialog.
+  const search = useMemo(
     () =>
-      offers.filter(
-        (one) =>
-          (shelf === '' || one.shelves.includes(shelf)) && (level === '' || one.level === level),
-      ),
-    [offers, shelf, level],
+      isSearching
+        ? createLibrarySearch(items, { stopWords: searchStopWords, synonyms: searchSynonyms })
+        : null,
+    [items, isSearching],
   );
-  const find = useMemo(() => createLibrarySearch(shown, (one) => one), [shown]);
-  const found = query.trim() === '' ? null : find(query).slice(0, MAX_SEARCH_RESULTS);
+  const matches = (search?.(query, openOwner) ?? items.filter(({ kind }) => kind !== 'term'))
+    .filter((item) => owner === '' || item.owners.includes(owner))
+    .filter((item) => level === '' || (item.kind === 'scenario' && item.example.level === level));
+  return { isSearching, shown: isSearching ? matches.slice(0, MAX_SEARCH_RESULTS) : matches };
+}
+
+function LibraryBrowser(props: BrowserProps): ReactNode {
+  const { t } = useTranslation();
+  const { session, stores } = useApp();
+  const isEditing = useStore(stores.lesson, ({ writing }) => writing);
+  const openOwner = session.scenario.workload?.kind ?? session.scenario.algorithm;
+  const [filter, setFilter] = useState(NO_FILTER);
+  const [jump, setJump] = useState({ section: props.section, takesFocus: false });
+  const items = useLibraryItems(props, isEditing);
+  const { isSearching, shown } = useFilteredItems(items, filter, openOwner);
+  const field = useRef<HTMLInputElement>(null);
+  const list = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const target = list.current?.querySelector<HTMLElement>(`[data-section="${jump.section}"]`);
+    target?.scrollIntoView({ block: 'start' });
+    if (jump.takesFocus) target?.focus({ preventScroll: true });
+  }, [jump]);
+  const changeFilter = (change: Partial<Filter>): void => {
+    setFilter({ ...filter, ...change });
+    list.current?.scrollTo(0, 0);
+  };
+  // After a search result is added, typing starts a new search.
+  const selectQuery = useCallback(() => {
+    if (field.current === null || field.current.value === '') return;
+    field.current.focus();
+    field.current.select();
+  }, []);
+  const onAdded = isEditing ? selectQuery : null;
   return (
     <div className="library">
-      <p className="dialog__intro">{t(isWritten ? 'library.addIntro' : 'scenarios.intro')}</p>
-      <div className="library__ways">
+      {isEditing && <p className="dialog__intro">{t('library.addIntro')}</p>}
+      <div className="library__toolbar">
         <input
+          ref={field}
           type="search"
           className="field library__search"
           aria-label={t('library.search')}
           placeholder={t('library.hint')}
-          autoFocus
+          // On a touch screen, the keyboard would cover the cards.
+          autoFocus={!window.matchMedia('(pointer: coarse)').matches}
           autoComplete="off"
           spellCheck={false}
-          value={query}
-          onChange={(event) => setQuery(event.target.value)}
+          maxLength={200}
+          value={filter.query}
+          onChange={(event) => changeFilter({ query: event.target.value })}
         />
-        <select
-          className="field"
-          aria-label={t('library.shelf')}
-          value={shelf}
-          onChange={(event) => setShelf(event.target.value)}
-        >
-          <option value="">{t('library.anyShelf')}</option>
-          {[...names.values()].map((name) => (
-            <option key={name}>{name}</option>
+        <FilterSelects filter={filter} onChange={changeFilter} />
+        <nav className="library__nav" aria-label={t('library.sections')}>
+          {SECTIONS.filter((section) => !isEditing || section !== 'drafts').map((section) => (
+            <Button
+              key={section}
+              label={t(`library.section.${section}`)}
+              onPress={() => {
+                setFilter(NO_FILTER);
+                setJump({ section, takesFocus: true });
+              }}
+            >
+              {t(`library.section.${section}`)}
+            </Button>
           ))}
-        </select>
-        <select
-          className="field"
-          aria-label={t('library.level')}
-          value={level}
-          onChange={(event) => setLevel(event.target.value as DifficultyLevel | '')}
-        >
-          <option value="">{t('library.anyLevel')}</option>
-          {DIFFICULTY_LEVELS.map((one) => (
-            <option key={one} value={one}>
-              {t(`library.level.${one}`)}
-            </option>
-          ))}
-        </select>
+        </nav>
       </div>
-      {isShort && <p role="alert">{t('lesson.loadFailed')}</p>}
       <p className="visually-hidden" role="status">
-        {t('library.count', { count: (found ?? shown).length })}
+        {t('library.count', { count: shown.length })}
       </p>
-      {found !== null && found.length > 0 && <Cards offers={found} adds={isWritten} />}
-      {found?.length === 0 && <p className="library__none">{t('library.none')}</p>}
-      {found === null && shelf === '' && level === '' && !isWritten && (
-        <ErrorBoundary fallback={() => <p role="alert">{t('notice.loadFailed')}</p>}>
-          <Suspense fallback={null}>
-            <LessonCatalog />
-            <YourLessons />
-          </Suspense>
-        </ErrorBoundary>
-      )}
-      {found === null &&
-        [null, ...SCENARIO_TOPICS].map((question) => (
-          <QuestionGroup
-            key={question}
-            title={t(`library.question.${question ?? 'ready'}`)}
-            offers={shown.filter((one) => one.question === question)}
-            adds={isWritten}
-          />
-        ))}
+      <div ref={list} className="library__list" data-scrolls>
+        {shown.length === 0 && <p className="library__none">{t('library.none')}</p>}
+        {isSearching ? (
+          shown.length > 0 && <LibraryCards items={shown} layout="rows" onAdded={onAdded} />
+        ) : (
+          <LibrarySections items={shown} openOwner={openOwner} onAdded={onAdded} />
+        )}
+      </div>
     </div>
   );
 }
 
-interface CardsProps {
-  readonly offers: readonly LibraryItem[];
-  /** Shows an "add to lesson" button on each card. */
-  readonly adds: boolean;
+interface FilterProps {
+  readonly filter: Filter;
+  readonly onChange: (change: Partial<Filter>) => void;
 }
 
-/** The cards for one question. Only the first few are shown until the group is expanded. */
-function QuestionGroup({
-  title,
-  offers,
-  adds,
-}: CardsProps & { readonly title: string }): ReactNode {
+function FilterSelects({ filter, onChange }: FilterProps): ReactNode {
   const { t } = useTranslation();
-  const id = useId();
-  const [all, setAll] = useState(false);
-  if (offers.length === 0) return null;
-  const rest = offers.length - INITIAL_CARD_COUNT;
   return (
-    <section aria-labelledby={id}>
-      <h3 id={id}>{title}</h3>
-      <Cards offers={all ? offers : offers.slice(0, INITIAL_CARD_COUNT)} adds={adds} />
-      {rest > 0 && (
-        <Button
-          className="library__more"
-          label={t(all ? 'library.fewer' : 'library.more', { count: rest, question: title })}
-          expanded={all}
-          onPress={() => setAll(!all)}
-        >
-          {t(all ? 'library.fewer' : 'library.more', { count: rest })}
-        </Button>
-      )}
-    </section>
-  );
-}
-
-function Cards({ offers, adds }: CardsProps): ReactNode {
-  return (
-    <ul className="library__cards">
-      {offers.map((offer) => (
-        <li key={offer.id} data-adds={adds}>
-          <button type="button" className="entry" onClick={offer.open}>
-            <span className="entry__title">{offer.title}</span>{' '}
-            <span className="entry__of">{offer.subtitle}</span>
-          </button>
-          {adds && <AddToLessonButton offer={offer} onAdded={selectSearchText} />}
-        </li>
-      ))}
-    </ul>
+    <>
+      <select
+        className="field"
+        aria-label={t('library.owner')}
+        value={filter.owner}
+        onChange={(event) => onChange({ owner: event.target.value })}
+      >
+        <option value="">{t('library.anyOwner')}</option>
+        {[...OWNER_NAMES].map(([id, name]) => (
+          <option key={id} value={id}>
+            {name}
+          </option>
+        ))}
+      </select>
+      <select
+        className="field"
+        aria-label={t('library.level')}
+        value={filter.level}
+        onChange={(event) => onChange({ level: event.target.value })}
+      >
+        <option value="">{t('library.anyLevel')}</option>
+        {DIFFICULTY_LEVELS.map((level) => (
+          <option key={level} value={level}>
+            {t(`library.level.${level}`)}
+          </option>
+        ))}
+      </select>
+    </>
   );
 }

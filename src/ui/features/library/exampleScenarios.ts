@@ -11,15 +11,12 @@ import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 
-export interface ExampleScenario extends Pick<
-  LibraryEntry,
-  'id' | 'question' | 'level' | 'load' | 'point' | 'title' | 'watch'
-> {
+export interface ExampleScenario extends LibraryEntry {
   /** The algorithm or workload that the scenario demonstrates. */
-  readonly shelf: { readonly id: string; readonly name: string };
+  readonly owner: { readonly id: string; readonly name: string };
 }
 
-async function loadExamples(): Promise<readonly ExampleScenario[]> {
+export async function loadExampleScenarios(): Promise<readonly ExampleScenario[]> {
   const [algorithms, workloads] = await Promise.all([
     Promise.all(algorithmRegistry.map(({ load }) => load())),
     loadWorkloadCatalogs(),
@@ -29,10 +26,10 @@ async function loadExamples(): Promise<readonly ExampleScenario[]> {
       const { id, name } = algorithmRegistry[index]!;
       return { id, name, entries: getAlgorithmLibraryEntries(algorithm) };
     }),
-    ...workloads.map(({ kind, ...shelf }) => ({ ...shelf, id: kind })),
+    ...workloads.map(({ kind, ...catalog }) => ({ ...catalog, id: kind })),
   ];
   return catalogs.flatMap(({ id, name, entries }) =>
-    entries.map((entry) => ({ ...entry, shelf: { id, name } })),
+    entries.map((entry) => ({ ...entry, owner: { id, name } })),
   );
 }
 
@@ -46,7 +43,7 @@ export function useExampleScenarios(): readonly ExampleScenario[] | 'failed' | n
   const [found, setFound] = useState<readonly ExampleScenario[] | 'failed' | null>(null);
   useEffect(() => {
     let isMounted = true;
-    loading ??= loadExamples();
+    loading ??= loadExampleScenarios();
     loading.then(
       (all) => isMounted && setFound(all),
       () => {

@@ -1,112 +1,170 @@
-/**
- * Builds the library's cards: scenarios and, for lesson authors, the built-in lessons' scenes with
- * their exercises.
- */
+/** Builds the library's items with their searchable text: lessons, scenarios, glossary terms and lesson scenes. */
 import type { TFunction } from 'i18next';
-import { useMemo } from 'react';
-import { useTranslation } from 'react-i18next';
-import type { CatalogLesson } from '../../../lessons';
-import type { DifficultyLevel, ScenarioTopic } from '../../../scenario/classifyScenario';
-import type { App } from '../../state/context/app';
-import { useApp } from '../../state/context/app';
-import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
-import { loadLessonEditor } from '../lesson-editor/openEditor';
-import { openCatalogLesson, useLessonCatalog } from '../lesson/openLessons';
+import { algorithmRegistry } from '../../../algorithms/registry';
+import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
+import type { CatalogLesson, Scene } from '../../../lessons';
+import { getOwn } from '../../../lib/getOwn';
+import { getLibraryListing } from '../../../scenario/libraryListings';
+import { workloadRegistry } from '../../../workloads/registry';
 import type { ExampleScenario } from './exampleScenarios';
-import { openExampleScenario } from './exampleScenarios';
 import type { SearchableItem } from './search';
 
-export interface LibraryItem extends SearchableItem {
+interface ItemBase extends SearchableItem {
   readonly id: string;
-  /** The item's algorithm or workload, followed by its level or exercise. */
+  readonly title: string;
+  /** The line below the title. For a glossary term, its definition. */
   readonly subtitle: string;
-  /** Null for lesson scenes, which are listed in their own group. */
-  readonly question: ScenarioTopic | null;
-  readonly level: DifficultyLevel | null;
-  readonly open: () => void;
-  /** Adds the item to the draft lesson. */
-  readonly add: () => Promise<void>;
 }
 
-/**
- * The title ranks higher in search than the description. `synonyms` are extra keywords for the
- * scenario's question.
- */
-export function toSearchableScenario(
-  { title, watch, point, shelf }: Pick<ExampleScenario, 'title' | 'watch' | 'point' | 'shelf'>,
-  synonyms: string,
-): SearchableItem {
-  return { title, more: `${shelf.name} ${watch} ${point} ${synonyms}`, shelves: [shelf.name] };
+export interface LessonItem extends ItemBase {
+  readonly kind: 'lesson';
+  readonly lesson: CatalogLesson;
 }
 
-export function useScenarioItems(examples: readonly ExampleScenario[]): readonly LibraryItem[] {
-  const app = useApp();
-  const { t } = useTranslation();
-  return useMemo(
-    () =>
-      examples.map((example): LibraryItem => {
-        const { id, shelf, level, question } = example;
-        return {
-          ...toSearchableScenario(example, t(`library.also.${question}`)),
-          id,
-          level,
-          question,
-          subtitle: t('library.of', { shelf: shelf.name, level: t(`library.level.${level}`) }),
-          open: () => openExampleScenario(app, example),
-          add: async () => (await loadLessonEditor()).addLibraryScenario(example),
-        };
-      }),
-    [app, examples, t],
-  );
+export interface ScenarioItem extends ItemBase {
+  readonly kind: 'scenario';
+  readonly example: ExampleScenario;
+  readonly isEssential: boolean;
 }
 
-/**
- * `shelves` maps algorithm and workload IDs to names. Scenes without an exercise are skipped,
- * because they depend on their neighbors.
- */
-function createSceneItems(
-  app: App,
-  lesson: CatalogLesson,
-  shelves: ReadonlyMap<string, string>,
+/** A scene of a built-in lesson, which an author can copy into a draft. */
+export interface SceneItem extends ItemBase {
+  readonly kind: 'scene';
+  readonly lesson: CatalogLesson;
+  readonly scene: Scene;
+}
+
+export interface TermItem extends ItemBase {
+  readonly kind: 'term';
+}
+
+export type RunnableItem = LessonItem | ScenarioItem | SceneItem;
+export type LibraryItem = RunnableItem | TermItem;
+
+/** The display names of all algorithms and workloads by ID, in display order. */
+export const OWNER_NAMES: ReadonlyMap<string, string> = new Map([
+  ...algorithmRegistry.map(({ id, name }) => [id, name] as const),
+  ...workloadRegistry.map(({ kind, name }) => [kind, name] as const),
+]);
+
+const getSearchNames = (owner: string): readonly string[] => [
+  owner,
+  ...(getLibraryListing(owner).names ?? []),
+];
+
+function getVariantSearchNames({ algorithm, variant }: ExampleScenario): readonly string[] {
+  if (variant === null) return [];
+  return getOwn(getLibraryListing(algorithm).variantNames ?? {}, variant) ?? [];
+}
+
+function createScenarioItem(example: ExampleScenario, t: TFunction): ScenarioItem {
+  const { id, title, owner, algorithm, variant, level, question, watch, point } = example;
+  const { essentials = [] } = getLibraryListing(owner.id);
+  const isWorkload = owner.id !== algorithm;
+  const levelName = t(`library.level.${level}`);
+  return {
+    kind: 'scenario',
+    id,
+    title,
+    subtitle: t('library.scenarioSubtitle', { owner: owner.name, level: levelName }),
+    example,
+    isEssential: essentials.some((preset) => id === `${owner.id}/${preset}`),
+    owners: [owner.id],
+    fields: {
+      names: [...getSearchNames(owner.id), ...(isWorkload ? [] : getVariantSearchNames(example))],
+      title: [title],
+      // A variant's ID may be a common word such as `lease`, so it ranks below the names.
+      topics: [levelName, t(`library.keywords.${question}`), isWorkload ? algorithm : (variant ?? '')],
+      text: [owner.name, watch, point],
+    },
+  };
+}
+
+const getSceneTexts = ({ say = '', ask, task }: Scene): readonly string[] => [
+  say,
+  ask?.text ?? '',
+  task?.text ?? '',
+];
+
+function createLessonItem(lesson: CatalogLesson, t: TFunction): LessonItem {
+  const { id, algorithm, title, about, scenes } = lesson;
+  const owners = algorithm === null ? [] : [algorithm];
+  return {
+    kind: 'lesson',
+    id: `lesson:${id}`,
+    title,
+    subtitle: t('library.lessonSubtitle', { count: scenes.length }),
+    lesson,
+    owners,
+    fields: {
+      names: [...owners.flatMap(getSearchNames), t('library.lesson')],
+      title: [title],
+      topics: scenes.flatMap((scene) => [scene.title, scene.part ?? '']),
+      text: [about, ...scenes.flatMap(getSceneTexts)],
+    },
+  };
+}
+
+function createTermItem(id: string, t: TFunction): TermItem {
+  const [title, definition] = [t(`term.${id}.name`), t(`term.${id}.text`)];
+  return {
+    kind: 'term',
+    id: `term:${id}`,
+    title,
+    subtitle: definition,
+    owners: [],
+    fields: {
+      names: [],
+      title: [title],
+      topics: [t('glossary.title')],
+      text: [definition, t(`term.${id}.source`, { defaultValue: '' })],
+    },
+  };
+}
+
+/** Returns the lessons, the essential scenarios, the other scenarios and the glossary terms, in that order. */
+export function buildLibraryItems(
+  examples: readonly ExampleScenario[],
+  lessons: readonly CatalogLesson[],
   t: TFunction,
 ): readonly LibraryItem[] {
+  const scenarios = examples.map((example) => createScenarioItem(example, t));
+  return [
+    ...lessons.map((lesson) => createLessonItem(lesson, t)),
+    ...scenarios.filter(({ isEssential }) => isEssential),
+    ...scenarios.filter(({ isEssential }) => !isEssential),
+    ...Object.keys(glossaryPhrases).map((id) => createTermItem(id, t)),
+  ];
+}
+
+/** Scenes without an exercise are skipped, because they depend on their neighbors. */
+export function buildSceneItems(lesson: CatalogLesson, t: TFunction): readonly SceneItem[] {
   let part = '';
-  return lesson.scenes.flatMap((scene, at): readonly LibraryItem[] => {
-    const { title, scenario, say = '', ask, task } = scene;
+  return lesson.scenes.flatMap((scene, at): readonly SceneItem[] => {
+    const { title, scenario, ask, task } = scene;
     part = scene.part ?? part;
     const text = ask?.text ?? task?.text;
     if (text === undefined) return [];
     const owners =
       typeof scenario === 'string'
-        ? [scenario.split('/')[0]]
-        : [scenario.algorithm, scenario.workload?.kind];
-    const names = owners.flatMap((id) => shelves.get(id ?? '') ?? []);
-    const item: LibraryItem = {
-      id: `${lesson.id} ${at}`,
+        ? scenario.split('/', 1)
+        : [scenario.algorithm, ...(scenario.workload ? [scenario.workload.kind] : [])];
+    const values = { owner: OWNER_NAMES.get(owners.at(-1)!), text };
+    const item: SceneItem = {
+      kind: 'scene',
+      id: `scene:${lesson.id}/${at}`,
       title,
-      question: null,
-      level: null,
-      more: `${lesson.title} ${part} ${say} ${text}`,
-      shelves: names,
-      subtitle: t(task ? 'library.task' : 'library.asks', { shelf: names.at(-1), text }),
-      open: () => {
-        closeDialogAndFocusCaption();
-        void openCatalogLesson(app, lesson, at);
+      subtitle: t(task ? 'library.taskSubtitle' : 'library.questionSubtitle', values),
+      lesson,
+      scene,
+      owners,
+      fields: {
+        names: owners.flatMap(getSearchNames),
+        title: [title],
+        topics: [lesson.title, part],
+        text: getSceneTexts(scene),
       },
-      add: async () => (await loadLessonEditor()).addScene(scene),
     };
     return [item];
   });
-}
-
-export function useLessonSceneItems(
-  shelves: ReadonlyMap<string, string>,
-): readonly LibraryItem[] | 'failed' {
-  const app = useApp();
-  const { t } = useTranslation();
-  const lessons = useLessonCatalog();
-  return useMemo(() => {
-    if (lessons === 'failed') return lessons;
-    return (lessons ?? []).flatMap((lesson) => createSceneItems(app, lesson, shelves, t));
-  }, [app, lessons, shelves, t]);
 }

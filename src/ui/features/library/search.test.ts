@@ -1,57 +1,85 @@
-/**
- * Tests that library search finds scenarios by their description and ranks the closest match first.
- */
+/** Tests library search against queries that students, lecturers and engineers would type. */
+import { createInstance } from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { algorithmRegistry } from '../../../algorithms/registry';
-import {
-  getAlgorithmLibraryEntries,
-  loadWorkloadCatalogs,
-} from '../../../scenario/scenarioLibrary';
+import { glossaryTexts } from '../../../i18n/en/glossary';
 import { libraryTexts } from '../../../i18n/en/library';
-import { toSearchableScenario } from './libraryItems';
+import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
+import { loadLessonCatalog } from '../../../lessons';
+import { loadExampleScenarios } from './exampleScenarios';
+import { buildLibraryItems } from './libraryItems';
 import { createLibrarySearch } from './search';
 
-let getTopResult: (query: string) => string;
+/** A query, the results that must be in its top three, and what may fill the remaining places. */
+const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
+  ['herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
+  ['thundering herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
+  ['Chang-Roberts', ['lesson:ring', 'ring/typical'], /^ring\/(best|worst|lost-token|orphan)/],
+  ['bully', ['lesson:bully'], /^bully\//],
+  ['liveness', ['term:liveness', 'lesson:course/1-start-here'], /term:(safety|property)|duel|majority-lost/],
+  ['Garcia-Molina', [], /^bully\/original-|lesson:bully/],
+  ['Ongaro', ['lesson:raft'], /^raft\//],
+  ['Lamport', ['lesson:paxos'], /^paxos\//],
+  ['Hirschberg-Sinclair', ['ring/hirschberg-sinclair'], /^ring\/|lesson:ring/],
+  ['ZAB', ['lesson:zookeeper-fle'], /^zookeeper-fle\//],
+  ['k8s', ['lesson:kubernetes'], /^kubernetes\//],
+  ['split brain', ['term:splitBrain', 'bully/two-leaders', 'ring/two-rings']],
+  ['failover', ['term:failover'], /typical|leader-crashes|orchestrator\/leader/],
+  ['netsplit', ['term:partition'], /cut-off|old-leader|split$|two-leaders|two-rings|stubborn/],
+  ['raft split vote', ['raft/split-vote'], /term:splitVote|lesson:raft|\/split-vote/],
+  ['raft network split', ['raft/old-leader'], /register\/raft-split|^raft\/(?!split-vote)|term:partition/],
+  ['two leaders bully', ['bully/two-leaders'], /bully/],
+  ['fencing token', ['term:fencingToken', 'payments/fenced-bank'], /fenced|token|leases-and-clocks/],
+  ['gc pause', [], /pause|payments\/(twice|granted-token)/],
+  ['clock skew', ['term:clockDrift'], /drift|leases-and-clocks/],
+  ['pre-vote', ['raft/returning-pre-vote'], /pre-vote|returning-server|removed-ignored/],
+  ['stale reads', ['lesson:course/4-reads-from-an-old-leader', 'term:staleRead'], /read|register\/local/],
+  ['CAP theorem', ['term:cap', 'lesson:course/6-consensus-consistency-availability'], /register\/.*-split/],
+  ['what is a quorum', ['term:quorum'], /majority|store-cut/],
+  ['paxos livelock', ['paxos/duel'], /duel-ends|lesson:paxos|multi-impatient/],
+  ['membership change', ['raft/changed-too-early'], /^raft\/(both-maj|two-at-once|learner|added|leader-removed|removed)/],
+  ['double payment', ['payments/twice'], /^payments\/|start-here/],
+  ['zookeper ephemeral nodes', ['lesson:zookeeper', 'term:ephemeral'], /zookeeper\/|znode|sequential|herd/],
+  ['kuberntes leader crash', ['kubernetes/typical'], /kubernetes/],
+  ['ring worst case', ['ring/worst'], /^ring\/best|lesson:ring|lowest-notices/],
+];
+
+const vocabulary = { stopWords: searchStopWords, synonyms: searchSynonyms };
+let search: (query: string, openAlgorithm?: string) => readonly string[];
 
 beforeAll(async () => {
-  const shelves = await Promise.all(
-    algorithmRegistry.map(async ({ id, name, load }) => {
-      const { algorithm } = await load();
-      return { id, name, entries: getAlgorithmLibraryEntries(algorithm) };
-    }),
-  );
-  const workloads = (await loadWorkloadCatalogs()).map((shelf) => ({ ...shelf, id: shelf.kind }));
-  const all = [...shelves, ...workloads].flatMap(({ id, name, entries }) =>
-    entries.map((entry) => ({ ...entry, shelf: { id, name } })),
-  );
-  const find = createLibrarySearch(all, (one) =>
-    toSearchableScenario(one, libraryTexts[`library.also.${one.question}`]),
-  );
-  getTopResult = (query) => find(query)[0]?.id ?? 'nothing';
+  const i18n = createInstance();
+  const translation = { ...libraryTexts, ...glossaryTexts };
+  await i18n.init({ lng: 'en', resources: { en: { translation } }, keySeparator: false });
+  const items = buildLibraryItems(await loadExampleScenarios(), await loadLessonCatalog(), i18n.t);
+  const find = createLibrarySearch(items, vocabulary);
+  search = (query, openAlgorithm = 'raft') => find(query, openAlgorithm).map(({ id }) => id);
 });
 
 describe('library search', () => {
-  it('finds a partition by synonyms, even if no scenario matches every word', () => {
-    expect(getTopResult('raft network split')).toMatch(/^raft\//);
-    expect(getTopResult('raft network split')).not.toBe('raft/split-vote');
+  it.for(QUERIES)('finds the expected top three for "%s"', ([query, required, acceptable]) => {
+    const top = search(query).slice(0, 3);
+    expect(top.length).toBeGreaterThan(0);
+    expect(top).toEqual(expect.arrayContaining([...required]));
+    expect(top.filter((id) => !required.includes(id) && !acceptable?.test(id))).toEqual([]);
   });
 
-  it('finds a Bully scenario for "two leaders bully"', () => {
-    expect(getTopResult('two leaders bully')).toMatch(/^bully\//);
+  it('prefers the open algorithm among equally good matches', () => {
+    for (const open of ['raft', 'bully', 'consul', 'etcd'])
+      expect(search('leader crash', open)[0]).toMatch(new RegExp(`^${open}/`));
+    expect(search('bully leader crash', 'raft')[0]).toBe('bully/leader-crashes');
+  });
+
+  it('matches an unfinished word and swapped letters', () => {
+    expect(search('hirsch')[0]).toBe('ring/hirschberg-sinclair');
+    expect(search('rfat', 'bully')[0]).toBe('lesson:raft');
   });
 
   it('ranks the scenario where fencing works above the one where it fails', () => {
-    expect(getTopResult('fence')).toBe('payments/fenced-bank');
+    expect(search('fence').find((id) => id.startsWith('payments/'))).toBe('payments/fenced-bank');
   });
 
-  it("ranks an algorithm's or workload's own scenarios above ones that mention it", () => {
-    expect(getTopResult('bully')).toMatch(/^bully\//);
-    expect(getTopResult('ring election')).toMatch(/^ring\//);
-    expect(getTopResult('kubernetes cut')).toMatch(/^kubernetes\//);
-    expect(getTopResult('double payment')).toMatch(/^payments\//);
-  });
-
-  it('finds nothing for an unknown word', () => {
-    expect(getTopResult('zzzzz')).toBe('nothing');
+  it('finds nothing for an unknown word or for punctuation', () => {
+    expect(search('zzzzz')).toEqual([]);
+    expect(search('(*')).toEqual([]);
   });
 });

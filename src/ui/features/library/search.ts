@@ -1,40 +1,194 @@
 /**
- * Keyword search for the library. Naming an algorithm or workload restricts the results to its
- * scenarios.
+ * Ranked search for the library. A query is split into concepts, each a word or a phrase with its
+ * synonyms. An item scores by the best field in which each concept occurs, not by how often it
+ * occurs, so similar items tie and the open algorithm can decide their order.
  */
-import { createFuzzySearch } from '../../lib/fuzzySearch';
+import { findClosestWord } from '../../../scenario/fuzzyMatch';
 
-export interface SearchableItem {
-  readonly title: string;
-  /** Additional searchable text. */
-  readonly more: string;
-  /** Names of the algorithm and workload that the item demonstrates. */
-  readonly shelves: readonly string[];
+export interface SearchFields {
+  /** Names of the item's algorithm, variant and authors. */
+  readonly names: readonly string[];
+  readonly title: readonly string[];
+  /** Short phrases that say what the item covers, such as a lesson's scene titles. */
+  readonly topics: readonly string[];
+  readonly text: readonly string[];
 }
 
-/** Lets `Kubernetes` match `Kubernetes Lease`, and `payment` match `Payments`. */
-const normalizeName = (word: string): string =>
-  (word.split(' ')[0] ?? '').toLowerCase().replace(/s$/, '');
+export interface SearchableItem {
+  readonly fields: SearchFields;
+  /** IDs of the algorithm and workload that the item demonstrates. */
+  readonly owners: readonly string[];
+}
 
-/** Returns a search function that lists the best matches first. */
-export function createLibrarySearch<T>(
+export interface SearchVocabulary {
+  readonly stopWords: readonly string[];
+  /** In the format of `searchSynonyms`. */
+  readonly synonyms: readonly string[];
+}
+
+/** Names outweigh titles, so that "raft leader crash" prefers Raft to a title that mentions Raft. */
+const FIELD_WEIGHTS = [
+  ['names', 6],
+  ['title', 4],
+  ['topics', 2.5],
+  ['text', 1],
+] as const;
+/** Added in proportion to how much of an item's title the query covers. */
+const TITLE_COVERAGE_WEIGHT = 2;
+/** The value of an inexact match, relative to the typed word. */
+const QUALITY = { synonym: 0.9, prefix: 0.7, related: 0.6 };
+/** Results below this fraction of the best score are left out. */
+const MIN_RELATIVE_SCORE = 0.15;
+const MIN_LENGTH_FOR_TYPOS = 4;
+
+/** Stemmed words with a space on each side, so that `includes` matches whole words. */
+type Phrase = string;
+
+interface Alternative {
+  readonly phrase: Phrase;
+  readonly quality: number;
+}
+
+type Concept = readonly Alternative[];
+
+/** Maps `fence`, `fenced` and `fencing` to the same word. */
+function stem(word: string): string {
+  const singular = word.length > 3 ? word.replace(/ies$/, 'y').replace(/([^s])s$/, '$1') : word;
+  return singular.replace(/(?<=.{3})(ing|ed|e)$/, '');
+}
+
+const toPhrase = (words: readonly string[]): Phrase => ` ${words.map(stem).join(' ')} `;
+const splitPhrase = (phrase: Phrase): readonly string[] => phrase.trim().split(' ');
+
+/** Lowercases text and removes accents and punctuation. */
+function splitWords(text: string): readonly string[] {
+  const plain = text.normalize('NFD').replaceAll(/\p{M}/gu, '').toLowerCase();
+  return plain.match(/[\p{L}\p{N}]+/gu) ?? [];
+}
+
+/** Returns the closest known word, unless `word` is already one or the start of one. */
+function correctTypos(word: string, known: readonly string[]): string {
+  if (known.some((one) => one.startsWith(word) || stem(one) === stem(word))) return word;
+  return (word.length >= MIN_LENGTH_FOR_TYPOS ? findClosestWord(word, known) : null) ?? word;
+}
+
+/** Maps each phrase of the synonym list to the alternatives that a search for it also finds. */
+function parseSynonyms(
+  lines: readonly string[],
+  tokenize: (text: string) => readonly string[],
+): ReadonlyMap<Phrase, Concept> {
+  const parse = (list: string, quality: number): Concept =>
+    list === '' ? [] : list.split('|').map((one) => ({ phrase: toPhrase(tokenize(one)), quality }));
+  return new Map(
+    lines.flatMap((line) => {
+      const [equivalent = '', related = ''] = line.split(' > ');
+      const synonyms = parse(equivalent, QUALITY.synonym);
+      const all = [...synonyms, ...parse(related, QUALITY.related)];
+      return synonyms.map(({ phrase }) => [phrase, all] as const);
+    }),
+  );
+}
+
+/** Groups words into concepts, taking the longest phrase that has synonyms. */
+function parseConcepts(
+  words: readonly string[],
+  synonyms: ReadonlyMap<Phrase, Concept>,
+  isWholeWord: (word: string) => boolean,
+): readonly Concept[] {
+  const concepts: Concept[] = [];
+  for (let from = 0; from < words.length;) {
+    let to = words.length;
+    while (to > from + 1 && !synonyms.has(toPhrase(words.slice(from, to)))) to--;
+    const phrase = toPhrase(words.slice(from, to));
+    // A known word is taken as complete, so that "log" does not find "logic".
+    const isUnfinished = to === from + 1 && !isWholeWord(words[from]!);
+    concepts.push([
+      { phrase, quality: 1 },
+      ...(synonyms.get(phrase) ?? []),
+      ...(isUnfinished ? [{ phrase: phrase.trimEnd(), quality: QUALITY.prefix }] : []),
+    ]);
+    from = to;
+  }
+  return concepts;
+}
+
+type IndexedFields = Readonly<Record<keyof SearchFields, string>>;
+
+function scoreConcept(fields: IndexedFields, concept: Concept): number {
+  let best = 0;
+  for (const [field, weight] of FIELD_WEIGHTS) {
+    for (const { phrase, quality } of concept)
+      if (weight * quality > best && fields[field].includes(phrase)) best = weight * quality;
+  }
+  return best;
+}
+
+/** Returns the fraction of the title's words that the query matches. Merely related words do not count. */
+function getTitleCoverage({ title }: IndexedFields, concepts: readonly Concept[]): number {
+  const matched = concepts
+    .flat()
+    .filter(({ phrase, quality }) => quality > QUALITY.related && title.includes(phrase))
+    .flatMap(({ phrase }) => splitPhrase(phrase));
+  return new Set(matched).size / new Set(splitPhrase(title)).size;
+}
+
+const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+
+/** Scores every item. Rare concepts count more, and each concept that an item lacks costs a lot. */
+function scoreItems(index: readonly IndexedFields[], concepts: readonly Concept[]): number[] {
+  const matches = concepts
+    .map((concept) => index.map((fields) => scoreConcept(fields, concept)))
+    .map((scores) => ({ scores, count: scores.filter((score) => score > 0).length }))
+    .filter(({ count }) => count > 0)
+    .map(({ scores, count }) => ({ scores, rarity: Math.log(1 + index.length / count) }));
+  const total = sum(matches.map(({ rarity }) => rarity));
+  return index.map((fields, at) => {
+    const found = matches.filter(({ scores }) => scores[at]! > 0);
+    if (found.length === 0) return 0;
+    const coverage = sum(found.map(({ rarity }) => rarity)) / total;
+    const score = sum(found.map(({ scores, rarity }) => scores[at]! * rarity)) / total;
+    return (score + TITLE_COVERAGE_WEIGHT * getTitleCoverage(fields, concepts)) * coverage;
+  });
+}
+
+/**
+ * Returns a search function that lists the best matches first. Equal matches list the items of
+ * `openOwner` first, and otherwise keep their order.
+ */
+export function createLibrarySearch<T extends SearchableItem>(
   items: readonly T[],
-  read: (item: T) => SearchableItem,
-): (query: string) => readonly T[] {
-  const find = createFuzzySearch(items, read, false);
-  const namesByItem = new Map(items.map((item) => [item, read(item).shelves.map(normalizeName)]));
-  const names = new Set([...namesByItem.values()].flat());
-  return (query) => {
-    // A single letter would match everything.
-    const words = query.split(/\s+/).filter((word) => word.length > 1);
-    const named = words.map(normalizeName).filter((word) => names.has(word));
-    if (named.length === 0) return find(words.join(' '));
-    const chosen = items.filter((item) =>
-      namesByItem.get(item)?.some((shelf) => named.includes(shelf)),
-    );
-    const rest = words.filter((word) => !named.includes(normalizeName(word)));
-    return [
-      ...new Set([...find(rest.join(' ')).filter((item) => chosen.includes(item)), ...chosen]),
-    ];
+  vocabulary: SearchVocabulary,
+): (query: string, openOwner: string) => readonly T[] {
+  const stopWords = new Set(vocabulary.stopWords);
+  const counts = new Map<string, number>();
+  const tokenize = (text: string): readonly string[] =>
+    splitWords(text).filter((word) => !stopWords.has(word));
+  const tokenizeAndCount = (text: string): readonly string[] => {
+    const words = tokenize(text);
+    for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
+    return words;
+  };
+  const indexField = (texts: readonly string[]): string =>
+    texts.map((text) => toPhrase(tokenizeAndCount(text))).join('');
+  const index = items.map(({ fields: { names, title, topics, text } }) => ({
+    names: indexField(names),
+    title: indexField(title),
+    topics: indexField(topics),
+    text: indexField(text),
+  }));
+  const synonyms = parseSynonyms(vocabulary.synonyms, tokenizeAndCount);
+  // Frequent words come first, so they win among equally close corrections.
+  const known = [...counts.keys()].sort((a, b) => counts.get(b)! - counts.get(a)!);
+  return (query, openOwner) => {
+    const words = tokenize(query).map((word) => correctTypos(word, known));
+    const concepts = parseConcepts(words, synonyms, (word) => counts.has(word));
+    const scores = scoreItems(index, concepts);
+    const minScore = Math.max(0, ...scores) * MIN_RELATIVE_SCORE;
+    const isOpen = ({ owners }: T): number => Number(owners.includes(openOwner));
+    return items
+      .map((item, at) => ({ item, score: scores[at]! }))
+      .filter(({ score }) => score > minScore)
+      .sort((a, b) => b.score - a.score || isOpen(b.item) - isOpen(a.item))
+      .map(({ item }) => item);
   };
 }

@@ -80,7 +80,7 @@ function useMatchingItems(query: string): readonly PaletteItem[] {
         (example): PaletteItem => ({
           id: `example ${example.id}`,
           title: t('library.line', { title: example.title }),
-          choice: example.shelf.name,
+          choice: example.owner.name,
           keys: '',
           more: example.watch,
           go: () => openExampleScenario(app, example),

@@ -472,7 +472,6 @@ export const PAGE_ACTIONS = {
   learn: {
     group: 'page',
     words: 'Start here: learn leader election in short lessons',
-    button: 'Learn',
     keys: [],
     icon: GraduationCap,
     go: (app) => app.modes.resumeLesson(app),
@@ -520,6 +519,14 @@ export const PAGE_ACTIONS = {
     keys: [],
     icon: SlidersHorizontal,
     go: createDialogOpener('setup'),
+  },
+  lessons: {
+    group: 'page',
+    words: 'Browse lessons',
+    button: 'Learn',
+    keys: [],
+    icon: GraduationCap,
+    go: createDialogOpener('lessons'),
   },
   scenarios: {
     group: 'page',

@@ -7,6 +7,7 @@ import { createStore } from 'zustand/vanilla';
 export type Theme = 'paper' | 'night' | 'system';
 export type DialogId =
   | 'about'
+  | 'lessons'
   | 'scenarios'
   | 'share'
   | 'compare'

@@ -1,0 +1,50 @@
+/** The English words that library search ignores or treats as equivalent. */
+
+export const searchStopWords: readonly string[] =
+  'a about after algorithm an and are as at be by can do does during example explain for from happen happens how i if in is it its me of on or s show that the to vs what when which who why with'.split(
+    ' ',
+  );
+
+/**
+ * Each line lists equivalent phrases, separated by `|`. Phrases after `>` are related: a search for
+ * the equivalent phrases finds them, but not the other way around. Names of algorithms and authors
+ * are in each algorithm's `listing.ts`.
+ */
+export const searchSynonyms: readonly string[] = [
+  'split brain|splitbrain|two leaders|multiple leaders|dual leaders|two masters|two coordinators|two primaries',
+  'partition|network partition|netsplit|net split|network split|cut off|isolated|disconnected',
+  'failover|fail over|takeover|re-election|reelection > leader crash|master crash|coordinator crash',
+  'crash|die|dies|dead|kill|failure|fail|goes down > outage',
+  'restart|reboot|recover|recovery|comes back > rejoin',
+  'leader|master|coordinator|primary',
+  'node|server|replica|process|machine',
+  'stale leader|old leader|former leader|zombie leader|zombie|deposed leader',
+  'herd|herd effect|thundering herd|stampede',
+  'liveness|progress|termination > livelock|dueling|loss of quorum',
+  'livelock|dueling|duelling|duel',
+  'quorum|majority',
+  'split vote|tie|tied vote',
+  'pause|gc pause|gc|garbage collection|stop the world|freeze|frozen|hang|sleep',
+  'clock drift|clock skew|skew|drift|ntp > slow clock|fast clock|clock',
+  'fencing|fencing token|sequencer',
+  'prevote|pre-vote',
+  'checkquorum|check quorum',
+  'readindex|read index',
+  'membership change|membership|reconfiguration|configuration change > joint consensus|adding|removing|removed node',
+  'handover|hand over|handoff|leadership transfer|step down|resign|resignation > release',
+  'cap|cap theorem|brewer > consistency and availability|consistency|availability',
+  'linearizability|linearizable|strong consistency',
+  'lost message|message loss|packet loss|dropped message|lossy > lost',
+  'delay|late|latency|lag > slow',
+  'one-way|asymmetric|unidirectional',
+  'message complexity|message count|number of messages|how many messages|big o > worst case|best case',
+  'snapshot|compaction|log compaction',
+  'heartbeat|keep-alive|keepalive|ping',
+  'disk|storage|persistence|fsync',
+  'double|twice|duplicate',
+  'payment|charge|billing',
+  'lock|mutex|mutual exclusion',
+  'lease|ttl',
+  'lesson|tutorial|course',
+  'start here|introduction|intro|getting started|basics',
+];

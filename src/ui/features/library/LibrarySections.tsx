@@ -1,0 +1,66 @@
+/** The library without a search: lessons, essential scenarios, and the other scenarios by algorithm. */
+import type { ReactNode } from 'react';
+import { Suspense, useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import { ErrorBoundary } from '../../components/ErrorBoundary';
+import { createLazyComponent } from '../../components/lazyComponent';
+import { loadLessonEditor } from '../lesson-editor/openEditor';
+import { LibraryCards } from './LibraryCards';
+import type { LibraryItem } from './libraryItems';
+import { OWNER_NAMES } from './libraryItems';
+
+const YourLessons = createLazyComponent(async () => (await loadLessonEditor()).YourLessons);
+
+type CardsProps = Parameters<typeof LibraryCards>[0];
+
+interface Props extends Omit<CardsProps, 'layout'> {
+  /** The open algorithm or workload, whose section comes first. */
+  readonly openOwner: string;
+}
+
+export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode {
+  const { t } = useTranslation();
+  const select = (kind: LibraryItem['kind']) => items.filter((item) => item.kind === kind);
+  const essentials = items.filter((item) => item.kind === 'scenario' && item.isEssential);
+  const others = select('scenario').filter((item) => !essentials.includes(item));
+  return (
+    <>
+      <div className="library__group" data-section="lessons" tabIndex={-1}>
+        <Section title={t('library.lessons')} items={select('lesson')} layout="tiles" onAdded={onAdded} />
+        <Section title={t('library.scenes')} items={select('scene')} layout="rows" onAdded={onAdded} />
+      </div>
+      <div className="library__group" data-section="scenarios" tabIndex={-1}>
+        <Section title={t('library.essentials')} items={essentials} layout="tiles" onAdded={onAdded} />
+        {[...new Set([openOwner, ...OWNER_NAMES.keys()])].map((owner) => (
+          <Section
+            key={owner}
+            title={t('library.ownerSection', { owner: OWNER_NAMES.get(owner) })}
+            items={others.filter(({ owners }) => owners.includes(owner))}
+            layout="rows"
+            onAdded={onAdded}
+          />
+        ))}
+      </div>
+      {onAdded === null && (
+        <div className="library__group" data-section="drafts" tabIndex={-1}>
+          <ErrorBoundary fallback={() => <p role="alert">{t('notice.loadFailed')}</p>}>
+            <Suspense fallback={null}>
+              <YourLessons />
+            </Suspense>
+          </ErrorBoundary>
+        </div>
+      )}
+    </>
+  );
+}
+
+function Section({ title, ...cards }: CardsProps & { readonly title: string }): ReactNode {
+  const id = useId();
+  if (cards.items.length === 0) return null;
+  return (
+    <section aria-labelledby={id}>
+      <h3 id={id}>{title}</h3>
+      <LibraryCards {...cards} />
+    </section>
+  );
+}

@@ -1,0 +1,88 @@
+/** Simulates a library item up to the moment that its thumbnail shows, in slices that keep the page responsive. */
+import type { CatalogLesson, Scene } from '../../../lessons';
+import { loadSceneScenario, seekToPosition, startSceneDryRun } from '../../../lessons';
+import { getOwn } from '../../../lib/getOwn';
+import { loadProperties } from '../../../properties/registry';
+import type { Result } from '../../../scenario/types';
+import { createSession } from '../../../session/createSession';
+import { findHighlightEvent } from '../../../session/highlight';
+import type { Session } from '../../../session/types';
+import { runInTimeSlices } from '../../lib/timeSlicing';
+import type { ExampleScenario } from './exampleScenarios';
+import type { RunnableItem } from './libraryItems';
+
+const EVENTS_PER_STEP = 50;
+/** Bounds the work for a scenario whose highlight never occurs. */
+const MAX_EVENTS = 50_000;
+
+/** The title of the scene that best shows what a lesson is about, by lesson ID. The default is the first scene. */
+export const COVER_SCENES: { readonly [lesson: string]: string } = {
+  'course/1-start-here': 'A partition: two against three',
+  'course/2-leases-and-clocks': 'A clock that runs at half speed',
+  'course/6-consensus-consistency-availability': 'A partition: choosing availability',
+  raft: 'Split vote',
+  paxos: 'Dueling proposers',
+  chubby: 'A partitioned primary',
+  etcd: 'Stale leader after a pause',
+  kubernetes: 'Leader crash',
+  zookeeper: 'Partitioned leader',
+};
+
+function unwrap<T>(result: Result<T>): T {
+  if (!result.ok) throw new Error(result.problems[0]?.problem);
+  return result.value;
+}
+
+/** Lets messages that were just sent leave their sender, without reaching the next event. */
+function advanceBeforeNextEvent(session: Session): void {
+  const { event, us } = session.playhead;
+  const wantedUs = us + Math.round(session.delayUs.mean / 2);
+  session.computeTo(wantedUs, EVENTS_PER_STEP);
+  const nextUs = event < session.trace.length ? session.trace.timeUs(event) : Infinity;
+  const targetUs = Math.min(wantedUs, nextUs - 1);
+  if (targetUs > us) session.seekUs(targetUs);
+}
+
+/** A scenario without a highlight stops when its first leader is established. */
+async function runToHighlight(example: ExampleScenario, isNeeded: () => boolean) {
+  const { scenario, algorithm } = unwrap(example.load());
+  const point = scenario.point ?? { when: 'seated' };
+  await loadProperties(algorithm.id, algorithm.workload?.id);
+  const session = createSession({ ...scenario, point }, algorithm);
+  const step = (): boolean =>
+    session.computeTo(Number.MAX_SAFE_INTEGER, EVENTS_PER_STEP) ||
+    findHighlightEvent(session) >= 0 ||
+    session.trace.length >= MAX_EVENTS;
+  if (!(await runInTimeSlices(step, isNeeded))) return null;
+  session.seekEvent(findHighlightEvent(session) + 1);
+  return session;
+}
+
+/** Stops at the end of the scene or, if the scene waits for the learner to act, at its start. */
+async function runScene(scene: Scene, isNeeded: () => boolean) {
+  const { scenario, algorithm } = unwrap(await loadSceneScenario(scene.scenario, 'link'));
+  await loadProperties(algorithm.id, algorithm.workload?.id);
+  const session = createSession(scenario, algorithm);
+  const dryRun = startSceneDryRun({ scene, scenario, algorithm }, session);
+  const step = (): boolean =>
+    (scene.task !== undefined && dryRun.from !== null) || dryRun.advance(EVENTS_PER_STEP);
+  if (!(await runInTimeSlices(step, isNeeded))) return null;
+  seekToPosition(session, dryRun.until ?? dryRun.from ?? session.playhead);
+  return session;
+}
+
+function getCoverScene({ id, scenes }: CatalogLesson): Scene {
+  return scenes.find(({ title }) => title === getOwn(COVER_SCENES, id)) ?? scenes[0]!;
+}
+
+/** Resolves to null if `isNeeded` returns false before the moment is reached. */
+export async function runToThumbnail(
+  item: RunnableItem,
+  isNeeded: () => boolean,
+): Promise<Session | null> {
+  const session = await (item.kind === 'scenario'
+    ? runToHighlight(item.example, isNeeded)
+    : runScene(item.kind === 'scene' ? item.scene : getCoverScene(item.lesson), isNeeded));
+  if (session !== null) advanceBeforeNextEvent(session);
+  return session;
+}

@@ -1,0 +1,75 @@
+/** Reduces the cluster view to what is legible in a thumbnail: no text, dots for messages, and a tight crop. */
+import { buildScene } from '../../../scene/buildScene';
+import type { Box, NodeMark, Scene, SceneViewOptions } from '../../../scene/types';
+import type { RunView } from '../../../session/types';
+
+export interface ThumbnailScene {
+  readonly scene: Scene;
+  readonly crop: Box;
+}
+
+const VIEW: SceneViewOptions = {
+  width: 440,
+  height: 290,
+  reserveRight: 0,
+  messages: 'focus',
+  positions: {},
+  selected: null,
+  gathered: [],
+  pickedMessage: null,
+  pickedLink: null,
+  glide: null,
+  stroke: null,
+  words: () => '',
+};
+
+const MAX_NODE_RADIUS = 26;
+/** Node radius as a fraction of the distance between the two closest nodes. */
+const NODE_RADIUS_RATIO = 0.33;
+/** Space around a node's center that the crop keeps, in node radii. It includes the timer ring. */
+const CROP_MARGIN = 1.6;
+const MESSAGE_DOT_SIZE = 14;
+
+/** Nodes grow into the space that their labels would take. */
+function getEnlargedRadius(nodes: readonly NodeMark[]): number {
+  const distances = nodes.flatMap((a, at) =>
+    nodes.slice(at + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y)),
+  );
+  return Math.min(MAX_NODE_RADIUS, Math.min(...distances) * NODE_RADIUS_RATIO);
+}
+
+function getCrop(nodes: readonly NodeMark[], circle: Scene['table']): Box {
+  const margin = Math.max(...nodes.map(({ radius }) => radius)) * CROP_MARGIN;
+  const [xs, ys] = [nodes.map(({ x }) => x), nodes.map(({ y }) => y)];
+  // With few nodes, the cluster's circle extends beyond them.
+  const reach = circle.radius - margin;
+  if (reach > 0) ys.push(circle.y - reach, circle.y + reach);
+  const [x, y] = [Math.min(...xs) - margin, Math.min(...ys) - margin];
+  return { x, y, w: Math.max(...xs) + margin - x, h: Math.max(...ys) + margin - y };
+}
+
+export function buildThumbnailScene(run: RunView): ThumbnailScene {
+  const scene = buildScene(run, VIEW);
+  // Larger nodes would cover the arrowheads of a ring.
+  const minRadius = scene.ring.length > 0 ? 0 : getEnlargedRadius(scene.nodes);
+  const nodes = scene.nodes.map((node) => ({
+    ...node,
+    radius: Math.max(node.radius, minRadius),
+    label: null,
+    plate: null,
+    place: 0,
+  }));
+  const messages = scene.messages.map((message) =>
+    message.form === 'pill'
+      ? {
+          ...message,
+          form: 'dot' as const,
+          x: message.lineX,
+          y: message.lineY,
+          w: MESSAGE_DOT_SIZE,
+          h: MESSAGE_DOT_SIZE,
+        }
+      : message,
+  );
+  return { scene: { ...scene, nodes, messages }, crop: getCrop(nodes, scene.table) };
+}

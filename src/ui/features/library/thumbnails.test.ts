@@ -1,0 +1,61 @@
+/** Tests the data behind the library's first screen, and the moment that each thumbnail shows. */
+import i18next from 'i18next';
+import { describe, expect, it } from 'vitest';
+import { loadAlgorithm } from '../../../algorithms/registry';
+import { loadLessonCatalog } from '../../../lessons';
+import { getLibraryListing } from '../../../scenario/libraryListings';
+import { findHighlightEvent } from '../../../session/highlight';
+import { loadExampleScenarios } from './exampleScenarios';
+import { OWNER_NAMES, buildLibraryItems } from './libraryItems';
+import { COVER_SCENES, runToThumbnail } from './thumbnailRuns';
+import { buildThumbnailScene } from './thumbnailScene';
+
+const [examples, lessons] = [await loadExampleScenarios(), await loadLessonCatalog()];
+const i18n = i18next.createInstance();
+await i18n.init({ lng: 'en' });
+const items = buildLibraryItems(examples, lessons, i18n.t);
+const essentials = items.filter((item) => item.kind === 'scenario').filter((item) => item.isEssential);
+
+describe('library listings', () => {
+  it.each([...OWNER_NAMES.keys()])('of %s name only scenarios and variants that exist', async (owner) => {
+    const { essentials: presets = [], variantNames = {} } = getLibraryListing(owner);
+    const variants = (await loadAlgorithm(owner))?.variantNames ?? [];
+    const ids = examples.map(({ id }) => id);
+    expect(presets.filter((preset) => !ids.includes(`${owner}/${preset}`))).toEqual([]);
+    expect(Object.keys(variantNames).filter((name) => !variants.includes(name))).toEqual([]);
+  });
+
+  it('are optional', () => {
+    const example = { ...examples[0]!, id: 'new/one', algorithm: 'new', owner: { id: 'new', name: 'New' } };
+    const item = buildLibraryItems([example], [], i18n.t).find(({ id }) => id === 'new/one');
+    expect(item).toMatchObject({ isEssential: false, fields: { names: ['new'] } });
+  });
+});
+
+describe('thumbnails', () => {
+  it('show each essential scenario at its highlight', async () => {
+    expect(essentials.length).toBeGreaterThanOrEqual(18);
+    expect(essentials.length).toBeLessThanOrEqual(24);
+    for (const item of essentials) {
+      const run = (await runToThumbnail(item, () => true))!;
+      expect(findHighlightEvent(run), item.id).toBeGreaterThanOrEqual(0);
+      expect(run.playhead.event, item.id).toBe(findHighlightEvent(run) + 1);
+    }
+  });
+
+  it('have no node labels', async () => {
+    const item = essentials.find(({ id }) => id === 'payments/twice')!;
+    const { scene } = buildThumbnailScene((await runToThumbnail(item, () => true))!);
+    expect(scene.nodes.length).toBeGreaterThan(3);
+    expect(scene.nodes.filter(({ label }) => label !== null)).toEqual([]);
+  });
+
+  it('use cover scenes that exist', () => {
+    for (const [id, title] of Object.entries(COVER_SCENES))
+      expect(lessons.find((lesson) => lesson.id === id)?.scenes.map((scene) => scene.title)).toContain(title);
+  });
+
+  it('stop computing when they are no longer needed', async () => {
+    expect(await runToThumbnail(essentials[0]!, () => false)).toBeNull();
+  });
+});
