@@ -4,7 +4,7 @@ import type { LibraryListing } from '../../scenario/types';
 export const listing: LibraryListing = {
   names: ['Garcia-Molina'],
   variantNames: {
-    'textbook': ['Coulouris', 'Tanenbaum'],
+    textbook: ['Coulouris', 'Tanenbaum'],
   },
   essentials: ['leader-crashes', 'lowest-notices', 'two-leaders'],
 };

@@ -4,9 +4,9 @@ import type { LibraryListing } from '../../scenario/types';
 export const listing: LibraryListing = {
   names: ['Lamport'],
   variantNames: {
-    'single': ['single-decree', 'Synod', 'basic Paxos'],
-    'multi': ['MultiPaxos'],
-    'lease': ['PaxosLease', 'Trencseni', 'Gazso', 'Reinhardt', 'Keyspace'],
+    single: ['single-decree', 'Synod', 'basic Paxos'],
+    multi: ['MultiPaxos'],
+    lease: ['PaxosLease', 'Trencseni', 'Gazso', 'Reinhardt', 'Keyspace'],
   },
   essentials: ['duel', 'multi-typical'],
 };

@@ -5,10 +5,10 @@ export const listing: LibraryListing = {
   names: [],
   variantNames: {
     'chang-roberts': ['LCR', 'Coulouris'],
-    'passive': ['Merz'],
-    'list': ['Le Lann', 'LeLann', 'Tanenbaum'],
+    passive: ['Merz'],
+    list: ['Le Lann', 'LeLann', 'Tanenbaum'],
     'hirschberg-sinclair': ['HS', 'bidirectional'],
-    'peterson': ['Dolev', 'Klawe', 'Rodeh', 'DKR'],
+    peterson: ['Dolev', 'Klawe', 'Rodeh', 'DKR'],
   },
   essentials: ['typical', 'worst', 'hirschberg-sinclair'],
 };

@@ -43,6 +43,8 @@ export const searchSynonyms: readonly string[] = [
   'disk|storage|persistence|fsync',
   'double|twice|duplicate',
   'payment|charge|billing',
+  'idempotency|idempotent|exactly once|deduplication > double charge',
+  'log replication|append entries|appendentries > log repair|replicated log',
   'lock|mutex|mutual exclusion',
   'lease|ttl',
   'lesson|tutorial|course',

@@ -26,11 +26,26 @@ export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode
   return (
     <>
       <div className="library__group" data-section="lessons" tabIndex={-1}>
-        <Section title={t('library.lessons')} items={select('lesson')} layout="tiles" onAdded={onAdded} />
-        <Section title={t('library.scenes')} items={select('scene')} layout="rows" onAdded={onAdded} />
+        <Section
+          title={t('library.lessons')}
+          items={select('lesson')}
+          layout="tiles"
+          onAdded={onAdded}
+        />
+        <Section
+          title={t('library.scenes')}
+          items={select('scene')}
+          layout="rows"
+          onAdded={onAdded}
+        />
       </div>
       <div className="library__group" data-section="scenarios" tabIndex={-1}>
-        <Section title={t('library.essentials')} items={essentials} layout="tiles" onAdded={onAdded} />
+        <Section
+          title={t('library.essentials')}
+          items={essentials}
+          layout="tiles"
+          onAdded={onAdded}
+        />
         {[...new Set([openOwner, ...OWNER_NAMES.keys()])].map((owner) => (
           <Section
             key={owner}

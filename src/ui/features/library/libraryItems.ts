@@ -74,7 +74,11 @@ function createScenarioItem(example: ExampleScenario, t: TFunction): ScenarioIte
       names: [...getSearchNames(owner.id), ...(isWorkload ? [] : getVariantSearchNames(example))],
       title: [title],
       // A variant's ID may be a common word such as `lease`, so it ranks below the names.
-      topics: [levelName, t(`library.keywords.${question}`), isWorkload ? algorithm : (variant ?? '')],
+      topics: [
+        levelName,
+        t(`library.keywords.${question}`),
+        isWorkload ? algorithm : (variant ?? ''),
+      ],
       text: [owner.name, watch, point],
     },
   };

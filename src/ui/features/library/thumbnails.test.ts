@@ -14,19 +14,29 @@ const [examples, lessons] = [await loadExampleScenarios(), await loadLessonCatal
 const i18n = i18next.createInstance();
 await i18n.init({ lng: 'en' });
 const items = buildLibraryItems(examples, lessons, i18n.t);
-const essentials = items.filter((item) => item.kind === 'scenario').filter((item) => item.isEssential);
+const essentials = items
+  .filter((item) => item.kind === 'scenario')
+  .filter((item) => item.isEssential);
 
 describe('library listings', () => {
-  it.each([...OWNER_NAMES.keys()])('of %s name only scenarios and variants that exist', async (owner) => {
-    const { essentials: presets = [], variantNames = {} } = getLibraryListing(owner);
-    const variants = (await loadAlgorithm(owner))?.variantNames ?? [];
-    const ids = examples.map(({ id }) => id);
-    expect(presets.filter((preset) => !ids.includes(`${owner}/${preset}`))).toEqual([]);
-    expect(Object.keys(variantNames).filter((name) => !variants.includes(name))).toEqual([]);
-  });
+  it.each([...OWNER_NAMES.keys()])(
+    'of %s name only scenarios and variants that exist',
+    async (owner) => {
+      const { essentials: presets = [], variantNames = {} } = getLibraryListing(owner);
+      const variants = (await loadAlgorithm(owner))?.variantNames ?? [];
+      const ids = examples.map(({ id }) => id);
+      expect(presets.filter((preset) => !ids.includes(`${owner}/${preset}`))).toEqual([]);
+      expect(Object.keys(variantNames).filter((name) => !variants.includes(name))).toEqual([]);
+    },
+  );
 
   it('are optional', () => {
-    const example = { ...examples[0]!, id: 'new/one', algorithm: 'new', owner: { id: 'new', name: 'New' } };
+    const example = {
+      ...examples[0]!,
+      id: 'new/one',
+      algorithm: 'new',
+      owner: { id: 'new', name: 'New' },
+    };
     const item = buildLibraryItems([example], [], i18n.t).find(({ id }) => id === 'new/one');
     expect(item).toMatchObject({ isEssential: false, fields: { names: ['new'] } });
   });
@@ -52,7 +62,9 @@ describe('thumbnails', () => {
 
   it('use cover scenes that exist', () => {
     for (const [id, title] of Object.entries(COVER_SCENES))
-      expect(lessons.find((lesson) => lesson.id === id)?.scenes.map((scene) => scene.title)).toContain(title);
+      expect(
+        lessons.find((lesson) => lesson.id === id)?.scenes.map((scene) => scene.title),
+      ).toContain(title);
   });
 
   it('stop computing when they are no longer needed', async () => {
