@@ -34,7 +34,7 @@ const SUBMENU_ITEMS: Readonly<Record<string, readonly string[]>> = {
     'De-emphasize heartbeats',
     'Label every message',
   ],
-  Help: ['Glossary', 'Leader bar legend', 'Shortcuts', 'Search commands'],
+  Help: ['Glossary', 'Legend', 'Shortcuts', 'Search commands'],
 };
 
 export class ConclavePage {

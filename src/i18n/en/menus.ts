@@ -23,6 +23,7 @@ export const menuTexts = {
   'menus.labels': 'Message labels',
   'menus.labels.real': 'Real message names',
   'menus.help': 'Help',
+  'menus.legend': 'Legend',
   'menus.about': 'About Conclave',
 
   'menus.speeds': 'Compared with real time',

@@ -96,7 +96,6 @@ export const pageTexts = {
   'strip.crowd': '{{count}} leadership periods, too short to display',
   'strip.finer': 'Fine scrubbing: 1/{{share}}',
   'strip.rise': 'Drag up for finer control',
-  'strip.key': 'Leader bar legend',
   'strip.reign': '{{node}} is the leader from {{from}} to {{to}}',
   'strip.reignOn': '{{node}} has been the leader since {{from}}',
   'strip.gap': 'No leader for {{span}}',

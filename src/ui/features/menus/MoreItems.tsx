@@ -161,14 +161,13 @@ function ViewItems(): ReactNode {
 
 function HelpItems(): ReactNode {
   const { t } = useTranslation();
-  const { stores } = useApp();
   return (
     <>
       <ActionItem action="glossary" icon={BookA} />
       <Item
-        label={t('strip.key')}
+        label={t('menus.legend')}
         icon={CircleQuestionMark}
-        onAction={() => stores.time.setState({ sheet: 'key' })}
+        onAction={() => pageStore.setState({ dialog: 'legend' })}
       />
       <ActionItem action="keys" />
       <ActionItem action="palette" />

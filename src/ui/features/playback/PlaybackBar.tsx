@@ -164,7 +164,7 @@ function UndoButtons(): ReactNode {
   return (
     <>
       <ActionButton action="undo" />
-      <ActionButton action="redo" />
+      <ActionButton action="redo" className="transport__redo" />
     </>
   );
 }
