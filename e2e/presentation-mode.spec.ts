@@ -108,7 +108,7 @@ test('shows only the cluster view, legend, caption and leader bar until Esc or F
   await expect(page.getByRole('list', { name: 'Legend', exact: true })).toBeVisible();
   await expect(page.locator('[data-caption]')).toBeVisible();
   await expect(conclave.details).toHaveCount(0);
-  await conclave.openPanel('Why');
+  await conclave.button('Why').click();
   await expect(conclave.details, 'put before the room without leaving the mode').toBeVisible();
   await conclave.button('Timeline').click();
   await expect(conclave.details).toHaveCount(0);
