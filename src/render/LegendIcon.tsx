@@ -24,7 +24,7 @@ const TALLY_ICON_WIDTH = 44;
 export function getLegendIconWidth(key: LegendKey, initial = ''): number {
   if (key === 'tally' || key === 'agreed') return TALLY_ICON_WIDTH;
   if (key === 'queue') return LABELED_ICON_WIDTH;
-  return initial === '' ? ICON_WIDTH : Math.max(LABELED_ICON_WIDTH, 9 * initial.length);
+  return initial === '' ? ICON_WIDTH : Math.max(LABELED_ICON_WIDTH, 9 * initial.length + 20);
 }
 
 function renderPill(shape: MessageShape, tone: string, initial = ''): ReactNode {
@@ -36,7 +36,7 @@ function renderPill(shape: MessageShape, tone: string, initial = ''): ReactNode 
         d={
           plain
             ? buildLegendPillPath(shape, 26, 14)
-            : buildLegendPillPath(shape, LABELED_ICON_WIDTH - 2, 18)
+            : buildLegendPillPath(shape, getLegendIconWidth(shape, initial) - 2, 18)
         }
       />
       {plain ? (

@@ -1,6 +1,6 @@
 /**
  * Paints messages in flight and the marks of dropped messages. Pills are pooled groups. Lines,
- * ticks and dots of one style share a path, so 500 messages cost only a few DOM writes.
+ * ticks and dots of one style share paths, so 500 messages cost only a few DOM writes.
  */
 import type { MessageDropMark, MessageMark, Scene } from '../scene/types';
 import {
@@ -42,6 +42,17 @@ const MAX_MESSAGES_WITH_FULL_TRAIL = 60;
 const MAX_MESSAGES_WITH_TRAIL = 240;
 const SHORT_TRAIL_LENGTH = 16;
 
+const MAX_MESSAGES_IN_ONE_PATH = 60;
+const GRID_CELL_PX = 128;
+
+/**
+ * A browser rasterizes the page in tiles, and processes a whole path for every tile that it touches.
+ * Many small marks are therefore split into one path per cell of a grid.
+ */
+function getGridCell({ x, y }: MessageMark): number {
+  return Math.floor(y / GRID_CELL_PX) * 256 + Math.floor(x / GRID_CELL_PX);
+}
+
 interface DropElement {
   readonly root: CachedSvgElement;
 }
@@ -53,7 +64,8 @@ interface PathBatch {
 }
 
 export class MessagePainter {
-  private readonly batches = new Map<string, PathBatch>();
+  private readonly batches = new Map<string, Map<number, PathBatch>>();
+  private readonly allBatches: PathBatch[] = [];
   private readonly lines: CachedSvgElement;
   private readonly small: CachedSvgElement;
   private readonly pills: SvgElementPool<PillElements>;
@@ -84,22 +96,26 @@ export class MessagePainter {
   }
 
   paint(scene: Scene): void {
-    for (const batch of this.batches.values()) batch.d = '';
+    for (const batch of this.allBatches) batch.d = '';
     this.pills.begin();
     const { shown } = scene.counts;
+    this.small.set('class', shown > MAX_MESSAGES_WITH_TRAIL ? 'is-storm' : '');
+    const isCrowded = scene.messages.length > MAX_MESSAGES_IN_ONE_PATH;
     for (const mark of scene.messages) {
+      const cell = isCrowded ? getGridCell(mark) : 0;
       if (mark.form === 'tick') {
-        this.add(this.small, `tick tone-${mark.color}`, buildTickPath(mark));
+        this.add(this.small, `tick tone-${mark.color}`, buildTickPath(mark), cell);
         continue;
       }
       if (mark.heldBack)
         this.add(this.lines, `tail tail--ahead tone-${mark.color}`, buildFullTrailPath(mark));
       else this.paintLine(mark, shown);
       if (mark.form === 'pill') this.paintPill(mark);
-      else this.add(this.small, `dot dot--${mark.shape} tone-${mark.color}`, buildDotPath(mark));
+      else
+        this.add(this.small, `dot dot--${mark.shape} tone-${mark.color}`, buildDotPath(mark), cell);
     }
     this.pills.end();
-    for (const batch of this.batches.values()) batch.path.set('d', batch.d);
+    for (const batch of this.allBatches) batch.path.set('d', batch.d);
     this.breaks.begin();
     for (const mark of scene.breaks) this.paintBreak(mark);
     this.breaks.end();
@@ -136,11 +152,14 @@ export class MessagePainter {
     pill.word.set('x', getPillTextOffset(mark.shape, mark.w)).text(mark.text);
   }
 
-  private add(layer: CachedSvgElement, className: string, d: string): void {
-    let batch = this.batches.get(className);
+  private add(layer: CachedSvgElement, className: string, d: string, cell = 0): void {
+    let cells = this.batches.get(className);
+    if (cells === undefined) this.batches.set(className, (cells = new Map()));
+    let batch = cells.get(cell);
     if (batch === undefined) {
       batch = { path: appendSvgChild(this.make, layer, 'path', className), d: '' };
-      this.batches.set(className, batch);
+      cells.set(cell, batch);
+      this.allBatches.push(batch);
     }
     batch.d += d;
   }

@@ -230,11 +230,13 @@ function paintQueuePosition({ place, placeWord }: NodeElements, node: NodeMark):
   place.show(shown);
   placeWord.show(shown);
   if (!shown) return;
-  const offset = -node.radius * 0.8;
+  // At the upper left, the badge would hide most of a small disc.
+  const isAbove = node.radius < MIN_RADIUS_FOR_GLYPH_AND_PLATE;
+  const offset = isAbove ? -node.radius - 9 : -node.radius * 0.8;
   const first = node.place === 1 ? ' is-first' : '';
   const word = `${node.place}${ORDINAL_SUFFIXES[ORDINAL.select(node.place)] ?? 'th'}`;
   const width = 7 * word.length + 10;
-  const x = offset + 10 - width / 2;
+  const x = isAbove ? 0 : offset + 10 - width / 2;
   place
     .set('class', `place-disc${first}`)
     .set('x', n(x - width / 2))

@@ -11,6 +11,9 @@ import { buildArcPath } from './stageSvgPaths';
 const TOP_ANGLE = -Math.PI / 2;
 const FULL_TURN = 2 * Math.PI;
 
+/** Below this radius (px), arcs move in whole pixels, so a large cluster rarely needs repainting. */
+const SMALL_NODE_RADIUS = 18;
+
 type TimerRingMark = Exclude<NodeRingMark, { kind: 'voters' }>;
 
 export class TimerRingPainter {
@@ -20,6 +23,7 @@ export class TimerRingPainter {
   /** The lease holder's inner arc, and the portion of it that extends past the service's expiry. */
   private readonly inner: CachedSvgElement;
   private readonly danger: CachedSvgElement;
+  private radius = 0;
 
   constructor(make: SvgElementFactory, parent: CachedSvgElement) {
     this.root = appendSvgChild(make, parent, 'g').show(false);
@@ -35,10 +39,11 @@ export class TimerRingPainter {
     this.root.show(!isHidden);
     if (isHidden) return;
     const radius = nodeRadius + Math.max(3.5, nodeRadius * 0.2);
-    this.track.set('d', buildArcPath(radius, 0, FULL_TURN));
-    this.ring
-      .set('class', getRingClass(ring))
-      .set('d', buildArcFromTop(radius, getOuterArcFraction(ring)));
+    if (radius !== this.radius) this.track.set('d', buildArcPath(radius, 0, FULL_TURN));
+    this.radius = radius;
+    const steps = Math.round(FULL_TURN * radius) * (nodeRadius < SMALL_NODE_RADIUS ? 1 : 10);
+    const share = Math.ceil(getOuterArcFraction(ring) * steps) / steps;
+    this.ring.set('class', getRingClass(ring)).set('d', buildArcFromTop(radius, share));
     this.paintLease(ring, radius - Math.max(3, nodeRadius * 0.12));
   }
 

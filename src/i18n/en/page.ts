@@ -99,7 +99,7 @@ export const pageTexts = {
   'strip.reign': '{{node}} is the leader from {{from}} to {{to}}',
   'strip.reignOn': '{{node}} has been the leader since {{from}}',
   'strip.gap': 'No leader for {{span}}',
-  'strip.label.violation': 'violation',
+  'strip.label.violation': 'warning',
   'strip.label.crash': 'crash',
   'strip.label.tear': 'partition',
   'strip.label.fault': 'fault',

@@ -16,7 +16,7 @@ export function FullLegendDialog({ children }: { readonly children: ReactNode })
   const { rows } = useStore(fullLegendStore);
   const others = LEGEND_ORDER.filter((key) => !rows.some(({ icon }) => icon.of === key)).map(
     (key): LegendRow => ({
-      icon: { of: key, initial: undefined, dots: false },
+      icon: { of: key, initial: undefined, dots: true },
       text: t(`legend.${key}`, { context: leadershipRule }),
     }),
   );
