@@ -45,6 +45,8 @@ test('scrubs the leader bar by touch', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
   const at = await conclave.ms();
+  // The scenario's description covers the leader bar until it times out or is closed.
+  await conclave.notices.getByRole('button', { name: 'Close' }).tap();
   const box = await conclave.leaderBar.boundingBox();
   if (box === null) throw new Error('no strip');
   await page.touchscreen.tap(box.x + box.width * 0.1, box.y + 14);

@@ -34,7 +34,7 @@ const SUBMENU_ITEMS: Readonly<Record<string, readonly string[]>> = {
     'De-emphasize heartbeats',
     'Label every message',
   ],
-  Help: ['Glossary', 'Legend', 'Shortcuts', 'Search commands'],
+  Help: ['Start or continue the course', 'Glossary', 'Legend', 'Shortcuts', 'Search commands'],
 };
 
 export class ConclavePage {

@@ -163,6 +163,7 @@ function HelpItems(): ReactNode {
   const { t } = useTranslation();
   return (
     <>
+      <ActionItem action="learn" />
       <ActionItem action="glossary" icon={BookA} />
       <Item
         label={t('menus.legend')}

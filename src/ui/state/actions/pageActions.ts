@@ -472,6 +472,7 @@ export const PAGE_ACTIONS = {
   learn: {
     group: 'page',
     words: 'Start here: learn leader election in short lessons',
+    button: 'Start or continue the course',
     keys: [],
     icon: GraduationCap,
     go: (app) => app.modes.resumeLesson(app),
