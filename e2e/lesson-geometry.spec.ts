@@ -25,14 +25,16 @@ const MIN_SIZES: MinimumSizes = { ...DESKTOP_MIN_SIZES, caption: 16, clearOfPill
 
 const readLesson = (file: string): Lesson => JSON.parse(readFileSync(file, 'utf8')) as Lesson;
 
-/** Returns the cluster view's box and each node's disc once pending frames are painted. */
+/** Returns the cluster view's box and each node's center and size once pending frames are painted. */
 function measurePicture(page: Page) {
   return page.evaluate(async () => {
     for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
     const nodes = [...document.querySelectorAll<SVGGraphicsElement>('[data-node]')].map((node) => {
       const { a: scale, e: x, f: y } = node.getScreenCTM()!;
-      const radius = node.querySelector<SVGCircleElement>('.node-disc')!.r.baseVal.value;
-      return { id: node.dataset['node'], x, y, diameter: 2 * radius * scale };
+      const disc = node.querySelector<SVGCircleElement>('.node-disc')!.r.baseVal.value * 2 * scale;
+      // A candidate is drawn as a smaller disc inside its vote ring.
+      const ring = node.querySelector('.votes')!.getBoundingClientRect().width;
+      return { id: node.dataset['node'], x, y, diameter: Math.max(disc, ring) };
     });
     const { x, y, width, height } = document
       .querySelector('svg[role=group]')!
@@ -41,11 +43,25 @@ function measurePicture(page: Page) {
   });
 }
 
-type Picture = Awaited<ReturnType<typeof measurePicture>>;
+interface Picture {
+  readonly frame: object;
+  readonly ids: string;
+  /** Node centers, in the order of `ids`. */
+  readonly centers: readonly string[];
+}
+
+/**
+ * ZooKeeper's candidates are drawn in queue order, so they trade places in the scene that asks how
+ * the queue will form.
+ */
+const SCENE_THAT_REORDERS_NODES = 'A queue of znodes';
+const ignoreOrder = (picture: Picture): Picture => ({
+  ...picture,
+  centers: picture.centers.toSorted(),
+});
 
 async function checkPicture(page: Page, where: string): Promise<Picture> {
-  const picture = await measurePicture(page);
-  const { nodes } = picture;
+  const { frame, nodes } = await measurePicture(page);
   expect(nodes.length, where).toBeGreaterThan(2);
   const problems = [...(await checkLayout(page, MIN_SIZES)).faults];
   nodes.forEach(({ id, x, y, diameter }, index) => {
@@ -56,7 +72,11 @@ async function checkPicture(page: Page, where: string): Promise<Picture> {
     }
   });
   expect.soft(problems, where).toEqual([]);
-  return picture;
+  return {
+    frame,
+    ids: nodes.map(({ id }) => id).join(),
+    centers: nodes.map(({ x, y }) => `${x} ${y}`),
+  };
 }
 
 /** Answers the question, if there is one, and skips the playback. */
@@ -82,16 +102,21 @@ async function checkLesson(page: Page, lesson: Lesson, mustFit: boolean): Promis
     await expect(page.locator('#lesson-title')).toHaveText(scene.title);
     await body.locator('#lesson-say, #lesson-ask').first().waitFor();
     const before = await checkPicture(page, where);
-    const cluster = before.nodes.map(({ id }) => id).join();
-    expect.soft(before, `${where}: same cluster`).toEqual(picturesByCluster.get(cluster) ?? before);
-    picturesByCluster.set(cluster, before);
+    expect
+      .soft(before, `${where}: same cluster`)
+      .toEqual(picturesByCluster.get(before.ids) ?? before);
+    picturesByCluster.set(before.ids, before);
     if (mustFit) {
       const hidden = await body.evaluate((text) => text.scrollHeight - text.clientHeight);
       expect.soft(hidden, `${where}: text below the fold`).toBe(0);
     }
     if (scene.task === undefined) {
       await finishScene(page, scene);
-      expect.soft(await checkPicture(page, `${where}, at its end`), where).toEqual(before);
+      const after = await checkPicture(page, `${where}, at its end`);
+      if (scene.title === SCENE_THAT_REORDERS_NODES)
+        expect.soft(ignoreOrder(after), where).toEqual(ignoreOrder(before));
+      else expect.soft(after, where).toEqual(before);
+      picturesByCluster.set(after.ids, after);
     }
     await page.locator('.lesson__on .button').click();
   }
