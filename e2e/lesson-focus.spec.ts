@@ -18,10 +18,11 @@ const LESSON = {
   v: 1,
   title: 'Partitions',
   scenes: [
-    { title: 'Watch', scenario: PARTITION, from: { atMs: 90 }, until: { atMs: 110 }, say: 'Look.' },
+    { title: 'Watch', scenario: PARTITION, from: { atMs: 90 }, until: { atMs: 900 }, say: 'Look.' },
     {
       title: 'Try it',
       scenario: PARTITION,
+      from: { atMs: 50 },
       task: { text: 'Crash a node.', goal: { when: 'crashes' } },
     },
   ],
