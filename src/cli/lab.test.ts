@@ -305,7 +305,7 @@ describe('lab on threads', () => {
       chmodSync(join(folder, 'command'), 0o755);
       const page = readFileSync(join(ROOT, 'docs/experiments.md'), 'utf8');
       const [run = '', again = '', merge = ''] = (/```bash\n(seq [^`]*)```/.exec(page)?.[1] ?? '')
-        .replaceAll('conclave', './program')
+        .replaceAll('conclave', './command')
         .replaceAll('examples/leader-crash.json', 'scenario.json')
         .replaceAll('100000', '90')
         .replaceAll('40', '3')

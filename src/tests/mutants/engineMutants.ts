@@ -107,7 +107,7 @@ const deliversLostMessage = patchMethod<EventStepper, [Actor, MessageEnvelope], 
 
 const restartKeepsMemory = patchMethod<World, [Actor], void>(
   World.prototype,
-  'forget',
+  'resetVolatileState',
   () => undefined,
 );
 
