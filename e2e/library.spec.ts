@@ -43,7 +43,7 @@ test('finds a scenario by browsing, search and command palette, and shows its na
   await expect(name).toHaveText('Fencing at the bank');
   // Changing the node count creates a different run, so the scenario's name is removed.
   await page.getByRole('combobox', { name: 'Nodes' }).selectOption('4');
-  await expect(name).toHaveText('Conclave');
+  await expect(name).toHaveText('Conclave: leader election');
 });
 
 test('shortcuts work again after choosing from a dialog or a dropdown', async ({ page }) => {
