@@ -108,6 +108,7 @@ describe('every algorithm and variant', () => {
         for (const { name, help, source } of params) {
           expect(texts[help], `${id} ${name}`).toMatch(/^[A-Z].*[.]$/s);
           expect(source.length, `${id} ${name}`).toBeGreaterThan(5);
+          expect(texts[`${help}.label`], `${id} ${name}`).toMatch(/^[A-Z]/);
           fields += 1;
         }
         const full: Scenario = {
