@@ -150,6 +150,6 @@ test('searching a long run keeps the page responsive', SLOW, async ({ page }) =>
   await expect.poll(() => conclave.getLinkInUrl()?.at?.event).toBe(1);
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
-  await expect(conclave.clock).toContainText('3,599,');
+  await expect(conclave.clock).toContainText('59:59.');
   await expect(getCurrentRow(page)).toBeInViewport();
 });
