@@ -69,7 +69,7 @@ test('scenes can be copied, reordered, trimmed, previewed and deleted', SLOW, as
   test.setTimeout(90_000);
   const conclave = new ConclavePage(page);
   await conclave.open();
-  await conclave.button('Learn').click();
+  await conclave.chooseFromMenu('Start or continue the course');
   const lesson = page.getByRole('complementary', { name: 'Lesson', exact: true });
   await expect(lesson.getByRole('list', { name: /How many times/ })).toBeVisible();
   await page.keyboard.press('Shift+L');

@@ -156,7 +156,7 @@ test.describe('on a phone', () => {
 test('offers to continue an unfinished built-in lesson', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
-  await conclave.button('Learn').click();
+  await conclave.chooseFromMenu('Start or continue the course');
   const lesson = page.getByRole('complementary', { name: 'Lesson' });
   await lesson.getByRole('button', { name: 'Skip' }).click();
   await expect(lesson).toContainText(/2 of \d/);

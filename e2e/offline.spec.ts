@@ -105,7 +105,7 @@ test(
     expect(await fetchCourse(second)).toBe('"a lesson"');
     await second.getByRole('combobox', { name: 'Algorithm' }).selectOption('chubby');
     await expect(conclave.node('c1')).toBeVisible();
-    await conclave.button('Learn').click();
+    await conclave.chooseFromMenu('Start or continue the course');
     await expect(second.getByRole('complementary', { name: 'Lesson' })).toContainText('leader');
   },
 );

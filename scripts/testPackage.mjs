@@ -132,6 +132,10 @@ async function checkWebApp(browser, url) {
 async function openLesson(page, url) {
   await page.goto(url);
   await page.getByRole('button', { name: 'Learn', exact: true }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Start here/ })
+    .click();
   const lesson = page.getByRole('complementary', { name: 'Lesson' });
   await lesson.getByRole('button', { name: 'Skip' }).click();
   await lesson.getByText(/2 of \d/).waitFor();

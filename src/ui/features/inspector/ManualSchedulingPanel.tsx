@@ -46,12 +46,8 @@ export function ManualSchedulingPanel(): ReactNode {
     return (
       <div className="choosing">
         <p>{t('choosing.off')}</p>
-        <Button
-          className="button--strong"
-          label={t('choosing.take')}
-          onPress={() => controls.hold()}
-        >
-          {t('choosing.take')}
+        <Button className="button--strong" label={t('button.hold')} onPress={() => controls.hold()}>
+          {t('button.hold')}
         </Button>
       </div>
     );
