@@ -88,7 +88,7 @@ test(
     await conclave.button('Learn').click();
     await conclave.dialog.getByRole('button', { name: /^Start here.*scene 5 of/ }).click();
     const lesson = page.getByRole('complementary', { name: 'Lesson' });
-    await expect(lesson).toContainText('Actions used: 0');
+    await expect(lesson).toContainText('Select n2 and choose Crash.');
     await conclave.button('Crash leader').click();
     await expect(lesson).toContainText('Done.', { timeout: 20_000 });
     const name = lesson.getByRole('textbox', { name: 'Your name (optional)' });
