@@ -25,11 +25,11 @@ async function followAllSuggestions(
   const first = await conclave.leader();
   expect(await getVisibleSuggestions(page)).toEqual([]);
 
-  await press(/^Crash leader$/);
-  await expect(conclave.node(first)).toHaveAccessibleName(`${first}: crashed`);
+  // A partition rather than a crash, because on phones the Restart button takes the suggestion's place.
+  await press(/^Partition$/);
+  await expect(conclave.node(first)).toHaveAccessibleName(/claims leadership/);
   // The "See why" suggestion appears only after playback has elected a new leader.
-  await expect(conclave.leaders).toHaveCount(1, { timeout: 20_000 });
-  await expect(page.getByRole('button', { name: SEE_WHY })).toBeVisible();
+  await expect(page.getByRole('button', { name: SEE_WHY })).toBeVisible({ timeout: 20_000 });
   const second = await conclave.leader();
   expect(await getVisibleSuggestions(page)).toEqual([`See why ${second} won.`]);
 
