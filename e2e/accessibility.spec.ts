@@ -1,6 +1,6 @@
 /**
- * Tests accessibility: the text alternative for screen readers, 200% text size, forced colors,
- * reduced motion and both themes.
+ * Tests accessibility: the screen reader description of the run, 200% text size, forced colors,
+ * reduced motion, and the light and dark themes.
  */
 import type { Page } from 'playwright/test';
 import { ConclavePage } from './support/conclavePage';

@@ -44,7 +44,7 @@ test('reschedules, adds and removes actions, and undoes a removal', async ({ pag
   await expect.poll(getActionTimes).toEqual([5, 10]);
   await expect(conclave.node('n2')).toHaveAccessibleName('n2: crashed');
 
-  // The link reproduces the current state.
+  // The share link in the URL must reproduce the edited run.
   const position = await conclave.waitForUrlPosition();
   const nodeLabels = await conclave.getNodeLabels();
   await conclave.openWithFullLoad(new URL(page.url()).hash);
@@ -59,7 +59,7 @@ test('reschedules, adds and removes actions, and undoes a removal', async ({ pag
   await expect(list).toHaveCount(2);
   await expect(conclave.node('n2')).toHaveAccessibleName('n2: crashed');
 
-  // After acting in the past, the later actions can be reapplied.
+  // An action added at an earlier time discards the later actions, but the user can reapply them.
   await conclave.leaderBar.focus();
   await page.keyboard.press('Home');
   await expect.poll(() => conclave.ms()).toBe(0);

@@ -1,4 +1,7 @@
-/** Pointer input on elements that are scaled with CSS `zoom`, under both ways in which browsers report their geometry. */
+/**
+ * Tests pointer input on elements scaled with CSS `zoom`. Browsers report the bounding boxes of
+ * such elements in two different ways, and both are covered.
+ */
 import type { Locator, Page } from 'playwright/test';
 import { ConclavePage } from './support/conclavePage';
 import { findFirstMoment } from './support/runMoments';
@@ -6,7 +9,10 @@ import { expect, SLOW, slowUnless, test } from './support/fixtures';
 
 test.use({ viewport: { width: 1024, height: 768 } });
 
-/** In the page: reports bounding boxes divided by the zoom, as WebKit does. */
+/**
+ * Runs in the page. Makes elements report their bounding boxes divided by the CSS zoom, as WebKit
+ * does.
+ */
 function emulateWebKitGeometry(): void {
   Element.prototype.getBoundingClientRect = function (this: Element): DOMRect {
     const { x, y, width, height } = this.getClientRects()[0] ?? new DOMRect();

@@ -153,7 +153,8 @@ const SECTIONS: readonly SectionCase[] = [
 ];
 
 /**
- * Checks that keyboard shortcuts still control the run, using the text alternative to observe it.
+ * Checks that keyboard shortcuts still control the run, by reading the screen reader description of
+ * the nodes.
  */
 async function expectPageStillWorks(page: Page): Promise<void> {
   const nodeStates = page.getByRole('list', { name: 'Node states' });

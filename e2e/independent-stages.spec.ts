@@ -35,7 +35,10 @@ async function open(page: Page): Promise<void> {
   await page.goto('./stages/index.html');
 }
 
-/** Each side's region is named after its algorithm. */
+/**
+ * Finds one of the two cluster views on the page by its region name, which is the name of its
+ * algorithm.
+ */
 const getSide = (page: Page, name: string): Locator => page.getByRole('region', { name });
 
 const getNodes = (side: Locator): Locator =>
@@ -53,7 +56,7 @@ async function getCenter(node: Locator): Promise<{ readonly x: number; readonly 
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** Returns a side's markup once it has stopped changing. */
+/** Returns the markup of one cluster view once it has stopped changing. */
 async function getStableMarkup(side: Locator): Promise<string> {
   let last = '';
   const isStill = async (): Promise<boolean> => {
@@ -65,7 +68,9 @@ async function getStableMarkup(side: Locator): Promise<string> {
   return last;
 }
 
-/** Each interaction waits until its own side shows the effect. */
+/**
+ * User interactions with one of the two cluster views. Each waits until that view shows the effect.
+ */
 const INTERACTIONS: { readonly [name: string]: (page: Page, side: Locator) => Promise<void> } = {
   'a click': async (_, side) => {
     await getNode(side, 'n2').click();
@@ -111,7 +116,7 @@ const INTERACTIONS: { readonly [name: string]: (page: Page, side: Locator) => Pr
   },
 };
 
-/** Checks that each side draws the leader of its own run. */
+/** Checks that each of the two cluster views draws the leader of its own run. */
 async function expectOwnLeaders(page: Page): Promise<void> {
   const drawn = async (name: string): Promise<string> => {
     const leaders = getSide(page, name).getByRole('button', { name: /is the leader/ });

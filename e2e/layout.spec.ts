@@ -53,7 +53,10 @@ async function expectNoLayoutProblems(
   return report;
 }
 
-/** The default test run covers only these sizes. The deep tests cover all of them. */
+/**
+ * True for the node counts and screen widths that the default test run covers. `npm run test:deep`
+ * covers all of them.
+ */
 function isQuick(nodes: number, width: number): boolean {
   return nodes === 5 && (width === 1280 || width === 390);
 }
@@ -131,7 +134,9 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
   );
 }
 
-/** Layouts other than the default circle: a ring, and two tiers. */
+/**
+ * Node layouts other than the default circle: a ring topology, and servers and clients in two rows.
+ */
 const LAYOUTS = [
   ['ring', 5],
   ['ring', 25],

@@ -58,7 +58,7 @@ test('shortcuts work again after choosing from a dialog or a dropdown', async ({
   await conclave.expectPlaying(false);
   await expect(conclave.dialog).toHaveCount(0);
 
-  // The dropdown keeps focus, but letter keys go to the page.
+  // The dropdown keeps focus, but letter keys still trigger the app's keyboard shortcuts.
   const algorithm = page.getByRole('combobox', { name: 'Algorithm' });
   await algorithm.focus();
   await page.keyboard.press('ArrowDown');

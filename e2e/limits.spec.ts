@@ -1,4 +1,4 @@
-/** A run that would exhaust memory stops at a limit, and the page says so. */
+/** Tests that a run that would exhaust memory stops at a limit, and that the page reports this. */
 import { ConclavePage } from './support/conclavePage';
 import { createShareLink } from './support/runMoments';
 import { expect, LONG, test } from './support/fixtures';

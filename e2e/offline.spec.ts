@@ -92,7 +92,8 @@ test(
     expect(conclave.getUserCommands()).toHaveLength(1);
     await site.close();
 
-    // The first tab did not update, and can still load chunks of the old version.
+    // The first browser tab has not accepted the update, so it must still be able to load the old
+    // version's chunks.
     expect(await isNew(page)).toBe(false);
     await page.getByRole('combobox', { name: 'Algorithm' }).selectOption('chubby');
     await expect(old.node('c1')).toBeVisible();

@@ -138,7 +138,7 @@ test('searching a long run keeps the page responsive', SLOW, async ({ page }) =>
   expect(found).toBeGreaterThan(0);
   await expect(getRows(page).filter({ hasText: 'Crash n4' })).toHaveCount(found);
   const busyMs = await page.evaluate(() => (window as unknown as { busyMs: number[] }).busyMs);
-  // A slice is 8 ms of work, but takes longer on a loaded machine.
+  // The search yields after every 8 ms of work, but a task takes longer on a loaded machine.
   expect(Math.max(0, ...busyMs)).toBeLessThan(Math.max(50, searchedMs / 4));
 
   // The first and last events can both be selected.

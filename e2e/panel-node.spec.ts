@@ -50,7 +50,7 @@ test('shows and announces the old and new values that an event changed', async (
     body.getByRole('rowheader', { name: 'Persistent state (survives a crash)' }),
   ).toBeVisible();
 
-  // A node that was not involved links to its own last event.
+  // For a node that did not handle the current event, the panel links to that node's last event.
   await page
     .getByRole('combobox', { name: 'Node', exact: true })
     .selectOption(node === 'n1' ? 'n2' : 'n1');
@@ -86,7 +86,7 @@ test("correctly predicts the node's next step", async ({ page }) => {
   await expect(next).toContainText(
     /The next timer \(election time(r|out)\) fires in [\d.]+ ms, unless/,
   );
-  // The prediction also names the rule.
+  // The panel's prediction of the node's next step also names the protocol rule that will apply.
   await expect(next).toContainText('E1');
   await expect(next).toContainText('become candidate');
   await conclave.button('Next event').click();

@@ -50,7 +50,7 @@ test('highlights the rule that granted a vote, and shows which other conditions 
   await openWhy(page, vote.fragment);
   await expect(getCurrentRule(page)).toContainText('RV4');
   await expect(getCurrentRule(page)).toBeInViewport();
-  // RV4 is the "else" branch, so it has no conditions of its own.
+  // Rule RV4 is the "else" branch, so it has no conditions of its own.
   await expect(getConditions(page, 'RV4')).toHaveCount(0);
   await expect(getConditions(page, 'RV2')).toHaveText(/^false: .* < .*: \(0, 0\) = \(0, 0\)$/);
   await expect(getConditions(page, 'T1')).toHaveText('true: message.term > currentTerm: 2 > 1');

@@ -1,5 +1,6 @@
 /**
- * Tests that acting in the past changes the future, and that undo and redo switch between the two.
+ * Tests that an action at an earlier time changes the rest of the run, and that undo and redo
+ * switch between the old and the new version.
  */
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';

@@ -60,7 +60,8 @@ test(
       run += 1;
       await openRandomRun(conclave, randomRun);
       await page.keyboard.press('Escape');
-      // Show the whole run and simulate ahead, so that the same future is known from every direction.
+      // Show the whole run and simulate ahead first, so that the timeline knows the same later
+      // events however the event is reached.
       await timeline.button('Run').click();
       await press(page, '.', STEPS);
       await press(page, ',', STEPS);

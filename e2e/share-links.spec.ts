@@ -107,7 +107,7 @@ test(
     await expect(conclave.notices).toContainText(
       `differs from the shared run at event ${event} because the link was created by a different version`,
     );
-    // The diverged run is still usable.
+    // A run that does not match the hash in its link must still be usable.
     await page.keyboard.press('c');
     await expect(conclave.leaders).toHaveCount(0);
   },

@@ -314,7 +314,7 @@ test('every shortcut has a check', () => {
   const checked = new Set([TIME, NODES, NETWORK, PAGE].flatMap((group) => Object.keys(group)));
   const shortcutIds = pageActionList
     .filter(({ id, keys }) => keys.length > 0 && !TESTED_ELSEWHERE.test(id))
-    // These runs have five nodes, so five digits are checked.
+    // These runs have five nodes, so the per-node shortcuts are checked for the digits 1 to 5.
     .flatMap(({ id }) => (/^(select|gather)$/.test(id) ? [1, 2, 3, 4, 5].map((n) => id + n) : id));
   expect(shortcutIds.filter((id) => !checked.has(id))).toEqual([]);
   expect([...checked].filter((id) => !shortcutIds.includes(id))).toEqual([]);

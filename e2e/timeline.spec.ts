@@ -16,7 +16,7 @@ function parseTimeMs(text: string): number {
   return Number(digits.replaceAll(',', ''));
 }
 
-/** Returns the view hints in the URL. */
+/** Returns the view settings stored in the share link in the URL. */
 function getViewHints(conclave: ConclavePage): Readonly<Record<string, unknown>> | undefined {
   return conclave.getLinkInUrl()?.document['view'] as Readonly<Record<string, unknown>> | undefined;
 }

@@ -31,7 +31,10 @@ import {
   seekRandomly,
 } from './support/truth/randomRuns';
 
-/** Each sample is one run at one time. The `matrix` deep tests check 1,000 in total. */
+/**
+ * The number of samples to check, where a sample is one run at one point in time. With
+ * `E2E_DEEP=matrix`, the shards check 1,000 in total.
+ */
 const DEFAULT_SAMPLES = { matrix: 200, left: 55 }[process.env['E2E_DEEP'] ?? ''] ?? 25;
 const SAMPLES_PER_SHARD = Number(process.env['ONE_TRUTH_PAIRS'] ?? DEFAULT_SAMPLES);
 const SHARDS = 5;

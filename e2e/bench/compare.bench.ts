@@ -1,6 +1,6 @@
 /**
- * Measures the frame cost of two and three compared clusters relative to a single one, and whether
- * two fit in one frame.
+ * Measures the rendering time per frame of two and three side-by-side clusters, relative to a
+ * single cluster, and checks that two fit in the frame budget.
  */
 import { ConclavePage } from '../support/conclavePage';
 import { createShareLink } from '../support/runMoments';
@@ -10,7 +10,10 @@ import { measureBestOfThree, reportBenchmarkResult, installFrameTimer } from './
 
 /** The frame budget at 60 fps. */
 const FRAME_MS = 1000 / 60;
-/** A compared cluster must cost no more than a single one. The limits also allow for shared UI. */
+/**
+ * The maximum frame cost relative to a single cluster, by number of clusters shown. The limits also
+ * allow for shared UI.
+ */
 const MAX_COST_RATIO = { 2: 2, 3: 2.5 } as const;
 
 test('two compared clusters run at 60 fps', async ({ page }) => {

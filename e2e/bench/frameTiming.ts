@@ -82,8 +82,8 @@ export async function measureFrames(page: Page, frames: number): Promise<FrameSt
 const FRAMES_PER_ROUND = 300;
 
 /**
- * Takes the best value of each metric, because other load on the machine can only make results
- * worse.
+ * Measures three times and keeps the best value of each metric, because other load on the machine
+ * can only make results worse.
  */
 export async function measureBestOfThree(page: Page): Promise<FrameStats> {
   const rounds: FrameStats[] = [];

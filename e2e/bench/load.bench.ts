@@ -14,7 +14,10 @@ import { reportBenchmarkResult } from './frameTiming';
 
 const LOADS = 9;
 const MAX_KB = 320;
-/** A hundredth of what Web Vitals calls good. A digit that changes width scores far less; a panel that jumps, more. */
+/**
+ * One hundredth of the layout shift score that Web Vitals rates as good. A digit that changes width
+ * stays far below this limit, and a panel that jumps exceeds it.
+ */
 const MAX_LAYOUT_SHIFT = 0.001;
 const MAX_BASELINE_RATIO = 5;
 

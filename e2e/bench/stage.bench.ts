@@ -10,7 +10,10 @@ import { expect, test } from '../support/fixtures';
 import type { FrameStats } from './frameTiming';
 import { measureBestOfThree, reportBenchmarkResult, installFrameTimer } from './frameTiming';
 
-/** Reports all results before asserting any of them. */
+/**
+ * Reports every benchmark result before asserting, so that one missed goal does not hide the other
+ * results.
+ */
 function checkFrameGoals(
   name: string,
   stats: FrameStats,

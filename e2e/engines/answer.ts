@@ -1,12 +1,12 @@
 /**
- * What `scripts/compareEngines.mjs` asks of every JavaScript engine, in the same words whether it reaches it by
- * a call, a message to a worker, or a call into a page.
+ * The requests that `scripts/compareEngines.mjs` sends to each JavaScript engine to check
+ * determinism. The format is the same for a direct call, a worker message and a call into a page.
  */
 import { computeGoldenHashes, recordGoldenRun } from '../../src/tests/golden/goldenRuns';
 
 /**
- * Requests either the hashes of all golden runs, given each run's expected event count, or one run
- * event by event.
+ * A request for either the trace hashes of all golden (reference) runs, given each run's expected
+ * event count, or an event-by-event recording of one run.
  */
 export type EngineRequest =
   | { readonly ask: 'quarters'; readonly expected: readonly number[] }

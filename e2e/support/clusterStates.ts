@@ -48,7 +48,10 @@ function getFlightProgress(
 /** Some algorithms take a long time to detect a failed leader. */
 const SEARCH_LIMIT_US = 20_000_000;
 
-/** Scores how well a moment shows a state. The search stops at a score of `enough`. */
+/**
+ * Scores how well a moment in a run illustrates the wanted cluster state. The search stops at a
+ * score of `enough`.
+ */
 interface MomentScorer {
   readonly enough: number;
   score(instant: KernelState): number;
@@ -139,7 +142,7 @@ export async function findStateIfReachable(
   return findBestMoment(plain, score, enough, SEARCH_LIMIT_US);
 }
 
-/** Like `findStateIfReachable`, but throws if the state is never reached. */
+/** Returns the first moment in the given cluster state, and throws if the run never reaches it. */
 export async function findStateMoment(
   state: ClusterState,
   algorithm: string,

@@ -41,9 +41,9 @@ export class ConclavePage {
   /** The cluster view, which contains one button per node. */
   readonly stage: Locator;
   readonly nodes: Locator;
-  /** The established leaders. */
+  /** The nodes that are shown as established leaders. */
   readonly leaders: Locator;
-  /** The list of node states in the text alternative. */
+  /** The list of node states that is provided for screen readers. */
   readonly nodeStates: Locator;
   /** The leader bar, which is also the seek slider. */
   readonly leaderBar: Locator;
@@ -160,7 +160,10 @@ export class ConclavePage {
     return parseNodeId(await this.leaders.getAttribute('aria-label'));
   }
 
-  /** Needed because a key press returns before the page has handled it. */
+  /**
+   * Waits until no leader is shown. Waiting is needed because a key press returns before the page
+   * has handled it.
+   */
   async expectNoLeader(): Promise<void> {
     await expect(this.leaders).toHaveCount(0);
   }

@@ -4,7 +4,10 @@
  */
 import type { Page } from 'playwright/test';
 
-/** Setting the attribute `name` to a string that matches `value` throws. */
+/**
+ * Describes an error to inject: setting the DOM attribute `name` to a string that matches `value`
+ * will throw.
+ */
 export interface RenderFault {
   readonly name: string;
   readonly value: RegExp;
@@ -18,7 +21,7 @@ interface Window {
   broken: { readonly name: string; readonly value: RegExp } | null;
 }
 
-/** Call before opening the page. */
+/** Installs the hook that throws injected render errors. Call before opening the page. */
 export async function installErrorInjection(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const here = window as unknown as Window;
@@ -40,7 +43,10 @@ export async function injectRenderError(page: Page, fault: RenderFault): Promise
   }, fault);
 }
 
-/** For sections that render on load. Call after `installErrorInjection`. */
+/**
+ * Injects an error into a section that renders during page load. Call after
+ * `installErrorInjection`.
+ */
 export async function injectRenderErrorOnLoad(
   page: Page,
   { name, value }: RenderFault,

@@ -21,7 +21,10 @@ interface RunPosition {
   readonly us: number;
 }
 
-/** Returns the position after each event count. The counts must be ascending. */
+/**
+ * Runs the simulation in Node.js and returns its position (event number and hash) after each of the
+ * given event counts, which must be ascending.
+ */
 async function computePositionsInNode(
   { scenario }: LinkContent,
   events: readonly number[],

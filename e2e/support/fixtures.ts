@@ -17,7 +17,7 @@ export const expect = Object.assign(slowly.configure({}), {
     })) satisfies typeof slowly.poll as typeof slowly.poll,
 });
 
-/** Tags a test that only the deep test run includes. */
+/** Tags a slow test, which only `npm run test:deep` includes. */
 export const SLOW = { tag: '@slow' };
 
 /**

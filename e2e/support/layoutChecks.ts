@@ -157,7 +157,7 @@ function inspectLayout(sizes: MinimumSizes): LayoutReport {
     if (caption.scrollHeight > caption.clientHeight + 2) faults.push('cut off: the caption');
   }
 
-  // The cluster view.
+  // Check the nodes in the cluster view.
   const nodes = [...document.querySelectorAll('[data-node]')].map((element) => {
     const at = (element as SVGGraphicsElement).getScreenCTM() ?? new DOMMatrix();
     const drawn = [...element.querySelectorAll('circle')].filter((circle) => {
@@ -178,7 +178,8 @@ function inspectLayout(sizes: MinimumSizes): LayoutReport {
   for (const { text, px } of names.filter(
     (name) => name.px < sizes.names - 0.05 && !isSmallLabel(name),
   )) {
-    // A belief flag can also contain a node name, at the 14 px badge size.
+    // The flag that shows a node's believed leader also contains a node name, in a smaller font, so
+    // match by font size too.
     const isName = labels.find((one) => one.text === text && one.px >= sizes.names - 0.05);
     if (isName === undefined)
       faults.push(`too small: the name ${text} has ${px} px of ${sizes.names}`);
@@ -219,7 +220,7 @@ function inspectLayout(sizes: MinimumSizes): LayoutReport {
     if (nearest < sizes.hit) faults.push(`hard to hit: ${id} has ${Math.round(nearest)} px`);
   }
 
-  // Controls.
+  // Check the interactive controls.
   const isInDialog = document.querySelector('[role=dialog]');
   const controls = [
     ...document.querySelectorAll(

@@ -24,7 +24,10 @@ export function createOneHourLink(): Promise<string> {
   return createShareLink(ONE_HOUR_SCENARIO);
 }
 
-/** The first End seeks to the frontier, and the second to the end of the run. */
+/**
+ * Presses End twice: the first press seeks to the latest simulated time, and the second to the end
+ * of the run.
+ */
 export async function seekToEndOfHour({ page, leaderBar, clock }: ConclavePage): Promise<void> {
   await leaderBar.focus();
   await page.keyboard.press('End');
@@ -39,7 +42,7 @@ export async function measureHeapMb(
   page: Page,
 ): Promise<{ readonly objects: number; readonly all: number }> {
   const client = await page.context().newCDPSession(page);
-  // The second collection frees what the first one released.
+  // Collect twice, because the first garbage collection can make more objects unreachable.
   await client.send('HeapProfiler.collectGarbage');
   await client.send('HeapProfiler.collectGarbage');
   const usage: { readonly usedSize: number; readonly backingStorageSize?: number } =

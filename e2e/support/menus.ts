@@ -40,14 +40,14 @@ export async function selectMenuPathByKeyboard(
   await expect(page.getByRole('menu')).toHaveCount(0);
 }
 
-/** Uses the More button in the node's toolbar. */
+/** Opens a node's menu with the More button in its toolbar. */
 export async function openNodeMenuByMouse(conclave: ConclavePage, id: string): Promise<void> {
   await conclave.node(id).click();
   await conclave.toolbar(id).getByRole('button', { name: 'More' }).click();
   await expect(conclave.page.getByRole('menu', { name: id, exact: true })).toBeVisible();
 }
 
-/** Presses the node's digit and then M. */
+/** Opens a node's menu by pressing the node's digit and then M. */
 export async function openNodeMenuByKeyboard(conclave: ConclavePage, id: string): Promise<void> {
   await conclave.page.keyboard.press(id.slice(1));
   await expect(conclave.node(id)).toHaveAttribute('aria-pressed', 'true');
@@ -55,7 +55,7 @@ export async function openNodeMenuByKeyboard(conclave: ConclavePage, id: string)
   await expect(conclave.page.getByRole('menu', { name: id, exact: true })).toBeVisible();
 }
 
-/** Clicks the link 40% of the way from `from` to `to`. */
+/** Opens a network link's menu by clicking 40% of the way from node `from` to node `to`. */
 export async function openLinkMenuByMouse(
   conclave: ConclavePage,
   from: string,
@@ -66,7 +66,10 @@ export async function openLinkMenuByMouse(
   await expect(conclave.page.getByRole('menu', { name: /^Link/ })).toBeVisible();
 }
 
-/** Presses the digit of `from` and L, and then selects `to`. */
+/**
+ * Opens a network link's menu by pressing the digit of node `from` and L, and then selecting node
+ * `to`.
+ */
 export async function openLinkMenuByKeyboard(
   conclave: ConclavePage,
   from: string,

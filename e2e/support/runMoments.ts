@@ -26,7 +26,9 @@ export interface KernelState {
   readonly us: number;
   readonly events: number;
   readonly world: WorldView;
-  /** Computed on demand. */
+  /**
+   * Returns the messages in flight. It is a function so that the list is computed only when needed.
+   */
   readonly flights: () => readonly InFlightMessage[];
   /** The messages in flight, excluding routine traffic. */
   readonly story: () => readonly InFlightMessage[];

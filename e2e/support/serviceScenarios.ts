@@ -41,8 +41,8 @@ export function getServiceSettings(algorithm: string): ScenarioExtras {
 }
 
 /**
- * Returns the time by which a run has its first leader. Services take longer, because they first
- * elect their own.
+ * Returns the time by which a run has its first leader. Coordination services take longer, because
+ * their servers first elect an internal leader.
  */
 export function getSteadyStateMs(algorithm: string): number {
   return SERVICE_ALGORITHMS.includes(algorithm) ? 5000 : 1200;

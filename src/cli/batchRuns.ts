@@ -68,12 +68,15 @@ export function createJobRunner(workers: number, totalRuns: number, io: CliIo): 
     });
 }
 
-/** For example, `3 of 1,000 runs`. */
+/** Formats a count as a share of all runs, such as `3 of 1,000 runs`. */
 export function formatRunFraction(count: number, runs: number): string {
   return `${formatNumber(count)} of ${formatCount(runs, 'run')}`;
 }
 
-/** Describes the runs that the percentiles alone do not explain. `prefix` names the cluster or the sweep value. */
+/**
+ * Describes unusual run outcomes that the percentile table does not show. `prefix` names the
+ * cluster or the sweep value.
+ */
 export function formatOutcomes(report: LabReport, prefix = ''): string[] {
   const { runs, outcomes, measures } = report;
   const lines: readonly (readonly [string, number])[] = [

@@ -34,11 +34,17 @@ const RUNS_MAX = 1_000_000;
 const FIRST_SEED_MAX = 1_000_000_000;
 const JOBS_MAX = 64;
 const RUNS_PER_JOB = 25;
-/** The maximum number of seeds for each coverage goal and for each side of a fault experiment. */
+/**
+ * The maximum number of seeds for each coverage goal, and for a fault experiment's runs with and
+ * without the fault.
+ */
 const SEEDS_MAX = 500;
 /** With fewer runs, the 99th percentile of the recovery time is not checked. */
 const MIN_RUNS_FOR_PERCENTILES = 200;
-/** Some rules apply in less than 1% of random runs, so a smaller swarm can miss them by chance. */
+/**
+ * Some rules apply in less than 1% of random runs, so fewer fuzzing runs than this can miss them by
+ * chance.
+ */
 const COVERAGE_RUNS = 2000;
 
 /** The exit code for each kind of trial failure, most severe first. */
@@ -91,8 +97,8 @@ function isSlow({ runs, settled }: SwarmReport): boolean {
 }
 
 /**
- * Fault classes and commands are generated often, so they must always be covered. Other goals may
- * be rare, and count only in large swarms.
+ * True if fuzzing missed something that it must cover. Fault classes and commands are always
+ * required; rarer goals are required only when there are many runs.
  */
 function hasCoverageGap({ runs, unseen }: SwarmReport): boolean {
   return unseen.some((name) => runs >= COVERAGE_RUNS || /^(class|do):/.test(name));
@@ -164,7 +170,7 @@ function summarize(swarm: readonly SwarmReport[], teach: readonly CoverageReport
       ...[runs, countFailures(report), settled.p50, settled.p99, settled.max].map(formatNumber),
     ];
   });
-  // The table already has the first line of each fuzzing report.
+  // Skip the first line of each fuzzing report, which the summary table already shows.
   const details = [
     ...swarm.map(formatSwarm).filter((lines) => lines.length > 1),
     ...teach.map(formatCoverage),

@@ -42,7 +42,10 @@ function validateWithSharedFaults(
   throw createInvalidInputError(name, result.problems, 'run with the faults of the first scenario');
 }
 
-/** Gives each further cluster an initial leader that it can elect. The first one keeps the start that its faults assume. */
+/**
+ * Gives every cluster after the first an initial leader that its algorithm can elect. The first
+ * cluster keeps its initial state, because the shared faults depend on it.
+ */
 function chooseStart(
   cluster: LoadedScenario,
   first: LoadedScenario,

@@ -50,7 +50,10 @@ export function formatProblem({ path, problem, hint }: Problem): string {
   return `${path === '' ? '' : `${path}: `}${problem} ${hint}`;
 }
 
-/** `action` completes the message "SOURCE cannot be ...". */
+/**
+ * Creates the error for an input that fails validation. `action` completes the message "SOURCE
+ * cannot be ...".
+ */
 export function createInvalidInputError(
   source: string,
   problems: readonly Problem[],

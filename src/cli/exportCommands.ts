@@ -42,8 +42,8 @@ function parseTimeOption(name: string, options: Options, { frontier }: Session):
 }
 
 /**
- * Seeks to `--at`. Without it, seeks to the position saved in the link or scenario, then to the
- * highlight, and otherwise stays at the end.
+ * Seeks to the `--at` time. Without that option, seeks to the position saved in the link or
+ * scenario, or else to the scenario's highlighted event, or else stays at the end.
  */
 function positionPlayhead(
   session: Session,
@@ -59,7 +59,7 @@ function positionPlayhead(
 
 interface OpenedRun {
   readonly session: Session;
-  /** Signals nondeterminism if the share link's run was not reproduced. */
+  /** The exit code, which signals nondeterminism if the share link's run was not reproduced. */
   readonly code: ExitCode;
 }
 
@@ -139,7 +139,10 @@ function parseEventFormat(options: Options): EventLogFormat | 'text' {
   return parseChoice('format', options['format'] ?? named ?? 'mermaid', [...all, 'text']);
 }
 
-/** Covers the entire run unless the options select a part of it. */
+/**
+ * Returns the run's captions as lines of text, for the entire run unless the options select a time
+ * range.
+ */
 function narrate(session: Session, { options, flags }: CliArgs): readonly string[] {
   const entireRun = { fromUs: 0, toUs: session.frontier.us };
   const isEntireRun = ['at', 'from', 'to'].every((name) => options[name] === undefined);

@@ -11,14 +11,23 @@ export interface OutputOptions {
   readonly replacesStdout?: boolean;
 }
 
-/** Both methods throw if the file is already in use. The message completes "Cannot write FILE: ...". */
+/**
+ * Registers input and output files, and throws if a file is already in use. The error message
+ * completes "Cannot write FILE: ...".
+ */
 export interface FileGuard {
-  /** `file` is an open descriptor, and `name` is what messages call it. */
+  /**
+   * Registers an input. `file` is an open file descriptor, and `name` is how error messages refer
+   * to it.
+   */
   addInput(file: number, name: string): void;
   addOutput(path: string, options?: OutputOptions): void;
 }
 
-/** Null for pipes and devices, which hold nothing that could be overwritten. */
+/**
+ * Identifies a file by device and inode. Returns null for pipes and devices, which hold nothing
+ * that could be overwritten.
+ */
 function identify(stats: BigIntStats): string | null {
   return stats.isFile() ? `${stats.dev}:${stats.ino}` : null;
 }

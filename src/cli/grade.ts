@@ -1,4 +1,7 @@
-/** `grade`: finds a class's answers in a file and grades each by replaying its run. */
+/**
+ * The `grade` subcommand: reads students' lesson answers from a file and grades each by replaying
+ * its run.
+ */
 import { formatAnswersCsv, formatAnswersFile, prefixAnswerLinks } from '../lessons/answersCsv';
 import type { GradedAnswer, GradingJob } from '../lessons/grading';
 import { startGrading as gradeAnswers } from '../lessons/grading';

@@ -88,7 +88,7 @@ export async function readValidatedText(
   throw createInvalidInputError(getSourceLabel(source), text.problems);
 }
 
-/** Null if there is no such file. */
+/** Reads a text file, or returns null if it does not exist. */
 export async function readIfExists(source: string, io: CliIo): Promise<string | null> {
   try {
     return await readValidatedText(source, io);
@@ -98,7 +98,10 @@ export async function readIfExists(source: string, io: CliIo): Promise<string | 
   }
 }
 
-/** Also finds the ID when only one half of it was typed, as in `split-vote` or `raft`. */
+/**
+ * Finds the built-in ID closest to what was typed, even if only one half of it was typed, as in
+ * `split-vote` or `raft`.
+ */
 function findSimilarId(source: string, ids: readonly string[]): string | null {
   const typed = source.toLowerCase().replace(/\.json$/, '');
   const byName = ids.find((id) => id.endsWith(`/${typed}`));

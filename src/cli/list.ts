@@ -1,4 +1,4 @@
-/** `list`: the IDs of the built-in scenarios and lessons. */
+/** The `list` subcommand: prints the IDs of the built-in scenarios and lessons. */
 import { loadLessonCatalog } from '../lessons/index';
 import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { matchIgnoringCase } from '../scenario/fuzzyMatch';

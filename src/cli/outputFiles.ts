@@ -1,4 +1,4 @@
-/** Output files of the CLI. */
+/** Opens and writes the CLI's output files, and reports failures as usage errors. */
 import { createUsageError } from './exitCodes';
 import type { OutputOptions } from './fileGuard';
 import type { CliIo, LineWriter } from './io';

@@ -52,7 +52,8 @@ function createProgram(io: CliIo): Command {
       writeErr: (text) => io.say(text.trimEnd()),
       getOutHelpWidth: () => getOutputWidth(io),
       getErrHelpWidth: () => getOutputWidth(io),
-      // `runCommandLine` reports the error, in the style of the other messages.
+      // Suppress commander's own error output, because `runCommandLine` reports the error in the
+      // style of the other messages.
       outputError: () => undefined,
     })
     .configureHelp({ subcommandTerm: (subcommand) => subcommand.name() })

@@ -1,6 +1,7 @@
 /**
- * Checks for `run` and `open` that a share link copied at an event reproduces the same run. A
- * difference is allowed only if the link was created by other versions.
+ * Verifies, for the `run` and `open` subcommands, that a share link reproduces the run it was
+ * copied from. A difference is allowed only if a different version of the simulator created the
+ * link.
  */
 import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Versions } from '../scenario/types';

@@ -27,7 +27,7 @@ export interface Subcommand {
   readonly description: string;
   readonly arguments: readonly ParameterSpec[];
   readonly options: readonly ParameterSpec[];
-  /** Command lines without the program name. */
+  /** Example command lines for the help text, without the program name. */
   readonly examples: readonly string[];
   readonly perform: (args: CliArgs, io: CliIo) => Promise<ExitCode>;
 }

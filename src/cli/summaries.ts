@@ -172,7 +172,7 @@ interface Series {
 const formatSpread = (measure: MetricDistribution): string =>
   `${formatStatistic(measure, 'p50')} / ${formatStatistic(measure, 'p95')}`;
 
-/** One column per cluster. */
+/** Formats the results of a cluster comparison as a table with one column per cluster. */
 export function summarizeComparison(clusters: readonly Series[], runs: number): string[] {
   const columns = clusters.map(({ measures }) => new Map(listMetrics(measures)));
   const labels = [...new Set(columns.flatMap((column) => [...column.keys()]))];
@@ -190,7 +190,7 @@ export function summarizeComparison(clusters: readonly Series[], runs: number): 
   ];
 }
 
-/** One row per value. */
+/** Formats the results of a parameter sweep as a table with one row per swept value. */
 export function summarizeSweep(name: string, points: readonly Series[], runs: number): string[] {
   const rows = points.map(({ label, measures: { downtimeMs, rounds, messages, splitBrainMs } }) => [
     label,

@@ -22,7 +22,7 @@ export function formatNumber(value: number): string {
 
 export const formatMs = (ms: number): string => `${formatNumber(ms)} ms`;
 
-/** `1 run`, `2,000 runs`. */
+/** Formats a count with a singular or plural noun, such as `1 run` or `2,000 runs`. */
 export function formatCount(count: number, noun: string, plural = `${noun}s`): string {
   return `${formatNumber(count)} ${count === 1 ? noun : plural}`;
 }

@@ -144,7 +144,7 @@ async function drainQueue<T>(
   }
 }
 
-/** Used when there is only one worker or one job. */
+/** Runs the jobs without a worker thread. Used when there is only one worker or one job. */
 async function runInCurrentThread<T>(kind: string, queue: JobQueue<T>): Promise<T[]> {
   for (let job = queue.take(); job !== null; job = queue.take()) {
     queue.put(job, (await performJob(kind, queue.jobs[job] as object)) as T);

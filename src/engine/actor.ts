@@ -52,11 +52,14 @@ export interface MessageEnvelope {
   readonly sentUs: Micros;
   readonly arrivesUs: Micros;
   /**
-   * `FATE.lost`, `FATE.byHand` or `FATE.crashed` if the message will be dropped instead of
-   * delivered; otherwise 0.
+   * The reason the message will be dropped instead of delivered (`FATE.lost`, `FATE.byHand` or
+   * `FATE.crashed`), or 0 if it will be delivered.
    */
   readonly plannedFate: number;
-  /** True if the user or a hold determined when the message arrives or is dropped. */
+  /**
+   * True if the user, rather than the network, determined when the message arrives or is dropped,
+   * directly or by holding it.
+   */
   readonly byHand: boolean;
 }
 
@@ -75,7 +78,7 @@ export interface TimerSlot {
   dueUs: Micros;
   /** Due time on the node's local clock. Stays fixed when the clock rate changes. */
   localUs: Micros;
-  /** True if the user or a hold determines when the timer fires. */
+  /** True if the user determines when the timer fires, directly or by holding it. */
   byHand: boolean;
   /**
    * Sequence number assigned when the timer was armed. Breaks ties between events at the same time.
@@ -112,7 +115,7 @@ export interface PendingWrite {
    */
   readonly turn: number;
   readonly writeUs: Micros;
-  /** For each layer: the state after the step, and the `stable` being written. */
+  /** For each protocol layer, the state after the step and the persistent state being written. */
   readonly states: readonly LayerState[];
   readonly durables: readonly object[];
   readonly effects: readonly DeferredEffect[];
@@ -196,7 +199,10 @@ export interface Actor {
   writeTime: DiskSpec;
   /** True while the disk is stuck and no write completes. */
   stuck: boolean;
-  /** Number of write completions scheduled so far. See `PendingWrite.turn`. */
+  /**
+   * Number of disk write completions scheduled so far. Used to recognize outdated completions in
+   * the event queue.
+   */
   writeTurns: number;
   incarnation: number;
   role: string;

@@ -49,7 +49,7 @@ export class DueItemFilter {
   private messageIsLive(item: QueueItem, flying: MessageEnvelope): boolean {
     const { voided, holding } = this.world;
     if (voided.size > 0 && voided.delete(item.seq)) return false;
-    // Holds apply neither to a node's messages to itself nor to messages that the network loses.
+    // The user cannot hold a node's messages to itself, or messages that the network loses.
     if (flying.sent < 0 || flying.plannedFate !== 0) return true;
     return !holding.tryHold('messages', item);
   }

@@ -24,11 +24,11 @@ type LayerStates = readonly LayerState[] | null;
 
 export class EventStepper {
   readonly effects: EffectExecutor;
-  /** True if the user or a hold determined when the current event happens. */
+  /** True if the user determined when the current event happens, directly or by holding it. */
   private byHand = false;
   /**
-   * A grant can expire without any belief changing, so under the `granted` rule leadership is
-   * rechecked after every event.
+   * True if leadership is granted by a service. A grant can expire without any node changing its
+   * belief, so leadership is then rechecked after every event.
    */
   private readonly isGranted: boolean;
 
@@ -92,7 +92,8 @@ export class EventStepper {
       params: world.params,
       world: world.view,
     };
-    // A spread inside the literal above would make every step slow to build.
+    // Add `reasons` in a separate copy, because a spread in the step's own object literal would
+    // make every step slow to build.
     world.observer?.onStep?.(reasons === null ? step : { ...step, reasons });
   }
 
@@ -271,8 +272,8 @@ export class EventStepper {
     this.world.hash.word(fate);
     this.world.links.breakConnection(flying.from, flying.to);
     this.endMessage(flying, fate);
-    // A message with a planned fate reached the inbox before the crash, so its connection is closed
-    // rather than refused.
+    // A message that was already marked to be dropped reached the inbox before the crash, so its
+    // connection is closed rather than refused.
     const isRefused = fate === FATE.crashed && flying.plannedFate === 0 && actor.isHostUp;
     if (isRefused) this.effects.refuseConnection(actor, flying);
     this.finish(actor, flying);

@@ -413,7 +413,7 @@ export class EffectExecutor implements HandlerHost {
     const drawnUs = loUs === hiUs ? loUs : actor.disk.between(loUs, hiUs);
     // A zero-latency write completes within its step, which must not happen on a stuck disk.
     const writeUs = actor.stuck ? Math.max(1, drawnUs) : drawnUs;
-    // A leader's write may change the set of voters.
+    // A leader's disk write may change the set of voters, so leadership must be reevaluated.
     if (actor.leader === actor.id && world.spec.algorithm.voters) world.leadershipDirty = true;
     world.hash.word(EFFECT_HASH_TAGS.persist);
     world.effects?.push({ do: 'persist', writeUs });
@@ -519,7 +519,7 @@ export class EffectExecutor implements HandlerHost {
 
   up(actor: Actor, part: number, event: LayerCall): void {
     const above = actor.parts[part - 1];
-    // Having no layer above is not an error: the outermost layer emits `applies` whether or not
+    // Having no layer above is not an error, because a layer sends its events upward whether or not
     // anything listens.
     above?.part.ups?.[event.call]?.(above.state, event, this.contextOf(actor, part - 1));
   }
@@ -535,8 +535,8 @@ export class EffectExecutor implements HandlerHost {
     world.hash.word(EFFECT_HASH_TAGS.spawn);
     world.hash.word(target.index);
     world.hash.number(us);
-    // A running node is not respawned. If it goes down in the meantime, another node must detect
-    // that first.
+    // A node that is still running is not restarted. If it crashes later, another node must detect
+    // that and request a new restart.
     if (!target.up) world.schedule(world.us + us, 'spawn', target);
   }
 }

@@ -24,8 +24,8 @@ export interface ParamSpec {
   readonly max?: number;
   readonly choices?: readonly string[];
   /**
-   * A sample value for forms and tests. If the default is null, a value that enables the parameter.
-   * For a count, a value that exercises different behavior, such as several servers instead of one.
+   * A sample value for forms and tests. If the default is null, this value enables the parameter.
+   * For a count, it exercises different behavior, such as several servers instead of one.
    */
   readonly typical?: Json;
   /**
@@ -37,7 +37,7 @@ export interface ParamSpec {
   readonly live?: boolean;
   /** Rarely changed, so Settings lists it under "Advanced". */
   readonly advanced?: boolean;
-  /** The source of the default value. */
+  /** Citation for the default value, such as a paper or a real system's source code. */
   readonly source: string;
   /**
    * Key of a one-line explanation in the presentation's texts. The parameter's label has the key

@@ -15,9 +15,8 @@ import type {
 } from './protocol';
 
 /**
- * Role symbols that are distinguishable without color. `keeps` marks a node in charge of something
- * other than the elected leadership (a store's leader, a lock holder), and is drawn as its kind's
- * symbol in a solid disc.
+ * Role symbols that are distinguishable without color. `keeps` marks a node that has some other
+ * responsibility than the elected leadership, such as a store's internal leader or a lock holder.
  */
 export type RoleGlyph = 'crown' | 'hand' | 'plain' | 'waiting' | 'electing' | 'keeps';
 
@@ -32,7 +31,7 @@ export type ColorRole = 'ask' | 'yes' | 'no' | 'lead' | 'quiet';
  * granted.
  */
 export interface MessageStyle {
-  /** Text key of the label on the message's pill. */
+  /** Translation key of the label drawn on the message. */
   readonly word: string;
   /** One or two letters shown when there is no room for the label. */
   readonly initial: string;
@@ -69,7 +68,10 @@ export interface NodeKindStyle {
   /** Text key of the name for one node of this kind (replica, client, bank). */
   readonly word: string;
   readonly place: NodeKindPlacement;
-  /** Override the presentation's `badge` and `variables`, which expect a different state type. */
+  /**
+   * Overrides the presentation's `badge` and `variables` for this node kind, whose state has a
+   * different type from a candidate's.
+   */
   readonly badge?: Presentation['badge'];
   readonly variables?: Presentation['variables'];
   /**
@@ -92,8 +94,8 @@ export type Deadline =
  */
 export type Decoration =
   /**
-   * One segment per voter, placed in the voter's direction. `notch` is the number of votes needed
-   * to win.
+   * A ring around the node with one segment per voter, placed in that voter's direction. `notch` is
+   * the number of votes needed to win.
    */
   | {
       readonly kind: 'voters';
@@ -161,10 +163,7 @@ export type Decoration =
       readonly spent?: boolean;
       readonly label?: string;
     }
-  /**
-   * A line to the node that this node watches. With the herd effect, all lines point to the head of
-   * the queue.
-   */
+  /** A line to the node that this node watches, such as its predecessor in a ZooKeeper queue. */
   | { readonly kind: 'sight'; readonly to: NodeId; readonly label?: string }
   /** A line to the node that this node is connected to, such as a client's replica. */
   | { readonly kind: 'tie'; readonly to: NodeId; readonly label?: string }
@@ -198,7 +197,7 @@ export type Decoration =
       readonly alarm?: boolean;
     };
 
-/** A text template key and its values, before translation into a sentence. */
+/** An untranslated sentence: the translation key of its template and the placeholder values. */
 export interface Phrase {
   /** Key in the presentation's texts or in the UI's text catalog. */
   readonly key: string;
@@ -261,7 +260,8 @@ export interface Deviation {
   /** True if the difference takes effect in this step. `facts` are all facts of the run so far. */
   readonly appliesTo: (step: Step, facts: readonly Fact[]) => boolean;
   /**
-   * True if the deviation also affects ordinary runs, so the UI lists it without showing a notice.
+   * True if this difference from the source also affects ordinary runs, so the UI lists it without
+   * showing a notice.
    */
   readonly isRoutine?: true;
 }
@@ -318,7 +318,10 @@ export interface Presentation {
     readonly routineUs: Micros;
     readonly detectionUs: Micros;
   };
-  /** Text key of the name for one attempt, if the badge counts something other than attempts. */
+  /**
+   * Translation key of the name for one election attempt (such as "ballot"), if the node's badge
+   * shows a different number.
+   */
   readonly attemptWord?: string;
   /**
    * Text key of the reason a node is the leader ("it holds the lock"). Sentences then give this
@@ -349,8 +352,8 @@ export interface Presentation {
    */
   readonly underLeader?: (world: WorldView, leader: NodeId) => Phrase | null;
   /**
-   * Returns the text key of what a paused node that believes it is the leader will do on resuming,
-   * without checking first; null if nothing.
+   * Returns the translation key that describes what a paused leader will do on resuming, before it
+   * checks that it still leads. Null if there is nothing.
    */
   readonly onWaking?: (world: WorldView, node: NodeId) => string | null;
   /**
@@ -368,8 +371,8 @@ export interface Presentation {
   /** Returns the text key and value of a node's badge (such as term 2), or null. */
   readonly badge: (state: LayerState) => { readonly word: string; readonly value: number } | null;
   /**
-   * Captions by rule ID, used when that rule is the most significant in a step. Null selects the
-   * generic caption.
+   * Caption functions by rule ID, used when that rule is the most significant in a step. A null
+   * result selects the generic caption.
    */
   readonly sentences: { readonly [rule: string]: (step: Step) => Phrase | null };
   /**

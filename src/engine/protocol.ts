@@ -177,8 +177,8 @@ export interface Context<
     between(lo: number, hi: number): number;
   };
   /**
-   * Changes the node's role, which nothing else can do. `why` is a short key in the presentation's
-   * texts.
+   * Reports that the node has changed its role. `why` is the translation key of the reason shown in
+   * the UI.
    */
   becomes(role: string, why: string): void;
   /**
@@ -192,9 +192,9 @@ export interface Context<
    */
   attempt(key: Attempt): void;
   /**
-   * Writes the current `stable` to disk. Everything the handler does afterward, including state
-   * changes, takes effect when the write completes; a crash before then keeps the previous copy.
-   * Call at most once per step.
+   * Writes the persistent state (`stable`) to disk. Everything the handler does afterward,
+   * including state changes, takes effect when the write completes; a crash before then keeps the
+   * previous copy. Call at most once per step.
    */
   persist(): void;
   /**
@@ -220,7 +220,7 @@ export interface Context<
    * on the run.
    */
   refuse(why: SkipReason): void;
-  /** Synchronously calls the layer embedded below this one. */
+  /** Synchronously calls the protocol layer embedded below this one. */
   down(call: LayerCall): Json;
   /** Synchronously notifies the layer or workload above this one. */
   up(event: LayerCall): void;
@@ -346,8 +346,9 @@ export interface ProtocolLayer<
    */
   readonly connection?: ConnectionSpec<S, keyof M & string>;
   /**
-   * "Connection refused": the host's reply to a message that arrives after the process crashed. No
-   * reply is sent if this is omitted or returns null, or if the host lost power.
+   * Returns the "connection refused" reply that a machine sends for a message that arrives after
+   * its process crashed. No reply is sent if this is omitted or returns null, or if the machine
+   * lost power.
    */
   readonly refuse?: (message: AnyMessage) => AnyMessage | null;
   /**
@@ -440,7 +441,7 @@ export interface RunningWorkload {
 
 /** A workload that has been attached to an algorithm. */
 export interface AttachedWorkload extends RunningWorkload {
-  /** Wire names of the workload's own messages, none of which is a vote or a promise. */
+  /** The type names of the workload's own messages, none of which is a vote or a promise. */
   readonly messages: readonly string[];
 }
 
@@ -525,7 +526,7 @@ export interface Algorithm {
   /** The messages counted in an election's `protocolMessages`. If omitted, none are counted. */
   readonly electionMessages?: ElectionMessages;
   readonly rules: readonly PseudocodeRule[];
-  /** The conditions of its rules, for the Why panel. */
+  /** The conditions of the algorithm's rules, shown in the UI's Why panel. */
   readonly guards?: RuleConditionTable;
   readonly presentation: Presentation;
   /** The generic properties to check, in addition to those in the algorithm's `properties/` folder. */
@@ -539,12 +540,15 @@ export type ElectionPropertyId =
   | 'agreement'
   | 'stability';
 
-/** Selects generic properties from `properties/election`. `P`: the resolved parameters. */
+/** Selects the generic election properties to check. `P` is the type of the resolved parameters. */
 export interface ElectionChecks<P = object> {
   readonly properties: readonly ElectionPropertyId[];
   /** How long the algorithm may take to settle after the last fault. */
   readonly timeLimitUs: (params: P) => Micros;
-  /** The longest message delay or disk write that it tolerates. A longer one counts as a fault. */
+  /**
+   * The longest message delay or disk write that the algorithm tolerates. A longer one counts as a
+   * fault.
+   */
   readonly maxDelayUs: (params: P) => Micros;
 }
 
@@ -560,7 +564,7 @@ export interface Preset {
 /** One numbered rule of an algorithm's pseudocode. */
 export interface PseudocodeRule {
   readonly id: string;
-  /** Paper and section. */
+  /** Citation for the rule: the paper and its section. */
   readonly source: string;
   /** The heading (a handler name) under which the rule is listed. */
   readonly group: string;

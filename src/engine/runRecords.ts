@@ -33,7 +33,9 @@ export type MessageFate =
   | 'blocked'
   | 'byHand';
 
-/** One send on one link. `name` is `n1>n2#14`, a duplicate's `n1>n2#14b`. */
+/**
+ * One message sent over one link. `name` has the form `n1>n2#14`, or `n1>n2#14b` for a duplicate.
+ */
 export interface SendRecord {
   /** Index among all sends of the run. */
   readonly index: number;
@@ -43,7 +45,7 @@ export interface SendRecord {
   /** Wire name, prefixed for embedded layers (`raft/RequestVote`). */
   readonly type: string;
   readonly sentUs: Micros;
-  /** The scheduled arrival time. A view of an earlier time must not reveal it. */
+  /** The scheduled arrival time. The UI must not reveal it while showing an earlier time. */
   readonly dueUs: Micros;
   /** Number of the event that sent the message. */
   readonly sentBy: number;
@@ -53,7 +55,7 @@ export interface SendRecord {
   readonly fate: MessageFate;
 }
 
-/** A message in flight at the playhead. */
+/** A message that is in flight at the current playback position. */
 export interface InFlightMessage {
   readonly sent: number;
   readonly name: string;
@@ -95,7 +97,7 @@ export interface EventRecord {
   readonly timer: { readonly part: string; readonly name: string; readonly key: string } | null;
   /** Index into the command list. */
   readonly command: number | null;
-  /** Sends made by this event: [first, end). */
+  /** The messages that this event sent, as a half-open range of send indices. */
   readonly sends: readonly [number, number];
 }
 
@@ -164,8 +166,8 @@ export interface Step {
   readonly message: AnyMessage | null;
   readonly from: NodeId | null;
   /**
-   * True if the user or a hold determined when this step happened, rather than the network or a
-   * timer.
+   * True if the user determined when this step happened, directly or by holding an event, rather
+   * than the network or a timer.
    */
   readonly byHand: boolean;
   readonly params: object;
@@ -184,9 +186,9 @@ export interface BlockedMessages {
 }
 
 /**
- * A notable occurrence in a run, stamped with its event. Facts are sparse and append-only, so the
- * leader bar, key events, leadership periods and elections can be built without reading the packed
- * trace.
+ * A notable occurrence in a run, such as a role change or a crash, with its event number and time.
+ * Facts are sparse and append-only, so the UI's timelines and election statistics can be built
+ * without reading the full trace.
  */
 export type Fact = { readonly event: number; readonly us: Micros } & (
   | { readonly fact: 'role'; readonly node: NodeId; readonly role: string; readonly why: string }
@@ -242,7 +244,10 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
       readonly writeUsMax: Micros;
       readonly stuck: boolean;
     }
-  /** A hold started, changed or ended. `kinds` is empty if it ended. */
+  /**
+   * The user started, changed or stopped holding events. `kinds` lists the held event kinds, and is
+   * empty if holding ended.
+   */
   | { readonly fact: 'holding'; readonly kinds: readonly HeldEventKind[] }
   | { readonly fact: 'seated'; readonly node: NodeId; readonly attempt: Attempt }
   | {

@@ -32,7 +32,7 @@ export interface DiskSpec {
 
 export interface ActorSpec {
   readonly id: NodeId;
-  /** A kind declared by the algorithm. */
+  /** The node's kind, which must be one that the algorithm declares. */
   readonly kind: string;
   readonly candidate: boolean;
   /** Higher priority wins. */
@@ -62,16 +62,16 @@ export interface RunSpec {
   readonly seed: string;
   /** All parameters in scenario units, including defaults. The `set` command changes these. */
   readonly given: { readonly [name: string]: Json };
-  /** From `algorithm.resolveParams(given)`. */
+  /** The parameters as handlers read them, converted by `algorithm.resolveParams`. */
   readonly params: object;
-  /** In list order; candidates first. */
+  /** All simulated nodes in list order, with the candidates first. */
   readonly actors: readonly ActorSpec[];
   readonly link: LinkSpec;
-  /** Overrides of `link`, keyed by `from>to`. */
+  /** Per-link overrides of the default network settings, keyed by `from>to`. */
   readonly links: ReadonlyMap<string, LinkSpec>;
   readonly crashedInbox: 'lost' | 'kept';
   readonly disk: DiskSpec;
-  /** Overrides of `disk`, by node. */
+  /** Per-node overrides of the default disk latency. */
   readonly disks: ReadonlyMap<NodeId, DiskSpec>;
   readonly clocks: ReadonlyMap<NodeId, { readonly ppm: number; readonly offsetUs: Micros }>;
   readonly initial: { readonly timers: 'fresh' | 'random'; readonly state: InitialState | null };

@@ -31,7 +31,10 @@ const EVENT_KIND_NAMES: readonly EventKind[] = [
   'act',
 ];
 
-/** Numeric codes for message fates. They are part of the trace hash, so append only. */
+/**
+ * Numeric codes for a message's delivery status. They are part of the trace hash, so only append to
+ * this list.
+ */
 export const FATE = {
   flying: 0,
   waiting: 1,
@@ -75,14 +78,20 @@ interface TimerName {
   readonly key: string;
 }
 
-/** The trace of one run. Events and sends are only appended, or truncated at a fork. */
+/**
+ * The trace of one run. Events and sends are only appended, except that changing the past truncates
+ * them.
+ */
 export class Trace {
   length = 0;
   sends = 0;
   private time = new Float64Array(1024);
   private kinds = new Uint8Array(1024);
   private actors = new Uint8Array(1024);
-  /** Send index, timer name, or command index, by kind; -1 for none. */
+  /**
+   * For each event, the send index, timer ID or command index, depending on its kind; -1 if there
+   * is none.
+   */
   private refs = new Int32Array(1024);
   private firstSend = new Uint32Array(1024);
   private sendEvent = new Uint32Array(1024);
@@ -227,7 +236,7 @@ export class Trace {
     return hasMessage ? (this.refs[event] as number) : -1;
   }
 
-  /** Returns a message's current fate. Cheaper than `sent`. */
+  /** Returns a message's current delivery status, without building its full record. */
   fateOf(sent: number): MessageFate {
     return FATE_NAMES[this.sendFate[sent] as number] as MessageFate;
   }
@@ -237,7 +246,7 @@ export class Trace {
     return this.types[this.sendType[sent] as number] as string;
   }
 
-  /** Returns a message's send time. Cheaper than `sent`. */
+  /** Returns a message's send time, without building its full record. */
   sentUsOf(sent: number): Micros {
     return this.time[this.sendEvent[sent] as number] as number;
   }

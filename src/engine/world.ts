@@ -62,7 +62,7 @@ export interface EarlyTimeout {
 
 /** Receives a run's events. Attaching, changing or removing an observer never affects the run. */
 export interface Observer {
-  /** Appended to at every event. */
+  /** The trace to which every event is appended, or null to record none. */
   readonly trace: Trace | null;
   readonly facts: Fact[] | null;
   /** Called after every event; while set, states are copied before each step. */
@@ -129,7 +129,9 @@ export class World {
   leadershipDirty = false;
   /** Index of the actor that crashed last; -1: none yet. */
   lastCrashed = -1;
-  /** True while an `onStart` handler runs: the first timers may be drawn at random. */
+  /**
+   * True while an `onStart` handler runs, because the scenario may randomize a node's first timers.
+   */
   starting = false;
   observer: Observer | null = null;
   /** Effects of the current step; null unless an observer needs them. */
@@ -138,7 +140,10 @@ export class World {
   reasons: RuleDecision[] | null = null;
   /** Items due at the current timestamp, which are handled before anything in the queue. */
   immediate: QueueItem[] = [];
-  /** Replaced, never mutated, so that snapshots can share it. */
+  /**
+   * Timeouts requested for nodes that have not started yet. The array is replaced, never mutated,
+   * so that snapshots can share it.
+   */
   earlyTimeouts: readonly EarlyTimeout[] = [];
   readonly queue = new PriorityQueue<QueueItem>();
   readonly holding = new HeldEvents();

@@ -173,7 +173,8 @@ describe('a log for ShiViz', () => {
       expect(clock[host]).toBe((before[host] ?? 0) + 1);
       for (const [other, time] of Object.entries(clock)) {
         expect(time).toBeGreaterThanOrEqual(before[other] ?? 0);
-        // A clock is never ahead of another host's own count.
+        // A host's vector clock never has a higher entry for another host than that host's own
+        // count.
         if (other !== host) expect(time).toBeLessThanOrEqual(clocks.get(other)?.[other] ?? 0);
         if (other !== host && time > (before[other] ?? 0)) heard++;
       }

@@ -58,7 +58,8 @@ function checkSvg(svg: string): void {
   expect(svg.replace(/base64,[^)]*/g, '')).not.toMatch(BROKEN_TEXT);
 }
 
-// Seven of the calls for each scenario would simulate the same run. Sharing it saves a third of the time of this file.
+// Seven of the CLI calls for each scenario would simulate the same run. Sharing that run makes this
+// file a third faster.
 beforeAll(() => {
   const { runToEnd } = headless;
   let last: { key: string; session: Session; endUs: number } | undefined;

@@ -25,7 +25,10 @@ import { SvgNode } from './svgTree';
 const MARGIN = 24;
 const LEGEND_GAP = 12;
 
-/** Legend entries for the unlabeled parts: leaderless gaps and self-belief lines. */
+/**
+ * Builds legend entries for the unlabeled parts of the leader bar: periods without a leader, and
+ * lines for nodes that only believe they lead.
+ */
 function buildExtraLegendEntries(
   { gaps, lines }: Pick<LeaderBarLayout, 'gaps' | 'lines'>,
   { t }: ExportFormatter,

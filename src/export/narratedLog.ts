@@ -27,7 +27,7 @@ export function formatNarratedLog(
   const { say } = createExportFormatter(run.algorithm);
   const entries = getKeyEvents(run)
     .all.filter(({ kind, us }) => CLUSTER_EVENTS.has(kind) && us >= fromUs && us <= toUs)
-    // A key event follows the last step that belongs to it.
+    // Sort each key event (such as an election result) just after the last step that belongs to it.
     .map(({ until, us, phrase }) => ({ order: until - 0.5, us, text: say(phrase) }));
   const end = run.trace.countAt(toUs);
   for (let event = run.trace.countAt(fromUs - 1); event < end; event++) {

@@ -50,7 +50,7 @@ export interface PaintedStage {
 interface PlacedLegendEntry {
   readonly x: number;
   readonly line: number;
-  /** The symbol before the label, which is `wide` pixels wide. Empty for a metric. */
+  /** The icon before a legend entry's label, `wide` pixels wide. Empty if the entry is a metric. */
   readonly mark: SvgNode;
   readonly wide: number;
   readonly words: string;

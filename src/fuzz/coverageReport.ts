@@ -5,7 +5,7 @@ import type { CoverageRow } from './coverage/types';
 import { measureCoverage } from './measureCoverage';
 import { getFaultExperiments, runFaultExperiment } from './runFaultExperiment';
 
-/** With fewer seeds, the results are not meaningful. */
+/** The minimum number of seeds for which coverage results are meaningful. */
 export const MIN_COVERAGE_SEEDS = 50;
 
 export interface CoverageReport {

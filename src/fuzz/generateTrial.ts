@@ -25,17 +25,22 @@ export interface FuzzTrial {
   readonly scenario: Scenario;
   /** The enabled fault classes. */
   readonly classes: readonly FaultClass[];
-  /** The nodes that are repaired and must then make progress. */
+  /** The "core": the nodes that are repaired after the fault phase and must then elect a leader. */
   readonly core: readonly NodeId[];
-  /** The time at which the faults stop and the core is repaired. */
+  /** The time at which the faults stop and the nodes that must recover are repaired. */
   readonly calmUs: Micros;
   /** The time from which progress is required, after the effects of the faults have drained. */
   readonly demandUs: Micros;
-  /** The time at which the core's new leader is crashed, or null if it is not. */
+  /**
+   * The time at which the leader elected after recovery is crashed, or null if it is left running.
+   */
   readonly blowUs: Micros | null;
-  /** The deadline for the core to have a leader: the second one, if the first was crashed. */
+  /**
+   * The deadline for the repaired nodes to have a leader. If their first leader is crashed, it
+   * applies to the replacement.
+   */
   readonly deadlineUs: Micros;
-  /** The time for which the core must keep its leader. */
+  /** How long the repaired nodes must keep the same leader. */
   readonly stayUs: Micros;
   /** The longest timeout among the parameters. Deadlines are multiples of it. */
   readonly longestUs: Micros;
@@ -52,11 +57,11 @@ export interface TrialOptions {
   readonly disks?: boolean;
 }
 
-/** The core must have a leader within this multiple of the longest timeout. */
+/** The repaired nodes must have a leader within this multiple of the longest timeout. */
 const RECOVERY_DEADLINE_UNITS = 50;
-/** The core's leader is crashed after this multiple of the longest timeout. */
+/** The leader elected after recovery is crashed after this multiple of the longest timeout. */
 const LEADER_CRASH_UNITS = 5;
-/** The core must keep its leader for this multiple of the longest timeout. */
+/** The repaired nodes must keep their leader for this multiple of the longest timeout. */
 const STABLE_LEADER_UNITS = 4;
 
 const msToUs = (ms: number): Micros => Math.round(ms * 1000);
@@ -85,7 +90,7 @@ export function isDiskless(algorithm: Algorithm): boolean {
   return !writes;
 }
 
-/** Picks the core and the times of the recovery phase. */
+/** Picks the nodes to repair and the times of the recovery phase. */
 function generateRecoveryPlan(
   algorithm: Algorithm,
   setting: ClusterSetup,

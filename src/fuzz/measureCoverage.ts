@@ -1,6 +1,6 @@
 /**
- * Measures coverage goals (`REACH` rows in reports). A passing swarm in which no vote is ever split
- * proves nothing about split votes.
+ * Measures how many fuzzing runs reach each coverage goal (`REACH` rows in reports). For example,
+ * passing runs in which no vote is ever split prove nothing about split votes.
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
@@ -28,7 +28,7 @@ function createCoverageProbe(algorithm: Algorithm, markReached: (id: string) => 
           for (const observer of observers) observer(step, facts);
           return null;
         },
-        // These runs are never rewound.
+        // Coverage runs are never rewound, so the checker has no state to save.
         mark: () => null,
         rewind: () => undefined,
       };

@@ -1,6 +1,6 @@
 /**
- * A lightweight run for fuzz trials, without keyframes or a playhead. All properties see every
- * event. Some can also be checked from a later point, as if the run began there.
+ * A lightweight run for fuzz trials, which cannot be rewound. All property checkers see every
+ * event. Some can also be started at a later point, as if the run began there.
  */
 import { Kernel } from '../engine/kernel';
 import type { Fact, Step, Micros } from '../engine/protocol';

@@ -184,15 +184,18 @@ const cut: FaultGenerator = (context, atMs) => {
   const to: CommandTargets = draws.chance(1, 3) ? 'rest' : [...draws.some(rest)];
   const oneWay = draws.chance(2, 3);
   const ends = draws.chance(1, 2) ? { from, to, oneWay } : { from: to, to: from, oneWay };
-  // A role may resolve to a different node by then, so `join` may restore other links than were
-  // cut.
+  // A role such as `leader` may refer to a different node by the time the fault ends, so `join` may
+  // restore different links from those that were cut.
   const end: CommandAction = draws.chance(1, 4) ? { do: 'heal' } : { do: 'join', ...ends };
   const faultCommand: CommandAction =
     to === 'rest' ? { do: 'cut', from, to, oneWay } : { do: 'cut', ...ends };
   return withRecovery(context, atMs, faultCommand, to === 'rest' ? { do: 'heal' } : end);
 };
 
-/** Blocks name nodes only by ID, so that the recovery phase can undo each one exactly. */
+/**
+ * Message blocks name nodes only by ID, never by role, so that the recovery phase can undo each
+ * block exactly.
+ */
 const block: FaultGenerator = (context, atMs) => {
   const { draws, setting, algorithm } = context;
   const types = draws.some(getMessageWireNames(algorithm));

@@ -21,7 +21,7 @@ const REQUEST_OFFSETS: readonly number[] = [0.5, 1.5, 3, 6, 12, 25, 45];
 
 export interface RecoveryPlan {
   readonly core: readonly NodeId[];
-  /** When the core's new leader is crashed, or null if it is left running. */
+  /** When the leader elected after recovery is crashed, or null if it is left running. */
   readonly blowMs: number | null;
   readonly calmMs: number;
   readonly demandMs: number;
@@ -29,7 +29,7 @@ export interface RecoveryPlan {
   readonly drainMs: number;
 }
 
-/** Returns the smallest core that can be expected to elect a leader. */
+/** Returns the smallest number of repaired nodes that can be expected to elect a leader. */
 export function getMinCoreSize(
   { leadershipRule, quorum }: Algorithm,
   ids: readonly NodeId[],
@@ -66,7 +66,7 @@ function getServiceNodes(algorithm: Algorithm, { scenario }: ClusterSetup): read
   return otherNodes.filter(({ kind }) => kinds[kind]?.place === 'service').map(({ id }) => id);
 }
 
-/** Crashes the nodes outside the core, or partitions them from it. */
+/** Crashes the nodes that are not being repaired, or partitions them from the repaired nodes. */
 function excludeNonCoreNodes(
   { core, calmMs: atMs }: RecoveryPlan,
   ids: readonly NodeId[],
@@ -81,8 +81,8 @@ function excludeNonCoreNodes(
 
 /**
  * After a partition heals, each half may keep its own leader, and some algorithms never notice.
- * Restarting the core or firing its timeouts forces a new election. Majority-based algorithms do
- * not need this.
+ * Restarting the repaired nodes or firing their timeouts forces a new election. Majority-based
+ * algorithms do not need this.
  */
 function forceLeaderDiscovery(
   { leadershipRule, rejoinsBy }: Algorithm,
@@ -122,7 +122,10 @@ function triggerFaultFreeElections(
   }));
 }
 
-/** `faults` are the commands of the preceding fault phase. */
+/**
+ * Builds the commands of the recovery phase. `faults` are the commands of the preceding fault
+ * phase.
+ */
 export function buildRecoveryCommands(
   algorithm: Algorithm,
   setup: ClusterSetup,
@@ -132,7 +135,7 @@ export function buildRecoveryCommands(
 ): readonly Command[] {
   const { core, calmMs: atMs, demandMs, blowMs } = plan;
   const { ids, everyone, calmRules, liveParams, longestMs } = setup;
-  // Non-candidate nodes are always repaired, whichever nodes form the core.
+  // Non-candidate nodes are always repaired, whichever candidates were picked for repair.
   const node = [...core, ...everyone.filter((id) => !ids.includes(id))];
   const has = (commandName: Command['do']): boolean =>
     faults.some((command) => command.do === commandName);

@@ -1,6 +1,6 @@
 /**
- * Injects bugs into Raft to check that a trial detects each kind of failure: a handler error,
- * nondeterminism, a violated property, a leaderless core and an endless run.
+ * Injects bugs into Raft to check that a fuzz trial detects each kind of failure: a handler error,
+ * nondeterminism, a violated property, no leader after recovery and an endless run.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';

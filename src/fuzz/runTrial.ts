@@ -1,6 +1,6 @@
 /**
- * Runs and evaluates a fuzz trial: checks every property on every event, and then whether the core
- * elected a leader and kept it. Start at `runTrial`.
+ * Runs and evaluates a fuzz trial: checks every property on every event, and then whether the
+ * repaired nodes (the "core") elected a leader and kept it. Start at `runFuzzTrial`.
  */
 import type { Algorithm, NodeId, Micros } from '../engine/protocol';
 import { RUN_LIMIT_TEXT, isRunLimitReason } from '../engine/runLimits';
@@ -13,7 +13,10 @@ import type { FuzzTrial } from './generateTrial';
 /** The verdict of a trial is the first of these that applies. */
 export type TrialVerdict = 'crash' | 'budget' | 'nondeterminism' | 'safety' | 'liveness' | 'fine';
 
-/** With fewer duplicates than this, a run that reaches a limit has another cause. */
+/**
+ * A run that reaches a resource limit is blamed on message duplication only if it has at least this
+ * many duplicates.
+ */
 const MIN_STORM_DUPLICATES = 1000;
 
 export interface TrialOutcome {
@@ -28,8 +31,8 @@ export interface TrialOutcome {
   /** A description of the failure. Empty if the trial passed. */
   readonly why: string;
   /**
-   * The longer of the recovery times after the faults and after the leader crash. Null if the core
-   * did not recover or its membership changed.
+   * The longer of the recovery times after the faults and after the leader crash. Null if the
+   * cluster did not recover or its membership changed.
    */
   readonly settledUs: Micros | null;
   /**
@@ -45,8 +48,8 @@ export interface RunTrialOptions {
 }
 
 /**
- * Returns the established leader that all live core nodes follow, or null if they disagree. At most
- * `maxDown` core nodes may be down.
+ * Returns the established leader that all live repaired nodes follow, or null if they disagree. At
+ * most `maxDown` of them may be down.
  */
 function findAgreedLeader(
   { kernel }: ObservedRun,
@@ -57,7 +60,8 @@ function findAgreedLeader(
   const live = core.filter((id) => view.node(id).up);
   const { leader } = view.node(live[0] ?? core[0] ?? '').belief;
   if (leader === null || live.length < core.length - maxDown) return null;
-  // A workload may have restarted a node outside the core, which is then allowed to lead.
+  // A workload may have restarted a node that the trial left down, and that node is then allowed to
+  // lead.
   const isRestartedLeader = kernel.spec.algorithm.workload !== undefined && view.node(leader).up;
   if (!live.includes(leader) && !isRestartedLeader) return null;
   const agrees = live.every((id) => view.node(id).belief.leader === leader);
@@ -66,7 +70,7 @@ function findAgreedLeader(
     : null;
 }
 
-/** Tracks which leader the core agrees on, and since when. */
+/** Tracks which leader the repaired nodes agree on, and since when. */
 class LeaderAgreementTracker {
   private leader: NodeId | null = null;
   private facts = 0;
@@ -80,7 +84,7 @@ class LeaderAgreementTracker {
     private readonly trial: FuzzTrial,
   ) {}
 
-  /** Called just before the core's leader is crashed. Starts timing the next recovery. */
+  /** Called just before the trial crashes the new leader. Starts timing the next recovery. */
   noteLeaderCrash(us: Micros): void {
     if (this.hasLeaderCrashed) return;
     this.hasLeaderCrashed = true;
@@ -119,8 +123,8 @@ interface VerdictWithReason {
 }
 
 /**
- * Runs to the end, or until the core has kept a leader for long enough. Once progress is required,
- * conditional properties are also checked as if the run began there.
+ * Runs to the end, or until the repaired nodes have kept a leader for long enough. Once progress is
+ * required, conditional properties are also checked as if the run began there.
  */
 function runUntilStable(
   run: ObservedRun,
@@ -188,14 +192,17 @@ function computeReplayHash(run: ObservedRun): string {
 }
 
 /**
- * After a membership change, the core's progress requirement no longer applies, and only the
- * properties are checked.
+ * After a membership change, the repaired nodes are no longer required to elect a leader, and only
+ * the properties are checked.
  */
 function hasMembershipChanged({ spec, kernel }: ObservedRun): boolean {
   return (spec.algorithm.voters?.(kernel.view, null) ?? null) !== null;
 }
 
-/** Explains why the core has no stable leader. Empty if it has one, or if none is required. */
+/**
+ * Explains why the repaired nodes have no stable leader. Empty if they have one, or if none is
+ * required.
+ */
 function describeStall(
   run: ObservedRun,
   trial: FuzzTrial,
@@ -260,7 +267,8 @@ function collectCoverage(run: ObservedRun, findings: readonly PropertyResult[]):
 }
 
 /**
- * True if a workload restarted a node outside the core, which invalidates checks of the core alone.
+ * True if a workload restarted a node that the trial left down, which invalidates checks of the
+ * repaired nodes alone.
  */
 function hasNonCoreNodeUp({ kernel: { spec, view } }: ObservedRun, { core }: FuzzTrial): boolean {
   if (spec.algorithm.workload === undefined) return false;

@@ -70,8 +70,8 @@ export interface SwarmReport {
   readonly verdicts: NamedCounts;
   readonly lessons: NamedCounts;
   /**
-   * The time from the end of the faults until the core had a leader, in multiples of the longest
-   * timeout.
+   * Percentiles of the time from the end of the faults until a leader was elected, in multiples of
+   * the longest timeout.
    */
   readonly settled: { readonly p50: number; readonly p99: number; readonly max: number };
   readonly seen: NamedCounts;
@@ -82,7 +82,7 @@ export interface SwarmReport {
 
 /** One seed in this many is run twice to check determinism. */
 const DETERMINISM_CHECK_INTERVAL = 10;
-/** Further failures are only counted. */
+/** Only this many failures are reported in detail. The rest are just counted. */
 const MAX_REPORTED_FAILURES = 20;
 /** Coverage gaps are reported only with at least this many runs. */
 const MIN_RUNS_FOR_COVERAGE = 200;
@@ -199,9 +199,9 @@ function listRequiredCoverage(
 }
 
 /**
- * Lists a variant's messages and rules. With a workload, rules are omitted: the algorithm's are
- * required without it, and the workload's have their own tests. The rarest need the right node to
- * pause within a few milliseconds.
+ * Lists the messages and rules that fuzzing must reach for a variant. With a workload, rules are
+ * omitted: the algorithm's rules are covered by runs without it, and the workload's rules have
+ * their own tests, because some need a precisely timed pause.
  */
 function listVariantGoals({ workload, ...variant }: Algorithm): readonly string[] {
   const rules = workload === undefined ? variant.rules : [];
@@ -227,7 +227,7 @@ function quantile(sorted: readonly number[], percent: number): number {
   return sorted[Math.max(0, index)] ?? 0;
 }
 
-/** The batches must be in seed order. */
+/** Combines the results of all fuzzing jobs into one report. The results must be in seed order. */
 export function buildSwarmReport(
   algorithm: Algorithm,
   properties: readonly Property[],

@@ -1,7 +1,7 @@
 /**
- * Sets up i18next with the English texts. UI texts are in the default namespace. Narration, each
+ * Sets up i18next with the English texts. UI texts are in the default namespace. Captions, each
  * algorithm and each variant with its own texts have separate namespaces (see
- * `getAlgorithmNamespace`). Keys are flat, with no separators.
+ * `getAlgorithmI18nNamespace`). Keys are flat, with no separators.
  */
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';

@@ -1,7 +1,7 @@
 /**
- * Runs one scenario with many seeds as fast as possible: no keyframes, no state copies, only sends
- * recorded, and property checks only on request. Each run goes to the scenario's end, so its hash
- * equals that of `sim run` with the same seed.
+ * Runs one scenario with many seeds as fast as possible: it saves no snapshots, copies no states,
+ * records only sends, and checks properties only on request. Each run goes to the scenario's end,
+ * so its hash equals that of `sim run` with the same seed.
  */
 import { isRunLimitReason } from '../engine/runLimits';
 import type { RunLimitReason } from '../engine/runLimits';

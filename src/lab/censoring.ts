@@ -44,7 +44,7 @@ export function findEndState({ reigns, selfBeliefs }: LeadershipHistory): EndSta
   };
 }
 
-/** `election` is null if the run has no such election. */
+/** Classifies how an election ended. `election` is null if the run has no such election. */
 export function findElectionOutcome(
   election: ElectionRecord | null,
   { reigns, elections }: LeadershipHistory,
@@ -76,7 +76,10 @@ export function listCensoredMetrics(
   return names;
 }
 
-/** A workload's metric is named with its prefix: `workload.unavailableMs`. */
+/**
+ * True if the metric was still growing when the run ended. A workload's metric is named with its
+ * prefix, as in `workload.unavailableMs`.
+ */
 export function isCensored(
   { neverRecovered }: { readonly neverRecovered?: readonly string[] },
   metric: string,

@@ -148,7 +148,7 @@ interface SeedTiming {
   readonly fromUs: Micros;
   readonly shiftUs: Micros;
   readonly endUs: Micros;
-  /** Indexed by cluster. */
+  /** Whether each cluster recovered, in cluster order. */
   readonly recovered: readonly boolean[];
   readonly swaps: readonly (NodeSwap | null)[];
 }

@@ -4,12 +4,12 @@ import type { ElectionRecord } from '../properties/leadershipHistory';
 import type { CommandAction, Scenario } from '../scenario/types';
 
 /**
- * The first, the last, every election, the first after the first fault, or the Nth (counting from
- * 1).
+ * Which elections of a run to measure: the first, the last, all, the first after the first fault,
+ * or the Nth (counting from 1).
  */
 export type ElectionSelection = 'first' | 'last' | 'all' | 'fault' | number;
 
-/** The commands that count as faults. The leader bar and the timeline mark the same ones. */
+/** The commands that count as faults. The UI's timelines mark the same commands. */
 export const FAULT_COMMANDS: ReadonlySet<CommandAction['do']> = new Set<CommandAction['do']>([
   ...(['crash', 'pause', 'wipe', 'partition', 'cut', 'block', 'clock', 'set'] as const),
   ...(['drop', 'duplicate', 'delay', 'deliver'] as const),
@@ -44,7 +44,7 @@ function findElectionAfterFault(
   );
 }
 
-/** Returns an empty list if the run has no such election. */
+/** Returns the elections to measure, or an empty list if the run has no such election. */
 export function selectElections(
   elections: readonly ElectionRecord[],
   facts: readonly Fact[],

@@ -1,6 +1,6 @@
 /**
- * The rows of the fault table. Each fault class is expressed as commands that work for any
- * algorithm, scaled to its timeouts.
+ * The rows of the table that compares how algorithms tolerate faults. Each fault is expressed as
+ * commands that work for any algorithm, scaled to its timeouts.
  */
 import type { NodeId } from '../engine/protocol';
 import type { Command, NetworkConfig, Scenario } from '../scenario/types';

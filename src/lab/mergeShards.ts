@@ -16,7 +16,7 @@ export interface LabReportFile extends LabReport {
   readonly election: ElectionSelection;
   /** Each row is a run of this scenario with the row's seed. */
   readonly scenario: Scenario;
-  /** The versions that computed it. Absent in older reports. */
+  /** The simulator versions that produced the report. Absent in older reports. */
   readonly made?: Versions;
 }
 

@@ -1,4 +1,7 @@
-/** A lab's results must not depend on the number of workers or the order in which jobs finish. */
+/**
+ * Tests that a batch experiment's results do not depend on the number of workers or the order in
+ * which jobs finish.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { RandomStream } from '../lib/random';

@@ -30,7 +30,10 @@ export interface LabRequest {
 const MAX_RUNS_PER_JOB = 250;
 const JOBS_MIN = 40;
 
-/** `runs` consecutive seeds, starting at `firstSeed`. */
+/**
+ * A batch report, plus the runs that reached a resource limit (`stopped`). Their rows are in the
+ * report too.
+ */
 export interface SeedRange {
   readonly firstSeed: number;
   readonly runs: number;
@@ -62,7 +65,10 @@ export interface LabResult {
   readonly stopped: readonly StoppedRun[];
 }
 
-/** Rejects if the job runner rejects. */
+/**
+ * Runs a scenario with many seeds and builds the statistics report. Rejects if the job runner
+ * rejects.
+ */
 export async function runLab(request: LabRequest, runJobs: JobRunner): Promise<LabResult> {
   const results = await runJobs<BatchResult>('lab', createLabJobs(request));
   const rows: LabRow[] = results.flatMap((one) => one.rows);

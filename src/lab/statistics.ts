@@ -115,7 +115,10 @@ const METRICS = {
 
 export type LabMetric = keyof typeof METRICS;
 
-/** `Infinity` if the run never recovered; null if the metric does not apply, because there was no election. */
+/**
+ * Returns a row's value for a metric: `Infinity` if the run never recovered, or null if there was
+ * no election to measure.
+ */
 export function readMetric(row: LabRow, metric: LabMetric): number | null {
   return isCensored(row, metric) ? Infinity : METRICS[metric](row);
 }
@@ -125,7 +128,7 @@ export function readWorkloadMetric(row: LabRow, name: string): number {
   return isCensored(row, `workload.${name}`) ? Infinity : (row.workload?.[name] ?? 0);
 }
 
-/** The rows must be in seed order. */
+/** Computes the statistics over all rows, which must be in seed order. */
 export function buildLabReport(rows: readonly LabRow[], runs: number): LabReport {
   const measureRows = (some: readonly LabRow[], metric: LabMetric): MetricDistribution =>
     computeDistribution(some.map((row) => readMetric(row, metric)).filter((one) => one !== null));

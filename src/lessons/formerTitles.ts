@@ -1,4 +1,7 @@
-/** Answers and solutions files name lessons and tasks by title, so those saved before a rename carry the old title. */
+/**
+ * Finds lessons and tasks by their current or former titles. Answers and solutions files refer to
+ * them by title, so files saved before a rename carry the old title.
+ */
 import type { LoadedScene } from './readLesson';
 
 /**

@@ -11,7 +11,7 @@ import type { Playhead, LeadershipPeriod } from '../session/types';
 /** Matches a `{{name}}` placeholder. */
 const PLACEHOLDER = /\{\{\s*([A-Za-z]+)\s*\}\}/g;
 
-/** Examples: `0 ms`, `9.5 ms`, `287 ms`, `1.2 s`, `12 s`. */
+/** Formats a duration for lesson text, such as `0 ms`, `9.5 ms`, `287 ms`, `1.2 s` or `12 s`. */
 export function formatRoundedDuration(ms: number): string {
   if (ms < 10) return `${Math.round(ms * 10) / 10} ms`;
   if (ms < 999.5) return `${Math.round(ms)} ms`;

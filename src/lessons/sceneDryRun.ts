@@ -15,7 +15,10 @@ import { CONDITION_SEARCH_LIMIT_MS } from './limits';
 import type { LoadedScene } from './readLesson';
 import type { SceneBoundary } from './types';
 
-/** Takes a few milliseconds of wall-clock time. */
+/**
+ * The number of events simulated between yields to the UI, which takes a few milliseconds of real
+ * time.
+ */
 const EVENTS_PER_SLICE = 1_000;
 
 const START: Playhead = { event: 0, us: 0 };
@@ -51,8 +54,8 @@ export class SceneDryRun {
   missing: UnreachedSceneBoundary | null = null;
   private search: PositionSearch;
   /**
-   * One watch per answer option. They are updated on every slice, so that no long computation is
-   * left for the end.
+   * One goal watcher per answer option. They are updated as the simulation advances, so that no
+   * long computation is left for the end.
    */
   private optionWatches: readonly GoalWatcher[] = [];
 

@@ -40,7 +40,10 @@ interface CachedWatch {
   readonly watch: GoalWatcher;
 }
 
-/** Goal watches cached by run and goal. A watch is discarded when its run forks. */
+/**
+ * Goal watchers, cached by run and goal. A watcher is discarded when the user changes its run's
+ * past.
+ */
 const watchCache = new WeakMap<object, WeakMap<object, CachedWatch>>();
 
 /**

@@ -12,7 +12,10 @@ import type { Task } from './types';
 /** A generator that yields after each short slice of work and returns the result at the end. */
 export type IncrementalWork<T> = Generator<void, T>;
 
-/** Takes a few milliseconds of wall-clock time. */
+/**
+ * The number of events simulated between yields to the UI, which takes a few milliseconds of real
+ * time.
+ */
 const EVENTS_PER_SLICE = 1_000;
 
 /**

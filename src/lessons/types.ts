@@ -51,8 +51,8 @@ export interface Scene {
 }
 
 /**
- * A fixed time, or the event that satisfies a condition. `from` is searched from 0 ms, and `until`
- * from `from`.
+ * Where a scene starts or ends: a fixed time, or the first event that satisfies a condition. The
+ * start is searched for from 0 ms, and the end from the start.
  */
 export type SceneBoundary = { readonly atMs: number } | Goal;
 
@@ -77,7 +77,7 @@ export interface AnswerOption {
 /** An exercise that the learner solves by acting on the simulation. */
 export interface Task {
   readonly text: string;
-  /** Evaluated starting at the scene's `from` position. */
+  /** The condition that solves the task, evaluated from the start of the scene. */
   readonly goal: Goal;
   /** Maximum number of user actions allowed. */
   readonly atMost?: number;

@@ -1,4 +1,6 @@
-/** Base64url against Node's own coder, and every way a text can fail to be one. */
+/**
+ * Tests base64url against Node's implementation, and that every kind of invalid input is rejected.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fromBase64url, toBase64url } from './base64url';

@@ -19,8 +19,8 @@ export function hashText(text: string): number {
 const HEX = '0123456789abcdef';
 
 /**
- * Has four 32-bit lanes, and mixes each word into all of them with different multiplications and
- * rotations.
+ * A rolling hash with four 32-bit lanes. Each added word is mixed into all of them with different
+ * multiplications and rotations.
  */
 export class RollingHash {
   private a = 0x243f6a88;

@@ -6,7 +6,7 @@
 
 const CHUNK_SIZE = 64;
 
-/** All chunks but the last are full. */
+/** An immutable list stored in fixed-size chunks. All chunks but the last are full. */
 export interface PersistentList<T> {
   readonly length: number;
   readonly chunks: readonly (readonly T[])[];

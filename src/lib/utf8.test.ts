@@ -1,11 +1,13 @@
-/** UTF-8 against the host's fatal decoder, on good text and on random bytes. */
+/**
+ * Tests UTF-8 decoding against the platform's strict decoder, on valid text and on random bytes.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fromUtf8, toUtf8 } from './utf8';
 
 const RUNS = { seed: 11, numRuns: 1000, markInterruptAsFailure: true };
 
-/** What the host says of these bytes; null where it refuses. */
+/** Decodes the bytes with the platform's strict decoder. Returns null if it rejects them. */
 function hostText(bytes: Uint8Array): string | null {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
@@ -26,7 +28,7 @@ describe('utf8', () => {
   });
 
   it('agrees with the host on random bytes, refusals included', () => {
-    // Bytes from the edges of each form, so that near misses are common.
+    // Bytes at the boundaries of each UTF-8 byte range, so that nearly valid sequences are common.
     const edge = fc.constantFrom(
       0x00,
       0x41,

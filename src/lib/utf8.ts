@@ -7,7 +7,7 @@ declare const TextDecoder: new (
   options: { ignoreBOM: boolean },
 ) => { decode(bytes: Uint8Array): string };
 
-/** A lone surrogate becomes U+FFFD. */
+/** Encodes text as UTF-8. A lone surrogate becomes U+FFFD. */
 export function toUtf8(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }
@@ -17,11 +17,12 @@ export type Utf8Text =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly at: number };
 
-/** Keeps a byte order mark as part of the text. */
+/** Decodes UTF-8 strictly, keeping a byte order mark as part of the text. */
 export function fromUtf8(bytes: Uint8Array): Utf8Text {
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
   if (!text.includes('\ufffd')) return { ok: true, text };
-  // A fatal decoder would not say where it failed. This one writes U+FFFD there, which encodes to different bytes.
+  // A fatal decoder would not report where it failed. The lenient decoder writes U+FFFD there, so
+  // re-encoding the text reveals the first invalid byte.
   const encoded = toUtf8(text);
   const mismatch = encoded.findIndex((byte, index) => byte !== bytes[index]);
   if (mismatch < 0) return { ok: true, text };

@@ -113,7 +113,6 @@ export function describeHoldCommand(
     : createNarrationPhrase(`${key}Some`, { nodes: formatNameList(targets) });
 }
 
-// Settings
 
 /** Formats parameters and values as they appear in a scenario, so they need no translation. */
 function formatParamAssignments(

@@ -20,8 +20,8 @@ export interface AutoPlaybackState {
 }
 
 /**
- * A substep lasts the minimum message delay divided by this number, which limits how much of a
- * message's flight can be skipped.
+ * Each frame is split into substeps that last the minimum message delay divided by this number,
+ * which limits how much of a message's flight can be skipped.
  */
 const SUBSTEPS_PER_DELAY = 16;
 /** Limit on substeps per frame. At the highest speeds a frame is coarse anyway. */

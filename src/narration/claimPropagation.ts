@@ -8,8 +8,8 @@ import type { RunView } from '../session/types';
 import type { LeaderClaim } from './runHistory';
 
 /**
- * Tracks how one claim spreads: its attempt number, or the claim itself if attempts are not
- * numbered.
+ * Tracks how knowledge of one leadership claim spreads: its term or ballot number, or the claim
+ * itself if the algorithm has no such numbers.
  */
 class ClaimPropagation {
   /** For each node, the first event in which it could have learned of the claim. */
@@ -105,7 +105,10 @@ interface PropagationCache {
   readonly claims: Map<string, ClaimPropagation>;
 }
 
-/** Older claims are evicted from the cache and traced again on demand. */
+/**
+ * The number of leadership claims to keep cached. Older ones are evicted and traced again on
+ * demand.
+ */
 const MAX_CACHED_CLAIMS = 8;
 const caches = new WeakMap<RunView, PropagationCache>();
 

@@ -34,8 +34,9 @@ export interface CurrentCaption {
 }
 
 /**
- * During playback, returns the most important recent key event. While paused, returns the sentence
- * for the last event, or the scenario's text for its highlight.
+ * Returns the caption to show. During playback it is the most important recent key event. While
+ * paused it describes the last event, or gives the scenario's own text if that event is its
+ * highlight.
  */
 export function getCurrentCaption(
   run: RunView,

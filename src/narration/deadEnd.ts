@@ -26,7 +26,10 @@ const REPAIR_COMMANDS: ReadonlySet<string> = new Set([
   'unblock',
 ]);
 
-/** Returns the dead end at the playhead, or null if the cluster may still recover. */
+/**
+ * Returns why the cluster cannot make progress at the playhead, with a remedy, or null if it may
+ * still recover.
+ */
 export function findDeadEnd(run: RunView): DeadEnd | null {
   return findRunEnd(run) ?? findStuckCluster(run);
 }

@@ -1,4 +1,4 @@
-/** English caption templates for dead ends and for the end of a run. */
+/** English caption templates for a cluster that is stuck, and for the end of a run. */
 
 /** Templates that explain why a run is stuck. The remedy appears on a button next to the text. */
 const deadEndTemplates = {

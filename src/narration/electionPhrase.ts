@@ -128,7 +128,8 @@ function describeEstablishedLeader(run: RunView, summary: FactSummary): KeyEvent
         createNarrationPhrase('granted', { node, why: markAsTranslationKey(leadsBy) }),
       );
     }
-    // No count here: the remaining nodes accept the leader while the caption is still shown.
+    // This caption gives no follower count, because more nodes accept the leader while it is still
+    // shown.
     if (run.algorithm.leadershipRule === 'majority') {
       const key = areAllNodesVoters(run) ? 'acceptedByMajority' : 'acceptedByVoters';
       return createKeyEventDescription(

@@ -62,7 +62,7 @@ function collectStops(first: number, step: (events: number) => KeyEvent | null):
   return places;
 }
 
-// Claims that a sentence makes about the scene
+// The drawn state of the cluster, against which a caption's statements are checked.
 
 interface SceneSnapshot {
   readonly scene: Scene;

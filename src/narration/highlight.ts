@@ -1,6 +1,6 @@
 /**
- * Adds a scenario's highlight, the event that its description promises, to the key events. This
- * module is loaded with the first document that can have a highlight.
+ * Adds a scenario's highlight (the event that it is meant to demonstrate) to the list of key
+ * events. Loaded only once a scenario that can have a highlight is opened.
  */
 import type { Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';

@@ -20,13 +20,13 @@ export interface EventSymbolStyle {
   /** Label used when listing the events at one position of the leader bar. */
   readonly name: string;
   /**
-   * The symbol is never collapsed into a count, unless it marks an individual attempt within an
-   * election.
+   * True if the symbol stays visible when several overlap, unless it marks an individual attempt
+   * within an election.
    */
   readonly isCritical?: true;
 }
 
-/** Ordered from most to least severe. */
+/** The symbols that mark events on the timelines, ordered from most to least severe. */
 const SYMBOL_DEFINITIONS = {
   violation: {
     path: 'M0 -6 L6 5 L-6 5 Z',
@@ -64,7 +64,7 @@ const SYMBOL_DEFINITIONS = {
     name: 'leader established',
     isCritical: true,
   },
-  /** An upside-down crown. */
+  /** The symbol for lost leadership is an upside-down crown. */
   lost: {
     path: 'M-5 -4 L-5 3 L-2 0 L0 5 L2 0 L5 3 L5 -4 Z',
     paint: { fill: 'ground', stroke: 'ink' },
@@ -103,7 +103,7 @@ interface KeyEventKindInfo {
 }
 
 const KIND_DEFINITIONS = {
-  // Kinds caused by commands: faults and their repairs.
+  // Key event kinds that commands cause: faults and their repairs.
   crash: { gravity: 70, sign: 'crash', isClusterChange: true },
   restart: { gravity: 60, sign: 'mend', isClusterChange: true },
   pause: { gravity: 60, sign: 'fault', isClusterChange: true },
@@ -124,13 +124,13 @@ const KIND_DEFINITIONS = {
   deliver: { gravity: 60, sign: 'fault' },
   timeout: { gravity: 45, sign: 'other' },
   act: { gravity: 50, sign: 'other' },
-  // Kinds for when the user controls the order of events.
+  // Key event kinds for when the user controls the order of events.
   hold: { gravity: 55, sign: 'other' },
   choose: { gravity: 45, sign: 'other' },
   unhold: { gravity: 55, sign: 'other' },
   request: { gravity: 20, sign: 'other' },
   missed: { gravity: 20, sign: 'other' },
-  // Kinds caused by the algorithm itself.
+  // Key event kinds that the algorithm itself causes.
   electionOpened: { gravity: 30, sign: 'election' },
   /** A node started an attempt: a term, a ballot or a round of a ring election. */
   attempt: { gravity: 40, sign: 'election', isFrequent: true },
@@ -180,7 +180,8 @@ export function isSymbolAlwaysShown({ kind }: KeyEvent): boolean {
 export type KeyEventDescription = Pick<KeyEvent, 'kind' | 'gravity' | 'nodes' | 'phrase'>;
 
 /**
- * The description gets the priority (`gravity`) of its kind, or `minPriority` if that is higher.
+ * Creates a key event description with the priority of its kind, or `minPriority` if that is
+ * higher.
  */
 export function createKeyEventDescription(
   kind: KeyEventKind,

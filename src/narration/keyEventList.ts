@@ -50,7 +50,10 @@ export const HIGHLIGHT_PHRASE_KEY = 'narration:point';
  */
 export const highlightHooks: HighlightHooks = { mark: (_run, keyEvents) => keyEvents };
 
-/** The key events of a run up to its frontier, in order. Obtain an instance with `getKeyEvents`. */
+/**
+ * The key events of the part of a run simulated so far, in order. Obtain an instance with
+ * `getKeyEvents`.
+ */
 export class KeyEventList {
   /**
    * Key events built from facts. The last one may still change while more events share its
@@ -58,7 +61,7 @@ export class KeyEventList {
    */
   private readonly grouped: KeyEvent[] = [];
   private open: FactGroup | null = null;
-  /** True if the last entry of `grouped` describes the open group. */
+  /** True if the last entry of `grouped` belongs to a timestamp that may still get more events. */
   private hasOpenKeyEvent = false;
   private facts = 0;
   private elections = 0;
@@ -293,8 +296,8 @@ function createEndKeyEvents(run: RunView): readonly KeyEvent[] {
 const keyEventListCache = new WeakMap<RunView, KeyEventList>();
 
 /**
- * Returns the key events of a run up to its frontier. Cheap if the run has not grown since the last
- * call.
+ * Returns the key events of the part of a run simulated so far. Cheap if the run has not grown
+ * since the last call.
  */
 export function getKeyEvents(run: RunView): KeyEventList {
   getRunHistory(run);

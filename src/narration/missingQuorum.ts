@@ -24,8 +24,8 @@ export interface DeadEnd {
 }
 
 /**
- * Returns the dead end caused by a missing quorum, or null if enough nodes are available. Call only
- * when there is no established leader.
+ * Explains that the cluster is stuck because a quorum is missing, or returns null if enough nodes
+ * are available. Call only when there is no established leader.
  */
 export function findMissingQuorum(run: RunView): DeadEnd | null {
   const { algorithm } = run;

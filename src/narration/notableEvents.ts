@@ -154,9 +154,9 @@ function classifyMessagesInFlight(run: RunView, end: number): void {
 }
 
 /**
- * Returns true if stepping in Focus mode should stop at this event: a change of role, belief,
- * leadership or links, any user or scripted command, or the sending, delivery or loss of a notable
- * message.
+ * Returns true if stepping should stop at this event when routine traffic is skipped (Focus mode):
+ * a change of role, belief, leadership or links, any command, or the sending, delivery or loss of a
+ * notable message.
  */
 export function isNotableEvent(run: RunView, event: number): boolean {
   const { trace } = run;

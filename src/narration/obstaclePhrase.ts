@@ -14,7 +14,10 @@ import {
 } from './coordinationService';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
 
-/** Returns null if there is no specific obstacle to report. */
+/**
+ * Describes what blocks an election or the current leader. Returns null if there is no specific
+ * obstacle to report.
+ */
 export function describeLeadershipObstacle(run: RunView): Phrase | null {
   const { world } = run;
   if (world.leaderships.length > 0)

@@ -45,7 +45,10 @@ export interface AutoSpeed {
   readonly why: 'paceQuiet' | 'paceElection' | 'paceMessage' | 'paceHeld';
 }
 
-/** Returns the slowest Auto speed that applies at `us`, which must not be beyond the frontier. */
+/**
+ * Returns the automatic playback speed at `us`: the slowest that any activity calls for. The run
+ * must already be simulated up to `us`.
+ */
 export function computeAutoSpeed(run: RunView, us: Micros): AutoSpeed {
   const { routineUs, detectionUs } = run.algorithm.presentation.periods(run.params);
   const quiet = clampSpeed(routineUs / 1000 / ROUTINE_PERIOD_WALL_SECONDS);

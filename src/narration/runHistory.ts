@@ -24,7 +24,7 @@ export class TimeSeries<T> {
     this.values.push(value);
   }
 
-  /** The latest value, at the run's frontier. */
+  /** The latest value, as of the last event simulated so far. */
   get last(): T {
     return this.values.length === 0 ? this.initial : (this.values.at(-1) as T);
   }
@@ -308,8 +308,8 @@ export class RunHistory {
 const historyCache = new WeakMap<RunView, RunHistory>();
 
 /**
- * Returns the history of a run up to its frontier. Cheap if the run has not grown since the last
- * call.
+ * Returns the history of the part of a run simulated so far. Cheap if the run has not grown since
+ * the last call.
  */
 export function getRunHistory(run: RunView): RunHistory {
   let history = historyCache.get(run);

@@ -26,7 +26,7 @@ function getLiveCandidates(run: RunView, history: RunHistory, us: Micros): reado
   return members.length === 0 ? live : members;
 }
 
-/** Describes the cluster at `us`, which must not be beyond the frontier. */
+/** Describes the cluster at `us`. The run must already be simulated up to that time. */
 export function describeClusterState(run: RunView, us: Micros): Phrase {
   const history = getRunHistory(run);
   const live = getLiveCandidates(run, history, us);
@@ -189,8 +189,8 @@ function describeLeaderlessCluster(
 }
 
 /**
- * Describes a node at the playhead as short phrases to be joined with commas: its role, badge,
- * believed leader and any impairments. Used for the text alternative and accessible names.
+ * Describes a node at the playhead for screen readers, as short phrases to be joined with commas:
+ * its role, term, believed leader and any impairments.
  */
 export function describeNode(run: RunView, id: NodeId): readonly Phrase[] {
   const node = run.world.node(id);

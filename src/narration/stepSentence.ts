@@ -76,7 +76,6 @@ function describeGenerically(step: Step, run: RunView): Phrase {
   }
 }
 
-// Commands
 
 function describeCommandStep(step: Step, run: RunView): Phrase {
   const { number } = step.event;
@@ -90,7 +89,6 @@ function describeCommandStep(step: Step, run: RunView): Phrase {
     : createNarrationPhrase('resume', { node });
 }
 
-// Messages
 
 function getSentRecord(step: Step, run: RunView): SendRecord | null {
   const { message } = step.event;
@@ -135,7 +133,6 @@ function describeArrival(step: Step, run: RunView): Phrase {
   );
 }
 
-// Events handled by a node
 
 /** One clause of a generic sentence: its part of the template key, and its values. */
 interface Clause {

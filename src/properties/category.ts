@@ -1,7 +1,7 @@
 /** The category under which a property is listed for the user. */
 import type { Property } from './types';
 
-/** In display order. `simulator` holds the engine's self-checks. */
+/** The property categories in display order. `simulator` holds the engine's self-checks. */
 export const PROPERTY_CATEGORIES = ['simulator', 'safety', 'liveness', 'complexity'] as const;
 
 export type PropertyCategory = (typeof PROPERTY_CATEGORIES)[number];

@@ -75,7 +75,7 @@ export function embedProperties(
   properties: readonly Property[],
   embedding: LayerEmbedding,
 ): readonly Property[] {
-  // Properties that shared a filter still share one.
+  // Properties that shared a step filter must also share its wrapped version.
   const filters = new Map<StepFilter, StepFilter>();
   const embedFilter = (filter: StepFilter): StepFilter => {
     const outer =

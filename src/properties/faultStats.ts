@@ -28,7 +28,10 @@ type MutableFaultStats = { -readonly [K in keyof FaultStats]: FaultStats[K] };
 
 interface FaultStatsMark {
   readonly stats: MutableFaultStats;
-  /** Alternating link and send indexes, packed because every keyframe stores a copy. */
+  /**
+   * The latest delivery on each link, as alternating link and send indexes. Packed because every
+   * snapshot stores a copy.
+   */
   readonly lastOnLink: Int32Array;
   readonly pausedSince: readonly (readonly [NodeId, Micros])[];
   readonly forced: readonly NodeId[];

@@ -1,7 +1,10 @@
 /** Properties that apply only to some runs, such as those of one variant. */
 import type { Checker, Property, RunInfo } from './types';
 
-/** Finds nothing and is not listed. The monitor does not call it. */
+/**
+ * A checker for a property that does not apply to the run. It is never called, and the property is
+ * not listed in the results.
+ */
 export const INACTIVE: Checker = {
   see: () => null,
   occurred: () => false,

@@ -193,7 +193,6 @@ export class LeadershipHistory {
     }
   }
 
-  // Beliefs
 
   private onBelief(node: NodeId, leader: NodeId | null, attempt: Attempt | null, us: Micros): void {
     const known = this.known.get(node);
@@ -218,7 +217,6 @@ export class LeadershipHistory {
     this.openSelfBeliefs.delete(node);
   }
 
-  // Leadership
 
   private onLeaderEstablished(leader: NodeId, attempt: Attempt, event: number, us: Micros): void {
     const period: LeadershipPeriodRecord = {
@@ -297,7 +295,6 @@ export class LeadershipHistory {
     }
   }
 
-  // Elections
 
   private getOpenElection(): ElectionRecord | null {
     const last = this.elections.at(-1);

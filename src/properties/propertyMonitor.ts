@@ -21,14 +21,20 @@ import { getVerdict } from './verdict';
 interface RunningChecker {
   readonly property: Property;
   readonly checker: Checker;
-  /** The checker's `see`. Checkers differ in shape, which makes looking it up at every event slow. */
+  /**
+   * The checker's step callback, cached because checkers differ in object shape, which makes
+   * looking it up at every event slow.
+   */
   readonly see: Checker['see'];
   breach: Violation | null;
-  /** The excluded fault that had occurred by the time of the violation; empty if none. */
+  /**
+   * The fault that had already broken the property's assumptions when it was violated; empty if
+   * there was none.
+   */
   excuse: string;
 }
 
-/** The checkers that share a filter. */
+/** A group of checkers that share one step filter. */
 interface Subscription {
   readonly filter: StepFilter | undefined;
   readonly subscribers: readonly RunningChecker[];

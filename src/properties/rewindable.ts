@@ -6,8 +6,8 @@ import type { Fact, Step } from '../engine/protocol';
 import type { Violation, Checker } from './types';
 
 /**
- * State that can be restored to an earlier mark. A mark is valid only for the object that made it,
- * and rewinding invalidates later marks.
+ * State that can be restored to an earlier checkpoint, called a mark. A mark is valid only for the
+ * object that made it, and rewinding invalidates later marks.
  */
 export interface Rewindable {
   mark(): unknown;

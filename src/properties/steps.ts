@@ -8,7 +8,9 @@ export interface NodeTransition<S> {
   readonly after: S;
 }
 
-/** Returns null if no node took part in the step. */
+/**
+ * Returns the node that ran in this step with its state before and after, or null if no node ran.
+ */
 export function readStep<S>({ node, before, after }: Step): NodeTransition<S> | null {
   if (node === null || before === null || after === null) return null;
   return { node, before: before as S, after: after as S };
@@ -31,7 +33,7 @@ export interface Send<Message> {
   readonly message: Message;
 }
 
-/** `findSends` for the message types `M` of one algorithm. */
+/** The type of `findSentMessages`, narrowed to the message types `M` of one algorithm. */
 export type SendFinder<M> = <T extends keyof M & string>(
   step: Step,
   type: T,

@@ -1,13 +1,13 @@
 /**
  * Types for properties, checkers and their results. A checker processes each new step of a run and
- * must take time proportional to the change. It can be marked and rewound, because a user action in
- * the past discards the rest of the run.
+ * must take time proportional to the change. Its state can be saved and restored, because a user
+ * action in the past discards the rest of the run.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../engine/protocol';
 
 /**
- * MUST, IF and COUNT properties are checked on every run; TEACH and REACH properties over many
- * seeds.
+ * MUST (unconditional), IF (conditional) and COUNT (complexity) properties are checked on every
+ * run. TEACH (fault experiment) and REACH (coverage goal) properties are checked over many seeds.
  */
 export type PropertyKind = 'MUST' | 'IF' | 'COUNT' | 'TEACH' | 'REACH';
 
@@ -53,7 +53,7 @@ export interface FaultStats {
   readonly duplicated: number;
   /** Messages dropped because their link was down. */
   readonly cut: number;
-  /** Messages dropped by a block. */
+  /** Messages dropped because a `block` command filtered their type. */
   readonly blocked: number;
   readonly crashes: number;
   readonly restarts: number;
@@ -77,8 +77,8 @@ export interface FaultStats {
   readonly careless: number;
   readonly timersForced: number;
   /**
-   * Messages and timers whose timing the user or a hold decided, and messages that the user dropped
-   * or duplicated.
+   * Messages and timers whose timing the user decided, and messages that the user dropped or
+   * duplicated.
    */
   readonly byHand: number;
   /** The time of the last fault, or null if there was none. */
@@ -87,7 +87,9 @@ export interface FaultStats {
   readonly writeUsMax: Micros;
 }
 
-/** Selects steps, given the facts that each one added. Pure. */
+/**
+ * A pure predicate that selects the steps a checker receives, given the facts that each step added.
+ */
 export type StepFilter = (step: Step, facts: readonly Fact[]) => boolean;
 
 /**
@@ -104,8 +106,8 @@ export interface Checker {
   /** Reports whether the assumptions have held so far. Absent if the property makes none. */
   assumed?(faultStats: FaultStats, world: WorldView, us?: Micros): AssumptionStatus;
   /**
-   * Returns false until the situation that a COUNT property measures has occurred. Until then the
-   * property is not listed.
+   * Returns false until the situation that a complexity property measures has occurred. Until then
+   * the property is not listed.
    */
   occurred?(): boolean;
   /** Explains why the property holds trivially ("no majority was alive"); returns '' otherwise. */
@@ -139,7 +141,7 @@ export interface Property {
    * that long.
    */
   readonly timeLimitUs?: (params: object) => Micros;
-  /** Paper and section. */
+  /** Citation for the property: the paper and its section. */
   readonly source: string;
   /**
    * The steps that the checker needs; by default all. Skipping the others must not change any finding.

@@ -33,7 +33,9 @@ function buildCurvePath({ start, bend, end }: ConnectionMark): string {
   return `M${formatPoint(start)}Q${formatPoint(bend)} ${formatPoint(end)}`;
 }
 
-/** Builds the eye icon near the start of a watch line. */
+/**
+ * Builds the eye icon that marks the watching node on a line that represents a watch subscription.
+ */
 function buildWatcherEyePath({ start, bend }: ConnectionMark): string {
   const dx = bend.x - start.x;
   const dy = bend.y - start.y;

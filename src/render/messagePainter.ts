@@ -34,8 +34,8 @@ const NARROW_PILL_WIDTH = 46;
 /** Offset of a duplicate's second outline behind its pill, in px. */
 const DUPLICATE_OFFSET = 4;
 /**
- * As the message count passes these limits, the line ahead is omitted, then the trail is shortened,
- * then the trail is omitted.
+ * Message counts above which drawing is simplified: first the line ahead of each message is
+ * omitted, then its trail is shortened, and finally the trail is omitted.
  */
 const MAX_MESSAGES_WITH_ROUTE = 16;
 const MAX_MESSAGES_WITH_FULL_TRAIL = 60;

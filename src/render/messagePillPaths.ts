@@ -162,7 +162,8 @@ function buildOutline(
   const a = body[exit.side] as Point;
   const b = body[(exit.side + 1) % body.length] as Point;
   const out = { x: a.x + (b.x - a.x) * exit.share, y: a.y + (b.y - a.y) * exit.share };
-  // A tip that starts inside a notch is lengthened to stick out as far as one on a straight edge.
+  // An arrow tip that starts inside a notch of the outline is lengthened, so that it sticks out as
+  // far as a tip on a straight edge.
   const deep = shape === 'refusal' ? Math.max(0, w / 2 - Math.abs(out.x)) * Math.abs(u.x) : 0;
   const base = Math.min(half, h * 0.42);
   const after = walkOutline(body, exit.side, exit.share, base, 1);

@@ -20,7 +20,10 @@ export class TimerRingPainter {
   private readonly root: CachedSvgElement;
   private readonly track: CachedSvgElement;
   private readonly ring: CachedSvgElement;
-  /** The lease holder's inner arc, and the portion of it that extends past the service's expiry. */
+  /**
+   * The inner arc shows the lease as its holder sees it, including the portion that extends past
+   * the expiry known to the service.
+   */
   private readonly inner: CachedSvgElement;
   private readonly danger: CachedSvgElement;
   private radius = 0;

@@ -1,6 +1,6 @@
 /**
- * Tests that an unregistered algorithm gets a complete scene, legend and captions from its
- * presentation alone, including every decoration, tiers and ring layouts.
+ * Tests that an algorithm outside the registry gets a complete drawing, legend and captions from
+ * its presentation settings alone, including every node decoration and the row and ring layouts.
  */
 import { describe, expect, it } from 'vitest';
 import { buildLegend } from '../scene/legend';

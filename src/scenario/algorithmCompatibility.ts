@@ -161,7 +161,7 @@ function readParam(spec: ParamSpec, value: Json, report: ProblemReporter): Json 
 export interface CompatibilityResult {
   readonly params: { readonly [name: string]: Json };
   readonly commands: readonly Command[];
-  /** Absent if the scenario has no workload. */
+  /** The normalized workload settings. Absent if the scenario has no workload. */
   readonly workload?: WorkloadConfig;
   readonly unknownKeys: readonly Problem[];
 }

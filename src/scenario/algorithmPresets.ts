@@ -18,7 +18,7 @@ const files = import.meta.glob<PresetModule>('../algorithms/*/scenarios.ts', { e
 
 export const hasOwnScenarios = (id: string): boolean => findInFolder(files, id) !== undefined;
 
-/** The scenarios in an algorithm's `arbitraryScenarios.ts`, or the default ones if it has no such file. */
+/** Returns the algorithm's own built-in scenarios, or the default ones if it defines none. */
 export function getAlgorithmPresets(algorithm: Algorithm): readonly Preset[] {
   return findInFolder(files, algorithm.id)?.scenarios ?? createDefaultScenarios(algorithm);
 }

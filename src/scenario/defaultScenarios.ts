@@ -1,4 +1,4 @@
-/** The library scenarios of an algorithm that has no `arbitraryScenarios.ts`. */
+/** Creates generic library scenarios for an algorithm that defines none of its own. */
 import type { Algorithm, Json, Preset } from '../engine/protocol';
 
 export function createDefaultScenarios({
@@ -8,9 +8,13 @@ export function createDefaultScenarios({
   resolveParams,
 }: Algorithm): readonly Preset[] {
   const defaults = Object.fromEntries(params.map((param) => [param.name, param.default]));
-  /** Long enough for an election. */
+  /**
+   * Each phase of the scenario lasts four failure detection times, which is long enough for an
+   * election.
+   */
   const phaseMs = Math.ceil((4 * presentation.periods(resolveParams(defaults)).detectionUs) / 1000);
-  // A text that is not a key of the algorithm's texts is displayed as it is.
+  // Titles and descriptions are given as plain text, which is displayed unchanged because it
+  // matches no translation key.
   const create = (
     name: string,
     title: string,

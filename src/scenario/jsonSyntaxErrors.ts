@@ -31,14 +31,14 @@ const MISSING_SEPARATOR = {
 
 const DEFAULT_HINT = 'Check for a missing comma, quote or bracket just before this position.';
 const KEYWORDS = ['true', 'false', 'null'];
-/** What other languages write for a missing value. */
+/** Words that other languages use for a missing or infinite value, and that JSON does not allow. */
 const UNSUPPORTED_VALUES = ['NaN', 'Infinity', 'undefined', 'None', 'nil'];
 const WRONG_QUOTE = /['`´‘’‚“”„«»]/;
 const LEADING_LITERAL = /^(?:true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)/;
 /** Matches a valid escape sequence, or captures a stray backslash or a control character. */
 const ESCAPE_OR_INVALID = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})|(\\|[^ -\uffff])/g;
 
-/** @param offset where the rejected token starts */
+/** Describes the likely mistake at `offset`, where the rejected token starts. */
 export function describeSyntaxError(
   text: string,
   offset: number,

@@ -27,7 +27,7 @@ export const MAX_INITIAL_LOG_ENTRIES = 10_000;
 /** Upper bound for terms, attempts, priorities and similar integers in a document. */
 export const MAX_DOCUMENT_INTEGER = 1_000_000;
 export const MAX_COMPARED_CLUSTERS = 3;
-/** Maximum length of a scenario's `watch` list. */
+/** Maximum number of playback hints in a scenario's `watch` list. */
 export const MAX_WATCH_ENTRIES = 50;
 
 /** Maximum text lengths. A label is any text displayed on a single line. */

@@ -41,15 +41,15 @@ export interface LoadedScenario {
   /** The versions that saved the scenario. Null if none were recorded. */
   readonly made: Versions | null;
   /**
-   * The run with its original event counts, present only if they were migrated. Save this run
-   * together with `made`.
+   * The run with its original event counts, present only if they were migrated from an older
+   * version. Save it together with the recorded versions (`made`).
    */
   readonly saved?: MigratableRun;
   /** True if the document had format version 1 before it was migrated. */
   readonly isFormat1?: true;
   /** The lesson task that the link claims to answer. */
   readonly answer?: AnswerMetadata;
-  /** The comparison runs. */
+  /** The runs shown next to this one for comparison. */
   readonly beside?: readonly LoadedScenario[];
 }
 

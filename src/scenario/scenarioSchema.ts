@@ -141,16 +141,16 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
 
 const keys = new Set<string>();
 
-/** Rejects unknown keys. */
+/** The scenario schema that rejects unknown keys. */
 export const strictScenarioSchema: FieldSchema<Scenario> = createScenarioSchema(
   createKeyCollectingFactory(keys),
 );
 /** All keys that can appear anywhere in a scenario, excluding node IDs and parameter names. */
 export const SCENARIO_KEYS: readonly string[] = [...keys];
-/** Drops unknown keys. */
+/** The scenario schema that drops unknown keys. */
 export const looseScenarioSchema: FieldSchema<Scenario> = createScenarioSchema(looseObjectSchema);
 
-/** Schema for the `made` key of a link or a file. */
+/** Schema for the simulator versions recorded in a link or a file (its `made` key). */
 export const versionsSchema: FieldSchema<Versions> = strictObjectSchema({
   engine: integerSchema(1, MAX_DOCUMENT_INTEGER),
   algorithm: integerSchema(1, MAX_DOCUMENT_INTEGER),

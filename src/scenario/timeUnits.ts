@@ -2,7 +2,7 @@
 import type { Micros } from '../engine/protocol';
 import type { NumberOrRange } from './types';
 
-/** Rounds to the nearest microsecond. */
+/** Converts milliseconds to microseconds, rounding to the nearest microsecond. */
 export function msToUs(ms: number): Micros {
   return Math.round(ms * 1000);
 }

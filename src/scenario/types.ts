@@ -404,6 +404,6 @@ export interface LinkedRun {
 /** The decoded contents of a share link. */
 export interface LinkContent extends LinkedRun {
   readonly answer?: AnswerMetadata;
-  /** The comparison runs. */
+  /** The runs shown next to the main run for comparison. */
   readonly beside?: readonly LinkedRun[];
 }

@@ -153,7 +153,7 @@ function countCodePoints(text: string, max: number): number {
   return codePoints;
 }
 
-/** `max` is in code points. */
+/** Schema for one line of text of at most `max` code points. */
 export function singleLineTextSchema(max: number = MAX_LABEL_CODE_POINTS): FieldSchema<string> {
   return customSchema((value, report) => parseBoundedText(value, max, false, report));
 }

@@ -14,8 +14,8 @@ export function getCurrentVersions(algorithm: Algorithm): Versions {
 }
 
 /**
- * Adds `made` to a scenario for saving in a file or a lesson. Loading removes it again because it
- * is not part of the run.
+ * Adds the current simulator versions (`made`) to a scenario for saving in a file or a lesson.
+ * Loading removes them again because they are not part of the run.
  */
 export function withVersions(
   scenario: Scenario,

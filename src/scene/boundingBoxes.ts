@@ -122,7 +122,8 @@ function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly L
   const second = isRows ? [...badge, ...short] : [...badge];
   const fitsOnLine = (line: readonly LabelItem[], more: readonly LabelItem[]): boolean =>
     getLineWidth([...line, ...more]) <= label.box.w;
-  // If the chips do not all fit on the second line, the first chip moves up beside the name.
+  // If the chips (small boxes with a counter or a name) do not all fit on the label's second line,
+  // move the first chip up beside the node name.
   const [firstChip] = chips;
   if (firstChip !== undefined && !fitsOnLine(second, chips) && fitsOnLine(first, [firstChip])) {
     first.push(firstChip);
@@ -130,8 +131,8 @@ function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly L
   }
   const [nextChip] = chips;
   const isAlarm = label.chips[label.chips.length - chips.length]?.alarm === true;
-  // A chip alone on its line may overflow slightly. An alarm chip takes priority over the term
-  // badge.
+  // A chip (a small value box) that is alone on its line may overflow slightly. A warning chip
+  // takes priority over the term badge.
   if (
     nextChip !== undefined &&
     (isAlarm || second.length === 0) &&
@@ -141,7 +142,7 @@ function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly L
     return [first, nextChip.w <= label.box.w * LONE_CHIP_OVERFLOW_FACTOR ? [nextChip] : second];
   }
   for (const chip of chips) {
-    // Chips that do not fit are shown only in the Node panel.
+    // Values that do not fit in the label are shown only in the Node panel.
     if (!fitsOnLine(second, [chip])) break;
     second.push(chip);
   }

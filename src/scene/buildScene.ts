@@ -167,7 +167,7 @@ function getLinkMarks(
   picked: SceneViewOptions['pickedLink'],
   cache: SceneCache,
 ): readonly LinkMark[] {
-  // Both objects keep their identity until a command changes them.
+  // The cut links and the network rules keep their object identity until a command changes them.
   const cuts = getRunHistory(run).cuts.after(run.playhead.event);
   const networkRules = getCurrentNetworkRules(run);
   const key = picked?.join('-') ?? '';
@@ -248,7 +248,7 @@ function splitByLabelSize(
   };
 }
 
-/** Distance that a group tint extends beyond a node and its ring. */
+/** How far the background color of a partition group extends beyond a node and its ring. */
 const TINT_MARGIN_PX = 6;
 
 /**
@@ -266,8 +266,8 @@ function findServiceMajorityGroup(
 }
 
 /**
- * Builds the tints that distinguish partition groups. If one group holds a majority of the service,
- * only the nodes outside it are tinted.
+ * Builds the background colors that distinguish partition groups. If one group holds a majority of
+ * the service's servers, only the nodes outside it are colored.
  */
 function buildGroupTints(
   topology: ClusterTopology,
@@ -276,7 +276,7 @@ function buildGroupTints(
 ): readonly PartitionTintMark[] {
   if (!plan.tinted) return [];
   const served = findServiceMajorityGroup(topology, plan);
-  // The tint ends just before the labels begin.
+  // The colored background ends just before the node labels begin.
   const radius = plan.clearance + TINT_MARGIN_PX;
   return [...positions].flatMap(([id, { x, y }]) => {
     const group = plan.groupOf.get(id);

@@ -1,4 +1,7 @@
-/** The legend and the counters on nodes describe what is drawn, for every algorithm and workload. */
+/**
+ * Tests that the legend and the counters on nodes describe what is drawn, for every algorithm and
+ * workload.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
 import { isFullTestRun, sampleTestCases } from '../lib/testing/testDepth';

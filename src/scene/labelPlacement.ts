@@ -157,8 +157,8 @@ function computePlacementCost(
   const box = getLabelBox(node, place);
   let sum = isBoxWithinBounds(box, context.width, context.height) ? 0 : 5000;
   const own = distanceToBox(node, box);
-  // Only one-line labels are penalized for being closer to another node. Smaller formats stay near
-  // their nodes, so overlaps matter more.
+  // Only one-line labels are penalized for being closer to another node than to their own. Smaller
+  // label formats stay near their nodes anyway.
   const mayStray = place.form === 'line';
   for (const at of context.plan.positions.values()) {
     const apart = distanceToBox(at, box);
@@ -188,8 +188,8 @@ function computePlacementCost(
 }
 
 /**
- * Returns all node pairs at full detail, and none in larger clusters, where idle links are not
- * drawn.
+ * Returns the endpoints of all links in a small cluster, and none in a larger cluster, where idle
+ * links are not drawn.
  */
 function getVisibleLinks(plan: NodeLayout): readonly (readonly [Point, Point])[] {
   if (plan.detail !== 'words') return [];

@@ -25,7 +25,7 @@ export interface NodeLabelSize {
   readonly h: number;
 }
 
-/** The preferred label size at each detail level. */
+/** The preferred node label size at each level of detail, which depends on the cluster size. */
 export const LABEL_SIZE_BY_DETAIL: { readonly [D in DetailLevel]: NodeLabelSize } = {
   words: { form: 'rows', w: 108, h: 44 },
   initials: { form: 'short', w: 66, h: 42 },

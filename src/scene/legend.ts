@@ -7,14 +7,17 @@ import { isNumberPlateVisible } from './nodeDecorations';
 import type { LegendKey } from './legendKey';
 import type { MessageMark, NodeMark, NodeRingMark, Scene } from './types';
 
-/** The kinds of mark that the legend explains for one scene. */
+/** The symbols that the legend explains for one frame of the cluster view. */
 export interface LegendContent {
   readonly legend: readonly LegendKey[];
   /** Algorithm-specific text keys that replace the generic legend text. */
   readonly legendWords: { readonly [K in LegendKey]?: string };
   /** Sample text to draw on each legend icon: a message initial or a number. */
   readonly legendInitials: { readonly [K in LegendKey]?: string };
-  /** For message shapes that appear with several initials, maps each initial to its text key. */
+  /**
+   * For each message shape that is drawn with several different initials, maps each initial to the
+   * translation key of its message name.
+   */
   readonly legendLetters: { readonly [K in LegendKey]?: ReadonlyMap<string, string> };
 }
 
@@ -52,11 +55,11 @@ class LegendCollector {
 }
 
 /**
- * An unlabeled message is explained by its name, unless other messages of the same shape have
- * different names.
+ * Adds a message to the legend. An unlabeled message is listed under its name, unless messages with
+ * other names have the same shape.
  */
 function collectMessage(collector: LegendCollector, mark: MessageMark): void {
-  // All ticks look alike, so their entry names every message type that is drawn as one.
+  // All routine messages are drawn as identical ticks, so one legend entry lists all their types.
   if (mark.form === 'tick') return collector.add('tick', mark.word);
   const key = mark.shape;
   if (mark.heldBack) collector.add('held');

@@ -72,7 +72,8 @@ export function getSentMessageAppearance(run: RunView, sent: number): MessageApp
 }
 
 /**
- * True if a routine message is drawn as a tick. Requests are drawn, and their replies are hidden.
+ * True if a routine message is drawn as a short stroke. Routine requests are drawn, and their
+ * replies are hidden.
  */
 export function isDrawnAsTick(appearance: MessageAppearance): boolean {
   return appearance.face.shape !== 'answer' && appearance.face.shape !== 'grant';

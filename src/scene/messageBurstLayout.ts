@@ -26,13 +26,14 @@ import type { DetailLevel, SceneViewOptions } from './types';
 /** With more messages than this in flight at once, all are drawn as dots. */
 export const MAX_MESSAGE_PILLS = 60;
 /**
- * Under continuous traffic, a burst starts one or two blocks of this many sends ago. The start
- * stays fixed for a whole block, which keeps the layout stable between frames.
+ * Under continuous traffic, message layout considers only the last one or two blocks of this many
+ * sent messages. The starting point stays fixed for a whole block, which keeps the layout stable
+ * between frames.
  */
 const SEND_BLOCK_SIZE = 64;
 /** Limit on the routes tried for the messages that one event sent. */
 const MAX_ROUTE_ATTEMPTS = 300;
-/** Fraction of its flight time that a pill takes to move aside for an oncoming one. */
+/** Fraction of its flight time that a message takes to move aside for an oncoming message. */
 const YIELD_FRACTION = 0.15;
 
 export interface MessageBurstLayout {
@@ -74,7 +75,10 @@ function countSendsAtPlayhead(run: RunView): number {
   return event < run.trace.length ? run.trace.event(event).sends[0] : run.trace.sends;
 }
 
-/** Returns the significant messages of the current burst, in send order. */
+/**
+ * Returns the non-routine messages of the current burst (a chain of messages whose flights overlap
+ * in time), in send order.
+ */
 function getBurstMessages(run: RunView, all: boolean): readonly BurstMessage[] {
   const members: BurstMessage[] = [];
   const end = countSendsAtPlayhead(run);
@@ -92,7 +96,7 @@ function getBurstMessages(run: RunView, all: boolean): readonly BurstMessage[] {
   return members.reverse();
 }
 
-/** A message and its possible routes, best first. */
+/** A message that has no route yet, with its possible routes, best first. */
 interface UnroutedMessage {
   readonly member: BurstMessage;
   readonly choices: readonly MessageRoute[];
@@ -126,7 +130,7 @@ class RouteSolver {
     return this.addSome(open);
   }
 
-  /** Routes as many of the messages as fit, in order. */
+  /** Assigns routes to as many of the given messages as fit without overlapping, in order. */
   private addSome(open: readonly UnroutedMessage[]): false {
     for (const one of open) {
       const flying = this.flyingAt(one.member.sentUs);
@@ -220,9 +224,9 @@ function groupBySendEvent(members: readonly BurstMessage[]): readonly (readonly 
 }
 
 /**
- * Lays out a burst incrementally, event by event. All messages get full labels while they fit. From
- * the first event at which they do not, all get initials, and any that still do not fit become
- * dots. This keeps messages of one kind labeled consistently.
+ * Lays out overlapping messages incrementally, event by event. All messages get full labels while
+ * they fit. From the first event at which they do not, all get initials, and any that still do not
+ * fit become dots. This keeps messages of one kind labeled consistently.
  */
 class BurstPlanner {
   /** Send indexes of the messages laid out so far. */
@@ -267,7 +271,10 @@ function hasTooManyInFlight(members: readonly BurstMessage[]): boolean {
   });
 }
 
-/** The most recent burst layout. Most frames reuse it, or extend it by one event. */
+/**
+ * The most recently computed layout of the messages in flight. Most frames reuse it, or extend it
+ * by one event.
+ */
 export interface CachedBurstLayout {
   readonly key: string;
   readonly routes: MessageRouteFinder;
@@ -276,8 +283,8 @@ export interface CachedBurstLayout {
 }
 
 /**
- * Lays out the burst at the playhead, with no more detail than `maxDetail`. Routes avoid the held
- * messages in `queues`.
+ * Assigns non-overlapping routes to the messages in flight at the playhead, with labels no more
+ * detailed than `maxDetail`. Routes avoid the waiting messages in `queues`.
  */
 export function layoutMessageBurst(
   run: RunView,
@@ -298,7 +305,7 @@ export function layoutMessageBurst(
   const last = cache.burst;
   const same = last?.key === key && last.routes === routes && last.run === run;
   let plan = same ? last?.plan : undefined;
-  // The cached layout is reusable only if it is a prefix of the current burst.
+  // The cached layout is reusable only if its messages are a prefix of the messages to lay out now.
   if (!plan?.sends.every((sent, index) => members[index]?.sent === sent)) {
     const layout = (detail: PillDetailLevel): RouteSolver =>
       new RouteSolver(detail, routes, view, waiting);

@@ -16,7 +16,7 @@ export const NEVER_DUE_US = Number.MAX_SAFE_INTEGER;
 
 export type PillDetailLevel = Exclude<DetailLevel, 'dots'>;
 
-/** A message in a burst, described only by what was known when it was sent. */
+/** A message to lay out, described only by what was known when it was sent. */
 export interface BurstMessage {
   readonly sent: number;
   readonly from: NodeId;

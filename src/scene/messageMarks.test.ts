@@ -177,8 +177,8 @@ describe('message overlaps', () => {
       let pills = 0;
       for (const algorithm of ['raft', 'bully']) {
         const { session, instants } = await runElection(algorithm, nodes, '2');
-        // Views are in the outer loops, so that the layout and bursts are computed once per view,
-        // as in the app.
+        // Loop over the screen sizes outermost, so that node and message layouts are computed once
+        // per size, as in the app.
         for (const size of [DESKTOP, PHONE]) {
           for (const messages of ['focus', 'all'] as const) {
             for (const us of sample(instants, 24)) {

@@ -54,7 +54,7 @@ interface VisibleMessage {
   readonly look: MessageAppearance;
   readonly story: boolean;
   readonly picked: boolean;
-  /** The route used when the message is a dot or a tick, cached until a node moves. */
+  /** The route used when the message is drawn without a label, cached until a node moves. */
   bare: MessageRoute | null;
 }
 
@@ -80,7 +80,10 @@ interface CachedRoutes {
 
 /** Results from the previous frame's message layout. */
 export interface MessageMarkCache {
-  /** Valid until the next event, because no message is sent, ended or held between events. */
+  /**
+   * The cached list of messages to draw. It is valid until the next event, because no message is
+   * sent, ended or held between events.
+   */
   choice: CachedVisibleMessages | null;
   settled: CachedRoutes | null;
   burst: CachedBurstLayout | null;
@@ -168,7 +171,10 @@ class MessageMarkBuilder {
     }
   }
 
-  /** Places a selected routine message, which is not part of any burst. */
+  /**
+   * Positions a routine message that the user has selected. The regular message layout does not
+   * include routine messages.
+   */
   private placeStandalonePill(
     { flight, look }: VisibleMessage,
     detail: Exclude<DetailLevel, 'dots'>,
@@ -337,8 +343,8 @@ function getRouteFinder(
 }
 
 /**
- * Builds marks for all messages in flight at the playhead, in send order. `maxDetail` caps the
- * detail level, and `places` gives the node labels to avoid.
+ * Builds the drawing data for all messages in flight at the playhead, in send order. `maxDetail`
+ * limits how much of each label is shown, and `places` gives the node labels to avoid.
  */
 export function buildMessageMarks(
   run: RunView,
@@ -356,8 +362,8 @@ export function buildMessageMarks(
   );
   const queues = layoutMessageQueues(waiting, maxDetail, routes, view);
   const flying = counts.shown > waiting.length;
-  // Moving messages get no more detail than the queued ones that they will join, which keeps the
-  // scene consistent.
+  // Moving messages never get longer labels than the waiting messages that they will queue behind,
+  // which keeps the labels consistent.
   const burst = layoutMessageBurst(
     run,
     view,

@@ -14,13 +14,13 @@ const LANE_OFFSET = 13;
 const LANE_OFFSET_COMPACT = 11;
 const LANE_OFFSET_DOTS = 5;
 /**
- * Limits the lane offset to this fraction of a node's clearance radius, so that paths still meet
- * small nodes.
+ * The maximum sideways offset of a message path, as a fraction of a node's radius including its
+ * ring, so that paths still meet small nodes.
  */
 const MAX_LANE_OFFSET_RATIO = 0.6;
 /**
- * The offset limit, as a fraction of the clearance radius, when both lanes shift to avoid a node
- * near the link.
+ * The maximum sideways offset, as a fraction of a node's radius including its ring, when a link's
+ * message paths shift to avoid a nearby node.
  */
 const MAX_DETOUR_OFFSET_RATIO = 0.92;
 /** Gap between a nearby node's ring and the center of a passing message, in px. */
@@ -54,7 +54,9 @@ export interface MessagePath {
    * Outward bend at the path's midpoint to avoid other nodes, in px. Negative values bend inward.
    */
   readonly bow: number;
-  /** Fraction of the path at which a cut stops a message, just before the gap. */
+  /**
+   * Fraction of the path at which a message stops if the link is cut, just before the drawn gap.
+   */
   readonly partitionLineAt: number;
 }
 
@@ -149,7 +151,7 @@ export class MessagePathCache {
   }
 
   /**
-   * Returns the bend that lets dots pass nodes near the line, or 0 if there are nodes on both
+   * Returns how far a message path must bend to pass nearby nodes, or 0 if there are nodes on both
    * sides.
    */
   private computeBend(

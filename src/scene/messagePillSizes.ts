@@ -1,4 +1,7 @@
-/** Computes the text and size of a message mark at each detail level. */
+/**
+ * Computes the text and size of a drawn message, whether it has a full label, an initial or only a
+ * dot.
+ */
 import type { MessageShape } from '../engine/protocol';
 import { estimateTextWidth } from './fontMetrics';
 import type { MessageAppearance } from './messageAppearance';

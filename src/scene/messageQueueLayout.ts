@@ -26,8 +26,8 @@ export interface QueuedMessagePosition {
 
 export interface MessageQueueLayout {
   /**
-   * The detail level of the waiting messages. If none is waiting, this is the maximum level
-   * allowed.
+   * How the waiting messages are labeled: in full, with initials or as dots. If none is waiting,
+   * this is the most detailed level allowed.
    */
   readonly detail: DetailLevel;
   /** Positions by send index. */
@@ -185,7 +185,9 @@ export function getStopBehindQueue(
   return Math.max(route.first, last);
 }
 
-/** Positions all waiting messages at the highest detail level that fits, up to `limit`. */
+/**
+ * Positions all waiting messages with the most detailed labels that fit, up to the level `limit`.
+ */
 export function layoutMessageQueues(
   waiting: readonly WaitingMessage[],
   limit: DetailLevel,

@@ -9,7 +9,7 @@ import type { MessagePath, MessagePathCache } from './messagePaths';
 import { areInDifferentPartitions } from './nodeLayout';
 import type { Box, Point } from './types';
 
-/** One way for a mark to travel along a message path. */
+/** One possible route for drawing a message as it travels between two nodes. */
 export interface MessageRoute {
   readonly path: MessagePath;
   readonly w: number;
@@ -81,8 +81,8 @@ export function getMessageCenter(
 }
 
 /**
- * Converts a message's progress (0 to 1) to px along its route. If `isCut` is set, the mark stops
- * short of the gap at `path.tearAt`.
+ * Converts a message's progress (0 to 1) to px along its route. If `isCut` is set, the message
+ * stops short of the break in the link.
  */
 export function getDistanceAlongRoute(route: MessageRoute, share: number, isCut: boolean): number {
   const { path, first, last, ahead } = route;

@@ -1,6 +1,6 @@
 /**
- * Reads the network settings that commands have changed up to the playhead. Cut links are tracked
- * by the world instead.
+ * Reads the network settings that commands have changed up to the playhead. Cut links are not
+ * included, because the simulation state tracks them.
  */
 import type { BlockedMessages, NodeId } from '../engine/protocol';
 import { getRunHistory } from '../narration/runHistory';

@@ -1,16 +1,16 @@
 /**
- * Converts a node's decorations into the number inside its disc (the plate) and the chips beside
- * its name.
+ * Converts the values that an algorithm shows on a node into the number inside the node's disc and
+ * the small boxes (chips) beside its name.
  */
 import type { Decoration } from '../engine/protocol';
 import { findDecoration } from './nodeRingMarks';
 import type { LabelChipMark, NodeMark, NodeNumberPlateMark } from './types';
 
-/** Maximum number of characters on a plate or a chip. */
+/** Maximum number of characters in the number inside a node or in a value beside its name. */
 const MAX_PLATE_CHARS = 4;
 const NO_CHIPS: readonly LabelChipMark[] = [];
 
-/** Truncates a number or ID to fit on a plate. */
+/** Truncates a number or ID to fit inside a node's disc. */
 export function truncatePlateText(value: number | string): string {
   return String(value).slice(0, MAX_PLATE_CHARS);
 }

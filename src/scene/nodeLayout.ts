@@ -45,7 +45,10 @@ export const MIN_RADIUS_FOR_MESSAGE_LABELS_PX = 160;
 const MIN_NODES_FOR_GRID = 16;
 /** Neighbors closer than this (px) on the circle are hard to distinguish and to click. */
 const MIN_CIRCLE_SPACING = 25;
-/** Fraction of the stage width taken by a side column of callers or resources. */
+/**
+ * Fraction of the stage width taken by a side column of workload nodes, such as customers or the
+ * bank.
+ */
 const SIDE_WIDTH_RATIO = 0.17;
 const MIN_SIDE_WIDTH = 130;
 const MAX_SIDE_WIDTH = 190;
@@ -58,7 +61,7 @@ const SHORT_STAGE_SIDE_RATIO = 0.24;
 const SHORT_STAGE_ASPECT_RATIO = 1.4;
 const EDGE_ROW_HEIGHT_RATIO = 0.2;
 /**
- * Fraction of the height for a row of callers or resources when only one such row exists, which
+ * Fraction of the stage height for a row of workload nodes when there is only one such row, which
  * leaves space for labels.
  */
 const SINGLE_EDGE_ROW_HEIGHT_RATIO = 0.27;
@@ -73,7 +76,9 @@ const COMPACT_ROW_HEIGHT = 58;
  * for the panel.
  */
 const PANEL_TABS_WIDTH_PX = 40;
-/** Fraction of the height taken by each of the two tiers. */
+/**
+ * Fraction of the stage height taken by each of the two rows: a service's servers and its clients.
+ */
 const TIER_HEIGHT_RATIO = 0.42;
 
 /** The nodes to lay out, with their partition groups and the algorithm's layout preferences. */
@@ -129,7 +134,8 @@ interface Regions {
   readonly callers: Box | null;
   readonly resource: Box | null;
   /**
-   * True if callers and resources are in columns at the sides, rather than in rows above and below.
+   * True if workload nodes (callers and resources) are in columns at the sides, rather than in rows
+   * above and below.
    */
   readonly aside: boolean;
 }

@@ -54,7 +54,10 @@ export interface NodeMarkContext {
   readonly longestUs: ReadonlyMap<string, Micros>;
   /** The countdown timer shown for each live node. */
   readonly countdowns: ReadonlyMap<NodeId, TimerView>;
-  /** The wait that must expire before a new leader can take over, or null. */
+  /**
+   * The lease or delay that must expire before a new leader can take over, or null if there is
+   * none.
+   */
   readonly held: BlockingLease | null;
   /** True while there is no established leader. */
   readonly racing: boolean;

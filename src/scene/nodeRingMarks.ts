@@ -113,7 +113,10 @@ function buildArcRing(
   return { kind: 'arc', share, danger: arc.danger === true, word: arc.label };
 }
 
-/** Returns the ring for a decoration, or null if it has nothing to show now. */
+/**
+ * Returns the ring that draws a node's votes, lease or timer, or null if there is nothing to show
+ * now.
+ */
 function buildDecorationRing(
   context: NodeMarkContext,
   node: NodeView,

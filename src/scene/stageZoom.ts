@@ -1,7 +1,7 @@
 /**
- * A closer look at the stage. Zooming spreads the positions apart and leaves words at their size, so that a
- * crowd gets room instead of large print; a pan only shifts. Positions grow by the scale exactly, so
- * that what lies under the pointer stays there. Not here: gestures and easing (ui/state/actions/zoomGestures.ts).
+ * Zoom and pan geometry for the cluster view. Zooming spreads the nodes apart and keeps text at the
+ * same size, so that a large cluster gets more space. Positions scale exactly, so the point under
+ * the pointer stays in place. Gestures and easing are handled in the UI.
  */
 import { LABEL_SIZE_BY_DETAIL, NARROW_STAGE_WIDTH_PX, getDetailLevel } from './labelSizes';
 import { getNodeClearance } from './circleLayout';

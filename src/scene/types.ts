@@ -1,7 +1,7 @@
 /**
- * Types for the stage's display list, which `buildScene` creates and the painters read. Positions
- * are CSS px within the stage, and angles are radians clockwise from the positive x axis. Marks
- * carry color roles, which the style sheet maps to colors.
+ * Types for the display list of the cluster view, which `buildStageScene` creates and the painters
+ * read. Positions are CSS px within the stage, and angles are radians clockwise from the positive x
+ * axis. Marks carry color roles, which the style sheet maps to colors.
  */
 import type {
   ColorRole,
@@ -336,8 +336,8 @@ export interface NodeMark {
 }
 
 /**
- * A `pill` has a label or an initial, a `dot` is a small unlabeled shape, and a `tick` is a routine
- * message in Focus mode.
+ * How a message is drawn. A `pill` has a label or an initial, a `dot` is a small unlabeled shape,
+ * and a `tick` is a short stroke for a routine message.
  */
 export type MessageDisplayForm = 'pill' | 'dot' | 'tick';
 

@@ -1,6 +1,6 @@
 /**
- * A workload metric at the playhead, such as charges, uptime or wrong answers. This is not the
- * summary of the whole run.
+ * A workload metric at the playhead, such as the number of charges, uptime or wrong answers. It
+ * covers only the run so far.
  */
 import type { RunView } from '../session/types';
 import type { SceneViewOptions } from './types';

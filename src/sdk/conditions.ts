@@ -1,7 +1,10 @@
 /** Helpers for recording and displaying the conditions of rules. */
 import type { Context, RuleCondition, Json, Step, ConditionValues } from '../engine/protocol';
 
-/** Like `ctx.given`, for a condition that several rules share. */
+/**
+ * Records one condition for each of several rules, as `ctx.given` does for a single rule, and
+ * returns whether it holds.
+ */
 export function givenAll(
   ctx: Pick<Context, 'given'>,
   rules: readonly string[],

@@ -1,4 +1,6 @@
-/** The defaults of `defineAlgorithm()`, their overrides, and the types that it infers. */
+/**
+ * Tests the defaults of `defineAlgorithm()`, how they are overridden, and the types that it infers.
+ */
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Json, NodeId, Step } from '../engine/protocol';

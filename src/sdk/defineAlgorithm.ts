@@ -29,7 +29,8 @@ function createChecks({ checks }: AnyDefinition, periods: Presentation['periods'
   return {
     properties: ['eventualLeader', 'agreement', 'stability'],
     timeLimitUs: (params) => TIME_LIMIT_FACTOR * periods(params).detectionUs,
-    // A round trip fits into the shortest period.
+    // By default, assume that a message round trip is no longer than the algorithm's shortest
+    // periodic interval.
     maxDelayUs: (params) => periods(params).routineUs / 2,
     ...(checks as Partial<ElectionChecks> | undefined),
   };
@@ -45,8 +46,9 @@ const isDuringElection = (message: unknown, step: Step): boolean =>
   step.world.leaderships.length === 0 || changesLeader(message, step);
 
 /**
- * Every message counts toward an election except heartbeats, of which only a new leader's first ones do. If no
- * heartbeats are declared, any type might be periodic, so messages count only while the leader is in question.
+ * Infers which messages count toward an election's cost: all except heartbeats, of which only a new
+ * leader's first ones count. If no heartbeats are declared, any type might be periodic, so messages
+ * count only while there is no agreed leader.
  */
 function inferElectionMessages({ onMessage, heartbeats }: AnyDefinition): ElectionMessages {
   return mapValues(onMessage, (_, type) => {

@@ -5,7 +5,10 @@ import type { ParamDefinition, ParamDefinitions } from './types';
 
 type Details = Extract<ParamDefinition, { readonly default: unknown }>;
 
-/** Used if no parameter is a duration. */
+/**
+ * The heartbeat interval and failure detection time to assume if none of the algorithm's parameters
+ * is a duration.
+ */
 const FALLBACK_PERIODS = { routineUs: 100_000, detectionUs: 500_000 };
 
 const isDuration = (name: string): boolean => name.endsWith('Ms');

@@ -25,7 +25,10 @@ function formatTimerName(name: string): string {
   return /time(r|out)$/i.test(words) ? words : `${words} timer`;
 }
 
-/** One letter. If types share it, the first and the last letter that is not lowercase, or else the first two. */
+/**
+ * Abbreviates a message type to its first letter. If another type has the same initial, adds the
+ * initial of its last word, or else its second letter.
+ */
 function abbreviate(type: string, types: readonly string[]): string {
   const first = type.charAt(0);
   const isShared = types.some((other) => other !== type && other.startsWith(first));
@@ -136,7 +139,7 @@ export function createPresentation(
     badge: getTermBadge,
     variables: listVariables,
     decorations: () => [],
-    // Steps that apply no rule get the generic captions of `narration`.
+    // Steps that apply no rule get the generic captions of the narration module.
     sentences: buildCaptionFunctions(rules),
     about: { assumes: Object.keys(assumptions), differs: Object.keys(differences) },
     layout: 'circle',

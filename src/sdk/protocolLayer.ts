@@ -69,7 +69,8 @@ export function getFailureTimer({ failureTimer, onTimer = {} }: AnyDefinition): 
 export function createProtocolLayer(definition: AnyDefinition): ProtocolLayer {
   const { id, initialState, copyState, messages, onMessage, onTimer = {}, checks } = definition;
   const { onStart, onRestart = onStart, onInitialState, onRequest, actions } = definition;
-  // The engine shares nested values with past states, the disk and messages in flight.
+  // Copy deeply by default, because the engine shares nested values with past states, the disk and
+  // messages in flight.
   const isolate = copyState === undefined ? copyDeep : <T>(value: T): T => value;
 
   /** Returns a function that runs a handler and reports its changes. */

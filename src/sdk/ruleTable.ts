@@ -47,9 +47,11 @@ export type RuleCondition =
 
 /** One rule. `S` is the state of the layer that applies it, and `P` is the resolved parameters. */
 export interface Rule<S = object, P = object> {
-  /** The heading under which the rule is listed, usually a handler. */
+  /**
+   * The heading under which the rule is listed in the pseudocode, usually the name of a handler.
+   */
   readonly group: string;
-  /** Paper and section. */
+  /** Citation for the rule: the paper and its section. */
   readonly source: string;
   /**
    * The conditions, in the order in which the handler records them. A condition written as a
@@ -98,7 +100,6 @@ export type RuleTable = TypedRuleTable<never, never>;
 const toArray = <T extends RuleCondition>(items: T | readonly T[] = []): readonly T[] =>
   typeof items === 'object' ? items : [items];
 
-// Pseudocode
 
 function buildPseudocodeLines({
   if: conditions,
@@ -120,7 +121,6 @@ export function buildPseudocode(table: RuleTable): readonly PseudocodeRule[] {
   });
 }
 
-// Conditions
 
 /**
  * Returns the reasons recorded for a rule in a step: from the evaluation that applied it, or else
@@ -228,7 +228,6 @@ export function buildGuards(
   );
 }
 
-// Captions
 
 /** Returns all caption templates by translation key. */
 export function buildCaptionTexts(table: RuleTable): { readonly [key: string]: string } {

@@ -1,4 +1,7 @@
-/** The example in docs/adding-an-algorithm.md is real, short and correct. */
+/**
+ * Tests that the example algorithm in docs/adding-an-algorithm.md matches the source, stays short
+ * and runs correctly.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { measureCoverage } from '../fuzz/measureCoverage';

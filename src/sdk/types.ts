@@ -66,7 +66,10 @@ export type Params<P> = {
   readonly [K in keyof P as K extends `${infer Name}Ms` ? `${Name}Us` : K]: ParamType<P[K]>;
 };
 
-/** What a handler can do. The leader, term and role are reported through the state instead. */
+/**
+ * The context passed to a handler, for sending messages, setting timers and so on. A handler
+ * reports the leader, term and role by changing its state instead.
+ */
 export type NodeContext<
   P = object,
   Timer extends string = string,
@@ -106,7 +109,10 @@ type EngineOptions = Partial<
   >
 >;
 
-/** `S`: state. `Ctx`: the context of its handlers. */
+/**
+ * Handlers for node startup, client requests and actions. `S` is the node state, and `Ctx` is the
+ * handler context.
+ */
 interface LifecycleHandlers<S, Ctx> {
   readonly onStart: (state: S, ctx: Ctx) => void;
   /** Runs after a crash, on the initial state with the persisted `stable`. Default: `onStart`. */
@@ -115,7 +121,7 @@ interface LifecycleHandlers<S, Ctx> {
   readonly onInitialState?: (state: S, initial: InitialState, ctx: Ctx) => void;
   /** Handles the `request` command. */
   readonly onRequest?: (state: S, request: ClientOperation, ctx: Ctx) => void;
-  /** Handle the `act` command, by action name. */
+  /** Handlers for the scenario's `act` command, keyed by action name. */
   readonly actions?: { readonly [name: string]: (state: S, args: Json, ctx: Ctx) => void };
 }
 
@@ -124,18 +130,18 @@ export interface AlgorithmDefinition<S, Type extends string, M, Timer extends st
   extends
     EngineOptions,
     LifecycleHandlers<NodeState<S>, NoInfer<NodeContext<P, Timer, Messages<Type, M>>>> {
-  /** The same ID as in the registry. */
+  /** The algorithm's ID, which must match its entry in the algorithm registry. */
   readonly id: string;
   /** How the algorithm works, in one sentence. */
   readonly description?: string;
-  /** Sentences for the Why panel. */
+  /** Descriptive text about the algorithm, shown in the UI's Why panel. */
   readonly about?: {
     readonly assumptions?: readonly string[];
     readonly differences?: readonly string[];
   };
   /** When a leader counts as established. Default: `component`, once all nodes that it can reach follow it. */
   readonly leadershipRule?: Algorithm['leadershipRule'];
-  /** A name that ends in `Ms` is a duration. */
+  /** The parameters that a scenario can set. A parameter whose name ends in `Ms` is a duration. */
   readonly params?: P;
   /** The algorithm's own variables. They must be JSON values. */
   readonly initialState?: (env: NodeEnv<Params<NoInfer<P>>>) => S;
@@ -174,7 +180,10 @@ export interface AlgorithmDefinition<S, Type extends string, M, Timer extends st
   /** Pseudocode and captions for the rules that handlers cite with `ctx.when()` and `ctx.rule()`. */
   readonly rules?: TypedRuleTable<NodeState<NoInfer<S>>, Params<NoInfer<P>>>;
   readonly presentation?: PresentationOptions<NodeState<NoInfer<S>>>;
-  /** Default properties: `eventualLeader`, `agreement` and `stability`. */
+  /**
+   * Selects the correctness properties to check. The defaults are `eventualLeader`, `agreement` and
+   * `stability`.
+   */
   readonly checks?: Partial<ElectionChecks<Params<NoInfer<P>>>>;
 }
 

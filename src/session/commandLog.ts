@@ -62,9 +62,9 @@ export function createManualCommand(action: CommandAction, us: Micros, after: nu
 }
 
 /**
- * Splits the log at an event into the commands to keep and the later manual commands that a fork
- * drops. Commands are identified by index, so only the end of the log is dropped; a manual command
- * listed before scripted ones counts as scripted.
+ * Splits the log at an event into the commands to keep and the later user commands, which are
+ * dropped when the user acts in the past. Commands are identified by index, so only the end of the
+ * log is dropped; a user command listed before scripted ones counts as scripted.
  */
 export function splitCommandsAtEvent(
   records: readonly CommandRecord[],

@@ -225,8 +225,8 @@ class SessionImpl implements Session {
 
   advanceTo(us: Micros, eventsMax: number): boolean {
     const targetUs = Math.max(this.head.us, this.recorder.clamp(toNonNegativeInteger(us)));
-    // Events before the frontier are already computed. Replaying them is cheap, but still counts
-    // toward the budget.
+    // Events that were simulated earlier are cheap to replay, but still count toward the event
+    // budget.
     const known = this.recorder.trace.countAt(targetUs) - this.head.event;
     if (targetUs < this.recorder.reachedUs && known <= eventsMax) {
       this.moveHead(this.head.event + known, targetUs);
@@ -270,7 +270,7 @@ class SessionImpl implements Session {
 
   seekUs(us: Micros): void {
     const wanted = toNonNegativeInteger(us);
-    // More events may be left at exactly the frontier's timestamp.
+    // More events may be left at exactly the last simulated timestamp.
     if (wanted >= this.recorder.reachedUs) this.recorder.reach(wanted, Infinity);
     const targetUs = this.recorder.clamp(wanted);
     this.moveHead(this.recorder.trace.countAt(targetUs), targetUs);

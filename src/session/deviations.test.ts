@@ -1,4 +1,7 @@
-/** Tests that a documented deviation is reported only in the runs that it affects. */
+/**
+ * Tests that a documented difference from the real system is reported only in the runs that it
+ * affects.
+ */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Command, Scenario } from '../scenario/types';

@@ -210,7 +210,7 @@ export const SPLIT_BRAIN_LABELS = {
   all: ['two nodes', 'claim to be the leader'],
 } as const;
 
-/** Listed in the order in which the UI offers them. */
+/** All kinds of event condition, in the order in which the UI offers them. */
 const KINDS = {
   grants: {
     any: 'a node grants a vote or a promise',
@@ -239,7 +239,7 @@ const KINDS = {
     find: createNodeFactFinder(({ fact }) => fact === 'unseated'),
     isPredefined: true,
   },
-  /** Based on the run's election records. */
+  /** The start of an election, found in the run's election records. */
   election: { any: 'an election starts', find: findElectionStart, isPredefined: true },
   /** A node starts to believe that it is the leader while another node still does. */
   rivals: {
@@ -250,7 +250,9 @@ const KINDS = {
     ),
     isPredefined: true,
   },
-  /** Includes expected violations. */
+  /**
+   * A property is violated, including violations that are expected because an assumption failed.
+   */
   broken: {
     any: 'a property is violated',
     find: findViolation,
@@ -283,7 +285,7 @@ const KINDS = {
     does: 'fails to receive a message',
     find: findMessageLoss,
   },
-  /** The rule is identified by its ID in the algorithm's pseudocode. */
+  /** A rule is applied. The rule is identified by its ID in the algorithm's pseudocode. */
   applies: { any: 'a rule is applied', find: findRuleApplication, isExpensive: true },
 } as const satisfies Readonly<Record<EventConditionName, EventConditionKind>>;
 

@@ -27,8 +27,8 @@ export interface GoalResult {
 }
 
 /**
- * Tracks a goal incrementally as the run grows. A fork invalidates the watcher, so create a new
- * one.
+ * Tracks a goal incrementally as the run grows. Changing the run's past invalidates the watcher, so
+ * create a new one then.
  */
 export interface GoalWatcher {
   /**

@@ -11,7 +11,10 @@ export const INITIAL_KEYFRAME_SPACING = 256;
 /** Each keyframe retains the messages in flight at its event. All keyframes together retain about this many at most. */
 const MAX_RETAINED_MESSAGES = 200_000;
 
-/** A snapshot after `events` events, with the mark that the checkers need to rewind to it. */
+/**
+ * A snapshot of the simulation after `events` events, with the saved state of the property
+ * checkers.
+ */
 export interface Keyframe {
   readonly events: number;
   readonly snapshot: KernelSnapshot;

@@ -34,8 +34,8 @@ export function getMetricsEndUs(
 }
 
 /**
- * Returns the time up to which a run's metrics count, which is the frontier if the run has not
- * ended.
+ * Returns the time up to which a run's metrics count. If the run has not ended, that is how far it
+ * has been simulated.
  */
 export function getRunMetricsEndUs({ ended, frontier, scenario }: RunView): Micros {
   if (ended === null) return frontier.us;

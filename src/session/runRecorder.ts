@@ -99,13 +99,16 @@ export class RunRecorder {
     return ended === null ? null : { ...ended, detail: '' };
   }
 
-  /** Returns the result of every property at the frontier. */
+  /** Returns the result of every property for the part of the run simulated so far. */
   findings(): readonly PropertyResult[] {
     const { kernel, reachedUs } = this;
     return this.monitor.findings(kernel.view, reachedUs, kernel.oldestFlightUs());
   }
 
-  /** Handles one event; false if there is none up to `limitUs`. An error in a handler ends the run, by name. */
+  /**
+   * Handles one event, or returns false if there is none up to `limitUs`. An error in a handler
+   * ends the run with the reason `error`.
+   */
   step(limitUs: Micros = Infinity): boolean {
     if (this.failed !== null) return false;
     const { events } = this.kernel;

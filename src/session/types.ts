@@ -32,7 +32,10 @@ export interface Playhead {
   readonly us: Micros;
 }
 
-/** The packed trace, read by index. Grows at the frontier only; a fork truncates it. */
+/**
+ * The packed trace, read by index. It grows as the run is simulated, and is truncated when the user
+ * changes the past.
+ */
 export interface TraceView {
   readonly length: number;
   readonly sends: number;
@@ -112,7 +115,7 @@ export interface RunView {
   readonly algorithm: Algorithm;
   /** Resolved parameters (microseconds), as handlers read them. */
   readonly params: object;
-  /** The world at the playhead. */
+  /** The state of all nodes and links at the current playback position. */
   readonly world: WorldView;
   readonly playhead: Playhead;
   /**
@@ -125,7 +128,9 @@ export interface RunView {
   readonly elections: readonly Election[];
   readonly selfBeliefs: readonly LeadershipClaim[];
   readonly commands: readonly CommandRecord[];
-  /** Returns the property results at the frontier, recomputed on each call. */
+  /**
+   * Returns the property results for the part of the run simulated so far, recomputed on each call.
+   */
   findings(): readonly PropertyResult[];
   /** Returns the messages in flight at the playhead, in sending order. */
   flights(): readonly InFlightMessage[];
@@ -142,7 +147,10 @@ export interface RunView {
    * algorithm has no queue. It is known from the start and constant, so a layout can follow it.
    */
   readonly queueOrder: readonly NodeId[] | null;
-  /** Incremented whenever a fork, an undo or `open` replaces part of the run. */
+  /**
+   * Incremented whenever part of the run is replaced: by a user action in the past, an undo or
+   * `open`.
+   */
   readonly revision: number;
   /**
    * Set once the run cannot continue, for example at its end time, at a run limit or after an
@@ -160,7 +168,7 @@ export interface RunEnd {
   readonly detail: string;
 }
 
-/** The first event of a run at which a documented deviation took effect. */
+/** The first event of a run at which a documented difference from the real system took effect. */
 export interface TriggeredDeviation {
   readonly key: string;
   readonly text: string;
@@ -173,7 +181,7 @@ export interface TriggeredDeviation {
 export interface ActionResult {
   /** Index in the command log. */
   readonly index: number;
-  /** Later manual commands that the fork dropped. */
+  /** The later user commands that were dropped because this action changed the past. */
   readonly dropped: readonly CommandRecord[];
 }
 
@@ -185,7 +193,10 @@ export interface UndoableChange {
 
 /** A run that the user can play, seek and modify. All times are virtual. */
 export interface Session extends RunView {
-  /** Deviations triggered up to the frontier, in event order. */
+  /**
+   * The documented differences from the real system that have affected the run so far, in event
+   * order.
+   */
   readonly deviations: readonly TriggeredDeviation[];
   /** Replaces the run with a new scenario. Undo restores the previous run. */
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void;
@@ -200,8 +211,8 @@ export interface Session extends RunView {
    */
   computeTo(us: Micros, eventsMax: number): boolean;
   /**
-   * Discards everything computed after `position`, an earlier frontier at or after the playhead.
-   * The same events are recomputed on demand.
+   * Discards everything simulated after `position`, which must be at or after the playhead. The
+   * same events are recomputed on demand.
    */
   forgetFrom(position: Playhead): void;
   /** Handles exactly one event; false if there is none. */
@@ -209,7 +220,7 @@ export interface Session extends RunView {
   /** Steps back exactly one event; false at the start. */
   stepBack(): boolean;
   seekEvent(event: number): void;
-  /** Moves the playhead to `us`, computing past the frontier as needed, within the run limits. */
+  /** Moves the playhead to `us`, simulating further if needed, within the run limits. */
   seekUs(us: Micros): void;
   /**
    * Executes a command at the playhead. Later manual commands are dropped, and scripted commands

@@ -8,5 +8,5 @@ export const ALGORITHM_AND_WORKLOAD_IDS: readonly string[] = [
   ...workloadKinds,
 ];
 
-/** Those that must have golden runs. */
+/** The IDs of the algorithms and workloads that must have golden runs. */
 export const COMPLETE_SUBJECTS: readonly string[] = [...COMPLETE_ALGORITHMS, ...workloadKinds];

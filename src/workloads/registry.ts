@@ -13,7 +13,7 @@ export interface WorkloadEntry {
   readonly load: () => Promise<WorkloadModule>;
 }
 
-/** In display order. */
+/** All workloads, in display order. */
 export const workloadRegistry: readonly WorkloadEntry[] = [
   { kind: 'payments', name: 'Payments', load: () => import('./payments/index') },
   { kind: 'orchestrator', name: 'Orchestrator', load: () => import('./orchestrator/index') },

@@ -63,7 +63,10 @@ export interface WorkloadPresentation {
 export interface Workload extends RunningWorkload {
   /** The purpose of the workload, in one sentence. */
   readonly idea: string;
-  /** The protocol layer added to every candidate. It is `plain`, and is the node's last layer. */
+  /**
+   * The protocol layer added to every candidate node as its last layer. It has the `plain` option
+   * set.
+   */
   readonly app: ProtocolLayer;
   /** The workload's own node kinds. Their protocol layer is also named `app`. */
   readonly kinds: { readonly [kind: string]: NodeKind };
@@ -74,9 +77,9 @@ export interface Workload extends RunningWorkload {
   readonly otherNodes: (given: ScenarioParams) => readonly NonCandidateNode[];
   /** Computes the values that handlers read from `params.workload`. Times are in microseconds. */
   readonly resolveParams: (given: ScenarioParams, host: HostAlgorithmInfo) => object;
-  /** Pseudocode by engine rule ID, like `sentences`. Listed after the algorithm's rules. */
+  /** The workload's pseudocode rules, listed after the algorithm's rules. */
   readonly rules: readonly PseudocodeRule[];
-  /** The conditions of its rules, for the Why panel. */
+  /** The conditions of the workload's rules, shown in the UI's Why panel. */
   readonly guards: RuleConditionTable;
   readonly presentation: WorkloadPresentation;
   readonly presets: readonly Preset[];

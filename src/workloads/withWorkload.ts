@@ -96,7 +96,10 @@ function buildVariantOverrides(algorithm: Algorithm, workload: Workload): Varian
   };
 }
 
-/** The rule conditions of both. Those of the algorithm do not apply to the workload's own nodes. */
+/**
+ * Merges the rule conditions of the algorithm and the workload. The algorithm's conditions do not
+ * apply to the workload's own nodes.
+ */
 function mergeGuards({ guards = {} }: Algorithm, workload: Workload): RuleConditionTable {
   const restricted = Object.entries(guards).map(
     ([id, explain]): [string, RuleConditionTable[string]] => [

@@ -93,7 +93,7 @@ export class CaptionVerifier {
     return [this.kernel, this.trace];
   }
 
-  /** Returns the errors in a caption about the last of `events` events. */
+  /** Returns the false statements in a caption that describes event number `events`. */
   lies(text: string, events: number): readonly string[] {
     this.runTo(events);
     const step = this.last;

@@ -8,7 +8,10 @@ export interface VoteRingSnapshot {
   readonly yes: string;
   readonly no: string;
   readonly pending: string;
-  /** A large cluster has a single gauge instead, with a wedge (`notch`) at the winning count. */
+  /**
+   * The SVG path of the single vote gauge that replaces per-voter segments in a large cluster.
+   * `notch` marks the count needed to win.
+   */
   readonly gauge: string;
   readonly notch: string;
   /** The voters in order, such as `n1 yes`. Empty if there is no space for names. */
@@ -41,7 +44,10 @@ export interface MarksSnapshot {
   readonly why: string;
 }
 
-/** Runs in the page. */
+/**
+ * Reads the vote rings, leader flags, message outlines, links and legend from the DOM. Runs in the
+ * page.
+ */
 export function captureMarks(): MarksSnapshot {
   const all = (selector: string, within: ParentNode = document): Element[] => [
     ...within.querySelectorAll(selector),

@@ -1,11 +1,14 @@
-/** Compares claims with the expected state and describes each mismatch. */
+/**
+ * Compares what the page shows about a run (its claims) with the expected state, and describes each
+ * mismatch.
+ */
 import type { UiClaim, LaneStyle } from './uiClaims';
 import { formatClaim } from './uiClaims';
 import type { LeadershipClaim, LeadershipContext } from './leadershipClaims';
 import { isLeadershipClaim, checkLeadershipClaim } from './leadershipClaims';
 import type { ExpectedFlight, ExpectedNode, ExpectedState } from './referenceRun';
 
-/** A claim that contradicts the expected state. */
+/** Something that the page shows and that contradicts the expected state of the run. */
 export interface Mismatch {
   readonly claim: UiClaim;
   /** The failure message, with the UI area, the claim and the actual value. */

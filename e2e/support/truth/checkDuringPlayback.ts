@@ -1,6 +1,7 @@
 /**
- * Checks the page during playback. The cluster view shows the last frame, text shows the last tick,
- * and a caption may describe an earlier event, so each is checked against its own time.
+ * Checks the page against the simulation during playback. The cluster view updates every frame,
+ * text updates less often, and a caption may describe an earlier event, so each is checked against
+ * its own time.
  */
 import { findTimeMs } from '../displayedTime';
 import { capturePageSnapshot } from './pageSnapshot';

@@ -1,6 +1,6 @@
 /**
- * Computes the expected leaders, votes and cut links from the beliefs, links and messages of the
- * replayed run. The page's crowns, votes and rejections are checked against these.
+ * Computes the expected leaders, votes and cut links from a replay of the run. Tests compare the
+ * leaders, votes and rejections that the page draws with these values.
  */
 import type {
   Algorithm,
@@ -54,7 +54,10 @@ export interface ExpectedLeadership {
   readonly order: readonly NodeId[];
 }
 
-/** `hasLed` is true if the node was already an established leader in this attempt. */
+/**
+ * Computes the expected leaders, votes and cut links. `hasLed` tells whether a node was already an
+ * established leader in the same term or ballot.
+ */
 export function computeExpectedLeadership(
   algorithm: Algorithm,
   world: WorldView,
@@ -243,8 +246,8 @@ export class ReplyLog {
   }
 
   /**
-   * True if `node` received this reply between the start of its latest attempt and event number
-   * `events`.
+   * True if `node` received this reply from `voter` between the start of its latest election
+   * attempt and event number `events`.
    */
   has(events: number, voter: NodeId, node: NodeId, says: 'yes' | 'no'): boolean {
     const began = this.asked.findLast((one) => one.node === node && one.event < events);

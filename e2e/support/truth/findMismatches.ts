@@ -1,4 +1,7 @@
-/** Collects the claims from every area of the page and finds the false ones. */
+/**
+ * Collects everything that each area of the page states about the run, and finds the statements
+ * that are false.
+ */
 import type { UiClaim } from './uiClaims';
 import type { Mismatch } from './checkClaims';
 import { findFalseClaims } from './checkClaims';

@@ -9,7 +9,10 @@ import type { PageSnapshot } from './pageSnapshot';
 const NUMBER = /\d+/;
 const changeId = (text: string): string => String((Number(text) % 9) + 1);
 
-/** The snapshot must show a ring in mid-election. */
+/**
+ * Returns copies of a page snapshot with wrong IDs on nodes and messages. The snapshot must show a
+ * ring algorithm in mid-election.
+ */
 export function injectIdErrors(painted: PageSnapshot): readonly InjectedError[] {
   const { nodes, pills, twin, twinMessages, caption } = painted;
   const [pill, ...others] = pills;
@@ -50,7 +53,10 @@ export function injectIdErrors(painted: PageSnapshot): readonly InjectedError[] 
   ];
 }
 
-/** The snapshot must show a service and its clients, with the Node panel open for a client. */
+/**
+ * Returns copies of a page snapshot with wrong node kinds. The snapshot must show a service and its
+ * clients, with the Node panel open for a client.
+ */
 export function injectNodeKindErrors(painted: PageSnapshot): readonly InjectedError[] {
   const { nodes, panel, twin } = painted;
   const client = nodes.find(({ id }) => id === panel?.node);

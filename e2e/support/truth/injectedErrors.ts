@@ -11,7 +11,10 @@ export interface InjectedError {
   readonly painted: PageSnapshot;
 }
 
-/** The snapshot must show an established leader, a follower, a message and an open timeline. */
+/**
+ * Returns copies of a page snapshot, each with one injected error. The snapshot must show an
+ * established leader, a follower, a message and an open timeline.
+ */
 export function injectGeneralErrors(painted: PageSnapshot): readonly InjectedError[] {
   const { nodes, strip, timeline, panel, caption } = painted;
   const leader = nodes.find(({ classes }) => classes.includes('is-seated'));

@@ -1,6 +1,6 @@
 /**
- * Claims about leaders, votes, rejections and links, and their checks. The caption, the cluster
- * view and the legend must all imply the same leader status.
+ * Types and checks for what the page states about leaders, votes, rejections and links. The
+ * caption, the cluster view and the legend must all imply the same leader status.
  */
 import type { LeaderStatus, ExpectedLeadership } from './expectedLeadership';
 
@@ -11,7 +11,7 @@ import type { LeaderStatus, ExpectedLeadership } from './expectedLeadership';
 export type LinkStyle = 'whole' | 'cut' | 'open';
 
 export type LeadershipClaim =
-  /** The node believes it is the leader, and its status is one of these. */
+  /** The node believes it is the leader, and its leader status is one of `among`. */
   | { readonly on: 'crown'; readonly node: string; readonly among: readonly LeaderStatus[] }
   /** The legend explains exactly these leader statuses. */
   | { readonly on: 'crowns'; readonly are: readonly LeaderStatus[] }
@@ -35,8 +35,8 @@ export type LeadershipClaim =
       readonly ways: readonly string[];
       readonly is: boolean;
       /**
-       * The number of messages drawn with this label and shape. A grant and a rejection share a
-       * label and may be side by side.
+       * The number of messages drawn with this label and shape. A granted and a rejected vote have
+       * the same label and may be side by side.
        */
       readonly count: number;
     }
@@ -114,7 +114,10 @@ export interface LeadershipContext {
   readonly setup: readonly string[];
 }
 
-/** A tenth of a pixel on the rim of the smallest gauge. */
+/**
+ * The allowed error as a fraction of a full circle: a tenth of a pixel on the rim of the smallest
+ * vote gauge.
+ */
 const GAUGE_TOLERANCE = 0.008;
 
 /** Returns the actual value, or null if the claim is true. */
@@ -203,7 +206,8 @@ function getNodesBetween(order: readonly string[], from: string, to: string): re
 }
 
 /**
- * Checks that the drawn votes match the node's count, and that the node has received each of them.
+ * Checks that the votes drawn around a candidate match its vote count, and that the candidate has
+ * received each of them.
  */
 function checkVotes(
   node: string,

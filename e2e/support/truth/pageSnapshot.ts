@@ -50,7 +50,7 @@ export interface PageSnapshot {
   readonly clock: string;
   readonly event: string;
   readonly twin: readonly string[];
-  /** The summary sentence of the text alternative. */
+  /** The sentence that summarizes the run for screen readers. */
   readonly twinNow: string;
   readonly twinMessages: readonly string[];
   readonly caption: { readonly when: string; readonly text: string };
@@ -62,7 +62,10 @@ export interface PageSnapshot {
       readonly tint: number;
       readonly pattern: number;
       readonly label: string;
-      /** `is` or `was`, or an empty string if there is no space for it. */
+      /**
+       * The verb in a leader's label, `is` or `was`, or an empty string if there is no space for
+       * it.
+       */
       readonly said: string;
     })[];
     /** Periods without a leader. */

@@ -18,7 +18,10 @@ import { capturePageSnapshot } from './pageSnapshot';
 import { CaptionVerifier } from './captionVerifier';
 import { ReferenceRun } from './referenceRun';
 
-/** The first sample comes from the link, and the others from seeking. */
+/**
+ * The number of points in time checked in each random run. The share link opens at the first, and
+ * seeking reaches the others.
+ */
 export const SAMPLES_PER_RUN = 5;
 const MAX_NODES = 25;
 /**
@@ -102,8 +105,8 @@ function generateTrial(
 }
 
 /**
- * Run numbers cycle through all algorithm cases. Returns null if the link would be too long or the
- * run is a message storm.
+ * Generates a random run. Consecutive values of `number` cycle through all algorithms and variants.
+ * Returns null if the share link would be too long or the run has too many events.
  */
 export async function generateRandomRun(number: number): Promise<RandomRun | null> {
   const kinds = await listAlgorithmCases();
@@ -117,7 +120,7 @@ export async function generateRandomRun(number: number): Promise<RandomRun | nul
   const scenario: Scenario = { ...trial.scenario, view: { messages } };
   const run = await ReferenceRun.of(scenario);
   const atUs = draws.integer(0, trial.calmUs);
-  // The leader bar allows seeking to twice this time.
+  // Check up to twice the opening time, because the leader bar allows seeking that far.
   if (!run.isCalm(2 * atUs, MAX_EVENTS)) return null;
   const [first] = run.at(atUs);
   const { us, ...at } = run.runTo(first?.events ?? 0);

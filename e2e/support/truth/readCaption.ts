@@ -18,19 +18,25 @@ const NODE = String.raw`\b([a-z]+\d+)`;
 
 const pattern = (text: string): RegExp => new RegExp(text.replaceAll('NODE', NODE));
 
-/** The sentence says that the first node considers itself the leader. */
+/**
+ * Creates a parsing rule for a caption sentence which says that the node it names considers itself
+ * the leader.
+ */
 const createLeaderRule = (text: string): SentenceRule => [
   pattern(text),
   ([, node = '']) => [{ on: 'knows', node, is: node }],
 ];
 
-/** The sentence says that the first node follows the second. */
+/** Creates a parsing rule for a caption sentence which names a follower and then its leader. */
 const createFollowerRule = (text: string): SentenceRule => [
   pattern(text),
   ([, node = '', is = '']) => [{ on: 'knows', node, is }],
 ];
 
-/** Each rule gives the claims that hold just after the event described. */
+/**
+ * Patterns for caption sentences, each with the facts that must hold just after the event that the
+ * sentence describes.
+ */
 const SENTENCES: readonly SentenceRule[] = [
   [
     pattern('^NODE(?:, [^,]+,)? (?:crashes|loses power)\\b'),
@@ -84,8 +90,8 @@ const SENTENCES: readonly SentenceRule[] = [
 const STATUS_PATTERN = /^(No (leader|events)|The action)/;
 
 /**
- * A caption about two leaders replaces one about an event that changed nothing, so it names no
- * actor.
+ * Matches a caption about two leaders. Such a caption replaces the description of an uneventful
+ * step, so it does not name the node that acted.
  */
 const TWO_LEADERS_PATTERN =
   /^(Split brain|\w+ (believes it )?is the leader( for \w+ \d+)?, (but|and) (\w+ (now|believes)|now so)|[^.]* (both|all) believe)/;

@@ -1,13 +1,13 @@
 /**
- * Extracts the leader statuses that a caption implies, so that they can be checked like the crowns
- * in the cluster view. `CaptionVerifier` checks the same sentences against the run's history.
+ * Extracts the leader statuses that a caption implies, so that they can be checked like the leader
+ * icons in the cluster view. `CaptionVerifier` checks the same sentences against the run's history.
  */
 import type { UiClaim } from './uiClaims';
 import type { PageSnapshot } from './pageSnapshot';
 import type { LeaderStatus } from './expectedLeadership';
 
 const NODE = String.raw`\b([a-z]+\d+)`;
-/** A caption joins two sentences in either order. */
+/** Matches the start of any sentence, because a caption may join two sentences in either order. */
 const SENTENCE_START = String.raw`(?<=^|\. )`;
 const ESTABLISHED: readonly LeaderStatus[] = ['leads', 'split'];
 

@@ -6,7 +6,8 @@ import type { UiClaim } from './uiClaims';
 import type { HorizontalSpan, PageSnapshot } from './pageSnapshot';
 
 /**
- * Closer than this to an edge, the state is uncertain, because bands are drawn at least 3 px wide.
+ * Within this distance of the edge of a leadership band, the leader cannot be read reliably,
+ * because bands are drawn at least 3 px wide.
  */
 const EDGE_PX = 3.6;
 /** Each leader gets one of six tints and four patterns, based on its node index. */
@@ -31,7 +32,8 @@ export function readLeaderBar({ strip, nodes }: PageSnapshot): readonly UiClaim[
     else if (touches(band, headX)) maybe.push(band.label || leader);
   }
   claims.push({ by, on: 'leaders', sure: unique(sure), maybe: unique(maybe) });
-  // When a second leader appears, the first continues in an unlabeled half-height band.
+  // When a second leader appears, the earlier leader's band continues at half height without a
+  // label.
   const continuesToPlayhead = ({ tint, pattern }: (typeof bands)[number]): boolean =>
     bands.some(
       (one) => one.tint === tint && one.pattern === pattern && one.x + one.width > headX - EDGE_PX,

@@ -201,7 +201,7 @@ export function readLegend({ marks, playing }: PageSnapshot): readonly UiClaim[]
   ];
 }
 
-/** Extracts the cut links from the text alternative. */
+/** Extracts the cut network links from the screen reader description. */
 export function readLinkDescriptions({ marks }: PageSnapshot): readonly UiClaim[] {
   const by = 'text twin';
   const cuts: string[] = [];
@@ -216,7 +216,8 @@ export function readLinkDescriptions({ marks }: PageSnapshot): readonly UiClaim[
       [];
     const groups = /^Partitioned into \d+ groups: (.*)$/.exec(line)?.[1]?.split(' | ');
     if (groups !== undefined) {
-      // Links within a group may also be cut, so the list is not complete.
+      // Links within a partition group may also be cut, so the cut links found here may not be all
+      // of them.
       all = false;
       for (const group of groups) {
         for (const from of group.split(' ')) {

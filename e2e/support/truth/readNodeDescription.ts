@@ -35,8 +35,8 @@ const VOTES = /^has (\d+ of \d+)\b/;
 const BADGE = /^[a-z]+ \d+$/;
 
 /**
- * `description` excludes the node's name. A crashed node yields only that claim. Otherwise, the
- * text before the badge and the belief is the role.
+ * Parses a node's description, given without the node's name. For a crashed node, the only result
+ * is that it is down. Otherwise the role is the text before the term and the believed leader.
  */
 export function readNodeDescription(
   by: UiArea,

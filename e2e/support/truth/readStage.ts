@@ -8,10 +8,10 @@ import type { PageSnapshot, NodeSnapshot, PillSnapshot } from './pageSnapshot';
 
 type Point = Pick<PillSnapshot, 'x' | 'y'>;
 
-/** The farthest that a pill may be drawn from the line between its two nodes. */
+/** The farthest that a message label may be drawn from the line between its sender and receiver. */
 const MAX_PILL_OFFSET_PX = 70;
 
-/** Approximate. */
+/** The approximate radius of a drawn node. */
 const NODE_RADIUS_PX = 30;
 
 export function readStage(snapshot: PageSnapshot): readonly UiClaim[] {
@@ -41,7 +41,7 @@ function readNodeMarks(
 ): readonly UiClaim[] {
   const by = 'stage';
   const seated = classes.includes('is-seated');
-  // A service's leader shows its kind's icon on a solid disc.
+  // The internal leader of a coordination service shows the icon of its node kind on a solid disc.
   const unmarked = classes.includes('is-keeping') ? 'keeps' : 'plain';
   const claims: UiClaim[] = [
     { by, on: 'up', node, is: !classes.includes('is-down') },
@@ -92,7 +92,7 @@ function readTiers(nodes: readonly NodeSnapshot[]): string {
   return `${upper.letter} over ${lower.letter}`;
 }
 
-/** Claims each pill's label, and that the pill lies between its sender and receiver. */
+/** Reads each drawn message's label, and the sender and receiver pairs that its position allows. */
 function readMessages(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
   const { pills, small, nodes } = snapshot;

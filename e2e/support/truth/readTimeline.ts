@@ -7,8 +7,8 @@ import type { CanvasCall } from './canvasRecorder';
 import type { PageSnapshot } from './pageSnapshot';
 
 /**
- * Closer than this to an edge, the state is uncertain, because a leadership period is drawn at
- * least 3 px wide.
+ * Within this distance of the edge of a span, the node's state cannot be read reliably, because a
+ * leadership period is drawn at least 3 px wide.
  */
 const EDGE_PX = 3.4;
 /** How far above its lane a label may be drawn. */
@@ -93,8 +93,8 @@ function readLaneStyle(
 }
 
 /**
- * Finds the boxes on a lane: the leader color for a leader, hatching for a candidate and anything
- * else for a claim.
+ * Finds the boxes on a node's timeline lane. The leader color means an established leader, hatching
+ * a candidate, and any other fill a self-declared leader.
  */
 function findRectSpans(drawn: readonly CanvasCall[], lead: string, y: number): readonly Span[] {
   const rects = drawn.filter((one): one is Rect => {

@@ -43,7 +43,7 @@ export interface ExpectedNode {
 export interface ExpectedFlight {
   readonly from: string;
   readonly to: string;
-  /** The message's label in the text alternative. */
+  /** The message's label in the screen reader description. */
   readonly told: string;
   /** The full label on the pill. `short` is used when there is no space for it. */
   readonly written: string;
@@ -60,7 +60,10 @@ export interface ExpectedState {
   readonly us: Micros;
   readonly events: number;
   readonly nodes: ReadonlyMap<string, ExpectedNode>;
-  /** The upper and lower tier, such as `n over c`. Empty if there are no tiers. */
+  /**
+   * Which kind of node is drawn above which, by name prefix, such as `n over c`. Empty if the nodes
+   * are not arranged in rows.
+   */
   readonly tiers: string;
   readonly flights: readonly ExpectedFlight[];
   /**
@@ -278,7 +281,8 @@ export class ReferenceRun {
       this.kernel.view,
       node.id,
     );
-    // A fence's number takes precedence over a token, and a token over a queue position.
+    // A node shows only one number: a resource's highest fencing token if it has one, otherwise its
+    // own token, otherwise its queue position.
     const door = decorations.find((one) => one.kind === 'door')?.number ?? null;
     const token = decorations.find((one) => one.kind === 'token')?.value ?? null;
     const queue = decorations.find((one) => one.kind === 'queue')?.number ?? null;

@@ -20,7 +20,8 @@ const STATUS_SENTENCE = new RegExp(
     String.raw`^No live client can reach a server|^A network partition (?:separates|prevents)`,
     String.raw`^${NODE} does not know that it is no longer a voter`,
     String.raw`^Nothing new is happening`,
-    // How an election is won, and unusual conditions while there is a leader.
+    // Status sentences that explain how an election is won, or report an unusual condition while
+    // there is a leader.
     String.raw`^A (?:node|replica) (?:wins|becomes the) |^The winner is known|^A quorum must vote for the same|^The most recent log wins|^Votes are ranked by|^The outcome has not been decided|^The service decides which`,
     String.raw`^The membership is changing|^${NODE}'s log is \d+ entries behind|^Its log is missing an entry|^${NODE} is (?:a learner,|not a member of the)`,
     String.raw`^${NODE} has a stalled disk|^${NODE} has not noticed that its lease has expired and its key is gone`,
@@ -28,7 +29,7 @@ const STATUS_SENTENCE = new RegExp(
     String.raw`^It will step down once the remaining|^Remove ${NODE} and add it again|^It is waiting for a write`,
     String.raw`^A quorum requires|^Unlike Multi-Paxos|^A majority has accepted ${NODE}, but|^Ballot \d+ needs|^After a restart, `,
     String.raw`^The ring is broken at|^${NODE} is down, and the other nodes do not retry|^There will be no leader until`,
-    // During a partition: which node leads, and what the other side can do.
+    // Status sentences about a partition: which node leads, and what the other side can do.
     String.raw`^A minority \(`,
     String.raw`^Until (?:that node restarts|it heals and)|^(?:Its|Their) election has stalled`,
     String.raw`^The network is partitioned, but ${NODE} remains|^Although .* the decision is final`,

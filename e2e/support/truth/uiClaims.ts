@@ -47,7 +47,10 @@ export type UiClaim = { readonly by: UiArea } & (
    * there are no tiers.
    */
   | { readonly on: 'tiers'; readonly is: string }
-  /** The complete set of leaders. `maybe` lists those too close to an edge to be certain. */
+  /**
+   * The complete set of leaders shown. `maybe` lists leaders whose period starts or ends too close
+   * to the playhead to be read reliably.
+   */
   | { readonly on: 'leaders'; readonly sure: readonly string[]; readonly maybe: readonly string[] }
   /** The nodes that believe they are the leader but are not established. */
   | {
@@ -86,9 +89,9 @@ export type UiClaim = { readonly by: UiArea } & (
   | { readonly on: 'variable'; readonly node: string; readonly name: string; readonly is: string }
   | { readonly on: 'timers'; readonly node: string; readonly count: number }
   | { readonly on: 'inbox'; readonly node: string; readonly count: number }
-  /** The node that handled the last event is one of these. */
+  /** The node that handled the last event is one of the nodes in `among`. */
   | { readonly on: 'actor'; readonly among: readonly string[] }
-  /** Each of these attempt numbers appears in a node's state or a recent message. */
+  /** Each of these term, ballot or round numbers appears in a node's state or a recent message. */
   | { readonly on: 'tries'; readonly word: string; readonly are: readonly number[] }
   /** The number of running nodes. */
   | { readonly on: 'live'; readonly count: number }

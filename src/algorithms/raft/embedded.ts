@@ -94,8 +94,8 @@ function wrapTimerHandlers(timeouts: Timeouts): Timeouts {
 }
 
 /**
- * Hosts do not use leadership transfer, snapshots or leader leases, so their messages and timers
- * are left out.
+ * Algorithms that embed Raft do not use leadership transfer, snapshots or leader leases, so those
+ * messages and timers are left out.
  */
 const messages = Object.fromEntries(
   Object.entries(raftLayer.messages).filter(
@@ -110,7 +110,7 @@ const {
   ...baseLayer
 } = raftLayer as ProtocolLayer;
 
-/** Downcalls that a host makes with `ctx.down`. */
+/** The functions that the algorithm embedding Raft can call through `ctx.down`. */
 const calls: { readonly [name: string]: Call } = {
   start: (s: RaftState, _call: object, ctx: RaftContext) => {
     runWithUpcalls(s, ctx, () => raftLayer.onStart(s, ctx));
@@ -124,13 +124,17 @@ const calls: { readonly [name: string]: Call } = {
   propose: (s: RaftState, { command }: { command: object }, ctx: RaftContext) => {
     if (s.role !== 'leader') return null;
     const index = s.stable.log.length + 1;
-    // The log can store any JSON command, but Raft's request type does not cover a host's commands.
+    // The log can store any JSON command, but Raft's request type does not cover the embedding
+    // algorithm's commands, hence the cast.
     runWithUpcalls(s, ctx, () => onRequest(s, command as never, ctx));
     return index;
   },
 };
 
-/** The layer that a host lists as the innermost layer of a node kind, under the name `raft`. */
+/**
+ * The Raft protocol layer for embedding in another algorithm, which lists it as a node's innermost
+ * layer under the name `raft`.
+ */
 export const embeddedRaftLayer: ProtocolLayer = {
   ...baseLayer,
   messages,
@@ -141,8 +145,8 @@ export const embeddedRaftLayer: ProtocolLayer = {
 };
 
 /**
- * Resolves Raft's parameters from a host's, which must use Raft's names, such as
- * `electionTimeoutMs`.
+ * Resolves Raft's parameters from those of the embedding algorithm, which must use Raft's names,
+ * such as `electionTimeoutMs`.
  */
 export const resolveRaftParams = resolveParams;
 
@@ -195,7 +199,10 @@ export function getEmbeddedRules(): readonly PseudocodeRule[] {
     .map((rule) => ({ ...rule, id: PREFIX + rule.id, group: `Raft: ${rule.group}` }));
 }
 
-/** Returns the conditions that explain why each Raft rule did or did not apply in a host's step. */
+/**
+ * Returns the conditions that explain why each Raft rule did or did not apply in a step of the
+ * embedding algorithm.
+ */
 export function getEmbeddedRuleConditions(embedding: LayerEmbedding): RuleConditionTable {
   return Object.fromEntries(
     Object.entries(buildGuards(ruleTable))
@@ -208,8 +215,8 @@ export function getEmbeddedRuleConditions(embedding: LayerEmbedding): RuleCondit
 }
 
 /**
- * Returns the pieces of Raft's presentation that a host merges into its own. Text keys get the
- * prefix `raft.`.
+ * Returns the pieces of Raft's presentation that the embedding algorithm merges into its own. Text
+ * keys get the prefix `raft.`.
  */
 export function createEmbeddedPresentation(embedding: LayerEmbedding) {
   const key = (text: string): string => `raft.${text}`;

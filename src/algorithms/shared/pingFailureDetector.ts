@@ -42,7 +42,7 @@ function followsAnother({ leader }: PingState, ctx: PingContext): boolean {
 /** Rule PI1: pings the leader when the ping interval elapses. */
 export function onPingDue(s: PingState, ctx: PingContext): void {
   const { leader } = s;
-  if (!ctx.when('PI1', followsAnother(s, ctx), { leader })) return; // The timer was fired manually.
+  if (!ctx.when('PI1', followsAnother(s, ctx), { leader })) return; // Only a follower pings, but the user can fire this timer on any node.
   ctx.send(leader as NodeId, { type: 'PING' });
   // An unanswered PING keeps its original deadline, however soon the next PING is due.
   if (!s.awaitingPong) ctx.setTimer('pingWait', ctx.params.pingWaitUs);

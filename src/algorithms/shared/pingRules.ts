@@ -1,6 +1,6 @@
 /**
- * The rule table of the ping-based failure detector. Each algorithm supplies the pseudocode and
- * caption of PI1.
+ * The rule table of the ping-based failure detector. Each algorithm supplies its own pseudocode and
+ * caption for the rule that sends a ping (PI1).
  */
 import { formatPseudocodeValue } from '../../sdk/conditions';
 import type { RuleCondition, Rule } from '../../sdk/ruleTable';

@@ -208,7 +208,10 @@ export function createEmbeddedRuleConditions(
   return found;
 }
 
-/** In a host, "the leader" is the elected client, so captions call the servers' own leader "the ensemble leader". */
+/**
+ * In the ZooKeeper recipe, "the leader" is the elected client, so captions call the servers' own
+ * leader "the ensemble leader".
+ */
 function nameEnsembleLeader(text: string, key: string): string {
   return key.startsWith('say.') ? text.replaceAll('the leader', 'the ensemble leader') : text;
 }

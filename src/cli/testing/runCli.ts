@@ -10,7 +10,7 @@ export interface CliResult {
   readonly written: readonly string[];
 }
 
-/** `files` maps file names to JSON values. */
+/** Runs the CLI with these arguments. `files` maps input file names to JSON values. */
 export async function runCli(
   argv: readonly string[],
   files: Record<string, unknown> = {},

@@ -42,7 +42,7 @@ export const observeTwoLeaders: CoverageObserver = (_run, markReached) => {
   };
 };
 
-/** By default, the goal must be reached at least once in the swarm. */
+/** Creates a coverage goal. By default, at least one random fuzzing run must reach it. */
 export function createCoverageGoal(
   id: string,
   what: string,

@@ -16,7 +16,10 @@ export interface FaultExperiment {
   readonly algorithm: string;
   /** A description of what happens in the faulty runs. */
   readonly what: string;
-  /** A description of the fault, and of the control if that is more than the fault's absence. */
+  /**
+   * A description of the fault, and of the control run if that differs in more than the fault's
+   * absence.
+   */
   readonly fault: string;
   /** The IDs of the only properties that are checked. */
   readonly properties: readonly string[];
@@ -27,7 +30,10 @@ export interface FaultExperiment {
   readonly isSeen: (run: ObservedRun) => boolean;
 }
 
-/** A situation that must occur, so that a passing swarm is known to have exercised it. */
+/**
+ * A situation that must occur during fuzzing, so that a passing result is known to have exercised
+ * it.
+ */
 export interface CoverageGoal {
   readonly id: string;
   readonly what: string;
@@ -49,9 +55,9 @@ export type CoverageObserver = (
 /** An algorithm's additions to the coverage goals that all algorithms share. */
 export interface AlgorithmCoverage {
   readonly own?: readonly CoverageGoal[];
-  /** The observers that detect the goals in `own`. */
+  /** The observers that detect when a run reaches one of the algorithm's own goals. */
   readonly lookouts?: readonly CoverageObserver[];
-  /** Overrides `where` for shared goals that random trials rarely reach, by goal ID. */
+  /** For shared goals that random trials rarely reach, the runs to search instead, by goal ID. */
   readonly elsewhere?: { readonly [id: string]: CoverageGoal['where'] };
 }
 

@@ -1,16 +1,22 @@
-/** Shorthands for the lists of mutants. */
+/** Factory functions for defining mutants (deliberately injected bugs) concisely. */
 import type { Mutant, WorkloadMutant } from './types';
 import { mutateElectionLayer, mutateVariants } from './mutationHelpers';
 import type { LayerMutation } from './mutationHelpers';
 
 interface MutantOptions {
-  /** Prepended to every ID. */
+  /** A prefix for the ID of every mutant that the factory creates. */
   readonly prefix?: string;
-  /** The variants to change, unless a mutant names its own. Omitted: the algorithm's default part is changed. */
+  /**
+   * The algorithm variants to mutate, unless a mutant names its own. If omitted, the default
+   * protocol layer is mutated.
+   */
   readonly variants?: readonly string[];
 }
 
-/** Returns a function that defines a mutant of this algorithm by a change to the candidates' outermost part. */
+/**
+ * Returns a function that defines a mutant of this algorithm by changing the candidates' outermost
+ * protocol layer.
+ */
 export function createMutantFactory(of: string, options: MutantOptions = {}) {
   return (
     id: string,

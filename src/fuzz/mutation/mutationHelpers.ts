@@ -29,7 +29,7 @@ export function withMutatedLayer(algorithm: Algorithm, mutate: LayerMutation): A
   return { ...algorithm, kinds: { ...kinds, [candidates]: { ...kind, parts } } };
 }
 
-/** Builds a mutant's `exhibit` function from a mutation of the election layer. */
+/** Turns a mutation of the election layer into the function with which a mutant injects its bug. */
 export function mutateElectionLayer(mutate: LayerMutation): Mutant['exhibit'] {
   return (algorithm, play) => play(withMutatedLayer(algorithm, mutate));
 }

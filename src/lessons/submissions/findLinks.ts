@@ -44,7 +44,9 @@ export function restoreRewrittenLinks(input: string): string {
     });
 }
 
-/** A fast check that does not decompress the link. */
+/**
+ * True if the text appears to contain a share link. A fast check that does not decompress the link.
+ */
 export const containsShareLink = (text: string): boolean =>
   /(?:#|%(?:25)*23|&#35;|&#x23;)s[=%&]/i.test(text);
 

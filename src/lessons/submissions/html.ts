@@ -67,7 +67,10 @@ function convertTable(table: readonly Cell[][]): HtmlBlock[] {
   return table.flatMap((cells) => [...cells.flatMap(({ blocks }) => [...blocks, ' ']), '\n']);
 }
 
-/** Set `keepsLineBreaks` for plain text that only contains some HTML. */
+/**
+ * Converts HTML to blocks of text and tables. Set `keepsLineBreaks` for plain text that only
+ * contains some HTML.
+ */
 export function parseHtml(html: string, keepsLineBreaks: boolean): HtmlBlock[] {
   const root: HtmlBlock[] = [];
   const tables: Cell[][][] = [];

@@ -19,7 +19,10 @@ import type { LinkScan, Submissions } from './types';
 
 const HEADER_LINE = /^[A-Za-z][\w-]* ?:(?!\/\/)/;
 const MBOX_LINE = /^From \S+ .*\d\d:\d\d/;
-/** Email clients translate the headers that they display. */
+/**
+ * Names of the From header in several languages, because email clients translate the headers that
+ * they display.
+ */
 const FROM = ['from', 'von', 'de', 'van', 'da'];
 const SUBJECT = ['subject', 'betreff', 'objet', 'asunto', 'onderwerp', 'oggetto'];
 const NESTING_MAX = 10;

@@ -1,6 +1,7 @@
 /**
  * Controls how much work long tests do: a sample by default, everything in `npm run test:slice`,
- * and extra cases in `npm run test:deep`. The slice runs every test file that imports this module.
+ * and extra cases in `npm run test:deep`. `test:slice` runs every test file that imports this
+ * module.
  */
 export const isDeepTestRun = process.env['CONCLAVE_DEEP'] === '1';
 export const isFullTestRun = isDeepTestRun || process.env['CONCLAVE_WHOLE'] === '1';

@@ -1,6 +1,6 @@
 /**
- * Test helper that loads the checks for each algorithm's own captions: one `sentenceErrors.ts` per
- * algorithm, or one per variant if the variants are separate protocols.
+ * Test helper that loads the checks for each algorithm's own captions: one file per algorithm, or
+ * one per variant if the variants are separate protocols.
  */
 import type { CaptionClaim } from './captionClaim';
 

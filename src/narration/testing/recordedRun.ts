@@ -1,6 +1,6 @@
 /**
  * Test helper that runs a scenario on the kernel and exposes the recording as a `RunView` with a
- * movable playhead. `world` always reflects the frontier, not the playhead.
+ * movable playhead. `world` always shows the last simulated event, not the playhead.
  */
 import { selectVariant } from '../../engine/variants';
 import { Kernel } from '../../engine/kernel';

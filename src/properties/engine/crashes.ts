@@ -1,6 +1,6 @@
 /**
- * E5: a crash discards timers and volatile state. Durable state is restored exactly as written,
- * unless the disk was wiped.
+ * Engine self-check E5: a crash discards timers and volatile state. Durable state is restored
+ * exactly as written, unless the disk was wiped.
  */
 import type { Fact, NodeId, LayerState, Step } from '../../engine/protocol';
 import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindable';
@@ -31,7 +31,7 @@ interface CheckerState {
   readonly initial: RewindableMap<NodeId, string>;
   readonly blank: RewindableMap<NodeId, string>;
   /** Nodes whose disk was wiped and that have not restarted since. */
-  /** The values list the fields that the wipe preserved. */
+  /** For each wiped node, the fields that the wipe preserved. */
   readonly wiped: RewindableMap<NodeId, readonly string[]>;
 }
 

@@ -1,4 +1,4 @@
-/** `SendMap` against a plain `Map` under random operations. */
+/** Tests `MapBySendIndex` against a plain `Map` under random operations. */
 import { expect, it } from 'vitest';
 import { RandomStream } from '../../lib/random';
 import { SendMap } from './sendMap';

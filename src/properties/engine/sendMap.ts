@@ -1,4 +1,7 @@
-/** The storage behind the book of sends. */
+/**
+ * A map keyed by send index, which stores the messages that are still in flight for the engine's
+ * self-checks.
+ */
 
 /** The ring buffer size, larger than the number of messages in flight in most runs. */
 const WINDOW = 64;

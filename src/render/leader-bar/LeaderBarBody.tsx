@@ -13,8 +13,8 @@ import type { LeaderBarLayout } from '../../scene/leader-bar/leaderBarTypes';
 import { KeyEventIcon } from './KeyEventIcon';
 
 /**
- * Vertical positions within the leader bar, in px from the top. Belief lines take two 4 px rows
- * above the band.
+ * Vertical positions within the leader bar, in px from the top. Two 4 px rows above the main band
+ * are reserved for nodes that only believe they lead.
  */
 export interface LeaderBarRowLayout {
   readonly band: number;
@@ -62,7 +62,10 @@ interface LeaderBarBodyProps extends LeaderBarLayerProps {
   readonly countedUs: Micros;
 }
 
-/** Renders leaderless gaps, leadership periods, rapid leader changes and belief lines. */
+/**
+ * Renders periods with and without a leader, rapid leader changes, and lines for nodes that only
+ * believe they lead.
+ */
 export function LeaderBarBody({
   picture,
   rows,
@@ -76,8 +79,9 @@ export function LeaderBarBody({
     toUs,
   }: Pick<LeaderBarLayout['gaps'][number], 'fromUs' | 'toUs'>) =>
     words.instant((toUs ?? countedUs) - fromUs);
-  // Picks the past-tense text key for a period that has ended. A leadership period that another one
-  // overlaps is drawn in pieces, and no piece is in the past until the whole period is.
+  // Returns the text key suffix that selects the past tense once a period has ended. Overlapping
+  // leadership periods are drawn in pieces, and all pieces keep the present tense until the whole
+  // period ends.
   const getTenseSuffix = (toUs: number | null): string =>
     toUs !== null && toUs <= atUs ? 'Then' : '';
   const { band, bandHeight } = rows;

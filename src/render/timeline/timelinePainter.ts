@@ -255,7 +255,10 @@ export class TimelinePainter {
     this.shapes(lines, colors);
   }
 
-  /** Draws the message's shape near the start of each non-routine line, to match the stage. */
+  /**
+   * Draws a small shape near the start of each non-routine message line, the same shape as in the
+   * cluster view.
+   */
   private shapes(lines: readonly TimelineMessageLine[], colors: TimelineColors): void {
     const significant = lines.filter(
       ({ kind, light }) => light > 0 && kind !== null && !kind.routine,

@@ -1,6 +1,6 @@
 /**
- * Computes the leader bar's geometry from the facts of a run. Everything is placed on one linear
- * time scale, so nothing moves during playback except when the time span doubles.
+ * Computes the geometry of the leader bar, which shows who led when. Everything is placed on one
+ * linear time scale, so nothing moves during playback except when the time span doubles.
  */
 import { ticks } from 'd3';
 import type { Micros } from '../../engine/protocol';
@@ -87,15 +87,16 @@ function getAxisTicks(spanUs: Micros, count: number): Micros[] {
 const MAX_ICONS_WITH_COUNTS = 2;
 
 /**
- * Returns the markers that determine a group's icons: those flagged `always`, or all of them if
- * none is.
+ * Returns the event markers that determine a marker group's icons: the markers with `always` set,
+ * or all markers if none has it.
  */
 const getProminentMarkers = (members: readonly KeyEventMarker[]): readonly KeyEventMarker[] =>
   members.some(({ always }) => always) ? members.filter((one) => one.always) : members;
 
 /**
- * Builds a group's icons: one per severe kind, and one for the rest, which is generic if their
- * kinds differ. Election attempts get no icon of their own next to their outcome.
+ * Builds the icons of a marker group: one per severe kind of event, and one for all other events,
+ * which is generic if their kinds differ. An election attempt gets no icon if its outcome is in the
+ * same group.
  */
 function buildGroupIcons(members: readonly KeyEventMarker[]): readonly MarkerGroupIcon[] {
   const prominent = getProminentMarkers(members);

@@ -9,7 +9,7 @@ export interface KeyEventMarker {
   readonly us: Micros;
   /** The seek target: the number of events handled once the key event has happened. */
   readonly event: number;
-  /** If false, the marker may be absorbed into a group without its own icon, whatever its kind. */
+  /** True if the marker must keep its own icon when nearby markers are merged into a group. */
   readonly always: boolean;
   readonly phrase: Phrase;
 }
@@ -48,7 +48,10 @@ export interface LeadershipBand {
   readonly toUs: Micros | null;
   /** The leader's name, set only on the one piece of each period that has space for it. */
   readonly label: string | null;
-  /** True if there is also space for the text that says the node leads. */
+  /**
+   * True if the band has space for the text that says the node leads, in addition to the node's
+   * name.
+   */
   readonly said: boolean;
 }
 

@@ -15,8 +15,8 @@ import type {
 } from './leaderBarTypes';
 
 /**
- * Minimum width of a leadership band. A cell of this width in which three or more periods start
- * counts as churn.
+ * Minimum width of a leadership band. If three or more leadership periods start within this width,
+ * they are drawn as one region of rapid leader changes.
  */
 export const MIN_LEADERSHIP_BAND_PX = 3;
 const MIN_PERIODS_FOR_CHURN = 3;

@@ -94,7 +94,8 @@ const LEADER_LABEL_PX = 140;
 const BELIEF_LABEL_PX = 192;
 
 /**
- * Labels each belief line once, in the first band that has enough space after the leader's name.
+ * Labels each line of a self-declared leader once, in the first leadership band that has enough
+ * space after the actual leader's name.
  */
 export function placeSelfDeclaredLeaderLabels(
   lines: readonly SelfDeclaredLeaderLine[],

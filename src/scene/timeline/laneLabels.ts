@@ -11,12 +11,13 @@ import type { NodeStatusHistory } from './nodeStatusHistory';
 import type { TimelineView, TimelinePlotArea, TimelineLabel } from './types';
 
 const NAME_FONT_PX = 15;
-/** Shorter rows have no space for attempt labels between the lanes. */
+/** Rows shorter than this have no space for term or ballot labels between the lanes. */
 const MIN_ROW_HEIGHT_PX = 26;
 /** Row height needed for a node name with an attempt label below it. */
 const TWO_LINE_HEIGHT_PX = 30;
 /**
- * An attempt label that does not fit where the attempt starts is moved right in steps of this size.
+ * A term or ballot label that does not fit where the term starts is moved right in steps of this
+ * size.
  */
 const ATTEMPT_LABEL_STEP_PX = 28;
 const ATTEMPT_LABEL_STEPS = 12;
@@ -68,8 +69,8 @@ export function placeLaneNames(
 }
 
 /**
- * Returns the label for a node's attempt at the start of the window, or null if it does not fit
- * under the name.
+ * Returns the label for a node's term or ballot at the start of the visible time range, or null if
+ * it does not fit under the node's name.
  */
 function formatInitialAttempt(
   spans: NodeStatusHistory,
@@ -106,7 +107,7 @@ export function placeAttemptLabels(
     const attempts = spans
       .getAttempts(id, fromUs, fromUs + spanUs)
       .filter(({ us }) => us >= fromUs);
-    // The latest attempt is the most informative, so it is placed first.
+    // The latest term or ballot is the most informative, so its label is placed first.
     for (let at = attempts.length - 1; at >= 0; at--) {
       const { us, attempt } = attempts[at] as (typeof attempts)[number];
       const text = view.attempt(attempt);

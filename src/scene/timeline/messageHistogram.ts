@@ -13,7 +13,7 @@ const MAX_CACHED_TILES = 128;
 export interface HistogramTile {
   readonly binUs: Micros;
   readonly fromUs: Micros;
-  /** Counts by lane, then bin: `counts[lane * TILE_BINS + bin]`. */
+  /** Message counts by lane, then by time bin: `counts[lane * HISTOGRAM_BINS_PER_TILE + bin]`. */
   readonly counts: Uint32Array;
   /** Send index of the first message that has not been counted yet. */
   next: number;

@@ -59,7 +59,10 @@ export class MessageKindRegistry {
     if (this.arrives.size > 4000) this.arrives.clear();
   }
 
-  /** The message's label, or its bare type while its fields are unknown. Only a key field needs a replay. */
+  /**
+   * Returns the message's label, or only its type while its fields are unknown. A replay is needed
+   * only if the label includes a field's value.
+   */
   label(sent: number): string {
     const kind = this.kind(sent);
     if (kind === null) return this.run.trace.sent(sent).type;

@@ -11,7 +11,7 @@ import type { TimelineView, TimelineMessageLine, TimelinePlotArea, TimelineLabel
 
 export const TIMELINE_FONT_PX = 13;
 export const LABEL_LINE_HEIGHT_PX = 17;
-/** Shorter rows have no space for labels between the lanes. */
+/** Rows shorter than this have no space for message labels between the lanes. */
 const MIN_ROW_HEIGHT_PX = 24;
 /** With more labeled lines than this, no labels are shown, because they would hide the diagram. */
 const MAX_LABELED_LINES = 140;
@@ -97,7 +97,7 @@ function createLabelRequest(
   labelOf: (sent: number) => string,
 ): LabelRequest {
   const { kind, picked, sent } = lines[0] as TimelineMessageLine;
-  // Messages that are counted together may differ in their key field.
+  // Messages that share one label may differ in the field value that their own labels show.
   const name = lines.every((line) => labelOf(line.sent) === labelOf(sent))
     ? labelOf(sent)
     : (kind?.type ?? '');
@@ -153,7 +153,8 @@ function placeLabels(
           )
         : getGroupLabelCandidates(request, plot, width);
     const owners = request.lines.map(({ sent }) => sent);
-    // A label that the edge cuts off can lose its count, or read as another name.
+    // Skip positions where the edge of the plot would clip the label, because it could lose its
+    // count or read as another name.
     const uncut = candidates.filter(({ x }) =>
       [plot.left, plot.right].every((edge) => Math.abs(x - edge) >= width / 2),
     );

@@ -18,7 +18,7 @@ export interface NodeStatusSpan {
   readonly paused: boolean;
 }
 
-/** The time at which a node moved to a new attempt. */
+/** The time at which a node moved to a new term, ballot or epoch. */
 export interface AttemptChange {
   readonly us: Micros;
   readonly attempt: Attempt;
@@ -66,7 +66,7 @@ export class NodeStatusHistory {
     }
   }
 
-  /** Processes the facts that the run has added since the last call. */
+  /** Updates the history with the records that the run has emitted since the last call. */
   extend(): void {
     const { facts } = this.run;
     for (; this.facts < facts.length; this.facts++) this.applyFact(facts[this.facts] as Fact);
@@ -95,7 +95,9 @@ export class NodeStatusHistory {
     return spans[Math.max(0, countUntil(spans, us, (span) => span.fromUs) - 1)] as NodeStatusSpan;
   }
 
-  /** Returns a node's attempt changes in [fromUs, toUs], plus the last one before that range. */
+  /**
+   * Returns a node's term or ballot changes in [fromUs, toUs], plus the last one before that range.
+   */
   getAttempts(node: NodeId, fromUs: Micros, toUs: Micros): readonly AttemptChange[] {
     const tries = this.records.get(node)?.tries ?? [];
     const first = Math.max(0, countUntil(tries, fromUs, (one) => one.us) - 1);

@@ -14,13 +14,18 @@ export interface MutantSearchResult {
   readonly mutant: Mutant;
   /** The number of seeds that were tried. */
   readonly tried: number;
-  /** The number of seeds in which at least one of the `noticedBy` checks failed. */
+  /**
+   * The number of seeds in which at least one of the checks expected to detect the mutant failed.
+   */
   readonly found: number;
   /** The first seed that detected the bug, counting from 1, or null if none did. */
   readonly firstSeed: number | null;
-  /** The checks that failed in that seed, in the order of `noticedBy`. */
+  /**
+   * The checks that failed in the first detecting seed, in the order in which the mutant lists
+   * them.
+   */
   readonly firstBy: readonly string[];
-  /** The number of detecting seeds per check, in the order of `noticedBy`. */
+  /** The number of detecting seeds per check, in the order in which the mutant lists the checks. */
   readonly by: readonly { readonly id: string; readonly seeds: number }[];
 }
 

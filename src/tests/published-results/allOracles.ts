@@ -9,7 +9,7 @@ import { ALGORITHM_AND_WORKLOAD_IDS } from '../testTargets';
 export interface Oracle {
   readonly id: string;
   readonly what: string;
-  /** The reason why no test reproduces this oracle. */
+  /** The reason why no test reproduces this published result. */
   readonly left?: string;
 }
 

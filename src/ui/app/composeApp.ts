@@ -84,8 +84,8 @@ export function composeApp(session: Session): ComposedApp {
   const sync = createUrlSync({
     now: () => performance.now(),
     later: schedule,
-    // A paused run always includes its position, so that the history entry keeps it after
-    // navigation.
+    // The URL of a paused run always includes the playhead position, so that the browser history
+    // entry restores it.
     write: (how, withPosition) => {
       if (isLessonInUrl(stores.lesson.getState())) return;
       void writeRunToUrl(

@@ -1,4 +1,7 @@
-/** Titles, positions and links that release 0.1.0 stored. The links were created by that release: never regenerate them. */
+/**
+ * Tests that lesson titles, progress and share links stored by release 0.1.0 still work. That
+ * release created the links, so never regenerate them.
+ */
 import { expect, it } from 'vitest';
 import { loadScenarioDocument, loadScenarioLink } from '../../scenario/loadScenario';
 import { findVersionWarning } from '../../scenario/versionWarning';
@@ -43,7 +46,10 @@ const TASKS = [
   ['etcd', 'etcd: whoever holds the oldest key leads', 3, 'Third in the queue'],
 ] as const;
 
-/** An answer to "Tear it yourself" without any action. */
+/**
+ * A submitted answer, with no user actions, to the task that release 0.1.0 titled "Tear it
+ * yourself".
+ */
 const UNSOLVED_ANSWER =
   '#s=VY7BbsMgDIZfBfmcQ0KbteG4-07bC5jEBDRqJKCNqijvPrOeysn68ff536HMxJhDArPDA4zuAOOacqj-BgYyugodcFqogBk7KESL5KOEgUMNGBsYCRfKkvMJjg7uXEP8EuCjlycB1rZFD2IZhv7ai8lj8UKcrZ711U5uoqE_XSbnhssZnSUahlH3U_PdxP4v4DWwTO8ldTvAZWsFdqhYfkX7Q5hVqOqZ7rlQdNI3UimJ5e-7Yq7KUyajEpN6te8U8qI2j1XNyGpNasuJVwHtU6DPZOE4_gA';
 const SOLVED_BULLY_ANSWER =

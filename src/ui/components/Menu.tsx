@@ -46,8 +46,8 @@ type MenuElementProps = ComponentProps<'div'> & { readonly onLayout?: MenuProps[
 
 function MenuElement({ onLayout, ...props }: MenuElementProps): ReactNode {
   useLayoutEffect(() => onLayout?.());
-  // After a click from the keyboard or a screen reader, React Aria defers focusing, and the empty menu's request
-  // cancels that of its first item.
+  // Focus the first item manually. After a keyboard or screen reader click, React Aria defers
+  // focusing, and focusing the still empty menu cancels focusing its first item.
   const onFocus = (event: FocusEvent<HTMLDivElement>): void => {
     props.onFocus?.(event);
     if (event.target !== event.currentTarget) return;

@@ -74,7 +74,7 @@ export function Tooltips(): ReactNode {
   };
   return (
     <TooltipTriggerStateContext key={`${left} ${top}`} value={state}>
-      {/* Stands in for the trigger, which React Aria would measure incorrectly under CSS zoom in WebKit. */}
+      {/* This element stands in for the tooltip's trigger, which React Aria would measure incorrectly under CSS zoom in WebKit. */}
       <div ref={anchor} className="tooltip-anchor" style={{ left, top, width, height }} />
       <Tooltip
         className="tooltip"

@@ -1,6 +1,6 @@
 /**
- * Keys of the page in general: how they are written, where they rest (fields, lists, menus, sliders), how
- * they are bound. Which there are is said in `state/actions/pageActions.ts`.
+ * Helpers for keyboard shortcuts: formatting them for display, binding them, and ignoring them
+ * inside fields, lists, menus and sliders. `PAGE_ACTIONS` defines the shortcuts themselves.
  */
 
 /** The keys that trigger an action, in tinykeys syntax. */

@@ -1,6 +1,7 @@
 /**
- * The page’s small memory: theme, keys, the last run and those too long for a link, a learner’s name. With `lesson-editor/browserDraftStorage.ts` the one place
- * that touches storage, because merely touching it may throw (private windows, blocked sites, embedded frames).
+ * Browser storage for the theme, shortcut settings, the last run, runs too long for a link, and the
+ * learner's name. Apart from lesson drafts, all storage access goes through this module, because
+ * any access can throw (private windows, blocked sites, embedded frames).
  */
 
 export type StorageKey =
@@ -41,7 +42,7 @@ export function saveResumeFragment(address: string, fragment: string): void {
   try {
     window.sessionStorage.setItem(RESUME_KEY, JSON.stringify([address, fragment]));
   } catch {
-    // A reload then plays from the start. The run itself is still in the URL.
+    // If saving fails, a reload plays from the start. The run itself is still in the URL.
   }
 }
 
@@ -89,7 +90,7 @@ export function savePresentationState(state: string | null): void {
     if (state === null) window.sessionStorage.removeItem(PRESENTING_KEY);
     else window.sessionStorage.setItem(PRESENTING_KEY, state);
   } catch {
-    // A reload then shows the normal page, and the user has to reopen the lesson.
+    // If saving fails, a reload shows the normal page, and the user has to reopen the lesson.
   }
 }
 

@@ -51,7 +51,7 @@ export const scenarios: readonly Preset[] = [
     'lease-drift',
     { reads: 'lease', clients: 12, everyMs: 200, readRatio: 0.75 },
     [
-      // Just after n1 has renewed its lease.
+      // This fault is timed to occur just after n1 has renewed its lease.
       {
         atMs: 1620,
         do: 'partition',

@@ -24,7 +24,7 @@ export function createDurationParam(
   };
 }
 
-/** Both bounds are inclusive. */
+/** Declares an integer parameter. Both bounds are inclusive. */
 export function createCountParam(
   prefix: string,
   name: string,
@@ -60,7 +60,7 @@ export function createFlagParam(
   };
 }
 
-/** The first choice is the default. */
+/** Declares a parameter with a fixed list of choices. The first choice is the default. */
 export function createChoiceParam(
   prefix: string,
   name: string,

@@ -26,7 +26,7 @@ const ON_ELECTION = { group: 'On ELECTION from j', source: TEXTBOOK };
 const ON_OK = { group: 'On OK', source: TEXTBOOK };
 const ON_COORDINATOR = { group: 'On COORDINATOR from j', source: TEXTBOOK };
 
-// Conditions
+// Helpers that build the rule table's conditions.
 
 const toUpperCase = (status: Json | undefined): string =>
   formatPseudocodeValue(status).toUpperCase();

@@ -24,7 +24,7 @@ import {
 } from './stateAccessors';
 import type { AnyBullyParams } from './stateAccessors';
 
-/** Kinds of facts after which the cluster needs time to converge again. */
+/** Kinds of recorded events after which the nodes need time to agree on a leader again. */
 const DISRUPTIVE_FACTS: readonly Fact['fact'][] = ['crashed', 'up', 'paused', 'resumed', 'links'];
 
 function hasDisruption(facts: readonly Fact[]): boolean {
@@ -75,7 +75,10 @@ function describeLeaderBelief(believedLeader: NodeId | null): string {
   return believedLeader === null ? 'has no coordinator' : `follows ${believedLeader}`;
 }
 
-/** B1 is checked once the cluster has been idle for longer than the failure detection time. */
+/**
+ * Property B1: all nodes follow the highest live node. Checked once the cluster has been idle for
+ * longer than the failure detection time.
+ */
 export const stableAgreementProperty: Property = {
   id: 'B1',
   kind: 'IF',
@@ -95,8 +98,8 @@ export const stableAgreementProperty: Property = {
       const isQuiet = world.us - (lastChange.get('us') ?? 0) > quietUs;
       if (!isQuiet || tracker.countInFlight() > 0) return '';
       const found = findDisagreement(world, run.candidates, run);
-      // A node that is still holding an election is not stable yet. B2 covers elections that take
-      // too long.
+      // A node that is still holding an election is not stable yet. Slow elections are reported by
+      // the time-bound property (B2).
       if (found === null || found.believedLeader === null) return '';
       const leaders = run.candidates.filter((id) => isLeader(world, id));
       if (leaders.length === 2) {
@@ -228,7 +231,10 @@ function isCleanPartition(world: WorldView): boolean {
   );
 }
 
-/** B5 applies only to the first clean partition of a run, and only while that partition lasts. */
+/**
+ * Property B5: each side of a partition follows its own highest node. Applies only during the first
+ * clean partition of a run.
+ */
 export const partitionAgreementProperty: Property = {
   id: 'B5',
   kind: 'IF',

@@ -114,8 +114,8 @@ export function createAssumptionTracker(params: AnyBullyParams): AssumptionTrack
     if (event.kind === 'timer' && event.timer?.name === 'pingWait') {
       const { leader, awaitingPong } = transition.before;
       const { shortcut } = step.params as BullyParams;
-      // Without the shortcut, a false suspicion only costs messages, because the leader is also
-      // sent ELECTION.
+      // With the `shortcut` option off, wrongly suspecting the leader only costs extra messages,
+      // because the leader also receives ELECTION and replies.
       const isWrong = leader !== null && leader !== node && step.world.node(leader).up;
       if (shortcut && isWrong && (!awaitingPong || step.byHand)) {
         earlyTimeoutReason.set(

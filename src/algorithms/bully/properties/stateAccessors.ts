@@ -38,7 +38,10 @@ export const getGarciaMolinaTransition = readStep<GarciaMolinaState>;
 /** A node with its state before and after a step. */
 export type NodeTransition = SteppedNode<BullyState>;
 
-/** Returns null if no node ran in this step. */
+/**
+ * Returns the Bully node that ran in this step with its state before and after, or null if no node
+ * ran.
+ */
 export const getNodeTransition = readStep<BullyState>;
 
 /** True if the step delivered a message of this type. */

@@ -48,7 +48,7 @@ export function startElection(s: BullyState, why: string, ctx: BullyContext): vo
 function wasLeaderJustAnnounced(s: BullyState, ctx: BullyContext): boolean {
   if (s.announcedUs === null) return false;
   const sinceUs = ctx.now - s.announcedUs;
-  return sinceUs >= 0 && sinceUs <= ctx.params.okWaitUs; // Negative if the clock was set back.
+  return sinceUs >= 0 && sinceUs <= ctx.params.okWaitUs; // The time since the announcement is negative if the clock was set back.
 }
 
 /** Handles ELECTION, with which a lower node asks whether any higher node is alive. */

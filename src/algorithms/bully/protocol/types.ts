@@ -82,7 +82,7 @@ export interface BullyParams {
 export type BullyContext = Context<BullyMessages, BullyTimer, BullyParams>;
 export type BullyMessageContext = MessageContext<BullyMessages, BullyTimer, BullyParams>;
 
-// Garcia-Molina variant
+// Types of the Garcia-Molina variant.
 
 /**
  * The node states in Garcia-Molina's paper. The fourth state, DOWN, is represented by a crashed

@@ -213,7 +213,7 @@ describe('captions', () => {
       collectKeys(run.to(8000));
     }
     collectKeys(startPreset('highest-returns').to(3000));
-    // Stop at the late OK, because its caption reads the current cluster state.
+    // Stop at the late OK message, because its caption depends on the cluster state at that moment.
     collectKeys(startPreset('short-wait').to(560));
     const commands: readonly Command[] = [
       { atMs: 100, do: 'timeout', node: 'n3' },

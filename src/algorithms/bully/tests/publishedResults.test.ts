@@ -51,9 +51,9 @@ describe('O-B1, O-B2, O-B3: message counts of one election', () => {
     const cluster = runElection(n, k);
 
     expect(cluster.counts()).toEqual({
-      ELECTION: (m * (m + 1)) / 2, // O-B1
-      ...(m > 1 ? { OK: (m * (m - 1)) / 2 } : {}), // O-B2
-      COORDINATOR: n - 2, // O-B3
+      ELECTION: (m * (m + 1)) / 2, // The number of ELECTION messages is published result O-B1.
+      ...(m > 1 ? { OK: (m * (m - 1)) / 2 } : {}), // The number of OK messages is published result O-B2.
+      COORDINATOR: n - 2, // The number of COORDINATOR messages is published result O-B3.
     });
     for (let i = 1; i < n; i++) {
       expect(cluster.kernel.view.node(`n${i}`).belief.leader).toBe(`n${n - 1}`);

@@ -35,7 +35,10 @@ const describeCount =
     value: `${formatPseudocodeValue(values[name])} of ${formatPseudocodeValue(values['total'])}`,
   });
 
-/** For a condition that is more than one comparison, where `5 = 5` would not explain the result. */
+/**
+ * Formats a compound rule condition by listing its values, because a single comparison such as `5 =
+ * 5` would not explain the result.
+ */
 const listValues =
   (text: string): RuleCondition =>
   (values) => ({ text, value: formatPseudocodeValue(Object.values(values)) });
@@ -352,7 +355,8 @@ export const ruleTable: RuleTable = {
       by: 'isCall',
       true: '{{from}} is still using epoch {{callerEpoch}}, so {{node}} replies with WRONG_EPOCH({{epoch}}).',
     },
-    // A held KeepAlive is rejected in the step of another replica's WRITE_ACK, where the sender is not the caller.
+    // The step may be handling a client's call or another replica's WRITE_ACK. Only client calls
+    // carry an epoch.
     getValues: ({ message }) => ({ isCall: 'epoch' in message }),
   },
   SE6: {

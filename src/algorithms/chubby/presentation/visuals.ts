@@ -95,7 +95,7 @@ const messages: Presentation['messages'] = {
 
 const ROUTINE_MESSAGES: readonly string[] = ['RENEW', 'RENEW_ACK'];
 
-// Decorations
+// Returns the decorations drawn on a replica.
 
 function getReplicaDecorations(
   s: ReplicaState,
@@ -255,7 +255,7 @@ function findSessionLeaseEnd(
   return lease === undefined ? null : { untilUs: lease.endUs, clock: master };
 }
 
-// Variables
+// Builds one row of the node's variable list.
 
 function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };

@@ -121,7 +121,6 @@ export const noServiceAfterLease: Property = {
     }),
 };
 
-// Liveness
 
 /** Election deadline, in lease-plus-backoff periods. It allows for occasional split votes. */
 const LEASES_TO_ELECT = 20;

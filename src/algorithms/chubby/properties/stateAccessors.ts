@@ -44,7 +44,8 @@ export const getSentMessages: SendFinder<ChubbyMessages> = findSends;
 
 /** Explains how clock rates broke the lease assumption; returns '' if they did not. */
 export function explainClockDrift(faultStats: FaultStats, { marginPpm }: ChubbyParams): string {
-  // The assumption is fastest / slowest <= 1 / (1 - margin).
+  // Leases are safe only if the fastest clock rate divided by the slowest is at most 1 / (1 - drift
+  // margin).
   if (faultStats.fastestPpm * (1_000_000 - marginPpm) > faultStats.slowestPpm * 1_000_000) {
     return 'clock rates differed by more than the drift margin';
   }

@@ -264,7 +264,6 @@ export function onWrongEpoch(s: ClientState, m: WrongEpoch, ctx: ClientMessageCo
   sendKeepAlive(s, ctx);
 }
 
-// Lock and file
 
 function sendAcquire(s: ClientState, ctx: ClientContext): void {
   const { master, session, epoch } = s;

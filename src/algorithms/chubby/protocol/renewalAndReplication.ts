@@ -143,7 +143,6 @@ function extendLease(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.setTimer('lease', leaseEnd - ctx.now);
 }
 
-// Replication
 
 function createWriteMessage(s: ReplicaState): { readonly type: 'WRITE' } & WriteRequest {
   const { version, database } = s.stable;

@@ -29,7 +29,8 @@ export function onWhoIsMaster(s: ReplicaState, m: WhoIsMaster, ctx: ReplicaMessa
   ctx.reply({ type: 'MASTER', master: s.master, number: m.number });
 }
 
-// Each check answers a call that fails it, and records its result as a condition of `rules`.
+// Each of the following checks sends an error reply if the client's call fails it, and records its
+// result as a condition of the given rules.
 
 /** Only the master serves calls. Any other replica redirects the caller. */
 export function checkMaster(

@@ -12,7 +12,6 @@ import type {
 } from '../../../engine/protocol';
 import type { INTER_REPLICA_MESSAGES, MESSAGES_TO_CLIENTS, MESSAGES_TO_REPLICAS } from './messages';
 
-// Database
 
 /** An open session, as recorded in the database. */
 export interface Session {
@@ -61,7 +60,6 @@ export interface DurableState {
   readonly database: Database;
 }
 
-// Replicas
 
 /** A `waiting` replica has restarted and may not vote yet. */
 export type ReplicaRole = 'waiting' | 'replica' | 'candidate' | 'master';
@@ -168,7 +166,6 @@ export interface ReplicaState extends LayerState {
   freeAt: Micros | null;
 }
 
-// Clients
 
 /**
  * `outside`: the client has no session yet. `jeopardy`: the session lease has expired by the
@@ -223,7 +220,6 @@ export interface ClientState extends LayerState {
   acks: readonly string[];
 }
 
-// Messages
 
 export type ReplicaMessages = MessagesOf<
   typeof INTER_REPLICA_MESSAGES & typeof MESSAGES_TO_REPLICAS
@@ -266,7 +262,6 @@ export type ReplicaTimer =
 /** `seek` is the master lookup timer. */
 export type ClientTimer = 'seek' | 'clientLease' | 'grace';
 
-// Parameters
 
 /** Resolved parameters, as handlers read them. Durations are microseconds on the local clock. */
 export interface ChubbyParams {

@@ -17,7 +17,6 @@ const SESSION = 'hashicorp/consul api/session.go';
 
 const toMs = (us: number): number => Math.round(us) / 1000;
 
-// Server rules
 
 type ServerRuleInput = RuleContext<ServerState, ConsulParams>;
 
@@ -168,7 +167,6 @@ const serverRules = {
   },
 } satisfies TypedRuleTable<ServerState, ConsulParams>;
 
-// Client rules
 
 type ClientRuleInput = RuleContext<ClientState, ConsulParams>;
 

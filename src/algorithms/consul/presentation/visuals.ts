@@ -1,6 +1,6 @@
 /**
- * Presentation of Consul: servers above, candidates below with a line to their server, and each
- * session as two arcs. Raft supplies its own decorations. Contains only data and pure functions.
+ * Presentation of Consul: servers are drawn above the candidates, each candidate has a line to its
+ * server, and each session is drawn as two countdown arcs. Contains only data and pure functions.
  */
 import type {
   AnyMessage,
@@ -87,7 +87,6 @@ const messages: Presentation['messages'] = {
 
 const ROUTINE_MESSAGE_TYPES: readonly string[] = ['SessionRenew', 'SessionRenewReply'];
 
-// Decorations
 
 /**
  * Returns when a session expires on the Raft leader's clock, or null if no running server has a
@@ -177,7 +176,7 @@ function getServerDecorations(
   ];
 }
 
-// Variables
+// Builds one row of the node's variable list.
 
 function describeVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };

@@ -138,7 +138,6 @@ export const singleLeaderProperty: Property = {
     }),
 };
 
-// Liveness
 
 const getServerIds = (world: WorldView): readonly NodeId[] =>
   world.ids.filter((id) => world.node(id).kind === 'replica');

@@ -49,8 +49,8 @@ export const consistentDatabasesProperty: Property = {
 };
 
 /**
- * Tracks when a server made the decision that a step shows, on its local clock. Effects that waited
- * for a disk write, even one held manually, were decided before that write.
+ * Tracks the local time at which a server made a decision. If the decision's effects waited for a
+ * disk write, they appear in a later step, so that step's time is too late.
  */
 function createDecisionTimeTracker(): {
   readonly began: RewindableMap<NodeId, Micros>;

@@ -26,7 +26,6 @@ export function onClientStart(s: ClientState, ctx: ClientContext): void {
   sendRequest(s, 'create', 0, ctx);
 }
 
-// Requests
 
 /** Sends a request. If it times out, it is resent to the next server. */
 function sendRequest(
@@ -131,7 +130,6 @@ export function onNotLeader(s: ClientState, m: NotLeader, ctx: ClientMessageCont
   if (isAwaited(s, m.number) && leader === null) ctx.setTimer('answer', ctx.params.answerUs);
 }
 
-// Session
 
 /** The TTL counts from when the request was sent, not from when the reply arrived. */
 function getSessionDeadline(sentUs: Micros, { ttlUs }: ConsulParams): Micros {
@@ -259,7 +257,6 @@ function endSession(s: ClientState, why: string, ctx: ClientContext): void {
   sendRequest(s, 'create', 0, ctx);
 }
 
-// Lock
 
 /**
  * Deleting the key resets the LockIndex, so the `delete` behavior uses the acquisition index as the
@@ -374,7 +371,6 @@ export function onRetryTimer(s: ClientState, ctx: ClientContext): void {
   sendRequest(s, 'query', 0, ctx);
 }
 
-// User actions
 
 /** Handles the release action. The client steps down before it sends Release. */
 export function releaseLock(s: ClientState, _args: unknown, ctx: ClientContext): void {

@@ -33,7 +33,6 @@ export function createServerStartHandler(call: 'start' | 'restart') {
   };
 }
 
-// Raft leadership
 
 /** Session timers run only on the Raft leader, so they start and stop with its leadership. */
 export function onRaftRoleChange(s: ServerState, update: object, ctx: ServerContext): void {
@@ -97,7 +96,6 @@ function ensureServing(
   return false;
 }
 
-// Writes
 
 function proposeCommand(s: ServerState, command: Command, ctx: ServerContext): void {
   propose(s, command as Partial<UncommittedRequest>, ctx);
@@ -151,7 +149,6 @@ function getKeyFields({ database }: ServerState) {
   return { lockIndex, lockedAt, modifyIndex: database.modifyIndex };
 }
 
-// Applying log entries
 
 /** Applies one committed Raft log entry. */
 export function onApply(s: ServerState, entry: object, ctx: ServerContext): void {
@@ -222,7 +219,6 @@ function replyToCommand(
   }
 }
 
-// Sessions
 
 /** A renewal changes only the Raft leader's memory and is not logged. */
 export function onSessionRenew(s: ServerState, m: SessionRequest, ctx: ServerMessageContext): void {
@@ -250,7 +246,6 @@ export function onSessionTimer(s: ServerState, ctx: ServerContext, key: string):
   proposeCommand(s, { op: 'expire', sessions: [timer.session] }, ctx);
 }
 
-// Blocking queries
 
 function getQueryTimerKey({ client, number }: Pick<BlockingQuery, 'client' | 'number'>): string {
   return `${client}.${number}`;

@@ -14,7 +14,6 @@ import type { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages'
 import type { RaftParams } from '../../raft/protocol/types';
 import type { ConsulRule } from '../presentation/rules';
 
-// Database
 
 /** Whether the lock is released or its key is deleted when the holder's session ends. */
 export type SessionBehavior = 'release' | 'delete';
@@ -74,7 +73,6 @@ export type Command =
   /** Proposed by the Raft leader for sessions that were not renewed in time. */
   | { readonly op: 'expire'; readonly sessions: readonly number[] };
 
-// Servers
 
 /** A client request whose command has not been applied yet. */
 export interface UncommittedRequest {
@@ -124,7 +122,6 @@ export interface ServerState extends LayerState {
   freeAt: Micros | null;
 }
 
-// Clients
 
 /** An `outside` client has no session. A `standby` client has a session but not the lock. */
 export type ClientRole = 'outside' | 'standby' | 'leader';
@@ -162,7 +159,6 @@ export interface ClientState extends LayerState {
   token: number | null;
 }
 
-// Messages
 
 export type ServerMessages = MessagesOf<typeof SERVER_MESSAGE_SCHEMAS>;
 export type SessionCreate = ServerMessages['SessionCreate'];
@@ -188,7 +184,6 @@ export type ServerTimer = 'session' | 'block';
  */
 export type ClientTimer = 'answer' | 'renew' | 'sessionEnd' | 'retry' | 'connection';
 
-// Parameters
 
 /**
  * Resolved Consul parameters, including the servers' Raft parameters. Times are in microseconds.

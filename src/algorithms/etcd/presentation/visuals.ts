@@ -96,7 +96,6 @@ const messages: Presentation['messages'] = {
   ...raft.messages,
 };
 
-// Decorations
 
 /**
  * Returns when a lease expires on the Raft leader's clock, or null if no running server tracks it.
@@ -130,7 +129,7 @@ function findLingeringLease(world: WorldView): BlockingLease | null {
   const { owner: of, lease } = first;
   const { up, state } = world.node(of);
   const ownerUsesLease = up && (state as ClientState).lease === lease;
-  // The owner is first in the queue and is about to learn that.
+  // The lease's owner is first in the election queue and is about to learn that it is the leader.
   if (ownerUsesLease) return null;
   const { ttlUs: wholeUs } = database?.leases.find(
     (describeVariable) => describeVariable.lease === lease,
@@ -196,7 +195,7 @@ function getClientDecorations(
   return decorations;
 }
 
-// Variables
+// Builds one row of the node's variable list.
 
 function describeVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };

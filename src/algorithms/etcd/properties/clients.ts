@@ -207,7 +207,6 @@ export const singleLeaderProperty: Property = {
   },
 };
 
-// Liveness
 
 /** Returns the largest connected group of servers that are up and not paused. */
 function findLargestServerGroup(world: WorldView): readonly NodeId[] {

@@ -39,7 +39,6 @@ export function onClientStart(s: ClientState, ctx: ClientContext): void {
   requestLease(s, ctx);
 }
 
-// Connection
 
 /** The server did not reply in time. It may be down, partitioned or unable to commit. */
 export function onRequestTimeout(s: ClientState, ctx: ClientContext): void {
@@ -79,7 +78,6 @@ export function onClosed(s: ClientState, _m: Closed, ctx: ClientMessageContext):
   connect(s, getNextServer(s, ctx), ctx);
 }
 
-// Lease
 
 export function onLeaseGrantReply(
   s: ClientState,

@@ -109,7 +109,6 @@ export function onLeader(s: ClientState, m: Leader, ctx: ClientMessageContext): 
   ctx.believes(isOther ? m.owner : null, isOther ? m.rev : null);
 }
 
-// Application requests
 
 /** Publishes a new value to all observers, provided the key's create revision is unchanged. */
 function proclaim(s: ClientState, ctx: ClientContext): void {

@@ -33,7 +33,6 @@ export function createServerStartHandler(call: 'start' | 'restart') {
   };
 }
 
-// Raft leadership
 
 /** Promotes or demotes the lessor, which is primary only on the Raft leader. */
 export function onRaftRoleChange(s: StoreState, update: object, ctx: StoreContext): void {
@@ -109,7 +108,6 @@ function sendLeaderUpdate(s: StoreState, clients: readonly string[], ctx: StoreC
   for (const client of clients) ctx.send(client, { type: 'Leader', ...update });
 }
 
-// Applying log entries
 
 /** Applies one committed Raft log entry. */
 export function onApply(s: StoreState, entry: object, ctx: StoreContext): void {
@@ -197,7 +195,6 @@ function hasLeaderChanged(
   return previous?.rev !== current?.rev || previous?.value !== current?.value;
 }
 
-// Leases
 
 /** Only the primary lessor renews leases, because expiry is measured on its clock. */
 export function onLeaseKeepAlive(s: StoreState, m: LeaseKeepAlive, ctx: StoreMessageContext): void {
@@ -233,7 +230,6 @@ export function onLeaseExpiryCheck(s: StoreState, ctx: StoreContext): void {
   proposeCommand(s, { op: 'expire', leases: expired.map(({ lease }) => lease) } as Command, ctx);
 }
 
-// Watches
 
 /** Any server can serve a watch from the entries it has applied. */
 export function onWatch(s: StoreState, m: Watch, ctx: StoreMessageContext): void {

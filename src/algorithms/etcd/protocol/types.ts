@@ -14,7 +14,6 @@ import type { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages'
 import type { RaftParams } from '../../raft/protocol/types';
 import type { EtcdRule } from '../presentation/rules';
 
-// Database
 
 /** A key-value entry. An election key's name is the election prefix followed by its lease ID. */
 export interface Key {
@@ -82,7 +81,6 @@ export type Command =
   /** Proposed by the primary lessor for leases that have expired. */
   | { readonly op: 'expire'; readonly leases: readonly number[] };
 
-// Servers
 
 /** A client request whose command has not been applied yet. */
 export interface UncommittedRequest {
@@ -131,7 +129,6 @@ export interface StoreState extends LayerState {
   watchers: readonly Watcher[];
 }
 
-// Clients
 
 /**
  * An `outside` client has no session, a `campaigning` client is joining or leaving the queue, and a
@@ -185,7 +182,6 @@ export interface ClientState extends LayerState {
   observed: ObservedLeader | null;
 }
 
-// Messages
 
 export type StoreMessages = MessagesOf<typeof SERVER_MESSAGE_SCHEMAS>;
 export type LeaseKeepAlive = StoreMessages['LeaseKeepAlive'];
@@ -214,7 +210,6 @@ export type StoreTimer = 'expiry';
  */
 export type ClientTimer = 'answer' | 'renew' | 'leaseEnd';
 
-// Parameters
 
 /** Resolved etcd parameters, including the servers' Raft parameters. Times are in microseconds. */
 export interface EtcdParams extends RaftParams {

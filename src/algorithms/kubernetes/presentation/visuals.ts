@@ -67,7 +67,6 @@ const messageStyles: Presentation['messages'] = {
     createMessageStyle(number === undefined ? 'Reset' : 'Reset.refused', 'RST', 'refusal', 'no'),
 };
 
-// Decorations
 
 const getServerStore = (world: WorldView): ServerStore =>
   world.node(API_SERVER_ID).durable as ServerStore;
@@ -151,7 +150,7 @@ function getServerDecorations({ stable: { record } }: ServerState): readonly Dec
   return [{ kind: 'token', value: record.leaderTransitions, label: 'mark.transitions' }];
 }
 
-// Variables
+// Builds one row of the node's variable list.
 
 function createVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };

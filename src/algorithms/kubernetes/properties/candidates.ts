@@ -118,7 +118,6 @@ export const stepsDownByDeadlineProperty: Property = {
   },
 };
 
-// At most one leader
 
 /**
  * Returns the reason why two leaders are possible in this run, or an empty string if they are not.
@@ -182,7 +181,7 @@ export const singleLeaderProperty: Property = {
   },
 };
 
-// Liveness
+// Node ID of the API server.
 
 const SERVER = 's1';
 

@@ -92,7 +92,7 @@ function stepDown(s: CandidateState, why: string, ctx: CandidateContext): void {
   ctx.believes(null, null);
 }
 
-// tryAcquireOrRenew
+// Starts the next attempt to acquire or renew the lease, unless a request is still pending.
 
 export function onRetry(s: CandidateState, ctx: CandidateContext): void {
   if (s.pending === null) tryAcquireOrRenew(s, ctx);

@@ -16,7 +16,6 @@ import type { KubernetesRule } from '../presentation/rules';
 
 export type LeaseRecord = FieldsOf<typeof LEASE_RECORD_FIELDS>;
 
-// API server
 
 /** The contents of the store behind the API server. */
 export interface ServerStore {
@@ -29,7 +28,6 @@ export interface ServerState extends LayerState {
   stable: { -readonly [K in keyof ServerStore]: ServerStore[K] };
 }
 
-// Candidates
 
 /**
  * The role that a candidate believes it has. It is `leader` from OnStartedLeading until
@@ -77,7 +75,6 @@ export interface CandidateState extends LayerState {
   deadline: Micros | null;
 }
 
-// Messages
 
 export type ServerMessages = MessagesOf<typeof SERVER_MESSAGES>;
 export type GetMessage = ServerMessages['Get'];
@@ -97,7 +94,6 @@ export type KubernetesMessages = ServerMessages & CandidateMessages;
  */
 export type CandidateTimer = 'retry' | 'call' | 'renewDeadline';
 
-// Parameters
 
 /** Resolved parameters. Durations are in microseconds on the local clock. */
 export interface KubernetesParams {

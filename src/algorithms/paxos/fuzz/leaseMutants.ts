@@ -30,7 +30,8 @@ function getLeaseUs({ params }: { readonly params: object }): number {
 }
 
 /**
- * O-P11: starts the lease timer when a majority has accepted, instead of before sending Propose.
+ * Injected bug (O-P11): the proposer starts its lease timer when a majority has accepted, instead
+ * of before sending Propose.
  */
 export const startLeaseTimerOnAcceptance: LayerMutation = (part) => {
   const silent = wrapMessageHandler('PrepareReply', (handle) => (s, m, ctx) => {

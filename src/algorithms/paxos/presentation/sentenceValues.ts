@@ -1,4 +1,4 @@
-/** Values that the sentences of all Paxos variants read from a step. */
+/** Placeholder values that the captions of all Paxos variants read from a step. */
 import type { Step, ConditionValues } from '../../../engine/protocol';
 import { isWaitingForDisk } from '../../../sdk/conditions';
 import type { RuleContext } from '../../../sdk/ruleTable';

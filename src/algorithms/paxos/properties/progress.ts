@@ -42,7 +42,6 @@ function createViolation(world: WorldView, why: string, nodes: readonly NodeId[]
   return { event: world.events - 1, us: world.us, why, nodes };
 }
 
-// Single-decree Paxos
 
 /** True if the node is proposing or has a timer set to propose. */
 function isActiveProposer(world: WorldView, node: NodeId): boolean {
@@ -102,7 +101,7 @@ function checkLoneProposerDecides(
   );
 }
 
-// Multi-Paxos
+// Tracks the oldest request that the Multi-Paxos leader has not yet seen chosen.
 
 function watchRequests({ open }: ProgressState, step: Step): void {
   const { node, after } = step;
@@ -153,7 +152,6 @@ function checkRequestChosen(
   );
 }
 
-// Shared by both variants
 
 /** Returns the longest retry timeout used at any point in the run. */
 function getMaxRetryUs({ versions }: ProgressState): Micros {

@@ -26,7 +26,7 @@ export interface CommonParams {
   readonly nack: boolean;
 }
 
-// Single-decree Paxos
+// Resolved parameters of single-decree Paxos.
 
 export interface SingleParams extends CommonParams {
   readonly variant: 'single';
@@ -108,7 +108,7 @@ export type SingleMessageContext = MessageContext<
   SingleRule
 >;
 
-// Multi-Paxos
+// Resolved parameters of Multi-Paxos.
 
 export interface MultiParams extends CommonParams {
   readonly variant: 'multi';

@@ -19,7 +19,7 @@ export function getAbandonedRole({ before, after }: RaftRuleStep): RaftState['ro
 const isWriting = ({ step }: RaftRuleStep): boolean =>
   step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0);
 
-// Startup and terms
+// Display group of the rules for starting a server.
 
 const onStart = { group: 'On start' };
 
@@ -116,7 +116,7 @@ const startupRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-// Starting an election
+// Display group and source of the rules for starting an election.
 
 const onTimer = { group: 'On election timeout', source: 'Raft §5.2' };
 
@@ -180,7 +180,7 @@ const candidacyRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-// Voting
+// Display group of the rules for answering a vote request.
 
 const onVote = { group: 'On RequestVote' };
 

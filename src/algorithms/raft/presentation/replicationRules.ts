@@ -42,7 +42,7 @@ const leaderRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-// Follower
+// Display group and source of the follower's replication rules.
 
 const onEntries = { group: 'On AppendEntries', source: 'Raft §5.3' };
 
@@ -116,7 +116,7 @@ const followerRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-// Leader
+// Display group and source of the leader's replication rules.
 
 const onReply = { group: 'On AppendEntriesReply', source: 'Raft §5.3' };
 
@@ -273,7 +273,6 @@ export const replicationRules = {
   ...clientRequestRules,
 };
 
-// Messages
 
 /** A heartbeat is an AppendEntries with no entries. */
 export function isHeartbeat(message: AnyMessage): boolean {

@@ -160,7 +160,8 @@ function getDecorations(state: LayerState, world: WorldView, node: NodeId): read
   }
   decorations.push(...getMembershipDecorations(world, node, s));
   if (snapshot !== null) {
-    // A token has room for four characters.
+    // The label drawn on a log cell fits only four characters, so large snapshot indexes are
+    // elided.
     const value = snapshot.index < 1000 ? `S${snapshot.index}` : 'S…';
     decorations.push({ kind: 'token', value, label: 'mark.snapshot' });
   }

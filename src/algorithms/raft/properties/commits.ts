@@ -1,4 +1,8 @@
-/** Raft properties about committed entries: R4, R5, R7, R8 and R9. */
+/**
+ * Raft's safety properties for committed entries: leader completeness (R4), state machine safety
+ * (R5), applying only committed entries (R7), committing only in the leader's own term (R8) and
+ * durability (R9).
+ */
 import type { NodeId, Step } from '../../../engine/protocol';
 import type { LogEntry, RaftLog, RaftState } from '../protocol/types';
 import {
@@ -111,7 +115,7 @@ export const leaderCompletenessProperty: Property = {
       const index = after.commitIndex;
       const entry = getLogEntry(after.stable.log, index);
       const by = latest.get(node);
-      if (entry === undefined || by === undefined) return null; // R7 reports a missing entry.
+      if (entry === undefined || by === undefined) return null; // A committed index with no log entry is reported by another property (R7), not here.
       const committed: CommittedEntry = { index, entry, by, event: step.event.number };
       const highestCommit = commits.items[greatest.get('commit') ?? 0];
       commits.push(committed);
@@ -191,7 +195,7 @@ export const stateMachineSafetyProperty: Property = {
           const entry = getLogEntry(after.stable.log, index);
           if (entry === undefined) {
             if (isCompacted(after.stable.log, index)) continue;
-            return null; // R7 reports a missing entry.
+            return null; // An applied index with no log entry is reported by another property (R7), not here.
           }
           const first = applied.get(index);
           if (first === undefined) applied.set(index, { entry, node });

@@ -1,4 +1,7 @@
-/** Raft properties about elections and votes: R1, R6 and R10. */
+/**
+ * Raft's election properties: at most one leader per term (R1), one vote per term (R6), and votes
+ * only for up-to-date logs (R10).
+ */
 import type { NodeId, Step } from '../../../engine/protocol';
 import {
   createViolation,

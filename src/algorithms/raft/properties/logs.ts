@@ -1,6 +1,6 @@
 /**
- * Raft properties about logs: R2 and R3. Both check only the entries that a step changed in one
- * log.
+ * Raft's log properties: a leader only appends (R2), and Log Matching (R3). Both check only the
+ * entries that a step changed in one log.
  */
 import type { RaftLog } from '../protocol/types';
 import {

@@ -35,7 +35,6 @@ export function stepDown(s: RaftState, why: string, ctx: RaftContext): void {
   setKnownLeader(s, null, ctx);
 }
 
-// CheckQuorum
 
 function getQuorumIntervalUs({ quorumUs: us, electionTimeoutUsMin }: RaftParams): Micros {
   return us ?? electionTimeoutUsMin;
@@ -43,7 +42,7 @@ function getQuorumIntervalUs({ quorumUs: us, electionTimeoutUsMin }: RaftParams)
 
 /** Periodically checks that a majority has replied since the last check. */
 export function onQuorumTimer(s: RaftState, ctx: RaftContext): void {
-  if (s.role !== 'leader') return; // The timer was fired manually on a server that is not the leader.
+  if (s.role !== 'leader') return; // Only a leader checks its quorum, but the user can fire this timer on any server.
   const { have: active, needed } = countVoters(
     s.members,
     (voter) => voter === ctx.self || getOwn(s.active, voter) === true,
@@ -73,7 +72,6 @@ export function shouldIgnoreVoteRequest(
   return ctx.when('CQ3', hasActiveLeader(s, ctx.now, ctx.params), { role, leader });
 }
 
-// Leader lease
 
 /** A reply shows that the follower still accepts this server as the leader of its term. */
 export function recordFollowerReply(
@@ -112,7 +110,7 @@ export function renewLease(s: RaftState, ctx: RaftContext): void {
 
 /** The lease expired before a majority renewed it. */
 export function onLeaseTimer(s: RaftState, ctx: RaftContext): void {
-  if (s.role !== 'leader') return; // The timer was fired manually on a server that is not the leader.
+  if (s.role !== 'leader') return; // Only a leader has a lease, but the user can fire this timer on any server.
   ctx.rule('LL2');
   stepDown(s, 'leaseOver', ctx);
 }

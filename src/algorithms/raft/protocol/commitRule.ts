@@ -1,4 +1,7 @@
-/** The commit rule. Raft §5.3 and §5.4.2. */
+/**
+ * Raft's commit rule: decides when a leader may treat a log entry as committed (Raft §5.3 and
+ * §5.4.2).
+ */
 import { getOwn } from '../../../lib/getOwn';
 import { getLastLogIndex, getTermAt } from './log';
 import { commitUpTo } from './stateMachine';

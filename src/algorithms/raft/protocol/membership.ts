@@ -22,9 +22,8 @@ export function getInitialMembers({ all, params }: ClusterEnv): ActiveConfigurat
   return { index: 0, voters, old: null, learners: [] };
 }
 
-// Configuration entries
 
-/** No client request starts with this prefix. */
+/** Marks a log entry as a cluster configuration. No client request starts with this prefix. */
 const CONFIGURATION_PREFIX = '{"members":';
 
 export function createConfigurationEntry(
@@ -79,7 +78,6 @@ export function updateMembersFromLog(
   s.members = members;
 }
 
-// Member roles
 
 export function isVoter({ voters, old }: ClusterConfiguration, id: NodeId): boolean {
   return voters.includes(id) || (old !== null && old.includes(id));
@@ -123,7 +121,6 @@ export function canStartElection(
   return isVoter(findLatestConfiguration(stable, members.index - 1, ctx), ctx.self);
 }
 
-// Majorities
 
 /**
  * Returns the highest value that a majority has reached. A joint configuration needs a majority of

@@ -42,7 +42,6 @@ interface MembershipChange {
   readonly hasUnknownNode: boolean;
 }
 
-// Parsing a request
 
 function getMemberStatus({ voters, learners }: ClusterConfiguration, id: NodeId): MemberStatus {
   if (voters.includes(id)) return 'voter';
@@ -107,7 +106,6 @@ function isSameConfiguration(a: ClusterConfiguration, b: ClusterConfiguration): 
   return `${a.voters.join()} ${a.learners.join()}` === `${b.voters.join()} ${b.learners.join()}`;
 }
 
-// Making the change
 
 /**
  * True until the last change is complete, which means committed and no longer in a joint

@@ -49,7 +49,6 @@ export function restoreFromSnapshot(s: RaftState): void {
   s.lastApplied = snapshot.index;
 }
 
-// Leader
 
 /**
  * True if a follower whose log matches at most up to `hint` needs entries that this server has
@@ -81,7 +80,6 @@ export function sendSnapshot(s: RaftState, to: NodeId, ctx: RaftContext): void {
   });
 }
 
-// Follower
 
 /**
  * A late message may contain entries that this server's snapshot already covers. They are known to

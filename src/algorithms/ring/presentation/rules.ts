@@ -35,7 +35,6 @@ const START_ELECTION = 'Starting an election';
 const ELECTION = 'On ELECTION';
 const ON_ELECTED = 'On ELECTED';
 
-// Conditions
 
 /** Compares the received ID, x, with the node's own ID or its temporary ID. */
 const withIds = (text: string, name = 'own'): RuleCondition =>
@@ -76,7 +75,7 @@ const withPhase = (text: string): RuleCondition =>
       `phase ${formatPseudocodeValue(phase)}, now ${formatPseudocodeValue(currentPhase)}; ${formatPseudocodeValue(status)}`,
   );
 
-// Captions that several variants share
+// Caption fragment that several ring variants share.
 
 const SENDS_ID = 'sends ELECTION({{own}}) to its successor, {{next}}.';
 const DISCARDS = '{{node}} discards {{type}}({{id}}), because its own ID, {{own}}, is {{better}}.';
@@ -88,7 +87,6 @@ const LEARNS =
 const COMPLETES = 'The {{type}} message returns to {{node}}, which completes the election.';
 const UNEXPECTED = '{{node}} ignores the {{type}} message, which it was not expecting.';
 
-// Rules that several variants share
 
 /** `action` completes the caption of each rule that starts an election. */
 function createStartRules(action: string): RingRules {
@@ -220,7 +218,7 @@ function addRecoveryRules(action: string, own: RingRules): RingRules {
   };
 }
 
-// Chang-Roberts
+// Rules that both Chang-Roberts variants share.
 
 const { CR2, CR4, CR5, CR7, CR8 } = {
   CR2: {
@@ -296,7 +294,8 @@ export const passiveRules = addRecoveryRules(SENDS_ID, {
   CR9: {
     group: ELECTION,
     source: CONCLAVE_SOURCE,
-    // Only a candidate or the leader gets past CR6.
+    // This branch is reached only by a candidate or the leader, because rule CR6 handles all other
+    // nodes.
     else: {
       of: 'CR4',
       if: (_, { before }) => ({
@@ -320,7 +319,7 @@ export const passiveRules = addRecoveryRules(SENDS_ID, {
   CR8,
 });
 
-// Circulating list
+// Rule table of the circulating list election.
 
 export const listRules = addRecoveryRules(
   'sends ELECTION to {{next}}, with only itself on the list.',
@@ -380,7 +379,7 @@ export const listRules = addRecoveryRules(
   },
 );
 
-// Hirschberg-Sinclair
+// Display group and source of the Hirschberg-Sinclair rules for PROBE.
 
 const ON_PROBE = { group: 'On PROBE(x, phase, hops)', source: HIRSCHBERG };
 const ON_REPLY = { group: 'On REPLY(x, phase)', source: HIRSCHBERG };
@@ -466,7 +465,7 @@ export const hirschbergSinclairRules: RingRules = {
   ...pingRules,
 };
 
-// Peterson
+// Display group and source of Peterson's rules for ELECTION.
 
 const ON_ELECTION = { group: ELECTION, source: PETERSON };
 

@@ -148,7 +148,10 @@ function findUnmetAssumption(faultStats: FaultStats, { ackWaitUs }: RingParams):
   return '';
 }
 
-/** Reports whether the assumptions of G2, G3 and G4 have held so far. */
+/**
+ * Reports whether the assumptions of the winner, termination and message count properties (G2 to
+ * G4) have held so far.
+ */
 export function checkAssumptions(
   run: RunInfo,
   faultStats: FaultStats,

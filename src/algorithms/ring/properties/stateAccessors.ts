@@ -10,7 +10,10 @@ import type { NodeTransition as SteppedNode } from '../../../properties/steps';
 /** A node with its state before and after a step. */
 export type NodeTransition = SteppedNode<RingState>;
 
-/** Returns null if no node ran in this step. */
+/**
+ * Returns the ring node that ran in this step with its state before and after, or null if no node
+ * ran.
+ */
 export const getNodeTransition = readStep<RingState>;
 
 export function getRingParams(step: Step): RingParams {

@@ -148,7 +148,7 @@ export function onAck(s: RingState, m: AckMessage, ctx: RingMessageContext): voi
 export function onAckWait(s: RingState, ctx: RingContext, key: string): void {
   const unanswered = s.unacked.find((pending) => formatTag(pending.token) === key);
   const { ackWaitUs } = ctx.params;
-  if (unanswered === undefined || ackWaitUs === null) return; // The timer was fired manually.
+  if (unanswered === undefined || ackWaitUs === null) return; // No message is awaiting this ACK, which happens only if the user fired the timer manually.
   const { to: silent, way: direction, token } = unanswered;
   const to = getNeighbor(ctx.all, silent, direction);
   const others = s.unacked.filter((pending) => pending !== unanswered);

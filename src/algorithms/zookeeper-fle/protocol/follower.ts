@@ -25,7 +25,7 @@ import type {
  */
 export const MAX_CONNECT_ATTEMPTS = 5;
 
-/** DE2: another server was elected, so this server connects to it. */
+/** Connects to the elected server, after another server won the election (rule DE2). */
 export function startFollowing(s: FleState, ctx: FleContext): void {
   ctx.rule('DE2');
   s.state = 'FOLLOWING';

@@ -28,7 +28,10 @@ import type {
   Learner,
 } from './types';
 
-/** DE1: this server was elected. It becomes the active leader only after a quorum joins it. */
+/**
+ * Called when this server wins the election (rule DE1). It becomes the active leader only after a
+ * quorum joins it.
+ */
 export function startLeading(s: FleState, ctx: FleContext): void {
   s.state = 'LEADING';
   s.zab = 'DISCOVERY';
@@ -189,7 +192,7 @@ export function onAck(s: FleState, m: Ack, ctx: FleMessageContext): void {
   advanceCommit(s, ctx);
 }
 
-/** AK2: starts serving as leader, because a quorum has stored this server's log and epoch. */
+/** Starts serving as leader, because a quorum has stored this server's log and epoch (rule AK2). */
 function activate(s: FleState, ctx: FleContext): void {
   s.zab = 'BROADCAST';
   s.vote = { ...s.vote, peerEpoch: s.epoch };
@@ -205,8 +208,8 @@ function activate(s: FleState, ctx: FleContext): void {
 }
 
 /**
- * CO1: commits the transactions that a quorum has stored, and sends COMMIT to every follower that
- * was sent NEWLEADER.
+ * Commits the transactions that a quorum has stored, and sends COMMIT to every follower that was
+ * sent NEWLEADER (rule CO1).
  */
 export function advanceCommit(s: FleState, ctx: FleContext): void {
   const stored = getQuorumZxid(s.learners, ctx.all);

@@ -31,7 +31,8 @@ export function onRequest(s: FleState, op: ClientOperation, ctx: FleContext): vo
 }
 
 /**
- * RQ1: appends the commands to the log and proposes them to every follower that was sent NEWLEADER.
+ * Appends the commands to the log and proposes them to every follower that was sent NEWLEADER (rule
+ * RQ1).
  */
 export function proposeTransactions(
   s: FleState,

@@ -32,8 +32,9 @@ export function onNewConnection(s: FleState, ctx: FleMessageContext): void {
 }
 
 /**
- * LK1: drops the current role, closes all connections and starts a new election round with a vote
- * for this server. `closedBy` is a peer that has already closed its connection and needs no CLOSE.
+ * Drops the current role, closes all connections and starts a new election round with a vote for
+ * this server (rule LK1). `closedBy` is a peer that has already closed its connection and needs no
+ * CLOSE.
  */
 export function startElection(
   s: FleState,

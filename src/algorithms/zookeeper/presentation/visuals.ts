@@ -91,7 +91,6 @@ const ROUTINE_MESSAGES: readonly string[] = [
   'Touch',
 ];
 
-// ------------------------------------------------------------------------------ decorations
 
 /** Returns the server IDs in the order in which candidates index them. */
 function getServerIds(world: WorldView): readonly NodeId[] {
@@ -186,7 +185,7 @@ function getDecorations(state: LayerState, world: WorldView, node: NodeId): read
     : [];
 }
 
-// -------------------------------------------------------------------------------- variables
+// Builds one row of the node's variable list.
 
 function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };

@@ -113,7 +113,7 @@ export function findExpiredSessions(
     .map(({ session }) => session);
 }
 
-/** Measured on the server's local clock. */
+/** Returns the time until the next session expiry check, measured on the server's local clock. */
 export function getTimeUntilNextTick(
   { bornUs }: ServerState,
   nowUs: Micros,

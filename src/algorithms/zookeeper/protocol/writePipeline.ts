@@ -26,7 +26,7 @@ export function isStandalone({ all }: ServerContext): boolean {
   return all.length === 1;
 }
 
-/** Includes transactions that are not committed yet. */
+/** Counts all transactions proposed so far, including those that are not committed yet. */
 export function countProposedTransactions(s: ServerState, ctx: ServerContext): number {
   return isStandalone(ctx) ? s.tree.zxid : Number(ctx.down({ call: 'size' }));
 }

@@ -4,7 +4,7 @@
  */
 import type { Command, Scenario } from '../../../scenario/types';
 
-/** In the order of the table's columns. */
+/** The compared clusters, in the order of the table's columns. */
 export const COMPARED_CLUSTERS = [
   { id: 'bully', name: 'Bully' },
   { id: 'raft', name: 'Raft' },

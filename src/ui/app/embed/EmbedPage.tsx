@@ -76,7 +76,7 @@ function EmbedTitle(): ReactNode {
   );
 }
 
-/** A non-interactive cluster view. Screen readers get the text alternative instead. */
+/** A non-interactive cluster view. Screen readers get a text description of the cluster instead. */
 function ReadOnlyStage(): ReactNode {
   const svg = useRef<SVGSVGElement>(null);
   const stage = useStage(svg);

@@ -59,7 +59,7 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
   const labels = useActionLabels();
   const box = useRef<HTMLDivElement>(null);
   const usedKeyboard = useRef(byKey);
-  // What the DOM shows, which is one render behind the store.
+  // The anchor and content that the DOM currently shows, which are one render behind the store.
   const [rendered, setRendered] = useState({ anchorKey: '', contentKey: '' });
   useSessionTick();
   const nodePositions = useStore(app.stores.view, ({ positions }) => positions);
@@ -89,7 +89,8 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
       return;
     setRendered({ anchorKey: subjectKey, contentKey: inside });
   };
-  // React Aria handles the vertical list. This adds the horizontal keys: between levels, and along the row of icons.
+  // React Aria handles Up and Down. This handler adds Left and Right, which enter or leave a
+  // submenu and move along the row of icons.
   const onKeyDown = (event: KeyboardEvent): void => {
     usedKeyboard.current = true;
     const { key } = event;

@@ -17,7 +17,10 @@ export interface ActionLabels {
   readonly subject: (subject: ActionTarget) => string;
 }
 
-/** Values that start with `@` are keys into the algorithm's texts, as in narration. */
+/**
+ * Creates the label formatters. A value that starts with `@` is a translation key in the
+ * algorithm's texts.
+ */
 function createActionLabels(t: TFunction, session: RunView): ActionLabels {
   const resolveValues = ({
     values = {},

@@ -52,8 +52,8 @@ export function useCaption(maxChars = Infinity): CaptionContent {
     ({ active }) => active !== null && isAwaitingAnswer(active),
   );
   const stuck = isNarratedByLesson ? null : findDeadEnd(session);
-  // While the user picks the next event, describe the result of each choice instead of repeating
-  // that time is held.
+  // While the user picks the next event manually, describe the result of each choice instead of
+  // repeating that events are on hold.
   const end =
     isChoicePanelOpen && stuck?.remedy === 'unhold' && session.playhead.event > 0 ? null : stuck;
   const silent = { when: '', end, aloud: true, keyEvent: null };

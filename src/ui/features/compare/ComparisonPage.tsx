@@ -63,7 +63,7 @@ function useDisableDetailPanels(): void {
 /** Caption length limits when a lesson takes part of the width. */
 const MAX_CAPTION_CHARS = { taught: 112, presented: 84 } as const;
 
-/** The longest cluster name that fits on one line with its verdict. */
+/** The longest cluster name that fits on one line with the cluster's recovery status. */
 const MAX_SHORT_NAME_LENGTH = 14;
 
 interface ComparisonPageProps {

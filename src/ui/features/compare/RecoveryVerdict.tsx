@@ -27,7 +27,7 @@ const ICONS = {
 interface VerdictText {
   readonly how: keyof typeof ICONS;
   readonly text: string;
-  /** Explains what the time was spent on. */
+  /** Explains how the time without a leader was spent. */
   readonly why: string;
 }
 
@@ -47,7 +47,7 @@ function explainRecovery(
   if (outages > 1) return t('compare.why.outages', { outages, last: ms(us) });
   if (isServed) return t('compare.why.served');
   if (soughtUs === null) return state === 'without' ? t('compare.why.unnoticed') : '';
-  // Round the parts so that they add up to the displayed total.
+  // Round the detection time and the election time so that they add up to the displayed total.
   const noticedMs = Math.round(soughtUs / 1000);
   const chosenMs = Math.round(us / 1000) - noticedMs;
   const values = { noticed: ms(1000 * noticedMs), chosen: ms(1000 * chosenMs) };
@@ -91,7 +91,7 @@ function useVerdicts(): readonly {
   }));
 }
 
-/** The verdict for the cluster at `index`. */
+/** Shows whether the cluster at `index` has recovered from the last fault. */
 export function RecoveryVerdict({ index }: { readonly index: number }): ReactNode {
   const all = useVerdicts();
   const { how, text, why } = all[index]?.said ?? {};

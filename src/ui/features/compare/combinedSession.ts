@@ -28,8 +28,8 @@ export class CombinedSession implements Session {
   }
 
   /**
-   * Moves all runs to `us`. A run that is already there keeps its position among simultaneous
-   * events.
+   * Moves all runs to the time `us`. A run that is already at that time keeps its position among
+   * simultaneous events.
    */
   private alignPlayheads(us: Micros, settled?: Session): void {
     for (const run of this.runs) {
@@ -55,7 +55,8 @@ export class CombinedSession implements Session {
 
   computeTo(goalUs: Micros, eventsMax: number): boolean {
     const us = this.clampToEnd(goalUs);
-    // `every` would short-circuit, but each run must make progress.
+    // Use `filter` rather than `every`, which would short-circuit, because each run must make
+    // progress.
     return this.runs.filter((run) => !run.computeTo(us, eventsMax)).length === 0;
   }
 

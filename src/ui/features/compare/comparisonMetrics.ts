@@ -25,7 +25,10 @@ export interface MetricColumn {
   readonly values: readonly (number | null)[];
   /** True where the time is still growing at the playhead, so the value is a lower bound. */
   readonly ongoing: readonly boolean[];
-  /** True for a safe cluster whose value is final, the lowest, and lower than another. */
+  /**
+   * For each cluster, true if it is safe and its value is final, the lowest, and lower than at
+   * least one other cluster's.
+   */
   readonly best: readonly boolean[];
 }
 

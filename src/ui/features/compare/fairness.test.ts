@@ -1,4 +1,7 @@
-/** Compared clusters start in reachable states, get equivalent faults, and are ranked consistently. */
+/**
+ * Tests that compared clusters start in reachable states, get equivalent faults, and are ranked
+ * consistently.
+ */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadProperties } from '../../../properties/registry';

@@ -25,8 +25,8 @@ export interface Recovery {
   /** The ID of a violated safety property, if there is one. */
   readonly violated: string | undefined;
   /**
-   * The part of `us` before any node started an election. Null if none has yet, or if a service
-   * chooses the leader.
+   * The time without a leader before any node started an election. Null if no node has started one
+   * yet, or if a coordination service chooses the leader.
    */
   readonly soughtUs: Micros | null;
   /**
@@ -164,7 +164,8 @@ export function haveAllClustersSettled(runs: readonly RunView[]): boolean {
 /** For each cluster, whether it recovered safely with less downtime than any other, as the table shows it. */
 export function markFastestRecovery(all: readonly Recovery[]): readonly boolean[] {
   const didAllLoseLeader = all.every(({ state }) => state !== 'steady');
-  // An outage that is still going on loses a tie.
+  // On equal downtime, a cluster that is still without a leader ranks behind one that has
+  // recovered.
   const times = all.map(
     ({ state, totalUs }) =>
       Math.round(totalUs / 1000) + (state === 'without' || state === 'never' ? 0.5 : 0),

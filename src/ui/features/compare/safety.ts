@@ -17,7 +17,8 @@ export function findViolatedProperty(run: RunView): string | undefined {
   const safety = getLoadedProperties(algorithm.id, algorithm.workload?.id)
     .filter(({ kind, liveness }) => kind !== 'COUNT' && liveness !== true)
     .map(({ id }) => id);
-  // An `isOfNow` result describes the end of the computed run, which can be ahead of the playhead.
+  // Ignore results with `isOfNow` set, because they describe the end of the computed run, which can
+  // be after the playhead.
   return run
     .findings()
     .find(

@@ -106,7 +106,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
     setChosen(Math.min(rows.length - 1, Math.max(0, Math.max(0, at) + step)));
   };
   if (rows.length === 0) {
-    // An SVG, so that an exported chart includes this cluster too.
+    // Render the "no data" message as an SVG, so that an exported chart includes this cluster too.
     return (
       <div className="many__chart" ref={container}>
         <svg className="many__plot" height={AXIS_PX} role="img" aria-label={t('many.none')}>

@@ -84,7 +84,8 @@ function useClusters(): readonly ExperimentCluster[] {
     ];
   }
   return sides.map(({ name, app }) => {
-    // `shiftMs` was computed for this seed's leaders. The experiment recomputes it for each seed.
+    // Drop `shiftMs`, the delay that makes faults wait for a first leader. It depends on the seed,
+    // so it is recomputed for each run.
     const { shiftMs: _, ...scenario } = app.session.toScenario();
     const { algorithm } = app.session;
     return {

@@ -35,7 +35,7 @@ export function openGlossaryCard(
   glossaryStore.setState({ open });
 }
 
-/** Focus returns to the term if the card had it. */
+/** Closes the glossary card. If the card had focus, focus returns to the term that opened it. */
 export function closeGlossaryCard(): void {
   const { open } = glossaryStore.getState();
   if (open === null) return;

@@ -129,7 +129,10 @@ function DurationField({
   );
 }
 
-/** Higher counts are better expressed as a metric. */
+/**
+ * The highest occurrence number offered in "for the nth time". Higher counts are better expressed
+ * as a metric.
+ */
 const NTH_MAX = 20;
 
 /**

@@ -42,7 +42,7 @@ export function GoalForm({ label, goal, onChange, from }: GoalFormProps): ReactN
     return line;
   };
   const change = (next: Goal | null): void => {
-    // The focused control may be removed along with its line.
+    // Removing a condition may also remove the control that has focus.
     if (
       next === null ||
       getSubgoals(next).length < (goal === null ? 0 : getSubgoals(goal).length)

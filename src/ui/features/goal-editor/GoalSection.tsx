@@ -29,7 +29,10 @@ export interface GoalSectionProps {
   readonly createLine: () => Goal;
   /** Called with null when the goal is removed. */
   readonly onChange: (goal: Goal | null) => void;
-  /** Adds a condition combined with only this one. Null if that is not possible here. */
+  /**
+   * Adds a condition that is grouped with this goal alone, using the given operator. Null if that
+   * is not possible here.
+   */
   readonly onAdd: ((operator: GoalOperator) => void) | null;
   /** True if the parent negates this goal. */
   readonly isNegated?: boolean;

@@ -22,7 +22,7 @@ export type ConditionType =
   | { readonly of: 'state'; readonly name: StateCondition['when'] }
   | { readonly of: 'figure'; readonly name: string };
 
-/** In display order. */
+/** The categories of goal conditions, in display order. */
 export const CONDITION_CATEGORIES = [
   'event',
   'state',

@@ -15,7 +15,10 @@ export interface GoalSearch {
   advance(run: RunView, events: number): GoalResult | null;
 }
 
-/** The search becomes invalid when the run is forked. */
+/**
+ * Starts checking whether the run meets a goal from the given position. The check becomes invalid
+ * when the run is forked.
+ */
 export function createGoalSearch(goal: Goal, from: Playhead): GoalSearch {
   const watch = watchGoal(goal, from);
   let scanned = from.event;

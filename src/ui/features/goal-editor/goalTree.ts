@@ -4,16 +4,21 @@ import type { EventCondition, MetricGoal, Goal, StateCondition } from '../../../
 /** A single condition with no operator. */
 export type SimpleGoal = EventCondition | StateCondition | MetricGoal;
 
-/** In display order. */
+/** The operators that combine goal conditions (and, or, then), in display order. */
 export const GOAL_OPERATORS = ['all', 'any', 'then'] as const;
 export type GoalOperator = (typeof GOAL_OPERATORS)[number];
 
-/** Returns null if the goal is not a combination. */
+/**
+ * Returns the operator that combines the goal's subgoals, or null if the goal is not a combination.
+ */
 export function getGoalOperator(goal: Goal): GoalOperator | null {
   return GOAL_OPERATORS.find((operator) => operator in goal) ?? null;
 }
 
-/** A goal that is not a combination is its own only subgoal. */
+/**
+ * Returns the subgoals of a combined goal, or a list with only the goal itself if it is not a
+ * combination.
+ */
 export function getSubgoals(goal: Goal): readonly Goal[] {
   if ('all' in goal) return goal.all;
   if ('any' in goal) return goal.any;
@@ -26,7 +31,8 @@ export function combineGoals(operator: GoalOperator, subgoals: readonly Goal[]):
 }
 
 /**
- * If the operator differs from the goal's own, the existing goal becomes the first of two subgoals.
+ * Appends a subgoal. If `operator` differs from the goal's current operator, the whole existing
+ * goal becomes the first of two subgoals.
  */
 export function appendSubgoal(goal: Goal, operator: GoalOperator, subgoal: Goal): Goal {
   const subgoals = getGoalOperator(goal) === operator ? getSubgoals(goal) : [goal];
@@ -44,7 +50,8 @@ export function replaceSubgoal(goal: Goal, at: number, subgoal: Goal | null): Go
 }
 
 /**
- * If the operator differs from the parent's, the new subgoal is grouped with only the one at `at`.
+ * Inserts a subgoal after index `at`. If `operator` differs from the parent goal's operator, the
+ * new subgoal is nested together with the subgoal at `at`.
  */
 export function insertSubgoalAfter(
   goal: Goal,
@@ -60,7 +67,7 @@ export function insertSubgoalAfter(
   return parentOperator === null ? pair : combineGoals(parentOperator, subgoals.with(at, pair));
 }
 
-/** A single condition has depth 1. */
+/** Returns a goal's nesting depth. A single condition has depth 1. */
 export function getGoalDepth(goal: Goal): number {
   if ('not' in goal) return 1 + getGoalDepth(goal.not);
   return getGoalOperator(goal) === null ? 1 : 1 + Math.max(...getSubgoals(goal).map(getGoalDepth));

@@ -7,7 +7,10 @@ import { useApp } from '../../state/context/app';
 import type { ConditionType } from './conditionTypes';
 
 export interface GoalLabels {
-  /** `hasNode` selects the wording that follows a node's name. */
+  /**
+   * Returns the label for a condition type. With `hasNode`, the label is worded to follow a node's
+   * name.
+   */
   choice(choice: ConditionType, hasNode: boolean): string;
   /** The label shown when no specific node is chosen. */
   anyone(choice: ConditionType): string;

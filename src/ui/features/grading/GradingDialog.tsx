@@ -92,7 +92,7 @@ export function GradingDialog(): ReactNode {
   const dropFile = (event: DragEvent): void => {
     const file = event.dataTransfer.files[0];
     if (file === undefined) return;
-    // Otherwise the page would try to open the file as a scenario.
+    // Stop the event here, or the page would try to open the dropped file as a scenario.
     event.stopPropagation();
     event.preventDefault();
     void openFile(file);

@@ -51,13 +51,19 @@ function reset(change: Partial<AnswersState>): void {
   answersStore.setState({ ...change, progress: null, checked: null });
 }
 
-/** Also clears the lesson, unless the user chose it explicitly. */
+/**
+ * Sets the pasted text to grade. Also clears the lesson to grade against, unless the user chose it
+ * explicitly.
+ */
 export function setAnswersText(text: string): void {
   const { isPicked, lesson } = answersStore.getState();
   reset({ text, lesson: isPicked ? lesson : null });
 }
 
-/** `isPicked` is true if the user chose the lesson. */
+/**
+ * Sets the lesson to grade against. `isPicked` is true if the user chose it, and false if it was
+ * inferred from the answers.
+ */
 export function setAnswersLesson(lesson: GradableLesson | null, isPicked: boolean): void {
   reset({ lesson, isPicked });
 }

@@ -75,8 +75,8 @@ export function HistoryPanel(): ReactNode {
       t('done.removed'),
     );
   };
-  // Match by time, because issuing a command or clicking a leader bar mark also steps past its
-  // immediate consequences.
+  // Find the current command by time rather than by event, because issuing a command or clicking
+  // its marker also steps past its immediate consequences.
   const { playhead } = session;
   const current = all.findLast(
     ({ outcome }) => outcome?.us === playhead.us && outcome.event < playhead.event,

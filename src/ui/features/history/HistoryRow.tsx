@@ -121,7 +121,8 @@ function CommandOutcomeText({ record }: Pick<Props, 'record'>): ReactNode {
   const { revision } = session;
   const event = outcome?.effect === 'done' ? outcome.event : null;
   const phrase = useMemo(() => {
-    // After a fork, the same index may refer to a different event.
+    // Depend on `revision`, because after the run is edited the same index may refer to a different
+    // event.
     void revision;
     return event === null ? null : describeEvent(session, event);
   }, [session, revision, event]);

@@ -13,7 +13,7 @@ export type ParsedCommandTime =
   | { readonly ok: true; readonly us: Micros }
   | { readonly ok: false; readonly key: string; readonly us: Micros };
 
-/** `fromUs` is the earliest allowed time. */
+/** Parses the time typed for a command. `fromUs` is the earliest allowed time. */
 export function parseCommandTime(
   text: string,
   scenario: Scenario,

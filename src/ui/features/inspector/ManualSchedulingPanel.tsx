@@ -20,7 +20,7 @@ import type { RunStores } from '../../state/stores/stores';
 import './manualScheduling.css';
 
 const KINDS: readonly HeldEventKind[] = ['messages', 'timers', 'writes'];
-/** Further pending events, as in a message storm, are only counted. */
+/** The maximum number of pending events listed. Any more are shown only as a count. */
 const MAX_ROWS = 120;
 
 export function ManualSchedulingHeader(): ReactNode {

@@ -6,7 +6,7 @@ import { useApp } from '../../state/context/app';
 import { formatTime, formatNumber } from '../../../i18n/format';
 import { useDisplayNames } from './useDisplayNames';
 
-/** Further inbox messages are only counted. */
+/** The maximum number of inbox messages listed. Any more are shown only as a count. */
 const MAX_LISTED_MESSAGES = 6;
 
 interface NodeProps {

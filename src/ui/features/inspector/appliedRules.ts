@@ -1,7 +1,7 @@
 /** Lists the rules that an event applied, and picks the one to show first. */
 import type { Presentation, Step } from '../../../engine/protocol';
 
-/** Returns the IDs in order of application, without duplicates. */
+/** Returns the IDs of the protocol rules that a step applied, in order and without duplicates. */
 export function getAppliedRuleIds(step: Step | null): readonly string[] {
   if (step === null) return [];
   const ids = step.effects.flatMap((effect) => (effect.do === 'rule' ? [effect.id] : []));

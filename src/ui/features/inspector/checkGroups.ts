@@ -6,7 +6,7 @@ import type { PropertyCategory } from '../../../properties/category';
 import { PROPERTY_CATEGORIES, getPropertyCategory } from '../../../properties/category';
 import type { PropertyResult, Property, Verdict } from '../../../properties/types';
 
-/** In display order. */
+/** The possible outcomes of a property check, in display order. */
 const VERDICTS: readonly Verdict[] = ['bug', 'stalled', 'lesson', 'holds'];
 
 export interface CheckGroup {
@@ -23,7 +23,10 @@ export interface CheckSection {
   readonly groups: readonly CheckGroup[];
 }
 
-/** The non-empty categories. A self-check of the simulator is included only if it failed. */
+/**
+ * Groups property results by category, omitting empty categories. A self-check of the simulator is
+ * included only if it failed.
+ */
 export function groupResultsByCategory(
   findings: readonly PropertyResult[],
   properties: readonly Property[],
@@ -55,7 +58,7 @@ function groupByAssumptions(findings: readonly PropertyResult[]): readonly Check
   });
 }
 
-/** The non-empty sections, most serious first. */
+/** Returns the non-empty sections of the Checks panel, most serious first. */
 export function buildCheckSections(
   findings: readonly PropertyResult[],
   properties: readonly Property[],

@@ -9,13 +9,16 @@ const MAX_LOOKBACK_EVENTS = 4000;
 /** Limits the steps that are inspected, because each may need a replay. */
 const MAX_LOOKBACK_STEPS = 64;
 
-/** The event that initiated a cause. */
+/** The earlier event that sent the message, set the timer or started the disk write. */
 export interface CauseOrigin {
   readonly event: number;
   readonly us: Micros;
 }
 
-/** `origin` is null if it is too far back or outside the run. */
+/**
+ * The trigger of an event. `origin` is the earlier event responsible, or null if that is too far
+ * back or outside the run.
+ */
 export type Cause =
   | { readonly by: 'message'; readonly from: NodeId; readonly origin: CauseOrigin | null }
   | { readonly by: 'timer'; readonly timer: string; readonly origin: CauseOrigin | null }

@@ -108,7 +108,8 @@ describe('a million events', () => {
     let scannedBefore = 0;
     while (!slice()) {
       slices += 1;
-      // 200 budget checks of 64 events each. No slice scans more, however few rows it finds.
+      // Each slice may check its time budget 200 times, with 64 events between checks. It must not
+      // scan more, however few rows it finds.
       expect(list.scannedCount - scannedBefore).toBeLessThanOrEqual(12_800);
       scannedBefore = list.scannedCount;
     }

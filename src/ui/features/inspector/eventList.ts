@@ -30,7 +30,7 @@ const BLOCK_SIZE = 1024;
 const EVENTS_PER_BUDGET_CHECK = 64;
 const MAX_CACHED_BLOCKS = 8;
 
-/** Matching that needs more of the run than its trace. */
+/** Event filters that need more information than the run's trace holds. */
 export interface EventMatcher {
   /** True if all the lowercase words occur in the event's text. */
   has(event: number, words: readonly string[]): boolean;

@@ -1,5 +1,6 @@
 /**
- * Tests the Node panel's lease rows: each side on its own clock, and how long the holder overstays.
+ * Tests the lease times in the Node panel: the holder's and the service's, each on its own clock,
+ * and how long the holder trusts an expired lease.
  */
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';

@@ -25,7 +25,7 @@ export function useEventList(filter: EventFilter): FilteredEvents {
   useSessionTick();
   const { revision, trace } = session;
   const filtered = useMemo(() => {
-    // Opening another run or forking this one requires a new list.
+    // Rebuild the event list when another run is opened or this run is forked.
     void opened;
     void revision;
     const labels = new EventLabels(session, t);

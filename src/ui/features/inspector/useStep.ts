@@ -21,7 +21,7 @@ export function usePlayheadStep(): Step | null {
   return useStepBefore(session.playhead.event);
 }
 
-/** Returns the last of the first `event` events, or null if `event` is 0. */
+/** Returns the details of the event just before position `event`, or null if `event` is 0. */
 function useStepBefore(event: number): Step | null {
   const { session } = useApp();
   const tick = useSessionTick();

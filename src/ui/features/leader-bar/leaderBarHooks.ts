@@ -36,7 +36,10 @@ export function useElementWidth(element: RefObject<HTMLElement | null>): number 
   return widthPx;
 }
 
-/** The span doubles when the run outgrows it, and shrinks only when another run is opened. */
+/**
+ * Returns the time span that the leader bar shows. It doubles when the run outgrows it, and shrinks
+ * only when another run is opened.
+ */
 export function useVisibleTimeSpan(): number {
   const { session, frames, stores } = useApp();
   const fail = useThrowToBoundary();
@@ -54,8 +57,8 @@ export function useVisibleTimeSpan(): number {
 }
 
 /**
- * With more facts than this the layout is slow to compute, so it is updated at most once per
- * `THROTTLE_MS`.
+ * If the run has emitted more records than this, the layout is slow to compute, so it is updated at
+ * most once per `THROTTLE_MS`.
  */
 const THROTTLE_FACT_COUNT = 2000;
 const THROTTLE_MS = 250;
@@ -97,7 +100,7 @@ export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLa
     );
   }, [session, frames, spanUs, widthPx, fail]);
   return useMemo(() => {
-    // `changeKey` only signals that the lists have grown. They are read from the session itself.
+    // `changeKey` only signals that the run has new data. The data itself is read from the session.
     void changeKey;
     return buildLeaderBarLayout({
       reigns: session.reigns,

@@ -99,7 +99,7 @@ export function QuestionForm({ scene, ask, preview }: Props): ReactNode {
 }
 
 interface AnswerProps {
-  /** The scene's `key`. */
+  /** The key that identifies the draft scene being edited. */
   readonly scene: string;
   readonly number: number;
   readonly option: AnswerOption;

@@ -16,7 +16,7 @@ import type { ScenePreviewResult } from './useScenePreview';
 import { isPreviewReady } from './useScenePreview';
 
 interface Props {
-  /** The scene's `key`. */
+  /** The key that identifies the draft scene being edited. */
   readonly scene: string;
   readonly label: string;
   readonly goal: Goal;

@@ -9,7 +9,7 @@ import { isDraftSceneOnStage, openSceneOnStage } from './sceneOnStage';
 import { draftStore } from './draftStore';
 
 interface Props {
-  /** The scene's `key`. */
+  /** The key that identifies the draft scene being edited. */
   readonly scene: string;
   readonly label: string;
 }

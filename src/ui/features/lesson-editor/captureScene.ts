@@ -41,7 +41,10 @@ export function captureSceneView({ runAccess }: App): SceneView | null {
   return Object.keys(view).length === 0 ? null : view;
 }
 
-/** Returns null at the start of the run, before any event. */
+/**
+ * Converts the playhead to a scene's start or end time. Returns null at the start of the run,
+ * before any event.
+ */
 export function playheadToMoment({ event, us }: Playhead): SceneBoundary | null {
   return event === 0 && us === 0 ? null : { atMs: us / 1000 };
 }

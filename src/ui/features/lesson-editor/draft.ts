@@ -14,7 +14,10 @@ import {
 export interface DraftScene extends Scene {
   /** Stable identity of the scene across edits. */
   readonly key: string;
-  /** `until` as it was before a question or task moved it; null if it was not set. */
+  /**
+   * The scene's end (`until`) before adding a question or task moved it. Null if the scene had no
+   * explicit end.
+   */
   readonly previousEnd?: SceneBoundary | null;
 }
 
@@ -188,7 +191,9 @@ export function parseDraft(text: string): Draft | null {
   };
 }
 
-/** Ignores a stored value that is not a valid `until`. */
+/**
+ * Restores a scene's saved previous end, and ignores a stored value that is not a valid scene end.
+ */
 function addPreviousEnd(scene: DraftScene, until: unknown): DraftScene {
   if (until === undefined) return scene;
   if (until === null) return { ...scene, previousEnd: null };
@@ -198,7 +203,7 @@ function addPreviousEnd(scene: DraftScene, until: unknown): DraftScene {
   return previousEnd === undefined ? scene : { ...scene, previousEnd };
 }
 
-/** The inverse of `parseDraft`. */
+/** Serializes a draft lesson to the text that `parseLessonDraft` reads. */
 export function serializeDraft({ scenes, ...draft }: Draft): string {
   const keys = scenes.map(({ key }) => key);
   const lesson = {

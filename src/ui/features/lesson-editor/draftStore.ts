@@ -37,11 +37,13 @@ export function offerToRestoreDraft(
 draftStore.resume(loadOpenDraftId());
 draftStore.store.subscribe(({ id }) => saveOpenDraftId(id));
 
-// Asked once, and only after the author has written something, because Firefox shows a prompt.
+// Request persistent storage once, and only after the author has written something, because Firefox
+// shows a permission prompt.
 const stopWaitingForEdit = draftStore.store.subscribe(({ past }) => {
   if (past.length === 0) return;
   stopWaitingForEdit();
-  // Plain HTTP has no storage manager. A refusal needs no message: the editor suggests saving a file in any case.
+  // `navigator.storage` is missing on plain HTTP. A denied request needs no message, because the
+  // editor always suggests saving a file.
   if ('storage' in navigator) navigator.storage.persist().catch(() => false);
 });
 

@@ -21,7 +21,7 @@ const SETTLE_US = 1_000_000;
 
 export interface ScenePreview {
   readonly scenario: Scenario;
-  /** Computed to some time after the scene's start. */
+  /** The scene's run, simulated to some time after the scene's start. */
   readonly run: Session;
   readonly from: Playhead;
   /** Null if the scene's end condition is never met. */

@@ -9,7 +9,7 @@ import type { RunView } from '../../../session/types';
 import type { ScenePreview, SceneRange } from './scenePreview';
 import { computeScenePreview } from './scenePreview';
 
-/** An event within this time of the previous one belongs to the same episode. */
+/** An event within this time of the previous event is treated as related to it. */
 const RELATED_EVENT_GAP_US = 2_000_000;
 /** How long the scene continues after the last notable event. */
 const LEAD_OUT_US = 100_000;
@@ -22,7 +22,10 @@ const NOTABLE_FACTS: ReadonlySet<Fact['fact']> = new Set<Fact['fact']>([
   ...(['command', 'seated', 'unseated', 'crashed', 'up', 'paused', 'resumed', 'links'] as const),
 ]);
 
-/** Skips the wait before the first fault. Null means the start of the run. */
+/**
+ * Returns a scene start that skips the wait before the first fault. Null means the start of the
+ * run.
+ */
 function chooseStart({ commands }: Pick<RunView, 'commands'>): SceneBoundary | null {
   const firstUs = Math.min(...commands.map(({ us }) => us));
   const beforeUs = firstUs - LEAD_IN_US;
@@ -40,7 +43,8 @@ export async function chooseSceneRange(
   const { say: _say, ...condition } = point;
   if (from === null) return { until: condition };
   if (condition.nth === undefined) return { from, until: condition };
-  // `nth` would select a different event when counted from a later start, so use an absolute time.
+  // An "nth occurrence" condition would match a different event when counted from a later scene
+  // start, so convert it to an absolute time.
   const preview = await computeScenePreview({ scenario, until: condition });
   return 'run' in preview && preview.until
     ? { from, until: { atMs: preview.until.us / 1000 } }
@@ -57,15 +61,18 @@ export async function chooseSceneRangeFromStart({
   return { ...(from && { from }), ...(until && { until }) };
 }
 
-/** Null means the end of the run, or the scene's default time limit. */
+/**
+ * Returns a suitable end for the scene. Null means the end of the run, or the scene's default time
+ * limit.
+ */
 function chooseEnd({ scenario, run, from }: ScenePreview): SceneBoundary | null {
   const { point, untilMs } = scenario;
   if (point !== undefined) {
     const { say: _say, ...condition } = point;
     const met = findFirstMatch(run, [condition], from.event, run.trace.length);
     if (met !== null) {
-      // `nth` would select a different event when counted from a later start, so use an absolute
-      // time then.
+      // An "nth occurrence" condition would match a different event when counted from a later scene
+      // start, so an absolute time is used in that case.
       const isSame = condition.nth === undefined || from.event === 0;
       return isSame ? condition : { atMs: run.trace.timeUs(met.event) / 1000 };
     }

@@ -72,7 +72,10 @@ interface FirstMatch {
   readonly event: number;
 }
 
-/** Exactly one of the two options is correct. `why` describes the outcome and explains both. */
+/**
+ * Creates a yes and a no answer, exactly one of which is correct. `why` describes the outcome and
+ * is the explanation for both.
+ */
 function createYesNoOptions(
   translate: TranslateFn,
   yes: Goal,

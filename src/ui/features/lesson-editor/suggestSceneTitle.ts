@@ -24,7 +24,7 @@ function describeLastKeyEvent(run: RunView): string {
   return [...text].length <= MAX_LABEL_CODE_POINTS ? text : '';
 }
 
-/** `taken` lists the titles of the other scenes. */
+/** Suggests a title for a new scene. `taken` lists the titles of the other scenes. */
 export function suggestSceneTitle({ session, algorithms }: App, taken: readonly string[]): string {
   const { scenario, commands } = session;
   const isChanged = commands.some(({ origin }) => origin === 'hand');

@@ -206,7 +206,7 @@ function SceneBody({ standing }: { readonly standing: ActiveLesson }): ReactNode
       </p>
     );
   }
-  // Opening is usually instant, so CSS delays this message.
+  // A scene usually opens instantly, so CSS delays this loading message.
   if (run === null || phase === 'opens')
     return <p className="lesson__wait">{t('lesson.opening')}</p>;
   const { say, ask, task } = run.scene.scene;
@@ -241,7 +241,8 @@ function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): Re
   const isWatched = phase === 'plays' && ask === undefined && task === undefined;
   const isFinished = phase === 'seen' || isWatched;
   const nextLabelKey = isFinished ? (isLast ? 'lesson.finish' : 'lesson.next') : 'lesson.skip';
-  // The learner came here either from a question or from the recap after the last scene.
+  // The Back button's label depends on whether the learner came from a question or from the recap
+  // after the last scene.
   const backLabelKey =
     questionIndex === loaded.scenes.length ? 'lesson.toEnd' : 'lesson.toQuestion';
   return (

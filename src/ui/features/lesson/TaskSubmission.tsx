@@ -33,7 +33,7 @@ function useEncoder(): Encode | null {
     let isMounted = true;
     loadLinkCodec().then(
       ({ encodeLink }) => isMounted && setEncode(() => encodeLink),
-      // On failure the button stays disabled, and the next scene retries.
+      // If the link encoder fails to load, the button stays disabled, and the next scene retries.
       () => null,
     );
     return () => {

@@ -138,8 +138,8 @@ async function openScene(
 }
 
 /**
- * A task whose scenario has an explicit end only needs its start computed, because the learner
- * determines the rest.
+ * True for a task scene whose scenario has an explicit end. Only its start must be simulated in
+ * advance, because the learner's actions determine the rest.
  */
 function canSkipDryRun({ from, scene: { scene, scenario } }: SceneDryRun): boolean {
   const isOpen = scene.ask === undefined && scene.until === undefined;
@@ -327,7 +327,8 @@ export function leaveLesson(app: App): void {
   if (before === null) return;
   const { scenario, withCommands, place, beside } = before;
   while (session.scenario !== scenario && controls.canUndo()) controls.undo();
-  // The undo history no longer reaches back to that run, so reopen it from the saved copy.
+  // The undo history no longer reaches back to the run from before the lesson, so reopen that run
+  // from its saved copy.
   if (session.scenario !== scenario)
     void runAccess.openAtPosition(withCommands, place, 'keep', beside);
   else if (beside.length > 0) void launchComparison(own, beside, true);

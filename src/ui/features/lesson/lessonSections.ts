@@ -9,7 +9,10 @@ export interface LessonSectionProgress {
   readonly gone: number;
 }
 
-/** `at` is the index of the current scene. */
+/**
+ * Returns each section of a lesson with the progress through it. `at` is the index of the current
+ * scene.
+ */
 export function getLessonSections(
   scenes: readonly Pick<Scene, 'part'>[],
   at: number,

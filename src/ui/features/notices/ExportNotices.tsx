@@ -1,4 +1,7 @@
-/** Repeats export errors and warnings inside the open dialog, which hides the page's notices from eyes and screen readers. */
+/**
+ * Repeats export errors and warnings inside the open dialog, because a modal dialog hides the
+ * page's notices both visually and from screen readers.
+ */
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -12,7 +15,7 @@ const KEYS = [TEXT_TRUNCATED_NOTICE, EXPORT_FAILED, 'export.longDiagram'];
 export function ExportNotices(): ReactNode {
   const { t } = useTranslation();
   const { notices, next } = useStore(noticeStore);
-  // Notices from before the dialog opened are about something else.
+  // Ignore notices from before the dialog opened, which are unrelated to the export.
   const [firstId] = useState(next);
   const notice = notices.findLast(({ id, key }) => id >= firstId && KEYS.includes(key));
   if (notice === undefined) return null;

@@ -21,7 +21,8 @@ function reportOverflow(field: EventTarget | null, inserted: string): void {
 }
 
 export function watchLengthLimits(): void {
-  // Browsers differ in whether `beforeinput` carries pasted text. A second report replaces the first.
+  // Also listen for `paste`, because not all browsers include pasted text in `beforeinput`. If both
+  // events report the truncation, the second notice replaces the first.
   window.addEventListener('paste', ({ target, clipboardData }) =>
     reportOverflow(target, clipboardData?.getData('text') ?? ''),
   );

@@ -19,7 +19,8 @@ export async function fetchWithCache(request: Request, folder: string): Promise<
       return response;
     }
     if (!response.ok) return cached ?? response;
-    // HTML is the host's own page: a login or maintenance page after a redirect, otherwise its "not found" page.
+    // An HTML response is not the requested file: after a redirect it is a login or maintenance
+    // page, and otherwise the host's "not found" page.
     const isHtml = /^\s*</.test(await response.clone().text());
     if (isHtml) return response.redirected ? (cached ?? response) : response;
     await cache?.put(request, response.clone()).catch(() => null);

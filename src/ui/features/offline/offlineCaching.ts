@@ -18,7 +18,10 @@ addPageTexts(offlineTexts);
 const probe = (path: string): Promise<Response | null> =>
   fetch(path, { method: 'HEAD', cache: 'no-store', redirect: 'manual' }).catch(() => null);
 
-/** Browsers hide the status of a redirect, so a temporary one counts as a move too. */
+/**
+ * Browsers hide the status code of a redirect, so a temporary redirect also counts as the app
+ * having moved.
+ */
 const isMovedOrMissing = (response: Response | null): boolean =>
   response !== null && (response.type === 'opaqueredirect' || isMissing(response));
 

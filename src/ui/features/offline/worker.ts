@@ -153,7 +153,8 @@ worker.addEventListener('message', (event) => {
 worker.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET') return;
-  // The page's own `fetch` of a hosted file, which can be anywhere on the host: `?lesson=../course/week1.json`.
+  // Handle the page's requests for hosted lesson files, which can be anywhere on the host, as in
+  // `?lesson=../course/week1.json`.
   if (request.mode === 'same-origin' && request.destination === '')
     return event.respondWith(fetchWithCache(request, scope));
   if (!request.url.startsWith(scope)) return;

@@ -39,8 +39,8 @@ export function getBreakpointLabel(stop: EventCondition): {
 const watched = new WeakSet<Session>();
 
 /**
- * Makes playback pause at enabled breakpoints. With none enabled the gate is removed, so playback
- * has no overhead. Further calls for the same session do nothing.
+ * Makes playback pause at enabled breakpoints. If none is enabled, the check is removed, so
+ * playback has no overhead. Further calls for the same session do nothing.
  */
 export function watchBreakpoints({ session, controls, stores }: App): void {
   if (watched.has(session)) return;

@@ -98,8 +98,8 @@ function usePresentationMode(): void {
 }
 
 /**
- * Clickers use one key to start and end a slide show, so that key also resumes a lesson that it
- * exited.
+ * Presentation remotes use one key to start and end a slide show, so after that key has exited a
+ * lesson, pressing it again resumes the lesson.
  */
 function resumeOnClickerStart(stores: RunStores): void {
   const stop = listenForClickerKeys((click) => {

@@ -1,6 +1,6 @@
 /**
- * The detail views that can be shown beside the cluster while presenting. Only one is open at a
- * time, so that the cluster stays large.
+ * The panels (Why and the timeline) that can be shown beside the cluster while presenting. Only one
+ * is open at a time, so that the cluster stays large.
  */
 import type { LucideIcon } from 'lucide-react';
 import { ChartGantt, PanelRight } from 'lucide-react';

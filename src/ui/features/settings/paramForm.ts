@@ -59,7 +59,7 @@ export function paramValueToDraft(spec: ParamSpec, value: Json): ParamDraft {
 /** Unparsable text is passed through, so that the validation error can quote it. */
 const parseNumberOrKeepText = (text: string): Json => parseTypedNumber(text) ?? text;
 
-/** Does not check bounds. */
+/** Converts a parameter's form contents to a value, without checking its bounds. */
 export function paramDraftToValue(spec: ParamSpec, draft: ParamDraft): Json {
   switch (spec.shape) {
     case 'flag':

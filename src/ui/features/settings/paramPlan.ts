@@ -39,7 +39,10 @@ export interface SettingsPlan {
   readonly live: ParamValues | null;
   /** The updated scenario to restart with. Null if nothing changed or validation failed. */
   readonly anew: Scenario | null;
-  /** True if the current script is dropped because it refers to things that no longer exist. */
+  /**
+   * True if the scenario's scripted commands are dropped because they refer to things that no
+   * longer exist.
+   */
   readonly dropsScript: boolean;
   /** Warnings about values that are accepted but questionable. */
   readonly warnings: readonly Problem[];

@@ -1,6 +1,6 @@
 /**
- * The banner shown on the stage for as long as a hold lasts, with a button that opens the list of
- * events to choose from.
+ * The banner shown in the cluster view while events are on hold, with a button that opens the list
+ * of events to choose from.
  */
 import { Hourglass } from 'lucide-react';
 import type { ReactNode } from 'react';

@@ -29,7 +29,8 @@ export interface NodeToolbarProps {
 }
 
 /**
- * Toolbar layouts, from most to least informative. `handicap` is added to the cost of a placement.
+ * Toolbar layouts, from most to least informative. `handicap` is a penalty added to the cost of
+ * placing that layout.
  */
 const LAYOUTS = [
   { name: 'is-column', handicap: 0 },

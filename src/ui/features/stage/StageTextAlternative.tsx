@@ -1,7 +1,7 @@
 /**
- * A text alternative to the stage, for screen readers and for when drawing fails. It describes the
- * time, nodes, messages in flight and altered links, from the run and not from the scene. It is not
- * a live region, because only the caption announces changes.
+ * A text description of the cluster view, for screen readers and for when drawing fails. It covers
+ * the time, nodes, messages in flight and altered links, and reads the run rather than the drawing.
+ * It is not a live region, because only the caption announces changes.
  */
 import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';

@@ -1,6 +1,6 @@
 /**
- * Summarizes each node at the playhead for the stage's text alternative. It reads the world
- * directly, so that it works without a scene.
+ * Summarizes each node at the playhead for the screen reader description of the cluster. It reads
+ * the simulation state directly, so that it works even if drawing fails.
  */
 import type { NodeView } from '../../../engine/protocol';
 import { isDiskWiped } from '../../../scene/nodeMarks';

@@ -1,5 +1,6 @@
 /**
- * Tests that nodes glide for 400 ms when the partition groups change, unless reduced motion is on.
+ * Tests that nodes animate to their new positions over 400 ms when the partition groups change,
+ * unless reduced motion is on.
  */
 import { describe, expect, it } from 'vitest';
 import { FakeSvgElement } from '../../../render/testing/fakeSvg';

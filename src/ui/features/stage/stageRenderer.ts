@@ -1,6 +1,6 @@
 /**
- * Builds and paints the stage's scene on every frame, independently of React. Its only animation
- * state is the wall-clock glide of nodes to new positions.
+ * Builds and paints the cluster view on every frame, independently of React. Its only animation
+ * state is the transition of nodes to new positions, which runs on wall-clock time.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { SvgElementFactory } from '../../../render/svgElements';
@@ -14,7 +14,10 @@ import type { RunView } from '../../../session/types';
 /** Wall-clock duration of the animation that moves nodes to new positions. */
 export const GLIDE_MS = 400;
 
-/** The scene view without `glide`, which the renderer manages itself. */
+/**
+ * The scene's view settings without the node movement animation (`glide`), which the renderer
+ * manages itself.
+ */
 export type StageRendererView = Omit<SceneViewOptions, 'glide'>;
 
 function easeInOutCubic(fraction: number): number {
@@ -23,7 +26,10 @@ function easeInOutCubic(fraction: number): number {
     : 1 - 4 * (1 - fraction) * (1 - fraction) * (1 - fraction);
 }
 
-/** Identifies the current partition groups. A change starts a glide. */
+/**
+ * Identifies the current partition groups. When the key changes, the nodes animate to their new
+ * positions.
+ */
 function groupsKey(run: RunView): string {
   return run.world.groups.map((ids) => ids.join(' ')).join('|');
 }
@@ -47,7 +53,7 @@ export class StageRenderer {
     this.painter = new SceneSvgPainter(svg, make, describe);
   }
 
-  /** Paints one frame. Returns true while a glide is in progress. */
+  /** Paints one frame. Returns true while nodes are still animating to new positions. */
   paint(run: RunView, view: StageRendererView, wallMs: number): boolean {
     if (view.width <= 0 || view.height <= 0) return false;
     const glide = this.glideAt(run, { ...view, glide: null }, wallMs);
@@ -60,7 +66,10 @@ export class StageRenderer {
     return this.painter.nodeElement(id);
   }
 
-  /** Starts a glide if the partition groups have changed, and returns its progress. */
+  /**
+   * Starts animating the nodes to new positions if the partition groups have changed, and returns
+   * the animation's progress.
+   */
   private glideAt(run: RunView, view: SceneViewOptions, wallMs: number): SceneViewOptions['glide'] {
     const plan = getTargetNodeLayout(run, view, this.memory);
     const groups = groupsKey(run);
@@ -83,7 +92,7 @@ export class StageRenderer {
     return { from: this.glide.from, progress: easeInOutCubic(Math.max(0, fraction)) };
   }
 
-  /** Returns the node positions at `wallMs`, taking a running glide into account. */
+  /** Returns the node positions at `wallMs`, including any movement animation in progress. */
   private getCurrentPositions(plan: NodeLayout, wallMs: number): ReadonlyMap<NodeId, Point> {
     if (this.glide === null) return plan.positions;
     const progress = easeInOutCubic(Math.min(1, (wallMs - this.glide.startMs) / GLIDE_MS));

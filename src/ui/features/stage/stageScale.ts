@@ -5,10 +5,7 @@
 import { pageStore } from '../../state/stores/pageStore';
 import { getTextScale } from '../../lib/pageWidth';
 
-/**
- * From look.md: in presentation mode, pill text grows from 14 to 22 px, and node names from 18 to
- * 28 px.
- */
+/** In presentation mode, message labels grow from 14 to 22 px, and node names from 18 to 28 px. */
 export const PRESENTATION_SCALE = 22 / 14;
 
 /**

@@ -44,8 +44,8 @@ export interface StageState {
 
 export interface StageHandles {
   /**
-   * Read this with narrow selectors in small components, so that playback rerenders as little as
-   * possible.
+   * The store with the stage's latest scene. Read it with narrow selectors in small components, so
+   * that playback rerenders as little as possible.
    */
   readonly told: StoreApi<StageState>;
   /** Returns the last painted scene. */

@@ -14,7 +14,10 @@ export const MIN_TIMELINE_HEIGHT_PX = 176;
 const STEP_PX = 24;
 const DEFAULT_HEIGHT_FRACTION = 0.46;
 
-/** The timeline's maximum height in its own pixels, within the area that it shares with the stage and the caption. */
+/**
+ * Returns the timeline's maximum height in CSS px before zooming, within the area that it shares
+ * with the cluster view and the caption.
+ */
 export function getMaxTimelineHeight(region: HTMLElement | null): number {
   const container = region?.parentElement;
   if (!container) return MIN_TIMELINE_HEIGHT_PX;

@@ -48,7 +48,7 @@ export function followMessage({ session, controls, stores }: App, sent: number):
   if (stores.player.getState().playing) stores.timeline.setState({ following: sent });
 }
 
-/** Returns null for an event that involves no node. */
+/** Returns the timeline lane of the node that an event involves, or null if it involves no node. */
 export function getEventLane(driver: TimelineController, event: number): number | null {
   const { index } = driver;
   const { trace } = index.run;

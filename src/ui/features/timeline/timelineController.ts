@@ -85,7 +85,7 @@ export class TimelineController {
     this.window = getPresetTimeWindow('election', session, stores.span.getState().us);
   }
 
-  /** Discards everything derived from a different run or a replaced future. */
+  /** Discards the cached indexes after another run is opened or the run's later events change. */
   private resetIndexes(): void {
     const { session } = this.app;
     this.index = new TimelineMessageIndex(session, session.revision);
@@ -261,7 +261,7 @@ export class TimelineController {
     };
   }
 
-  /** The key stays the same as long as the drawing would. */
+  /** Returns a key that changes only when the timeline needs to be redrawn. */
   private getRenderKey(view: TimelineView): string {
     const { session } = this.app;
     const { event, cursor } = this.stores.timeline.getState();

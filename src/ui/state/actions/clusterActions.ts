@@ -1,6 +1,6 @@
 /**
- * The list of all actions on the cluster, both quick actions and those with choices. Used by the
- * menus, the message card, the command palette and the text catalog test.
+ * The list of all actions on the cluster, both one-click actions and those with choices. Used by
+ * the menus, the message card and the command palette.
  */
 import type { LucideIcon } from 'lucide-react';
 import type { NodeId } from '../../../engine/protocol';
@@ -21,7 +21,7 @@ function getCommandTarget(
   return role === 'leader' ? null : (role ?? node);
 }
 
-/** Adapts a quick action to the `Action` interface. */
+/** Adapts a one-click node action to the `MenuAction` interface. */
 function toAction(one: QuickAction): Action<'node'> {
   return {
     id: one.id,

@@ -12,7 +12,10 @@ export function findFlight(run: RunView, sent: number): InFlightMessage | undefi
   return run.flights().find((flight) => flight.sent === sent);
 }
 
-/** Includes the type, so that the command is skipped if a different message gets the same name. */
+/**
+ * Builds the selector that identifies a message in a command. It includes the message type, so that
+ * the command is skipped if a different message gets the same name.
+ */
 function identifyMessage(run: RunView, { name: message, sent }: InFlightMessage): MessageSelector {
   return { message, type: run.trace.sent(sent).type };
 }

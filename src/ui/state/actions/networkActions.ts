@@ -97,8 +97,8 @@ function createBlockAction<K extends 'link' | 'network'>(of: K): Action<K> {
 }
 
 /**
- * A block can only be removed as it was created, so a link's menu lists every block that affects
- * the link, even if the block also covers other links.
+ * Creates the action that unblocks a message type. A block can only be removed as a whole, so a
+ * link's menu lists every block that affects the link, even if it also covers other links.
  */
 function createUnblockAction<K extends 'link' | 'network'>(of: K): Action<K> {
   return {

@@ -12,8 +12,8 @@ import type { GestureState } from './gestureState';
 import type { RunStores } from '../stores/stores';
 
 /**
- * Enters and leaves the modes that keyboard shortcuts and buttons can start. Features implement the modes and depend on
- * those actions, so the entry point supplies these functions.
+ * Functions that enter and leave app modes such as lessons and presentations. The entry point
+ * supplies them, so that the shared actions need not import the features that implement the modes.
  */
 export interface ModeHandlers {
   readonly resumeLesson: (app: App) => void;

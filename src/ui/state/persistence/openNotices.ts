@@ -14,7 +14,7 @@ import { addPageTexts } from '../../../i18n/translations';
 
 addPageTexts(linkNoticeTexts);
 
-/** Further warnings are only counted. */
+/** The maximum number of warnings shown. Any more are reported only as a count. */
 const MAX_WARNINGS_SHOWN = 3;
 
 /** Shows the warnings for a document that opened successfully. */

@@ -11,7 +11,7 @@ import type { LinkContent, Result } from '../../../scenario/types';
 import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
 
 const PACKED: LinkKind = { prefix: '', of: 'scenario' };
-/** Enough for the browser's Back button in practice. */
+/** The number of stored runs to keep, which is enough for the browser's Back button in practice. */
 const MAX_RUNS = 12;
 /** The storage budget for all runs, which leaves space for lessons. A single run may exceed it. */
 const MAX_TOTAL_CHARACTERS = 600_000;

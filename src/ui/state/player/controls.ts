@@ -37,7 +37,9 @@ export interface Controls {
   toStart(): void;
   /** Seeks to the last simulated event. From there, seeks to the end of the run, if it has one. */
   toEnd(): void;
-  /** Pauses and seeks on the next frame, simulating past the frontier if needed. */
+  /**
+   * Pauses and seeks on the next frame, simulating further if the time has not been reached yet.
+   */
   seekUs(us: Micros): void;
   seekEvent(event: number): void;
   setPace(pace: PlaybackSpeed): void;

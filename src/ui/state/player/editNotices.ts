@@ -24,7 +24,10 @@ function createNotice(key: string, values: Notice['values'] = {}): Omit<Notice, 
   return { key, values, tone: 'info', way: null };
 }
 
-/** The title and description of a scenario do not describe an edited one, and are removed. */
+/**
+ * Returns the notice that an edited scenario has lost its title and description, which no longer
+ * apply to it.
+ */
 function listLeftNotices({ name }: Scenario): Omit<Notice, 'id'>[] {
   return name === undefined ? [] : [createNotice('notice.leftScenario', { name })];
 }
@@ -48,7 +51,10 @@ export function notifyOfEdit(before: Scenario, after: Scenario): void {
   for (const notice of listEditNotices(before, after)) notify(notice);
 }
 
-/** For the settings dialog, which lists what it changes itself. */
+/**
+ * Reports only that the scenario's title was removed. Used by the Settings dialog, which lists its
+ * other changes itself.
+ */
 export function notifyOfLeaving(scenario: Scenario): void {
   for (const notice of listLeftNotices(scenario)) notify(notice);
 }

@@ -50,7 +50,10 @@ function isSorted(nodes: Nodes, direction: 1 | -1): boolean {
   return all.slice(1).every((next, at) => Math.sign(next - (all[at] as number)) === direction);
 }
 
-/** Falling priorities, a ring's worst case, exist at every size. Any other order becomes the default. */
+/**
+ * Changes the number of nodes. Descending priorities, the worst case for a ring, are kept at any
+ * size. Any other order becomes the default.
+ */
 function resize(nodes: Nodes, count: number): Nodes {
   if (isSorted(nodes, 1) || !isSorted(nodes, -1)) return count;
   return getCandidateIds(count).map((id, at) => ({ id, priority: count - at }));
@@ -64,8 +67,8 @@ export function hasSameLayout(before: Nodes, after: Nodes): boolean {
 }
 
 /**
- * The network of a new cluster: no rules for single links, and FIFO channels if its algorithm assumes them.
- * Resizing respects an explicit `fifo`.
+ * Returns the network settings for a new cluster: no per-link rules, and FIFO channels if the
+ * algorithm assumes them. An explicit `fifo` setting is kept when only the node count changes.
  */
 function createNetwork({ algorithm, network }: Scenario, nextAlgorithm = algorithm): NetworkConfig {
   const { links: _links, ...rules } = network ?? {};

@@ -142,7 +142,10 @@ function createSearchControls(
       notify({ key: notFoundKey, values: {}, tone: 'info', way: null });
     });
   const showsAllMessages = (): boolean => stores.view.getState().messages === 'all';
-  /** The returned function examines each event only once, however often it is called. */
+  /**
+   * Creates a search for the next event that has a caption. It examines each event only once,
+   * however often it is called.
+   */
   const createNextStoryFinder = (): ((from: number) => number | null) => {
     let searchedUpTo = 0;
     return (from) => {
@@ -180,7 +183,7 @@ function createSearchControls(
   };
 }
 
-/** For Auto, returns the preset closest to the current speed. */
+/** Returns the current playback speed or, in Auto mode, the preset closest to it. */
 function getCurrentSpeedPreset(stores: RunStores): number {
   const { pace, auto } = stores.player.getState();
   return pace === 'auto' ? getNearestSpeed(auto.msPerSecond) : pace;

@@ -18,7 +18,7 @@ import { isAtRunEnd } from './runEnd';
 import { createLoopController } from './playbackLoop';
 import { roundSpeedForDisplay } from './playbackSpeed';
 
-/** About 6 ms of work with all properties checked. */
+/** The number of events that take about 6 ms to simulate with all properties checked. */
 export const MAX_EVENTS_PER_FRAME = 2000;
 
 /**
@@ -38,8 +38,8 @@ const URGENT_TICK_INTERVAL_MS = 80;
 
 export interface Player {
   /**
-   * Seeks on the next frame, and only the latest call counts. Past the frontier, the playhead waits
-   * until the events in between have been simulated.
+   * Seeks on the next frame, and only the latest call counts. If the time has not been simulated
+   * yet, the playhead waits until it has.
    */
   seekUs(us: Micros): void;
   cancelSeek(): void;

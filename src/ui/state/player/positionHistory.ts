@@ -27,10 +27,13 @@ export type UndoStep =
 export class PositionHistory {
   private readonly done: Entry[] = [];
   private readonly undone: Entry[] = [];
-  /** The positions before and after each run was opened, keyed by the resulting depth. */
+  /**
+   * The node positions before and after each run was opened, keyed by the undo depth after opening
+   * it.
+   */
   private readonly openings = new Map<number, Pick<PositionChange, 'before' | 'after'>>();
   private depth = 0;
-  /** Any new change resets this to the current depth. */
+  /** The highest undo depth that redo can reach. Any new change resets it to the current depth. */
   private maxRedoDepth = 0;
   private current: NodePositions = {};
 

@@ -1,6 +1,6 @@
 /**
- * What a person can do to a node at one press. `actions/clusterActions.ts` adds what has choices. Each entry knows
- * when it makes sense and what deed it is; it draws nothing.
+ * One-click actions on a node, such as crash, restart and pause. Each entry defines when it applies
+ * and which command it issues. `CLUSTER_ACTIONS` adds the actions that have choices.
  */
 import type { LucideIcon } from 'lucide-react';
 import { CirclePause, CirclePlay, Power, PowerOff, Scissors, Send, TimerReset } from 'lucide-react';
@@ -34,7 +34,7 @@ export function canHealNetwork(run: RunView): boolean {
 
 /**
  * Returns the most recently established leader. Falls back to the running node with the highest
- * attempt that believes it is the leader.
+ * term or ballot that believes it is the leader.
  */
 export function findCurrentLeader(world: WorldView): NodeId | null {
   const leadership = world.leaderships.reduce<WorldView['leaderships'][number] | null>(

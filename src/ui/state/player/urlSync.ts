@@ -31,7 +31,10 @@ export interface UrlSync {
   cancel(): void;
 }
 
-/** Also the delay between a pause and writing the position. */
+/**
+ * The minimum time between URL updates, which is also the delay between a pause and writing the
+ * playhead position.
+ */
 export const MIN_URL_WRITE_INTERVAL_MS = 1000;
 
 interface PendingWrite {

@@ -20,7 +20,10 @@ export function createBreakpointStore(): BreakpointStore {
   return createStore(() => ({ list: [] }));
 }
 
-/** Two conditions have the same key if they have the same fields in the same order. */
+/**
+ * Returns a breakpoint's identity. Two conditions have the same key if they have the same fields in
+ * the same order.
+ */
 export const getBreakpointKey = (stop: EventCondition): string => JSON.stringify(stop);
 
 /** Adds an enabled breakpoint, or enables it if it already exists. */

@@ -5,7 +5,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 
-/** Simulated ms per real second, or `auto` to let the narration choose. */
+/** Simulated ms per real second, or `auto` to adapt the speed to what is happening in the run. */
 export type PlaybackSpeed = 'auto' | number;
 
 export interface PlayerState {
@@ -17,7 +17,10 @@ export interface PlayerState {
   readonly readingPause: { readonly ms: number } | null;
   /** True if the device cannot keep up with the requested speed. */
   readonly behind: boolean;
-  /** The progress of a seek past the frontier in percent, or null if there is no such seek. */
+  /**
+   * The progress, in percent, of a seek to a time that has not been simulated yet. Null if there is
+   * no such seek.
+   */
   readonly computing: number | null;
   /** Incremented periodically during playback, and immediately after a step, seek or action. */
   readonly tick: number;

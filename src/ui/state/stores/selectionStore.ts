@@ -7,9 +7,9 @@ export interface SelectionState {
   readonly node: NodeId | null;
   /** The nodes added with Shift+1 to Shift+9, in the order they were added. */
   readonly partitionGroup: readonly NodeId[];
-  /** The selected message, as a `Sent.index`. */
+  /** The send index of the selected message, or null. */
   readonly message: number | null;
-  /** The message being hovered in a list next to the cluster view, as a `Sent.index`. */
+  /** The send index of the message being hovered in a list next to the cluster view, or null. */
   readonly pointed: number | null;
   /** Whether the message was selected by keyboard, in which case its card takes focus. */
   readonly byKey: boolean;
@@ -27,12 +27,12 @@ export function createSelectionStore(): SelectionStore {
   }));
 }
 
-/** Also deselects any message. */
+/** Selects a node and deselects any message. */
 export function selectNode(selection: SelectionStore, node: NodeId | null): void {
   selection.setState({ node, message: null });
 }
 
-/** Also deselects any node. */
+/** Selects a message and deselects any node. */
 export function selectMessage(selection: SelectionStore, message: number | null): void {
   selection.setState({ node: null, message, byKey: false });
 }

@@ -38,8 +38,8 @@ export type TimeDialogId = 'go' | 'stops' | 'key';
 export interface TimeState {
   readonly loop: LoopMarkers;
   /**
-   * Advances the playhead instead of the session while breakpoints are set, so that it can stop at
-   * them.
+   * While breakpoints are set, playback advances through this object instead of the session, so
+   * that it can stop at them.
    */
   readonly gate: Pick<Session, 'advanceTo'> | null;
   readonly stopped: BreakpointHit | null;
@@ -69,13 +69,16 @@ export function toggleTimeDialog(time: TimeStore, sheet: TimeDialogId): void {
   time.setState((state) => ({ sheet: state.sheet === sheet ? null : sheet }));
 }
 
-/** Returns null unless both markers are set. */
+/** Returns the playback loop's time range, or null unless both its start and end are set. */
 export function getLoopRange(time: TimeStore): LoopRange | null {
   const { fromUs, toUs } = time.getState().loop;
   return fromUs === null || toUs === null ? null : { fromUs, toUs };
 }
 
-/** Clears the other marker if the two would be out of order. */
+/**
+ * Sets the start or end of the playback loop, and clears the other end if the two would be out of
+ * order.
+ */
 export function setLoopMarker(time: TimeStore, marker: keyof LoopMarkers, us: Micros): void {
   const at = Math.max(0, Math.round(us));
   const { loop } = time.getState();

@@ -1,6 +1,6 @@
 /**
- * The timeline's React state. The visible range changes on every frame, so the driver owns it and
- * copies it here only a few times per second.
+ * The timeline's React state. The visible range changes on every frame, so `TimelineController`
+ * owns it and copies it here only a few times per second.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';

@@ -42,7 +42,10 @@ export function createViewStore(): ViewStore {
   }));
 }
 
-/** `at` is a pair of fractions of the cluster view's size, from 0 to 1. */
+/**
+ * Sets a node's manual position. `at` is a pair of fractions of the cluster view's size, from 0 to
+ * 1.
+ */
 export function setNodePosition(
   view: ViewStore,
   node: NodeId,
@@ -51,7 +54,9 @@ export function setNodePosition(
   view.setState(({ positions }) => ({ positions: { ...positions, [node]: at } }));
 }
 
-/** Does not notify subscribers if the nodes are unchanged. */
+/**
+ * Updates the nodes that the caption names, without notifying subscribers if they are unchanged.
+ */
 export function setCaptionNodes(view: ViewStore, named: readonly NodeId[]): void {
   if (view.getState().named.join(' ') !== named.join(' ')) view.setState({ named });
 }

@@ -15,7 +15,10 @@ const CHECK_ROUND_GROUP = 'Worker: every pingEveryMs';
 
 const HAS_APIS = 'I have API servers to monitor';
 
-/** The supervisor is the leader, or the first worker if elect is off. */
+/**
+ * Explains which worker monitors the others: the leader, or the first worker if the `elect`
+ * parameter is off.
+ */
 const describeSupervisor =
   (elected: string, fixed: string): RuleCondition =>
   ({ supervises }, { params, world }) =>

@@ -1,4 +1,7 @@
-/** ORC4: a worker forwards every order unchanged. */
+/**
+ * Property ORC4: a worker forwards each of the leader's orders (to serve or to stop) to its API
+ * servers unchanged.
+ */
 import { createViolation, createStatelessChecker } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
 

@@ -1,4 +1,7 @@
-/** Golden trace. `npx vitest run -u` updates it. */
+/**
+ * Compares a whole orchestrator run with its stored golden trace. Update the trace with `npx vitest
+ * run -u`.
+ */
 import { expect, it } from 'vitest';
 import { recordTraceOnRaft } from '../../testing/workloadTrace';
 

@@ -45,7 +45,10 @@ const describeKey =
     value: count === null ? 'no key' : `charges so far: ${formatPseudocodeValue(count)}`,
   });
 
-/** The token comparison if `service` checks tokens, and the text `otherwise` if it does not. */
+/**
+ * Formats the fencing token comparison if `service` checks tokens, and returns the text `otherwise`
+ * if it does not.
+ */
 const describeFence =
   (service: FencingMode, comparison: string, otherwise: string): RuleCondition =>
   ({ fence, token, maxToken }) =>

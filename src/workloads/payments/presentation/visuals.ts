@@ -141,7 +141,7 @@ function getDecorations(state: LayerState, world: WorldView, node: NodeId): Deco
   return [countCharges(world, node)];
 }
 
-// Variables
+// Builds one row of the node's variable list.
 
 function createVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `payments.var.${name}` };

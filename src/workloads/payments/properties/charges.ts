@@ -102,7 +102,8 @@ export const oneChargePerInvoice: Property = {
             return 'a message was lost';
           if (faultStats.duplicated > 0) return 'a message was delivered twice';
           if (faultStats.byHand > 0) return 'events were scheduled manually';
-          // One round trip plus a disk write.
+          // A reply can take one round trip plus a disk write, which must be shorter than the reply
+          // timeout.
           if (faultStats.delayUsMax * 2 + faultStats.writeUsMax >= patienceUs)
             return 'a reply may have arrived after its timeout';
           return faultStats.wiped > 0 ? 'a disk was wiped' : '';

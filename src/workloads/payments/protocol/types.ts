@@ -33,7 +33,6 @@ export interface PaymentsParams {
   readonly idempotency: boolean;
 }
 
-// Messages
 
 export type ServerMessages = MessagesOf<typeof MESSAGES_TO_SERVERS>;
 export type BankMessages = MessagesOf<typeof MESSAGES_TO_BANK>;
@@ -50,7 +49,6 @@ export type PaidNotice = CustomerMessages['Paid'];
 
 export type PaymentMessages = ServerMessages & BankMessages & DatabaseMessages & CustomerMessages;
 
-// State
 
 /**
  * A server's progress on one invoice: looking it up, processing it, charging it or marking it paid.
@@ -100,7 +98,6 @@ export interface CustomerState {
   paid: number;
 }
 
-// Handler contexts
 
 export type ServerTimer = 'work' | 'patience';
 export type CustomerTimer = 'order';

@@ -53,7 +53,9 @@ function isNewerCopy(s: ServerState, { token, seq }: CopyRequest, quorum: boolea
   return seq > stable.seq || (seq === stable.seq && token > stable.token);
 }
 
-/** The caller must persist the state. */
+/**
+ * Stores the leader's copy if it is newer than the stored value. The caller must persist the state.
+ */
 export function storeIfNewer(s: ServerState, copy: CopyRequest, quorum: boolean): void {
   if (!isNewerCopy(s, copy, quorum)) return;
   const { promised } = s.stable;

@@ -28,7 +28,6 @@ export interface RegisterParams {
   readonly workUs: Micros;
 }
 
-// Messages
 
 export type ServerMessages = MessagesOf<typeof MESSAGES_TO_SERVERS>;
 export type WriteRequest = ServerMessages['Write'];
@@ -45,7 +44,6 @@ export type Redirect = UserMessages['Redirect'];
 
 export type RegisterMessages = ServerMessages & UserMessages;
 
-// State
 
 /** A write or read for which the leader is collecting acknowledgments. */
 export type PendingOperation =
@@ -148,7 +146,6 @@ export interface UserState {
   hasLastFailed: boolean;
 }
 
-// Handler contexts
 
 export type ServerTimer = 'follow' | 'work';
 export type UserTimer = 'opDue' | 'opWait';

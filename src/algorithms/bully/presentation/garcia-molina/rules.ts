@@ -31,7 +31,7 @@ const CALLED = inSection('Handling calls');
 const CHECK = inSection('Check: poll the other nodes');
 const TIMEOUT = inSection('Timeout: detect a failed coordinator');
 
-// Conditions
+// Helpers that build the rule table's conditions.
 
 const expectStage = (stages: string): RuleCondition =>
   createRuleCondition(`the call stage is ${stages}`, ({ stage }) =>
@@ -55,7 +55,10 @@ const withVariable = (name: 'c' | 'h', text: string): RuleCondition =>
 const IS_EXPECTED = withCall('i is waiting for this reply');
 const LAST_CALL = 'this was the last node to call';
 
-/** A stage ends after its last call, or immediately if it has no node to call. */
+/**
+ * Builds the condition that ends an election stage: its last call has finished, or it has no node
+ * to call.
+ */
 const lastCallOr =
   (noNode: string): RuleCondition =>
   ({ calling, nodes }) =>
@@ -63,7 +66,7 @@ const lastCallOr =
       ? { text: noNode, value: formatPseudocodeValue(nodes) }
       : { text: LAST_CALL, value: formatPseudocodeValue(calling) };
 
-// Captions
+// Helpers that fill in the step captions.
 
 /** Placeholder values that are available to every caption. */
 export function getCommonCaptionValues({ before, after }: GarciaMolinaStep): ConditionValues {

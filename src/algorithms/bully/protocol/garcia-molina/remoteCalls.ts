@@ -14,8 +14,8 @@ import type {
 } from '../types';
 
 /**
- * Call IDs start in a random block up to this one, so that a reply from before a crash does not
- * match a new call.
+ * Call IDs start in a randomly chosen block, so that a reply from before a crash does not match a
+ * new call. This is the highest block number.
  */
 const MAX_CALL_ID_BLOCK = 999_999;
 const CALL_ID_BLOCK_SIZE = 1000;
@@ -81,8 +81,8 @@ function sendCurrentCall(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
 }
 
 /**
- * Returns true and cancels the timeout if `m` replies to the pending call, which is the first
- * condition of `rule`. Otherwise rule LA1 applies.
+ * Returns true and cancels the timeout if `m` replies to the pending call. The check is recorded as
+ * a condition of `rule`; any other reply is ignored as late (rule LA1).
  */
 export function acceptReply(
   rule: string,

@@ -65,7 +65,7 @@ export function createTestNode(options: TestNodeOptions): TestNode {
     reply: (message) => send(from, message),
     broadcast: (message) => env.peers.forEach((to) => send(to, message)),
     setTimer: (name, us) => record(`set ${name} ${us / 1000}`),
-    cancelTimer: () => undefined, // Not recorded: handlers also cancel idle timers.
+    cancelTimer: () => undefined, // Timer cancellations are not recorded, because handlers also cancel timers that are not running.
     random: { between: (lo) => lo },
     becomes: (role, why) => record(`becomes ${role} (${why})`),
     believes: (leader) => record(`believes ${leader ?? 'nobody'}`),

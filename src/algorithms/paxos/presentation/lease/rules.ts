@@ -56,7 +56,10 @@ function compareBallots(text: string): RuleCondition {
   });
 }
 
-/** `from` is always a node ID here. `asker` (the sender) and `whom` (the receiver) may be "itself". */
+/**
+ * Returns the placeholder values for PaxosLease captions. `from` is always a node ID, while `asker`
+ * (the sender) and `whom` (the receiver) may be "itself".
+ */
 export function getLeaseValues(input: RuleContext<unknown, unknown>): ConditionValues {
   const { from, node } = input.step;
   const [asker, whom] = from === node ? ['itself', 'itself'] : [from, node];

@@ -44,8 +44,8 @@ export function createAssumptionTracker(given: LeaseParams): AssumptionTracker {
     unsafe: (ledger) => {
       if (earlyTimerReason.now !== '') return earlyTimerReason.now;
       if (ledger.wiped > 0) return 'a disk was wiped';
-      // The holder and each acceptor measure T on their own clocks, so safety needs T / slowest <=
-      // T / fastest.
+      // The holder and each acceptor measure the lease duration on their own clocks, so safety is
+      // guaranteed only if all clocks run at the same rate.
       if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks ran at different rates';
       if (!hasRestarted.now) return '';
       const { restartWaitUs } = given;

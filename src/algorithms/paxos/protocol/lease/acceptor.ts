@@ -1,7 +1,7 @@
 /**
  * The PaxosLease acceptor and learner (PaxosLease, sections 3 and 7). An acceptor keeps its promise
- * and, for the lease duration T, one proposal. Neither is on disk, so a restarted acceptor waits
- * for M, until anything it accepted has expired.
+ * and, for the lease duration, one proposal. Neither is on disk, so a restarted acceptor stays
+ * silent until anything it accepted has expired.
  */
 import { ballotToAttempt, getRunCounter } from './ballot';
 import { startRound, getMinUsableLeaseUs, listProposers } from './proposer';
@@ -57,7 +57,7 @@ export function onPropose(s: LeaseState, m: LeasePropose, ctx: LeaseMessageConte
   ctx.reply({ type: 'ProposeReply', b, extends: m.extends });
 }
 
-/** LAC4: drops the expired proposal but keeps the promise. */
+/** Drops the expired proposal but keeps the promised ballot (rule LAC4). */
 export function onAcceptedProposalExpired(s: LeaseState, ctx: LeaseContext): void {
   if (ctx.when('LAC4', s.accepted !== null, { owner: s.accepted?.owner ?? null }))
     s.accepted = null;

@@ -45,8 +45,8 @@ export function startRetryTimer(ctx: LeaseContext): Micros {
 }
 
 /**
- * LPR1: starts a round with a ballot above all ballots seen. `why` is the reason shown for the role
- * change.
+ * Starts a round with a ballot above all ballots seen (rule LPR1). `why` is the reason shown for
+ * the role change.
  */
 export function startRound(s: LeaseState, why: string, ctx: LeaseContext): void {
   ctx.rule('LPR1');
@@ -109,8 +109,8 @@ export function onPrepareReply(
 }
 
 /**
- * LPR3: starts the lease timer before sending Propose, so that it expires before any acceptor's
- * timer.
+ * Starts the lease timer before sending Propose, so that it expires before any acceptor's timer
+ * (rule LPR3).
  */
 function propose(s: LeaseState, ctx: LeaseContext): void {
   const { leaseUs } = ctx.params;
@@ -145,7 +145,10 @@ export function onProposeReply(
   if (ctx.when('LPP2', accepts >= needed, { accepts, needed })) acquireLease(s, remainingUs, ctx);
 }
 
-/** LPP2: holds the lease until the timer that was started before Propose expires. */
+/**
+ * Makes this node the leaseholder until the timer that it started before sending Propose expires
+ * (rule LPP2).
+ */
 function acquireLease(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): void {
   const { held } = s;
   if (held !== null) ctx.cancelTimer('lease', held.timer);
@@ -163,7 +166,9 @@ function acquireLease(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): vo
   ctx.broadcast({ type: 'Learn', b: s.ballot, first, forUs: remainingUs });
 }
 
-/** LNK1: an acceptor has promised a higher ballot, so this node's next ballot must exceed it. */
+/**
+ * An acceptor has promised a higher ballot, so this node's next ballot must exceed it (rule LNK1).
+ */
 export function onNack(s: LeaseState, { b, maxBal }: LeaseNack, ctx: LeaseMessageContext): void {
   s.run = Math.max(s.run, getRunCounter(maxBal));
   const isCurrentRound = s.phase !== 'none' && b === s.ballot;
@@ -207,7 +212,7 @@ function giveUpLease(s: LeaseState, why: string, ctx: LeaseContext): void {
   if (phase === 'none') startRetryTimer(ctx);
 }
 
-/** LRE1: the holder steps down before it sends Release. */
+/** Gives up the lease voluntarily. The holder steps down before it sends Release (rule LRE1). */
 export function releaseLease(s: LeaseState, ctx: LeaseContext): void {
   const { held } = s;
   if (!ctx.when('LRE1', held !== null) || held === null) {

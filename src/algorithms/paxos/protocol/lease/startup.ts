@@ -35,8 +35,8 @@ export function onStart(s: LeaseState, ctx: LeaseContext): void {
 }
 
 /**
- * A restarted acceptor has lost its state and does not reply for M. The new restart counter is
- * persisted before any ballot uses it.
+ * A restarted acceptor has lost its state, so it does not reply until the restart wait has passed.
+ * The new restart counter is persisted before any ballot uses it.
  */
 export function onRestart(s: LeaseState, ctx: LeaseContext): void {
   const { restartWaitUs } = ctx.params;
@@ -52,7 +52,7 @@ export function onRestart(s: LeaseState, ctx: LeaseContext): void {
   ctx.persist();
 }
 
-/** LST6: starts as if the initial leader's first round had just succeeded. */
+/** Starts the node as if the scenario's initial leader had just acquired the lease (rule LST6). */
 export function onInitialState(s: LeaseState, { leader }: InitialState, ctx: LeaseContext): void {
   if (!ctx.when('LST6', leader !== null) || leader === null) {
     onStart(s, ctx);

@@ -52,7 +52,10 @@ export interface LeaseHint {
 export interface LeaseState {
   /** The restart counter is part of every ballot, so that no ballot is used twice. */
   stable: { readonly restarts: number };
-  /** Proposer: the highest run counter used or seen. */
+  /**
+   * The highest run counter (the most significant part of a ballot) that this proposer has used or
+   * seen.
+   */
   run: number;
   phase: LeasePhase;
   /** The ballot of the latest round, or 0 before the first. */
@@ -91,9 +94,9 @@ export type LeaseRelease = LeaseMessages['Release'];
 export type LeaseLearn = LeaseMessages['Learn'];
 
 /**
- * `retry` starts a round, and `extend` starts a lease extension. `lease` and `accepted` measure T
- * on the proposer and the acceptor. `silence` is the restart wait M. `hint` expires the leaseholder
- * hint.
+ * `retry` starts a round, and `extend` starts a lease extension. `lease` and `accepted` measure the
+ * lease duration on the proposer and the acceptor. `silence` is the wait after a restart. `hint`
+ * expires the known leaseholder.
  */
 export type LeaseTimer = 'retry' | 'extend' | 'lease' | 'accepted' | 'silence' | 'hint';
 

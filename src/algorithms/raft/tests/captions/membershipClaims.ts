@@ -208,7 +208,7 @@ export const membershipClaims: readonly CaptionClaim[] = [
   },
 ];
 
-/** Claims about log snapshots. */
+/** Checks for the captions about log snapshots. */
 export const snapshotClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(

@@ -1,4 +1,7 @@
-/** Tests that R14 detects stale reads and does not report the safe read modes. */
+/**
+ * Tests that the stale read property (R14) detects stale reads and does not report the safe read
+ * modes.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
 import { raftLayer as part } from '../../protocol/layer';

@@ -1,4 +1,4 @@
-/** Skipping idle heartbeats changes no finding. */
+/** Tests that letting the checkers skip idle heartbeats changes no property result. */
 import { describe, expect, it } from 'vitest';
 import { generateTrial } from '../../../../fuzz/generateTrial';
 import { runTrial } from '../../../../fuzz/runTrial';

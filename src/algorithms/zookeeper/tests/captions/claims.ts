@@ -478,7 +478,6 @@ function isSessionExpired(context: ClaimContext, session: number): boolean {
   return known !== undefined && known.expireUs <= nowUs && !isKept;
 }
 
-// The ensemble's own election
 
 /**
  * Returns a snapshot in which each server's belief refers to the ensemble leader instead of the
