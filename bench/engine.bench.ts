@@ -2,14 +2,14 @@
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { Kernel } from '../src/engine/kernel';
 import type { RunSpec } from '../src/engine/runSpec';
-import { createTestSpec } from '../src/engine/testing/clusterDriver';
+import { createTestRunSpec } from '../src/engine/testing/clusterDriver';
 import { Trace } from '../src/engine/trace';
 import { measureBestRate } from './measure';
 import type { Bench, BenchResult } from './types';
 
 /** The same settings as the yardstick: delays of 10 to 15 ms, timeouts of 100 to 200 ms, heartbeats every 50 ms. */
 function createSpec(nodes: number): RunSpec {
-  const base = createTestSpec(raft, {
+  const base = createTestRunSpec(raft, {
     nodes,
     timers: true,
     params: { electionTimeoutMs: [100, 200], heartbeatMs: 50 },

@@ -4,10 +4,10 @@
  */
 import { availableParallelism } from 'node:os';
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { runJobs, startWorker } from '../src/cli/workerPool';
-import { runBatch } from '../src/lab/batch';
+import { runJobsInWorkerPool, startWorker } from '../src/cli/workerPool';
+import { runScenarioBatch } from '../src/lab/batch';
 import type { BatchResult } from '../src/lab/batch';
-import { runLab } from '../src/lab/runLab';
+import { runBatchExperiment } from '../src/lab/runLab';
 import type { Scenario } from '../src/scenario/types';
 import { measureSeconds } from './measure';
 import type { Bench, BenchResult } from './types';
@@ -88,7 +88,7 @@ function runYardstickBatch(firstSeed: number): number {
 
 /** Returns the number of trials that elected a new leader. Includes the cost of building the result rows. */
 function runLabBatch(firstSeed: number): number {
-  const { rows }: BatchResult = runBatch({ ...createRequest(BATCH_SIZE), firstSeed }, raft);
+  const { rows }: BatchResult = runScenarioBatch({ ...createRequest(BATCH_SIZE), firstSeed }, raft);
   return rows.filter(({ startMs, endMs }) => startMs === CRASH_MS && endMs !== null).length;
 }
 
@@ -98,8 +98,8 @@ async function timeSegments(workers: number): Promise<readonly number[]> {
   const onDone = (done: number, total: number): void => {
     if (done < total && done % SEGMENT_JOBS === 0) marks.push(performance.now());
   };
-  const { report } = await runLab(createRequest(THREADED_TRIALS), (kind, jobs) =>
-    runJobs(kind, jobs, workers, { start: startWorker, onDone }),
+  const { report } = await runBatchExperiment(createRequest(THREADED_TRIALS), (kind, jobs) =>
+    runJobsInWorkerPool(kind, jobs, workers, { start: startWorker, onDone }),
   );
   marks.push(performance.now());
   if (report.perRun.length !== THREADED_TRIALS) throw new Error('the lab report is missing a run');

@@ -4,8 +4,8 @@
  */
 import type { Page } from 'playwright/test';
 import { ConclavePage } from './support/conclavePage';
-import { PHONE_MIN_SIZES, checkLayout } from './support/layoutChecks';
-import { findStateMoment } from './support/clusterStates';
+import { PHONE_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
+import { findMomentInClusterState } from './support/clusterStates';
 import { expect, SLOW, test } from './support/fixtures';
 
 /** Doubles the root font size before the first render, like the browser's text size setting. */
@@ -24,7 +24,7 @@ const getTextAlternative = (page: Page) =>
 
 test('the text alternative describes a leader crash and the new election', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const description = getTextAlternative(page);
   await expect(description).toContainText(
     /At [\d,.]+ ms, after event \d+\. The run is paused\. Leader: n\d\./,
@@ -60,7 +60,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
     const description = getTextAlternative(page);
     await expect(description.getByRole('list', { name: 'Network links' })).toContainText(
       'Partitioned into 2 groups',
@@ -103,13 +103,13 @@ for (const [how, prepare] of [
       await prepare(page);
       const conclave = new ConclavePage(page);
       for (const state of ['rest', 'two-leaders'] as const) {
-        await conclave.openWithFullLoad((await findStateMoment(state, 'raft', 5)).fragment);
+        await conclave.openWithFullLoad((await findMomentInClusterState(state, 'raft', 5)).fragment);
         const close = conclave.notices.getByRole('button', { name: 'Close' });
         while ((await close.count()) > 0) await close.first().click();
-        const { faults } = await checkLayout(page, { ...PHONE_MIN_SIZES, caption: 15 });
+        const { faults } = await findPageLayoutProblems(page, { ...PHONE_MIN_SIZES, caption: 15 });
         expect.soft(faults, `${how}, ${state}`).toEqual([]);
       }
-      await conclave.openWithFullLoad((await findStateMoment('rest', 'raft', 5)).fragment);
+      await conclave.openWithFullLoad((await findMomentInClusterState('rest', 'raft', 5)).fragment);
       const old = await conclave.leader();
       await conclave.node(old).click();
       await conclave.toolbar(old).getByRole('button', { name: 'Crash' }).click();
@@ -146,7 +146,7 @@ test('200% text size also enlarges the text in the cluster view', SLOW, async ({
       await page.getByRole('heading', { level: 1 }).evaluate(px),
     ];
   };
-  const { fragment } = await findStateMoment('rest', 'raft', 5);
+  const { fragment } = await findMomentInClusterState('rest', 'raft', 5);
   await page.setViewportSize({ width: 1920, height: 1200 });
   await conclave.open(fragment);
   const before = await sizes();
@@ -159,7 +159,7 @@ test('200% text size also enlarges the text in the cluster view', SLOW, async ({
 test('selection, focus and marks are distinguishable in forced colors', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const getColors = (name: string) =>
     conclave.button(name).evaluate((element) => {
       const { backgroundColor, color, borderColor } = getComputedStyle(element);

@@ -1,11 +1,11 @@
 /** Tests the "Your actions" panel, where actions can be rescheduled, removed and added. */
 import { expect, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 test('reschedules, adds and removes actions, and undoes a removal', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const rest = await findStateMoment('rest', 'raft', 5);
+  const rest = await findMomentInClusterState('rest', 'raft', 5);
   await conclave.open(rest.fragment);
   const first = await conclave.leader();
   await page.keyboard.press('c');

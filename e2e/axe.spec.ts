@@ -11,8 +11,8 @@ import {
 import { createBrokenLinks } from './support/brokenLinks';
 import { ConclavePage } from './support/conclavePage';
 import { openLesson, openSpeakerNotes } from './support/lessonPresentation';
-import { SERVICE_ALGORITHMS, WORKLOAD_ALGORITHM_PAIRS } from './support/serviceScenarios';
-import { findStateMoment } from './support/clusterStates';
+import { COORDINATION_SERVICE_ALGORITHMS, WORKLOAD_ALGORITHM_PAIRS } from './support/serviceScenarios';
+import { findMomentInClusterState } from './support/clusterStates';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
@@ -38,7 +38,7 @@ for (const theme of ['paper', 'night'] as const) {
       await conclave.open();
       await conclave.pause();
       expect(await getAxeViolations(page)).toEqual([]);
-      await conclave.openWithFullLoad((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+      await conclave.openWithFullLoad((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
       expect(await getAxeViolations(page), 'two leaders').toEqual([]);
     });
 
@@ -68,7 +68,7 @@ for (const theme of ['paper', 'night'] as const) {
       SLOW,
       async ({ page }) => {
         const conclave = new ConclavePage(page);
-        await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+        await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
         await page.keyboard.press('s');
         await conclave.dialog.getByText('Embed', { exact: true }).click();
         const code = conclave.dialog.getByRole('textbox', { name: 'Embed code' });
@@ -86,10 +86,10 @@ for (const theme of ['paper', 'night'] as const) {
       async ({ page }) => {
         const conclave = new ConclavePage(page);
         for (const state of ['election', 'crashed'] as const) {
-          await conclave.openWithFullLoad((await findStateMoment(state, 'raft', 5)).fragment);
+          await conclave.openWithFullLoad((await findMomentInClusterState(state, 'raft', 5)).fragment);
           expect(await getAxeViolations(page), state).toEqual([]);
         }
-        await conclave.openWithFullLoad((await findStateMoment('rest', 'bully', 25)).fragment);
+        await conclave.openWithFullLoad((await findMomentInClusterState('rest', 'bully', 25)).fragment);
         expect(await getAxeViolations(page), '25 nodes').toEqual([]);
       },
     );
@@ -97,19 +97,19 @@ for (const theme of ['paper', 'night'] as const) {
     test(`the ring and two-tier layouts have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new ConclavePage(page);
       for (const algorithm of ['ring', 'chubby']) {
-        await conclave.openWithFullLoad((await findStateMoment('election', algorithm, 5)).fragment);
+        await conclave.openWithFullLoad((await findMomentInClusterState('election', algorithm, 5)).fragment);
         expect(await getAxeViolations(page), algorithm).toEqual([]);
       }
     });
 
     test(`services and workloads have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new ConclavePage(page);
-      for (const algorithm of SERVICE_ALGORITHMS) {
-        await conclave.openWithFullLoad((await findStateMoment('election', algorithm, 5)).fragment);
+      for (const algorithm of COORDINATION_SERVICE_ALGORITHMS) {
+        await conclave.openWithFullLoad((await findMomentInClusterState('election', algorithm, 5)).fragment);
         expect(await getAxeViolations(page), algorithm).toEqual([]);
       }
       for (const [kind, algorithm] of WORKLOAD_ALGORITHM_PAIRS) {
-        const moment = await findStateMoment('election', algorithm, 5, { workload: { kind } });
+        const moment = await findMomentInClusterState('election', algorithm, 5, { workload: { kind } });
         await conclave.openWithFullLoad(moment.fragment);
         expect(await getAxeViolations(page), kind).toEqual([]);
       }
@@ -120,7 +120,7 @@ for (const theme of ['paper', 'night'] as const) {
 
     test(`the panels and the node toolbar have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new ConclavePage(page);
-      await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+      await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
       await conclave.node('n2').click();
       await expect(conclave.toolbar('n2')).toBeVisible();
       expect(await getAxeViolations(page), 'toolbar').toEqual([]);
@@ -152,7 +152,7 @@ for (const theme of ['paper', 'night'] as const) {
       await page.keyboard.press('Control+k');
       await conclave.dialog.getByRole('combobox').fill('answers');
       await conclave.dialog.getByRole('option', { name: /^Check student answers/ }).click();
-      const { fragment } = await findStateMoment('crashed', 'raft', 5);
+      const { fragment } = await findMomentInClusterState('crashed', 'raft', 5);
       const text = `Ada: ${fragment}\nBob: ${fragment.slice(0, 60)}`;
       await conclave.dialog.getByRole('textbox', { name: 'Answers' }).fill(text);
       await conclave.button('Check').click();
@@ -165,7 +165,7 @@ for (const theme of ['paper', 'night'] as const) {
       SLOW,
       async ({ page }) => {
         const conclave = new ConclavePage(page);
-        await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+        await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
         await page.keyboard.press('2');
         await page.keyboard.press('m');
         await expect(page.getByRole('menu')).toBeVisible();
@@ -204,7 +204,7 @@ for (const theme of ['paper', 'night'] as const) {
 
     test(`the lesson editor has no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new ConclavePage(page);
-      await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+      await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
       await page.keyboard.press('Shift+L');
       const panel = page.getByRole('complementary', { name: 'Create a lesson' });
       const question = panel.getByRole('button', { name: 'Which node will be the next leader?' });
@@ -232,7 +232,7 @@ for (const theme of ['paper', 'night'] as const) {
       SLOW,
       async ({ page }) => {
         const conclave = new ConclavePage(page);
-        await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+        await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
         await page.keyboard.press('f');
         await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
         expect(await getAxeViolations(page), 'present').toEqual([]);
@@ -240,7 +240,7 @@ for (const theme of ['paper', 'night'] as const) {
         await conclave.openTimeline();
         await expect(page.getByRole('grid')).toBeVisible();
         expect(await getAxeViolations(page), 'timeline').toEqual([]);
-        await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 5)).fragment);
+        await conclave.openWithFullLoad((await findMomentInClusterState('election', 'raft', 5)).fragment);
         await page.keyboard.press('Shift+G');
         await expect(conclave.dialog).toBeVisible();
         expect(await getAxeViolations(page), 'glossary').toEqual([]);
@@ -286,7 +286,7 @@ for (const theme of ['paper', 'night'] as const) {
           [844, 390],
         ] as const) {
           await page.setViewportSize({ width, height });
-          await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 5)).fragment);
+          await conclave.openWithFullLoad((await findMomentInClusterState('election', 'raft', 5)).fragment);
           expect(await getAxeViolations(page), `${width}`).toEqual([]);
           await conclave.openPanel('Why');
           await expect(page.getByRole('tabpanel')).not.toBeEmpty();
@@ -301,7 +301,7 @@ for (const theme of ['paper', 'night'] as const) {
       async ({ page }) => {
         await page.setViewportSize({ width: 390, height: 844 });
         const conclave = new ConclavePage(page);
-        await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+        await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
         expect(await getAxeViolations(page)).toEqual([]);
         await conclave.button('More options').click();
         await expect(conclave.menuItem('Settings')).toBeVisible();

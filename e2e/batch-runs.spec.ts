@@ -5,11 +5,11 @@ import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 import { createShareLink } from './support/runMoments';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 async function openBatchRunDialog(page: Page): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('crashed', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('crashed', 'raft', 5)).fragment);
   await page.keyboard.press('Control+k');
   await conclave.dialog.getByRole('combobox').fill('many runs');
   await conclave.dialog.getByRole('option', { name: /^Run many times/ }).click();

@@ -6,7 +6,7 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { createShareLink, findFirstMoment } from './support/runMoments';
+import { createShareLink, findFirstMatchingMoment } from './support/runMoments';
 import type { Scenario } from '../src/scenario/types';
 
 const CRASH: Scenario = {
@@ -26,7 +26,7 @@ async function openBreakpointsDialog(conclave: ConclavePage): Promise<Locator> {
 
 /** Opens the scenario paused after its first event. */
 async function openAtStart(conclave: ConclavePage, scenario: Scenario): Promise<void> {
-  const { hash } = await findFirstMoment(scenario, ({ events }) => events === 1);
+  const { hash } = await findFirstMatchingMoment(scenario, ({ events }) => events === 1);
   await conclave.open(await createShareLink(scenario, { event: 1, hash }));
   await conclave.expectPlaying(false);
 }
@@ -41,7 +41,7 @@ test('pauses each time a leader is established, at the highest speed', async ({ 
   for (let step = 0; step < 16; step++) await page.keyboard.press('+');
   await expect(conclave.speed).toHaveText('Speed: 100× faster');
 
-  const first = await findFirstMoment(CRASH, ({ world }) => world.leaderships.length === 1);
+  const first = await findFirstMatchingMoment(CRASH, ({ world }) => world.leaderships.length === 1);
   await page.keyboard.press('Space');
   await expect(conclave.caption).toContainText(
     'Paused at a breakpoint: a node becomes the leader.',
@@ -50,7 +50,7 @@ test('pauses each time a leader is established, at the highest speed', async ({ 
   await conclave.expectMs(first.us);
   await expect.poll(() => conclave.getLinkInUrl()?.at?.event).toBe(first.event);
 
-  const second = await findFirstMoment(
+  const second = await findFirstMatchingMoment(
     CRASH,
     ({ us, world }) => us > 1_200_000 && world.leaderships.length === 1,
   );
@@ -78,7 +78,7 @@ test(
     await add('n2', 'grants a vote or a promise');
     const votes = dialog.getByRole('checkbox', { name: 'n2 grants a vote or a promise' });
     await expect(votes).toBeChecked();
-    const vote = await findFirstMoment(CRASH, ({ flights }) =>
+    const vote = await findFirstMatchingMoment(CRASH, ({ flights }) =>
       flights().some(
         ({ from, message }) => from === 'n2' && (message as { granted?: boolean }).granted === true,
       ),

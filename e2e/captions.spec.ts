@@ -7,7 +7,7 @@ import { scenarios } from '../src/algorithms/bully/scenarios';
 import type { Command, Scenario } from '../src/scenario/types';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { getSelfDeclaredLeaders, createShareLink, findFirstMoment } from './support/runMoments';
+import { getSelfDeclaredLeaders, createShareLink, findFirstMatchingMoment } from './support/runMoments';
 
 /** The visible caption, as opposed to the live region that screen readers announce. */
 const getVisibleCaption = (page: Page): Locator => page.locator('[data-caption]');
@@ -38,7 +38,7 @@ function getTwoLeadersScenario(): Scenario {
 test('names the leader and the stale leader during a partition', async ({ page }) => {
   const conclave = new ConclavePage(page);
   let after = 0;
-  const { fragment } = await findFirstMoment(
+  const { fragment } = await findFirstMatchingMoment(
     PARTITIONED,
     ({ world }) => getSelfDeclaredLeaders(world).length === 2 && ++after > 12,
   );
@@ -55,7 +55,7 @@ test.describe('at normal speed', () => {
   test('names the leader and the stale leader during playback', SLOW, async ({ page }) => {
     test.slow();
     const conclave = new ConclavePage(page);
-    const { fragment } = await findFirstMoment(PARTITIONED, ({ us }) => us > 990_000);
+    const { fragment } = await findFirstMatchingMoment(PARTITIONED, ({ us }) => us > 990_000);
     await conclave.open(fragment);
     await conclave.button('Play').click();
     await expect(getVisibleCaption(page)).toContainText('The network is partitioned');
@@ -72,12 +72,12 @@ test('reports split brain in Bully during and after a partition', async ({ page 
   const scenario = getTwoLeadersScenario();
   const heal = scenario.commands?.find((command) => command.do === 'heal');
   const healUs = Number(heal?.atMs) * 1000;
-  const partitioned = await findFirstMoment(scenario, ({ us, world }) => {
+  const partitioned = await findFirstMatchingMoment(scenario, ({ us, world }) => {
     return us > healUs - 400_000 && getSelfDeclaredLeaders(world).length === 2;
   });
   await conclave.open(partitioned.fragment);
   await expect(getVisibleCaption(page)).toContainText('Split brain: n3 and n5 are both leaders');
-  const healed = await findFirstMoment(scenario, ({ us }) => us > healUs + 1_000_000);
+  const healed = await findFirstMatchingMoment(scenario, ({ us }) => us > healUs + 1_000_000);
   await conclave.openWithFullLoad(healed.fragment);
   await expect(getVisibleCaption(page)).toContainText(
     'Split brain: n3 and n5 are both leaders. They are connected, but n5 has not been notified about n3.',
@@ -91,7 +91,7 @@ test("shows the scenario's highlight when stepping through key events", async ({
     ...getTwoLeadersScenario(),
     point: { when: 'applies', rule: 'PI2', node: 'n3', afterMs: 2500, say },
   };
-  const { fragment } = await findFirstMoment(scenario, ({ us }) => us > 2_050_000);
+  const { fragment } = await findFirstMatchingMoment(scenario, ({ us }) => us > 2_050_000);
   await conclave.open(fragment);
   await expect(getVisibleCaption(page)).not.toContainText(say);
   await page.keyboard.press('PageDown');
@@ -146,7 +146,7 @@ test.describe('a stuck run is explained and offers a remedy', () => {
   for (const { name, scenario, us, says, way: remedy } of deadEnds) {
     test(name, async ({ page }) => {
       const conclave = new ConclavePage(page);
-      const { fragment } = await findFirstMoment(scenario, (at) => at.us >= us || at.us === us);
+      const { fragment } = await findFirstMatchingMoment(scenario, (at) => at.us >= us || at.us === us);
       await conclave.open(fragment);
       await expect(getVisibleCaption(page)).toContainText(says);
       await conclave.button(remedy).click();
@@ -162,7 +162,7 @@ test.describe('a stuck run is explained and offers a remedy', () => {
       params: { electionTimeoutMs: [150, 150], heartbeatMs: 50 },
       network: { delayMs: 10 },
     });
-    const { fragment } = await findFirstMoment(even, ({ us }) => us > 2_000_000);
+    const { fragment } = await findFirstMatchingMoment(even, ({ us }) => us > 2_000_000);
     await conclave.open(fragment);
     await expect(getVisibleCaption(page)).toContainText(
       /No leader has been elected after \d+ attempts/,
@@ -190,11 +190,11 @@ for (const [width, height, lines] of [
     await page.setViewportSize({ width, height });
     const conclave = new ConclavePage(page);
     let after = 0;
-    const partitioned = await findFirstMoment(
+    const partitioned = await findFirstMatchingMoment(
       PARTITIONED,
       ({ world }) => getSelfDeclaredLeaders(world).length === 2 && ++after > 40,
     );
-    const healed = await findFirstMoment(getTwoLeadersScenario(), ({ us }) => us > 5_000_000);
+    const healed = await findFirstMatchingMoment(getTwoLeadersScenario(), ({ us }) => us > 5_000_000);
     for (const { fragment } of [partitioned, healed]) {
       await conclave.openWithFullLoad(fragment);
       if (width > 640) await conclave.openPanel('Why');
@@ -220,7 +220,7 @@ test.describe('screen reader announcements at normal speed', () => {
   test('each key event is announced once, at least 4 s apart', SLOW, async ({ page }) => {
     test.slow();
     const conclave = new ConclavePage(page);
-    const { fragment } = await findFirstMoment(PARTITIONED, ({ us }) => us > 990_000);
+    const { fragment } = await findFirstMatchingMoment(PARTITIONED, ({ us }) => us > 990_000);
     await conclave.open(fragment);
     const announcements = await conclave.caption.evaluateHandle((status) => {
       const all: { text: string; ms: number }[] = [];

@@ -2,8 +2,8 @@
 import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { expectReplay } from './support/expectReplay';
-import { findStateMoment } from './support/clusterStates';
+import { expectUrlReplaysRun } from './support/expectReplay';
+import { findMomentInClusterState } from './support/clusterStates';
 
 function getSearchField({ dialog }: ConclavePage): Locator {
   return dialog.getByRole('combobox', { name: 'Command' });
@@ -11,7 +11,7 @@ function getSearchField({ dialog }: ConclavePage): Locator {
 
 test('runs typed commands by keyboard', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const leader = await conclave.leader();
   const runCommand = async (text: string, first: RegExp): Promise<void> => {
     await page.keyboard.press('Control+k');
@@ -27,7 +27,7 @@ test('runs typed commands by keyboard', async ({ page }) => {
   await expect(conclave.caption).toContainText('are lost 35% of the time');
   await runCommand('crash leader', /^Crash the leader/);
   await expect(conclave.node(leader)).toHaveAccessibleName(`${leader}: crashed`);
-  await expectReplay(conclave, [
+  await expectUrlReplaysRun(conclave, [
     { do: 'pause', node: 'n2' },
     { do: 'set', network: { loss: 0.35 } },
     { do: 'crash', node: 'leader' },
@@ -36,7 +36,7 @@ test('runs typed commands by keyboard', async ({ page }) => {
 
 test('runs commands by mouse and finds page actions', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const open = async (text: string): Promise<void> => {
     await conclave.chooseFromMenu('Search commands');
     await getSearchField(conclave).fill(text);
@@ -55,12 +55,12 @@ test('runs commands by mouse and finds page actions', SLOW, async ({ page }) => 
   await expect(conclave.dialog.getByRole('option').first()).toContainText('next leader');
   await page.keyboard.press('Escape');
   await expect(conclave.dialog).toHaveCount(0);
-  await expectReplay(conclave, [{ do: 'cut' }, { do: 'heal' }]);
+  await expectUrlReplaysRun(conclave, [{ do: 'cut' }, { do: 'heal' }]);
 });
 
 test('commands are found by common synonyms', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await page.keyboard.press('Control+k');
   for (const [typed, first] of [
     ['kill n2', /^Crash n2/],
@@ -79,7 +79,7 @@ test('arrow keys move the selection, and Escape closes without running anything'
   page,
 }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await page.keyboard.press('Control+k');
   await expect(getSearchField(conclave)).toBeFocused();
   const selected = conclave.dialog.getByRole('option', { selected: true });
@@ -97,7 +97,7 @@ test('the best match stays highlighted after deleting text or moving the caret',
   page,
 }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await page.keyboard.press('Control+k');
   const field = getSearchField(conclave);
   await expect(field).toBeFocused();

@@ -3,7 +3,7 @@
  * it as a link and exiting it.
  */
 import type { Locator, Page } from 'playwright/test';
-import { ConclavePage, parseNodeId } from './support/conclavePage';
+import { ConclavePage, parseNodeIdFromAriaLabel } from './support/conclavePage';
 import { expect, SLOW, test } from './support/fixtures';
 
 test.use({ speedFactor: 6, contextOptions: { reducedMotion: 'reduce' } });
@@ -40,7 +40,7 @@ test('one crash hits both leaders, the faster recovery is marked, and the link r
   await compareWithBully(page);
   const [raft, bully] = await Promise.all(
     ['Raft', 'Bully'].map(async (name) =>
-      parseNodeId((await getLeader(page, name).getAttribute('aria-label')) ?? ''),
+      parseNodeIdFromAriaLabel((await getLeader(page, name).getAttribute('aria-label')) ?? ''),
     ),
   );
   await page.keyboard.press('c');

@@ -4,8 +4,8 @@
  */
 import type { Locator, Page } from 'playwright/test';
 import { ConclavePage } from './support/conclavePage';
-import { findFirstMoment } from './support/runMoments';
-import { expect, SLOW, slowUnless, test } from './support/fixtures';
+import { findFirstMatchingMoment } from './support/runMoments';
+import { expect, SLOW, tagSlowUnless, test } from './support/fixtures';
 
 test.use({ viewport: { width: 1024, height: 768 } });
 
@@ -34,7 +34,7 @@ async function clickAt(locator: Locator, shareX: number, shareY: number): Promis
 
 async function openPresenting(page: Page, isWebKit: boolean): Promise<ConclavePage> {
   if (isWebKit) await page.addInitScript(emulateWebKitGeometry);
-  const { fragment } = await findFirstMoment(
+  const { fragment } = await findFirstMatchingMoment(
     {
       v: 2,
       algorithm: 'raft',
@@ -56,7 +56,7 @@ for (const engine of ['standard', 'WebKit']) {
 
   test(
     `the leader bar seeks to the clicked time in presentation mode (${engine} geometry)`,
-    slowUnless(isWebKit),
+    tagSlowUnless(isWebKit),
     async ({ page }) => {
       const { leaderBar } = await openPresenting(page, isWebKit);
       const readMs = async (): Promise<number> =>

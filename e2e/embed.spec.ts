@@ -7,7 +7,7 @@ import { algorithmRegistry } from '../src/algorithms/registry';
 import type { Scenario } from '../src/scenario/types';
 import { workloadKinds } from '../src/workloads/registry';
 import { ConclavePage } from './support/conclavePage';
-import { createShareLink, findFirstMoment } from './support/runMoments';
+import { createShareLink, findFirstMatchingMoment } from './support/runMoments';
 import { serveHtmlPage, serveBuiltApp } from './support/testServers';
 import { expect, LONG, SLOW, test } from './support/fixtures';
 
@@ -145,7 +145,7 @@ test('every algorithm and workload runs in the embedded view', SLOW, async ({ pa
   const close = await openHostPage(page, '<iframe sandbox="allow-scripts"></iframe>');
   const frame = page.frameLocator('iframe');
   for (const scenario of [...plain, ...loaded]) {
-    const { fragment, event } = await findFirstMoment(
+    const { fragment, event } = await findFirstMatchingMoment(
       scenario,
       ({ world }) => world.leaderships.length > 0,
     );

@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright/test';
-import type { RenderFault } from './support/errorInjection';
+import type { InjectedRenderError } from './support/errorInjection';
 import {
   INJECTED_ERROR_PATTERN,
   injectRenderError,
@@ -14,17 +14,17 @@ import {
   clearRenderError,
 } from './support/errorInjection';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 import { expect, SLOW, test } from './support/fixtures';
 
 test.use({ tolerated: [INJECTED_ERROR_PATTERN] });
 
 const matchClassName = (name: string): RegExp => new RegExp(`(^| )${name}( |$)`);
-const failOnClass = (name: string): RenderFault => ({ name: 'class', value: matchClassName(name) });
+const failOnClass = (name: string): InjectedRenderError => ({ name: 'class', value: matchClassName(name) });
 
 interface SectionCase {
   readonly called: string;
-  readonly broken: RenderFault;
+  readonly broken: InjectedRenderError;
   /** Opens the section, if it is not visible initially. */
   readonly open?: (conclave: ConclavePage) => Promise<void>;
   /** An element that is visible when the section works. */
@@ -35,7 +35,7 @@ interface SectionCase {
 
 const createPanelCase = (
   name: 'Overview' | 'Why' | 'Node' | 'Events' | 'Checks',
-  broken: RenderFault,
+  broken: InjectedRenderError,
 ): SectionCase => ({
   called: `the panel ${name}`,
   broken,
@@ -44,7 +44,7 @@ const createPanelCase = (
   says: /stopped working\. Your run is not affected\./,
 });
 
-const createDialogCase = (name: string, broken: RenderFault, key: string): SectionCase => ({
+const createDialogCase = (name: string, broken: InjectedRenderError, key: string): SectionCase => ({
   called: `the dialog ${name}`,
   broken,
   open: async ({ page }) => page.keyboard.press(key),
@@ -176,7 +176,7 @@ for (const part of SECTIONS) {
     async ({ page }) => {
       await installErrorInjection(page);
       const conclave = new ConclavePage(page);
-      const { fragment } = await findStateMoment('rest', 'raft', 5);
+      const { fragment } = await findMomentInClusterState('rest', 'raft', 5);
       await conclave.open(fragment);
       const errorMessage = page.getByRole('alert').filter({ hasText: part.says });
       if (part.open === undefined) {
@@ -220,7 +220,7 @@ test('after a full crash, the run can be saved and a retry restores the page', a
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await installErrorInjection(page);
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
   await page.keyboard.press('c');
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
@@ -258,7 +258,7 @@ test('after a full crash, the run can be saved and a retry restores the page', a
 test('starting over after a crash opens the default scenario', SLOW, async ({ page }) => {
   await installErrorInjection(page);
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('crashed', 'bully', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('crashed', 'bully', 5)).fragment);
   await conclave.closePanel();
   await injectRenderError(page, { name: 'data-panel', value: /open/ });
   await conclave.button('Details').click();

@@ -4,16 +4,16 @@ import { fileURLToPath } from 'node:url';
 import AxeBuilder from '@axe-core/playwright';
 import type { Download, Page } from 'playwright/test';
 import { runnerImport } from 'vite';
-import type { LibraryEntry } from '../src/scenario/scenarioLibrary';
+import type { ScenarioLibraryEntry } from '../src/scenario/scenarioLibrary';
 import { MAX_PLAYBACK_SPEED } from '../src/scenario/limits';
 import { ConclavePage } from './support/conclavePage';
 import { createShareLink } from './support/runMoments';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 import { expect, LONG, SLOW, test } from './support/fixtures';
 
 async function openAt(page: Page, state: 'election' | 'crashed'): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment(state, 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState(state, 'raft', 5)).fragment);
   return conclave;
 }
 
@@ -259,9 +259,9 @@ test('a failed export shows an error in its dialog', SLOW, async ({ page }) => {
 });
 
 /** The library finds its scenarios with `import.meta.glob`, which needs Vite. */
-async function loadLibrary(): Promise<readonly LibraryEntry[]> {
+async function loadLibrary(): Promise<readonly ScenarioLibraryEntry[]> {
   const path = fileURLToPath(new URL('./support/libraryEntries.ts', import.meta.url));
-  const { module } = await runnerImport<{ entries: readonly LibraryEntry[] }>(path);
+  const { module } = await runnerImport<{ entries: readonly ScenarioLibraryEntry[] }>(path);
   return module.entries;
 }
 

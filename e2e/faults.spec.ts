@@ -14,8 +14,8 @@ import {
   openNodeMenuByKeyboard,
   openNodeMenuByMouse,
 } from './support/menus';
-import { expectReplay } from './support/expectReplay';
-import { findStateMoment } from './support/clusterStates';
+import { expectUrlReplaysRun } from './support/expectReplay';
+import { findMomentInClusterState } from './support/clusterStates';
 
 type ExpectedCommand = Readonly<Record<string, unknown>>;
 
@@ -27,7 +27,7 @@ const OTHER = 'n4';
 async function openSteadyRun(page: Page): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
   const view = { messages: 'all' } as const;
-  await conclave.open((await findStateMoment('rest', 'raft', 5, { view })).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5, { view })).fragment);
   await conclave.expectLeader(LEADER);
   return conclave;
 }
@@ -149,7 +149,7 @@ async function applyFaults(
     });
     await conclave.page.keyboard.press('Escape');
   }
-  await expectReplay(
+  await expectUrlReplaysRun(
     conclave,
     faults.map(({ deed: command }) => command),
   );
@@ -195,7 +195,7 @@ test('applies every message fault by mouse', SLOW, async ({ page }) => {
     await expect(getMessageCard(page)).toHaveCount(0);
     await expect(conclave.caption).toContainText(says);
   }
-  await expectReplay(
+  await expectUrlReplaysRun(
     conclave,
     MESSAGE_FAULTS.map(({ deed: command }) => command),
   );
@@ -217,7 +217,7 @@ test('applies every message fault by keyboard', SLOW, async ({ page }) => {
     await expect(getMessageCard(page)).toHaveCount(0);
     await expect(conclave.caption).toContainText(says);
   }
-  await expectReplay(
+  await expectUrlReplaysRun(
     conclave,
     MESSAGE_FAULTS.map(({ deed: command }) => command),
   );
@@ -241,7 +241,7 @@ test('changes the settings of all links by mouse', SLOW, async ({ page }) => {
   await page.getByRole('menuitem', { name: /^Network settings/ }).click();
   await conclave.dialog.getByRole('combobox', { name: 'Links' }).selectOption('All links');
   await fillNetworkSettings(conclave);
-  await expectReplay(conclave, [ALL_LINKS]);
+  await expectUrlReplaysRun(conclave, [ALL_LINKS]);
 });
 
 test('changes the settings of all links by keyboard, and rejects an invalid value', async ({
@@ -254,7 +254,7 @@ test('changes the settings of all links by keyboard, and rejects an invalid valu
   await page.keyboard.press('Enter');
   await expect(conclave.dialog.getByRole('status')).toContainText('between 0% and 100%');
   await fillNetworkSettings(conclave);
-  await expectReplay(conclave, [ALL_LINKS]);
+  await expectUrlReplaysRun(conclave, [ALL_LINKS]);
 });
 
 test('T forces a timeout, and a paused run shows it immediately', async ({ page }) => {
@@ -262,7 +262,7 @@ test('T forces a timeout, and a paused run shows it immediately', async ({ page 
   await page.keyboard.press('2');
   await page.keyboard.press('t');
   await expect(conclave.node(NODE)).toHaveAccessibleName(/candidate/);
-  await expectReplay(conclave, [{ do: 'timeout', node: NODE }]);
+  await expectUrlReplaysRun(conclave, [{ do: 'timeout', node: NODE }]);
 });
 
 test('changes the disk, clock and crashed inbox settings', SLOW, async ({ page }) => {
@@ -290,5 +290,5 @@ test('changes the disk, clock and crashed inbox settings', SLOW, async ({ page }
     });
   await expect(conclave.node(NODE)).toHaveAccessibleName(/fast clock/);
   await conclave.expectPlaying(false);
-  await expectReplay(conclave, []);
+  await expectUrlReplaysRun(conclave, []);
 });

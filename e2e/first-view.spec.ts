@@ -2,7 +2,7 @@
  * Tests the first ten seconds of a visit: the initial view, crashing the leader and electing a new
  * one.
  */
-import { expect, SLOW, slowUnless, test } from './support/fixtures';
+import { expect, SLOW, tagSlowUnless, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 
 test('the first frame shows a playing cluster with a leader', async ({ page }) => {
@@ -28,7 +28,7 @@ for (const [width, height] of [
 ] as const) {
   test(
     `the cluster view takes 60% of the height at ${width}x${height}, without scrolling`,
-    slowUnless(width === 1280),
+    tagSlowUnless(width === 1280),
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       const conclave = new ConclavePage(page);
@@ -89,8 +89,8 @@ test('the Crash leader button crashes the leader, and playback at Auto speed ele
 
 test('clicking a message opens its card', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const { findStateMoment } = await import('./support/clusterStates');
-  const { fragment } = await findStateMoment('election', 'raft', 5);
+  const { findMomentInClusterState } = await import('./support/clusterStates');
+  const { fragment } = await findMomentInClusterState('election', 'raft', 5);
   await conclave.open(fragment);
   const pill = conclave.stage.getByText('RequestVote', { exact: true }).first();
   const box = await pill.boundingBox();

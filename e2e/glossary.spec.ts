@@ -6,14 +6,14 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { getSelfDeclaredLeaders, findFirstMoment } from './support/runMoments';
+import { getSelfDeclaredLeaders, findFirstMatchingMoment } from './support/runMoments';
 
 /** Opens a run with two leaders, whose caption contains glossary terms. */
 async function openPartitionedRun(
   page: Page,
 ): Promise<{ conclave: ConclavePage; term: Locator; entry: Locator }> {
   let after = 0;
-  const { fragment } = await findFirstMoment(
+  const { fragment } = await findFirstMatchingMoment(
     {
       v: 2,
       algorithm: 'raft',

@@ -6,7 +6,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { GRADING_TEST_LESSON, createClassSubmissions } from '../src/lessons/testing/sampleAnswers';
+import { GRADING_TEST_LESSON, createSampleClassSubmissions } from '../src/lessons/testing/sampleAnswers';
 import { ConclavePage } from './support/conclavePage';
 import { expect, LONG, test } from './support/fixtures';
 
@@ -54,7 +54,7 @@ test(
     await expect(lesson.getByRole('button', { name: 'Copied' })).toBeVisible();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
 
-    const { text, expected } = await createClassSubmissions();
+    const { text, expected } = await createSampleClassSubmissions();
     const answers = `Hello,\nhere is mine: ${copied}.\n${text}`;
     await conclave.button('For teachers: check answers').click();
     await conclave.dialog.getByRole('textbox', { name: 'Answers' }).fill(answers);

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
 import { build } from 'vite';
-import { parseNodeId } from './support/conclavePage';
+import { parseNodeIdFromAriaLabel } from './support/conclavePage';
 import { expect, SLOW, test } from './support/fixtures';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -121,7 +121,7 @@ async function expectOwnLeaders(page: Page): Promise<void> {
   const drawn = async (name: string): Promise<string> => {
     const leaders = getSide(page, name).getByRole('button', { name: /is the leader/ });
     const names = await leaders.evaluateAll((all) => all.map((one) => one.ariaLabel));
-    return names.map(parseNodeId).join(' ');
+    return names.map(parseNodeIdFromAriaLabel).join(' ');
   };
   await expect(async () => {
     const expected: unknown = await page.evaluate(() => Reflect.get(window, 'leaders')());

@@ -1,9 +1,9 @@
 /** Tests keyboard-only use of nodes, menus, dialogs and panels. */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, slowUnless, test } from './support/fixtures';
-import { ConclavePage, parseNodeId } from './support/conclavePage';
+import { expect, SLOW, tagSlowUnless, test } from './support/fixtures';
+import { ConclavePage, parseNodeIdFromAriaLabel } from './support/conclavePage';
 import { createShareLink } from './support/runMoments';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 const FOCUSED = ':focus';
 
@@ -27,7 +27,7 @@ test('crashes the leader and reaches a new one with Tab, arrows and Enter', asyn
   const old = await conclave.leader();
   await tabTo(page, /^n\d: /);
   for (let presses = 0; presses < 5; presses += 1) {
-    const at = parseNodeId(await page.locator(FOCUSED).getAttribute('aria-label'));
+    const at = parseNodeIdFromAriaLabel(await page.locator(FOCUSED).getAttribute('aria-label'));
     if (at === old) break;
     await page.keyboard.press('ArrowRight');
   }
@@ -51,7 +51,7 @@ test('crashes the leader and reaches a new one with Tab, arrows and Enter', asyn
 for (const nodes of [1, 5, 9, 25]) {
   test(
     `arrow keys reach all ${nodes} nodes, which share one tab stop`,
-    slowUnless(nodes === 5),
+    tagSlowUnless(nodes === 5),
     async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open(await createShareLink({ v: 2, algorithm: 'raft', nodes, seed: '3' }));
@@ -60,7 +60,7 @@ for (const nodes of [1, 5, 9, 25]) {
       await tabTo(page, /^n\d+: /);
       const reached = new Set<string>();
       for (let presses = 0; presses < nodes; presses += 1) {
-        reached.add(parseNodeId(await page.locator(FOCUSED).getAttribute('aria-label')));
+        reached.add(parseNodeIdFromAriaLabel(await page.locator(FOCUSED).getAttribute('aria-label')));
         await page.keyboard.press('ArrowRight');
       }
       expect(reached.size).toBe(nodes);
@@ -73,7 +73,7 @@ for (const nodes of [1, 5, 9, 25]) {
 
 test('digits select a node, letters act on it and Esc deselects it', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await page.keyboard.press('2');
   await expect(conclave.node('n2')).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('p');
@@ -93,7 +93,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     const seed = await conclave.openSeedField();
     await seed.press('c');
     await seed.fill('3');
@@ -130,7 +130,7 @@ test('a dialog traps focus and restores it on close', async ({ page }) => {
 
 test('arrow keys switch between the tabs of the details panel', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
   await conclave.closePanel();
   await conclave.button('Details').focus();
   await page.keyboard.press('Enter');

@@ -5,11 +5,11 @@
 import type { Page } from 'playwright/test';
 import { expect, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import type { LayoutReport } from './support/layoutChecks';
-import { DESKTOP_MIN_SIZES, PHONE_MIN_SIZES, checkLayout } from './support/layoutChecks';
-import type { ScenarioExtras } from './support/serviceScenarios';
-import { SERVICE_ALGORITHMS, WORKLOAD_ALGORITHM_PAIRS } from './support/serviceScenarios';
-import { findStateMoment } from './support/clusterStates';
+import type { LayoutProblemReport } from './support/layoutChecks';
+import { DESKTOP_MIN_SIZES, PHONE_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
+import type { ScenarioParamsAndWorkload } from './support/serviceScenarios';
+import { COORDINATION_SERVICE_ALGORITHMS, WORKLOAD_ALGORITHM_PAIRS } from './support/serviceScenarios';
+import { findMomentInClusterState } from './support/clusterStates';
 
 const SIZES = [
   [1280, 800],
@@ -42,10 +42,10 @@ async function expectNoLayoutProblems(
   page: Page,
   where: string,
   phone: boolean,
-): Promise<LayoutReport> {
+): Promise<LayoutProblemReport> {
   const { width, height } = page.viewportSize() ?? { width: 0, height: 0 };
   const onPhone = height < 480 ? LANDSCAPE : width < TINY_PX ? TINY : UPRIGHT;
-  const report = await checkLayout(page, phone ? onPhone : DESKTOP_MIN_SIZES);
+  const report = await findPageLayoutProblems(page, phone ? onPhone : DESKTOP_MIN_SIZES);
   const { faults, texts, controls } = report;
   expect.soft(faults, where).toEqual([]);
   expect(texts, 'words were looked at').toBeGreaterThan(10);
@@ -72,7 +72,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
         const conclave = new ConclavePage(page);
         for (const state of STATES) {
           for (const algorithm of state === 'election' ? ['raft', 'bully'] : ['raft']) {
-            const moment = await findStateMoment(state, algorithm, nodes);
+            const moment = await findMomentInClusterState(state, algorithm, nodes);
             await conclave.openWithFullLoad(moment.fragment);
             await conclave.expectMs(moment.us);
             await closeNotices(conclave);
@@ -102,7 +102,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const conclave = new ConclavePage(page);
-      await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+      await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
       await closeNotices(conclave);
       for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
         await conclave.node(id).click();
@@ -124,7 +124,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
       for (const name of ['Overview', 'Why', 'Node', 'Events', 'Checks'] as const) {
         await conclave.openPanel(name);
         await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty();
-        const { faults } = await checkLayout(page, sizes);
+        const { faults } = await findPageLayoutProblems(page, sizes);
         expect(
           faults.filter((fault) => !/^(covered: "n\d)/.test(fault)),
           name,
@@ -155,7 +155,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
       const fitting = LAYOUTS.filter(([, nodes]) => nodes === 5 || width === 390 || width > 844);
       for (const [algorithm, nodes] of fitting) {
         for (const state of ['rest', 'election'] as const) {
-          const moment = await findStateMoment(state, algorithm, nodes);
+          const moment = await findMomentInClusterState(state, algorithm, nodes);
           await conclave.openWithFullLoad(moment.fragment);
           await conclave.expectMs(moment.us);
           await closeNotices(conclave);
@@ -178,8 +178,8 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const conclave = new ConclavePage(page);
-      const runs: readonly { readonly algorithm: string; readonly more: ScenarioExtras }[] = [
-        ...SERVICE_ALGORITHMS.map((algorithm) => ({ algorithm, more: {} })),
+      const runs: readonly { readonly algorithm: string; readonly more: ScenarioParamsAndWorkload }[] = [
+        ...COORDINATION_SERVICE_ALGORITHMS.map((algorithm) => ({ algorithm, more: {} })),
         ...WORKLOAD_ALGORITHM_PAIRS.map(([kind, algorithm]) => ({
           algorithm,
           more: { workload: { kind } },
@@ -187,7 +187,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
       ];
       for (const { algorithm, more } of runs) {
         for (const state of ['rest', 'election'] as const) {
-          const moment = await findStateMoment(state, algorithm, 5, more);
+          const moment = await findMomentInClusterState(state, algorithm, 5, more);
           await conclave.openWithFullLoad(moment.fragment);
           await conclave.expectMs(moment.us);
           await closeNotices(conclave);
@@ -201,7 +201,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
 
 test('the layout check detects injected problems', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
   await closeNotices(conclave);
   await expectNoLayoutProblems(page, 'before', false);
   await page.evaluate(() => {
@@ -219,7 +219,7 @@ test('the layout check detects injected problems', async ({ page }) => {
     name?.setAttribute('x', to?.[1] ?? '0');
     name?.setAttribute('y', to?.[2] ?? '0');
   });
-  const { faults } = await checkLayout(page, DESKTOP_MIN_SIZES);
+  const { faults } = await findPageLayoutProblems(page, DESKTOP_MIN_SIZES);
   for (const pattern of [
     /^too small: "tiny"/,
     /^out of sight: "over/,
@@ -241,10 +241,10 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const conclave = new ConclavePage(page);
-      await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+      await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
       const phone = width < 600 || height < 480;
       const getLayoutProblems = async (): Promise<readonly string[]> => {
-        const { faults } = await checkLayout(
+        const { faults } = await findPageLayoutProblems(
           page,
           phone ? { ...PHONE_MIN_SIZES, caption: 15 } : DESKTOP_MIN_SIZES,
         );
@@ -269,7 +269,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
       await expect(page.getByRole('grid')).toBeVisible();
       expect.soft(await getLayoutProblems(), 'timeline').toEqual([]);
       await page.keyboard.press('Escape');
-      await conclave.openWithFullLoad((await findStateMoment('rest', 'raft', 5)).fragment);
+      await conclave.openWithFullLoad((await findMomentInClusterState('rest', 'raft', 5)).fragment);
       await page.keyboard.press('?');
       await expect(conclave.dialog).toBeVisible();
       expect.soft(await getLayoutProblems(), 'keys').toEqual([]);

@@ -4,12 +4,12 @@
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import type { Page } from 'playwright/test';
-import type { Lesson, Scene } from '../src/lessons/types';
+import type { Lesson, LessonScene } from '../src/lessons/types';
 import { ConclavePage } from './support/conclavePage';
 import { dropFile } from './support/dropFile';
 import { expect, SLOW, test } from './support/fixtures';
-import type { MinimumSizes } from './support/layoutChecks';
-import { checkLayout, DESKTOP_MIN_SIZES } from './support/layoutChecks';
+import type { MinTextAndTargetSizes } from './support/layoutChecks';
+import { findPageLayoutProblems, DESKTOP_MIN_SIZES } from './support/layoutChecks';
 
 const COURSE = 'src/lessons/course/1-start-here.json';
 const LESSON_FILES = [
@@ -21,7 +21,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile:
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
 const MIN_NODE_DIAMETER = 40;
 /** Messages move, so they may pass over a label. */
-const MIN_SIZES: MinimumSizes = { ...DESKTOP_MIN_SIZES, caption: 16, clearOfPills: false };
+const MIN_SIZES: MinTextAndTargetSizes = { ...DESKTOP_MIN_SIZES, caption: 16, clearOfPills: false };
 
 const readLesson = (file: string): Lesson => JSON.parse(readFileSync(file, 'utf8')) as Lesson;
 
@@ -63,7 +63,7 @@ const ignoreOrder = (picture: Picture): Picture => ({
 async function checkPicture(page: Page, where: string): Promise<Picture> {
   const { frame, nodes } = await measurePicture(page);
   expect(nodes.length, where).toBeGreaterThan(2);
-  const problems = [...(await checkLayout(page, MIN_SIZES)).faults];
+  const problems = [...(await findPageLayoutProblems(page, MIN_SIZES)).faults];
   nodes.forEach(({ id, x, y, diameter }, index) => {
     if (diameter < MIN_NODE_DIAMETER) problems.push(`${id} is ${diameter} px across`);
     for (const other of nodes.slice(index + 1)) {
@@ -80,7 +80,7 @@ async function checkPicture(page: Page, where: string): Promise<Picture> {
 }
 
 /** Answers the question, if there is one, and skips the playback. */
-async function finishScene(page: Page, { ask }: Scene): Promise<void> {
+async function finishScene(page: Page, { ask }: LessonScene): Promise<void> {
   if (ask !== undefined) await page.keyboard.press('a');
   await expect
     .poll(async () => {
@@ -134,7 +134,7 @@ for (const [name, device] of Object.entries({ phone: PHONE, laptop: LAPTOP })) {
       const scenes = JSON.parse(
         JSON.stringify(course.scenes.slice(11, 14)),
         (key, value: unknown) => (key === 'see' ? undefined : value),
-      ) as Scene[];
+      ) as LessonScene[];
       await checkLesson(page, { ...course, scenes }, mustFit);
     });
 

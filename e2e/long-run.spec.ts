@@ -3,7 +3,7 @@ import { ConclavePage } from './support/conclavePage';
 import {
   measureHeapMb,
   HOUR_MS,
-  createOneHourLink,
+  createOneHourRunLink,
   timeLeaderBarSeeks,
   seekToEndOfHour,
 } from './support/longRun';
@@ -15,7 +15,7 @@ test(
   async ({ page }) => {
     test.setTimeout(240_000);
     const conclave = new ConclavePage(page);
-    await conclave.open(await createOneHourLink());
+    await conclave.open(await createOneHourRunLink());
     await conclave.pause();
     const computing = page.getByText(/^Simulating: \d+%$/);
     const progressShown = computing.waitFor({ timeout: 60_000 });
@@ -33,7 +33,7 @@ test(
 
 test('another control cancels a long seek', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open(await createOneHourLink());
+  await conclave.open(await createOneHourRunLink());
   await conclave.pause();
   await conclave.leaderBar.focus();
   await page.keyboard.press('End');

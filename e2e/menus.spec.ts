@@ -3,10 +3,10 @@
  * the window, and that the node menu is complete.
  */
 import type { Locator, Page } from 'playwright/test';
-import { expect, SLOW, slowUnless, test } from './support/fixtures';
+import { expect, SLOW, tagSlowUnless, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 import { createShareLink } from './support/runMoments';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 interface Box {
   readonly x: number;
@@ -79,11 +79,11 @@ for (const size of SIZES) {
   for (const nodes of [5, 9]) {
     test(
       `toolbars and menus are placed correctly for ${nodes} nodes at ${size.width}x${size.height}`,
-      slowUnless(nodes === 5 && size.width === 1280),
+      tagSlowUnless(nodes === 5 && size.width === 1280),
       async ({ page }) => {
         await page.setViewportSize(size);
         const conclave = new ConclavePage(page);
-        await conclave.open((await findStateMoment('rest', 'raft', nodes)).fragment);
+        await conclave.open((await findMomentInClusterState('rest', 'raft', nodes)).fragment);
         const problems: string[] = [];
         for (let index = 1; index <= nodes; index += 1) {
           const id = `n${index}`;
@@ -116,7 +116,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     const before = await conclave.getNodeCenter('n2');
     await conclave.node('n2').click({ button: 'right' });
     const menu = page.getByRole('menu', { name: 'n2', exact: true });
@@ -133,7 +133,7 @@ test(
 
 test('the node menu lists every applicable action', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const names = async (id: string): Promise<readonly string[]> => {
     await conclave.node(id).click({ button: 'right' });
     const items = page.getByRole('menu', { name: id, exact: true }).getByRole('menuitem');
@@ -173,7 +173,7 @@ test('the node menu lists every applicable action', async ({ page }) => {
 
 test("the node menu can hold that node's events", SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
   await conclave.node('n2').click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Hold events', exact: true }).click();
   await expect(page.getByText('On hold at n2')).toBeVisible();
@@ -216,7 +216,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
     const problems: string[] = [];
     for (let turn = 0; turn < 3; turn += 1) {
       await page.keyboard.press('e');
@@ -239,7 +239,7 @@ test(
 
 test('the toolbar and the menu of a node are navigated by keyboard', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const expectFocusAfter = async (key: string, role: 'button' | 'menuitem', name: string) => {
     await page.keyboard.press(key);
     await expect(

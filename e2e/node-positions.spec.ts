@@ -4,7 +4,7 @@
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 interface Point {
   readonly x: number;
@@ -28,7 +28,7 @@ async function drag(page: Page, from: Point, dx: number, dy: number): Promise<vo
 
 async function openSteadyRun(page: Page): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   return conclave;
 }
 

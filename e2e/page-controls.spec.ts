@@ -1,9 +1,9 @@
 /** Tests the controls of the first screen: how many there are, the fault buttons and the menus. */
 import type { Page } from 'playwright/test';
 import { pageActionList, pageActionTexts } from '../src/ui/state/actions/pageActions';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 import { ConclavePage } from './support/conclavePage';
-import { expect, SLOW, slowUnless, test } from './support/fixtures';
+import { expect, SLOW, tagSlowUnless, test } from './support/fixtures';
 import { createShareLink } from './support/runMoments';
 
 const LAPTOP = { width: 1366, height: 768 };
@@ -74,11 +74,11 @@ for (const { device, viewport, limit, menus } of [
 
   test(
     `every action of the command palette has a button or menu item on a ${device}`,
-    slowUnless(device === 'laptop'),
+    tagSlowUnless(device === 'laptop'),
     async ({ page }) => {
       await page.setViewportSize(viewport);
       const conclave = new ConclavePage(page);
-      await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+      await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
       const labels = [...(await listControls(page))];
       for (const menu of menus) labels.push(...(await listMenuItems(conclave, menu)));
       if (device === 'phone') {
@@ -103,7 +103,7 @@ test('the fault buttons crash, restart, partition and heal, and say why they are
   page,
 }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const first = await conclave.leader();
   await expect(conclave.button('Heal')).toBeDisabled();
   await conclave.button('Heal').click({ force: true });

@@ -6,8 +6,8 @@ import type { Page } from 'playwright/test';
 import { scenarios } from '../src/algorithms/bully/scenarios';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
-import { findFirstStep } from './support/findStep';
+import { findMomentInClusterState } from './support/clusterStates';
+import { findFirstMatchingStep } from './support/findStep';
 import { expect, SLOW, test } from './support/fixtures';
 
 async function openChecks(page: Page, fragment: string): Promise<ConclavePage> {
@@ -27,7 +27,7 @@ test(
   'lists every property as holding, with its assumptions, in a steady run',
   SLOW,
   async ({ page }) => {
-    await openChecks(page, (await findStateMoment('rest', 'raft', 5)).fragment);
+    await openChecks(page, (await findMomentInClusterState('rest', 'raft', 5)).fragment);
     const holds = getSection(page, 'Safety');
     await expect(holds).toContainText(
       'Election Safety: at most one leader is elected in each term.',
@@ -42,7 +42,7 @@ test(
 );
 
 test('mentions a stale leader even though no property is violated', async ({ page }) => {
-  await openChecks(page, (await findStateMoment('two-leaders', 'raft', 5)).fragment);
+  await openChecks(page, (await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
   const body = page.getByRole('tabpanel');
   await expect(body).toContainText(/n\d believes it is still the leader/);
   await expect(body).toContainText('The checks below show whether the algorithm allows this.');
@@ -54,7 +54,7 @@ test('mentions a stale leader even though no property is violated', async ({ pag
 test('lists violations first, with the reason and a link to the event', async ({ page }) => {
   const preset = scenarios.find(({ id }) => id === 'two-leaders');
   const scenario = preset?.scenario as unknown as Scenario;
-  const late = await findFirstStep(scenario, ({ event }) => event.us > 4_500_000);
+  const late = await findFirstMatchingStep(scenario, ({ event }) => event.us > 4_500_000);
   const conclave = await openChecks(page, late.fragment);
   const body = page.getByRole('tabpanel');
   const violations = getSection(page, /^Safety: \d+ expected violation/);
@@ -81,7 +81,7 @@ test('a difference from the real system is announced and listed', SLOW, async ({
     ],
     untilMs: 40_000,
   };
-  const { fragment } = await findFirstStep(scenario, ({ event }) => event.us > 25_000_000);
+  const { fragment } = await findFirstMatchingStep(scenario, ({ event }) => event.us > 25_000_000);
   const conclave = new ConclavePage(page);
   await conclave.open(fragment);
   await expect(conclave.notices).toContainText(

@@ -3,8 +3,8 @@
  */
 import type { Locator, Page } from 'playwright/test';
 import { ConclavePage } from './support/conclavePage';
-import { createOneHourLink, seekToEndOfHour } from './support/longRun';
-import { findStateMoment } from './support/clusterStates';
+import { createOneHourRunLink, seekToEndOfHour } from './support/longRun';
+import { findMomentInClusterState } from './support/clusterStates';
 import { expect, SLOW, test } from './support/fixtures';
 
 async function openEvents(page: Page, fragment: string): Promise<ConclavePage> {
@@ -28,7 +28,7 @@ function getCurrentRow(page: Page): Locator {
 }
 
 async function openMidElection(page: Page): Promise<{ conclave: ConclavePage; event: number }> {
-  const { fragment, event } = await findStateMoment('election', 'raft', 5);
+  const { fragment, event } = await findMomentInClusterState('election', 'raft', 5);
   return { conclave: await openEvents(page, fragment), event };
 }
 
@@ -115,7 +115,7 @@ test('playback does not scroll the list after the user has scrolled it', SLOW, a
 test('searching a long run keeps the page responsive', SLOW, async ({ page }) => {
   test.setTimeout(300_000);
   const conclave = new ConclavePage(page);
-  await conclave.open(await createOneHourLink());
+  await conclave.open(await createOneHourRunLink());
   await conclave.pause();
   await seekToEndOfHour(conclave);
   await conclave.openPanel('Events');

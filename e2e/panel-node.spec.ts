@@ -2,7 +2,7 @@
 import type { Locator, Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePage';
-import { hasAppliedRule, findFirstStep } from './support/findStep';
+import { hasAppliedRule, findFirstMatchingStep } from './support/findStep';
 import { expect, SLOW, test } from './support/fixtures';
 
 const CRASH: Scenario = {
@@ -28,7 +28,7 @@ function getVariableRow(page: Page, name: string): Locator {
 }
 
 test('shows and announces the old and new values that an event changed', async ({ page }) => {
-  const candidacy = await findFirstStep(
+  const candidacy = await findFirstMatchingStep(
     CRASH,
     (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'E1'),
   );
@@ -60,7 +60,7 @@ test('shows and announces the old and new values that an event changed', async (
 });
 
 test("a variable's description toggles by keyboard", SLOW, async ({ page }) => {
-  const candidacy = await findFirstStep(CRASH, (step) => hasAppliedRule(step, 'E1'));
+  const candidacy = await findFirstMatchingStep(CRASH, (step) => hasAppliedRule(step, 'E1'));
   await openNode(page, candidacy.fragment);
   const name = getVariableRow(page, 'votedFor').getByRole('button');
   await name.focus();
@@ -72,7 +72,7 @@ test("a variable's description toggles by keyboard", SLOW, async ({ page }) => {
 });
 
 test("correctly predicts the node's next step", async ({ page }) => {
-  const candidacy = await findFirstStep(
+  const candidacy = await findFirstMatchingStep(
     CRASH,
     (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'E1'),
   );
@@ -104,7 +104,7 @@ test(
         { atMs: 1000, do: 'pause', node: 'n2', forMs: 1000 },
       ],
     };
-    const later = await findFirstStep(slow, ({ event }) => event.us > 1_400_000);
+    const later = await findFirstMatchingStep(slow, ({ event }) => event.us > 1_400_000);
     await openNode(page, later.fragment);
     const body = page.getByRole('tabpanel');
     await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n1');
@@ -123,7 +123,7 @@ test(
 );
 
 test('a crashed node shows its persistent state', SLOW, async ({ page }) => {
-  const down = await findFirstStep(CRASH, ({ event }) => event.us > 1_300_000);
+  const down = await findFirstMatchingStep(CRASH, ({ event }) => event.us > 1_300_000);
   await openNode(page, down.fragment);
   await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n3');
   const body = page.getByRole('tabpanel');

@@ -7,7 +7,7 @@ import { runToEnd } from '../src/session/runToEnd';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePage';
 import { expect, SLOW, test } from './support/fixtures';
-import { findFirstMoment } from './support/runMoments';
+import { findFirstMatchingMoment } from './support/runMoments';
 import { TimelinePage } from './support/timelinePage';
 
 const FAILOVER: Scenario = {
@@ -31,7 +31,7 @@ test('shows the leader, each election and the nodes at the playhead', async ({ p
   const { elections } = buildRunSummary(runToEnd({ ...FAILOVER, untilMs: 2000 }, raft, () => []));
   const [first, second] = elections;
   const conclave = new ConclavePage(page);
-  await conclave.open((await findFirstMoment(FAILOVER, ({ us }) => us > 2_000_000)).fragment);
+  await conclave.open((await findFirstMatchingMoment(FAILOVER, ({ us }) => us > 2_000_000)).fragment);
   const panel = page.getByRole('tabpanel', { name: 'Overview' });
   await expect(panel).toContainText(`Leader: ${second?.winner} (term 2)`);
   await expect(panel).toContainText('Election 2 of 2');

@@ -5,7 +5,7 @@
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePage';
-import { hasAppliedRule, findFirstStep } from './support/findStep';
+import { hasAppliedRule, findFirstMatchingStep } from './support/findStep';
 import { expect, SLOW, test } from './support/fixtures';
 
 const CRASH: Scenario = {
@@ -43,7 +43,7 @@ function getConditions(page: Page, rule: string) {
 test('highlights the rule that granted a vote, and shows which other conditions were false', async ({
   page,
 }) => {
-  const vote = await findFirstStep(
+  const vote = await findFirstMatchingStep(
     CRASH,
     (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'),
   );
@@ -62,7 +62,7 @@ test('highlights the rule that granted a vote, and shows which other conditions 
 });
 
 test('a rejected vote shows which node already has the vote', SLOW, async ({ page }) => {
-  const rejection = await findFirstStep(
+  const rejection = await findFirstMatchingStep(
     SPLIT,
     (step) => hasAppliedRule(step, 'RV3') && step.node !== 'n1',
   );
@@ -75,7 +75,7 @@ test('a rejected vote shows which node already has the vote', SLOW, async ({ pag
 });
 
 test('steps through rules and across events by keyboard', async ({ page }) => {
-  const vote = await findFirstStep(
+  const vote = await findFirstMatchingStep(
     CRASH,
     (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'),
   );
@@ -104,7 +104,7 @@ test(
   'links from a message to its send, and from a timer to where it was set',
   SLOW,
   async ({ page }) => {
-    const vote = await findFirstStep(
+    const vote = await findFirstMatchingStep(
       CRASH,
       (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'),
     );

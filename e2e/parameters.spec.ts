@@ -2,7 +2,7 @@
 import type { Page } from 'playwright/test';
 import { algorithmRegistry } from '../src/algorithms/registry';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 import { expect, SLOW, test } from './support/fixtures';
 
 async function openSettings(
@@ -11,7 +11,7 @@ async function openSettings(
 ): Promise<ConclavePage> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment(state, 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState(state, 'raft', 5)).fragment);
   await conclave.button('Settings').click();
   await expect(conclave.dialog.getByRole('textbox', { name: 'Heartbeat interval' })).toBeVisible();
   return conclave;
@@ -125,7 +125,7 @@ for (const { id, name } of algorithmRegistry) {
 test('nothing is clipped or too small to tap at 390 px and 320 px', SLOW, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const { dialog } = conclave;
   for (const width of [390, 320]) {
     await page.setViewportSize({ width, height: 640 });
@@ -166,7 +166,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
     await page.keyboard.press('a');
     const longest = conclave.dialog.getByRole('textbox', { name: 'Maximum delay in ms' });
     await longest.fill('1,5');

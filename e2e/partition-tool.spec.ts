@@ -2,7 +2,7 @@
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 /** Drags a line between the node and the cluster's center. Leaves the mouse button pressed. */
 async function dragToIsolate(page: Page, conclave: ConclavePage, id: string): Promise<void> {
@@ -28,7 +28,7 @@ async function dragToIsolate(page: Page, conclave: ConclavePage, id: string): Pr
 
 test('a drag previews the cut and isolates the leader, which becomes stale', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
   await conclave.chooseFromMenu('Draw a partition');
   await dragToIsolate(page, conclave, old);
@@ -53,7 +53,7 @@ test('a drag previews the cut and isolates the leader, which becomes stale', asy
 
 test('Esc cancels a drag and the Partition tool without cutting', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
   await page.keyboard.press('k');
   await expect(conclave.button('Cancel drawing')).toBeVisible();
@@ -67,7 +67,7 @@ test('Esc cancels a drag and the Partition tool without cutting', SLOW, async ({
 
 test('Shift+digits select a group, K and Enter partition it, and H heals', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
   const other = old === 'n1' ? 'n2' : 'n1';
   await page.keyboard.press(`Shift+Digit${old.slice(1)}`);
@@ -93,7 +93,7 @@ test('Shift+digits select a group, K and Enter partition it, and H heals', async
 
 test('Alt-drag cuts links without selecting the Partition tool', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
   await page.keyboard.down('Alt');
   await dragToIsolate(page, conclave, old);
@@ -105,7 +105,7 @@ test('Alt-drag cuts links without selecting the Partition tool', SLOW, async ({ 
 
 test('dragging a node moves it and cuts nothing', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const before = await conclave.getNodeCenter('n1');
   await page.mouse.move(before.x, before.y);
   await page.mouse.down();
@@ -120,7 +120,7 @@ test('dragging a node moves it and cuts nothing', async ({ page }) => {
 
 test('K and Enter isolate the selected node and close its toolbar', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
   await conclave.node(old).click();
   await expect(conclave.toolbar(old)).toBeVisible();

@@ -2,9 +2,9 @@
 import type { Locator, Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { DESKTOP_MIN_SIZES, checkLayout } from './support/layoutChecks';
-import { expectReplay } from './support/expectReplay';
-import { findStateMoment } from './support/clusterStates';
+import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
+import { expectUrlReplaysRun } from './support/expectReplay';
+import { findMomentInClusterState } from './support/clusterStates';
 
 function getPendingList(page: Page): Locator {
   return page.getByRole('list', { name: 'Pending events, earliest first' });
@@ -17,7 +17,7 @@ function getPendingItems(page: Page): Locator {
 /** Opens a run in which votes are in flight. */
 async function openMidElection(page: Page): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
   return conclave;
 }
 
@@ -45,7 +45,7 @@ test('holds, chooses and releases events by mouse', SLOW, async ({ page }) => {
   await expect(lines.first()).toContainText('overdue');
   const at = await conclave.ms();
   expect(name).not.toBe('');
-  expect((await checkLayout(page, { ...DESKTOP_MIN_SIZES, clearOfPills: false })).faults).toEqual(
+  expect((await findPageLayoutProblems(page, { ...DESKTOP_MIN_SIZES, clearOfPills: false })).faults).toEqual(
     [],
   );
 
@@ -60,7 +60,7 @@ test('holds, chooses and releases events by mouse', SLOW, async ({ page }) => {
   await conclave.details.getByRole('button', { name: 'Release all events' }).click();
   await expect(getPendingList(page)).toHaveCount(0);
   await expect(page.getByText('Events on hold')).toHaveCount(0);
-  await expectReplay(conclave, [
+  await expectUrlReplaysRun(conclave, [
     { do: 'hold' },
     { do: 'choose' },
     { do: 'choose' },
@@ -87,7 +87,7 @@ test('holds, chooses and releases events by keyboard', SLOW, async ({ page }) =>
   await expect(lines.first()).toBeFocused();
   await page.keyboard.press('w');
   await expect(getPendingList(page)).toHaveCount(0);
-  await expectReplay(conclave, [
+  await expectUrlReplaysRun(conclave, [
     { do: 'hold' },
     { do: 'choose' },
     { do: 'choose' },

@@ -1,7 +1,7 @@
 /** Tests the main workflows on a phone, using only touch. */
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -18,7 +18,7 @@ test('crashes the leader and skips to the next one by touch', async ({ page }) =
 
 test('partitions the network by touch', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
   const node = await conclave.getNodeCenter(old);
   await conclave.chooseFromMenu('Draw a partition');
@@ -43,7 +43,7 @@ test('partitions the network by touch', async ({ page }) => {
 
 test('scrubs the leader bar by touch', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
   const at = await conclave.ms();
   // The scenario's description covers the leader bar until it times out or is closed.
   await conclave.notices.getByRole('button', { name: 'Close' }).tap();
@@ -88,7 +88,7 @@ test('the More button gives access to settings and scenarios', async ({ page }) 
 
 test('the legend is never clipped, and a tap opens the full legend', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
   await expect(legend.getByText('election timeout')).toBeVisible();
   expect(await legend.getByRole('listitem').count()).toBeLessThanOrEqual(5);
@@ -109,7 +109,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
     const box = async (of: ReturnType<typeof page.locator>) => {
       const found = await of.boundingBox();
       if (found === null) throw new Error('not drawn');
@@ -129,7 +129,7 @@ test(
 
 test('a longer caption does not shift the layout', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const before = await conclave.getNodeCenter('n1');
   for (let presses = 0; presses < 12; presses += 1) {
     await conclave.button('Next event').tap();
@@ -143,7 +143,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     await conclave.button('Details').tap();
     await expect(page.getByRole('tabpanel')).not.toBeEmpty();
     const height = async (): Promise<number> => (await conclave.details.boundingBox())?.height ?? 0;
@@ -162,7 +162,7 @@ test(
 
 test('the cluster stays readable while choosing the next event', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await conclave.chooseFromMenu('Choose what happens next');
   await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
   const radii = await conclave.stage.evaluate((stage) =>
@@ -186,7 +186,7 @@ test('the cluster stays readable while choosing the next event', SLOW, async ({ 
 
 test('a notification covers no label, tab or button', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   // Healing an intact network shows a notification.
   await page.keyboard.press('h');
   const notice = conclave.notices.getByText('All network links are already up.');
@@ -213,7 +213,7 @@ test.describe('in landscape', () => {
     SLOW,
     async ({ page }) => {
       const conclave = new ConclavePage(page);
-      await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+      await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
       await conclave.button('Details').tap();
       await expect(page.getByRole('tabpanel')).not.toBeEmpty();
       const panel = await conclave.details.boundingBox();

@@ -3,7 +3,7 @@
  */
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 import { TimelinePage } from './support/timelinePage';
 
 /** Waits for `laps` repetitions and returns the earliest and latest time seen. */
@@ -28,7 +28,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    const { fragment, us } = await findStateMoment('two-leaders', 'raft', 5);
+    const { fragment, us } = await findMomentInClusterState('two-leaders', 'raft', 5);
     await conclave.open(fragment);
     const position = await conclave.waitForUrlPosition();
     await page.keyboard.press(']');
@@ -61,7 +61,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
     const box = await conclave.leaderBar.boundingBox();
     if (box === null) throw new Error('no strip');
     const spanMs = Number(await conclave.leaderBar.getAttribute('aria-valuemax'));
@@ -104,7 +104,7 @@ test(
 
 test('the timeline shows the loop, and a new run clears it', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await page.keyboard.press('b');
   const dialog = page.getByRole('dialog', { name: 'Breakpoints and loop' });
   await dialog.getByRole('button', { name: 'Set end' }).click();

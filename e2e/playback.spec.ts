@@ -2,8 +2,8 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { findFirstMoment } from './support/runMoments';
-import { findStateMoment } from './support/clusterStates';
+import { findFirstMatchingMoment } from './support/runMoments';
+import { findMomentInClusterState } from './support/clusterStates';
 
 test('Space starts and stops the clock', async ({ page }) => {
   const conclave = new ConclavePage(page);
@@ -22,12 +22,12 @@ test('Space starts and stops the clock', async ({ page }) => {
 
 test('stepping back and forward returns to the same event and caption', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const election = await findStateMoment('election', 'raft', 5);
+  const election = await findMomentInClusterState('election', 'raft', 5);
   await conclave.open(election.fragment);
   await conclave.expectMs(election.us);
   const nodeLabels = await conclave.getNodeLabels();
   const caption = await conclave.caption.textContent();
-  const back = await findFirstMoment(
+  const back = await findFirstMatchingMoment(
     election.scenario,
     ({ events }) => events === election.event - 3,
   );
@@ -120,18 +120,18 @@ test(
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const pace = page.getByRole('group', { name: 'Speed' });
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     await expect(pace).toContainText(/20× slower$/);
     await conclave.button('Play').click();
     await expect(pace).toContainText(/slower\s*(quiet|slow)/);
-    await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 5)).fragment);
+    await conclave.openWithFullLoad((await findMomentInClusterState('election', 'raft', 5)).fragment);
     await expect(pace).toContainText(/130× slower$/);
   },
 );
 
 test('labels the de-emphasized heartbeats on request', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const rest = await findStateMoment('rest', 'raft', 5);
+  const rest = await findMomentInClusterState('rest', 'raft', 5);
   await conclave.open(rest.fragment);
   const labels = conclave.stage.getByText(/^(AE|AppendEntries)/).locator('visible=true');
   await expect(labels).toHaveCount(0);
@@ -141,7 +141,7 @@ test('labels the de-emphasized heartbeats on request', SLOW, async ({ page }) =>
 
 test('shows the time and event count, and jumps to a typed event or time', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const election = await findStateMoment('election', 'raft', 5);
+  const election = await findMomentInClusterState('election', 'raft', 5);
   await conclave.open(election.fragment);
   await expect(conclave.events).toHaveText(`event ${election.event}`);
   await expect(conclave.clock).toHaveText(/Simulated time.* ms/);
@@ -191,7 +191,7 @@ test(
 test("the leader bar's accessible text distinguishes the leader from a paused stale leader", async ({
   page,
 }) => {
-  const { fragment } = await findFirstMoment(
+  const { fragment } = await findFirstMatchingMoment(
     {
       v: 2,
       algorithm: 'raft',

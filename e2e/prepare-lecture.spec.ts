@@ -6,10 +6,10 @@ import type { Locator, Page } from 'playwright/test';
 import { countUserActions } from './support/countUserActions';
 import { ConclavePage } from './support/conclavePage';
 import {
-  getAnswerLabel,
+  formatSceneAnswerLabel,
   LESSON_END_HEADING,
   openSpeakerNotes,
-  presentToEnd,
+  presentLessonToEnd,
 } from './support/lessonPresentation';
 import { expect, SLOW, test } from './support/fixtures';
 
@@ -185,10 +185,10 @@ test(
       await expect(room.getByRole('list')).toHaveCount(hasAnswer(spec) ? 1 : 0);
       if (spec !== undefined) await expect(notes.getByRole('main')).toContainText(spec.notes);
     };
-    expect(await presentToEnd(page, notes, checkScene)).toEqual([
+    expect(await presentLessonToEnd(page, notes, checkScene)).toEqual([
       ...SCENES.flatMap((one) => [
         one.title,
-        ...(hasAnswer(one) ? [getAnswerLabel(one.title)] : []),
+        ...(hasAnswer(one) ? [formatSceneAnswerLabel(one.title)] : []),
       ]),
       LESSON_END_HEADING,
     ]);

@@ -3,13 +3,13 @@
  * and the speaker notes window stays in sync across reloads of either window.
  */
 import {
-  getAnswerLabel,
+  formatSceneAnswerLabel,
   LESSON_END_HEADING,
-  readUpNext,
+  readSpeakerNotesUpNext,
   openLesson,
   openSpeakerNotes,
-  MAX_KEY_PRESSES,
-  presentToEnd,
+  MAX_LESSON_KEY_PRESSES,
+  presentLessonToEnd,
 } from './support/lessonPresentation';
 import { expect, LONG, SLOW, test } from './support/fixtures';
 
@@ -22,14 +22,14 @@ test(
     await page.keyboard.press('f');
     const lesson = page.getByRole('complementary', { name: 'Lesson' });
     const answer = lesson.getByRole('listitem').filter({ hasText: 'Correct.' });
-    const seen = await presentToEnd(page, notes);
-    expect(seen.filter((one) => seen.includes(getAnswerLabel(one)))).toHaveLength(3);
+    const seen = await presentLessonToEnd(page, notes);
+    expect(seen.filter((one) => seen.includes(formatSceneAnswerLabel(one)))).toHaveLength(3);
     await expect(lesson).toContainText(LESSON_END_HEADING);
 
     // Go back from the notes window. Each earlier scene reopens at its end.
     const isFirst = notes.getByText('Scene 1 of 4');
-    for (let presses = 0; presses < MAX_KEY_PRESSES; presses++) {
-      await readUpNext(notes);
+    for (let presses = 0; presses < MAX_LESSON_KEY_PRESSES; presses++) {
+      await readSpeakerNotesUpNext(notes);
       if ((await isFirst.count()) > 0) break;
       await notes.keyboard.press('PageUp');
     }
@@ -79,10 +79,10 @@ for (const [width, height, colorScheme] of [
     let next = '';
     for (
       let presses = 0;
-      presses < MAX_KEY_PRESSES && !next.includes('the end of the lesson');
+      presses < MAX_LESSON_KEY_PRESSES && !next.includes('the end of the lesson');
       presses++
     ) {
-      next = await readUpNext(notes);
+      next = await readSpeakerNotesUpNext(notes);
       expect.soft(await getClippedTexts()).toEqual([]);
       await page.keyboard.press('PageDown');
     }

@@ -2,10 +2,10 @@
  * Tests presentation mode: what is shown, how it is controlled and that it does not affect the run.
  */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, slowUnless, test } from './support/fixtures';
+import { expect, SLOW, tagSlowUnless, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { DESKTOP_MIN_SIZES, checkLayout } from './support/layoutChecks';
-import { findStateMoment } from './support/clusterStates';
+import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
+import { findMomentInClusterState } from './support/clusterStates';
 
 const PRESENTATION_SIZES = { ...DESKTOP_MIN_SIZES, names: 28, pills: 22, caption: 36 };
 
@@ -35,9 +35,9 @@ for (const [width, height] of [
           [9, 'rest'],
           [25, 'rest'],
         ] as const) {
-          await conclave.openWithFullLoad((await findStateMoment(state, 'raft', nodes)).fragment);
+          await conclave.openWithFullLoad((await findMomentInClusterState(state, 'raft', nodes)).fragment);
           await enterPresentationMode(page);
-          const { faults, names, pills } = await checkLayout(
+          const { faults, names, pills } = await findPageLayoutProblems(
             page,
             nodes > 9 ? { ...PRESENTATION_SIZES, names: 20 } : PRESENTATION_SIZES,
           );
@@ -63,12 +63,12 @@ for (const [width, height, nodes, minShare] of [
 ] as const) {
   test(
     `messages have full labels at ${width}x${height} with ${nodes} nodes`,
-    slowUnless(width === 1280),
+    tagSlowUnless(width === 1280),
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const conclave = new ConclavePage(page);
-      await conclave.openWithFullLoad((await findStateMoment('election', 'raft', nodes)).fragment);
+      await conclave.openWithFullLoad((await findMomentInClusterState('election', 'raft', nodes)).fragment);
       await enterPresentationMode(page);
       await expect.poll(async () => (await getMessageLabels(page)).some(isFullLabel)).toBe(true);
       const texts = await getMessageLabels(page);
@@ -86,7 +86,7 @@ test(
     await page.setViewportSize({ width: 1920, height: 1080 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const conclave = new ConclavePage(page);
-    await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 9)).fragment);
+    await conclave.openWithFullLoad((await findMomentInClusterState('election', 'raft', 9)).fragment);
     await enterPresentationMode(page);
     await expect.poll(async () => (await getMessageLabels(page)).length).toBeGreaterThan(3);
     const texts = await getMessageLabels(page);
@@ -98,7 +98,7 @@ test('shows only the cluster view, legend, caption and leader bar until Esc or F
   page,
 }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await conclave.chooseFromMenu('Present');
   await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
   await expect(getAlgorithmPicker(page)).toBeHidden();
@@ -124,7 +124,7 @@ test('shows only the cluster view, legend, caption and leader bar until Esc or F
 
 test('uses fullscreen if available, and works without it', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await enterPresentationMode(page);
   const isFullscreen = (): Promise<boolean> =>
     page.evaluate(() => document.fullscreenElement !== null);
@@ -142,7 +142,7 @@ test('uses fullscreen if available, and works without it', SLOW, async ({ page }
 
 test('works with a presentation remote, and keeps the other shortcuts', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await enterPresentationMode(page);
   const old = await conclave.leader();
   await page.keyboard.press('c');
@@ -174,7 +174,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     await enterPresentationMode(page);
     await page.mouse.move(300, 300);
     const bar = page.getByRole('toolbar', { name: 'Presentation mode' }).locator('xpath=..');
@@ -191,7 +191,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     await enterPresentationMode(page);
     for (const id of ['n1', 'n3', 'n4']) {
       const at = await conclave.getNodeCenter(id);

@@ -1,5 +1,5 @@
 /** Tests printing: the cluster, caption, title and link fit on one page in the light theme. */
-import { decodeLink } from '../src/scenario/shareLink';
+import { decodeShareLink } from '../src/scenario/shareLink';
 import { ConclavePage } from './support/conclavePage';
 import { expect, test } from './support/fixtures';
 
@@ -19,7 +19,7 @@ test('prints the cluster, caption and link on one page', async ({ page }) => {
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'paper');
   await expect(conclave.nodes).toHaveCount(5);
   await expect(page.locator('[data-caption]')).toBeVisible();
-  const read = decodeLink((await link.getAttribute('href')) ?? '');
+  const read = decodeShareLink((await link.getAttribute('href')) ?? '');
   expect(read.ok && read.value.at?.hash).toBe(hash);
   for (const button of ['Play', 'Share', 'Close details']) {
     await expect(conclave.button(button)).toBeHidden();

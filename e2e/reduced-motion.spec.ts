@@ -3,7 +3,7 @@
  */
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 test.describe('with reduced motion', () => {
   test.use({ reducedMotion: 'reduce' });
@@ -23,7 +23,7 @@ test.describe('with reduced motion', () => {
 
   test('a partition moves nodes without animation', SLOW, async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     const before = await conclave.getNodeCenter('n2');
     await page.keyboard.press('Shift+Digit1');
     await page.keyboard.press('Shift+Digit3');
@@ -50,7 +50,7 @@ test.describe('without reduced motion', () => {
 
   test('a partition animates nodes to their new positions', async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     await page.keyboard.press('Shift+Digit1');
     await page.keyboard.press('Shift+Digit3');
     await page.keyboard.press('k');

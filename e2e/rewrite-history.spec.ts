@@ -4,7 +4,7 @@
  */
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 function getCommandNames(conclave: ConclavePage): readonly unknown[] {
   return conclave.getCommands().map((command) => command['do']);
@@ -14,7 +14,7 @@ test('acting in the past drops later actions with a notification, and undo resto
   page,
 }) => {
   const conclave = new ConclavePage(page);
-  const rest = await findStateMoment('rest', 'raft', 5);
+  const rest = await findMomentInClusterState('rest', 'raft', 5);
   await conclave.open(rest.fragment);
   const first = await conclave.leader();
   const before = await conclave.getNodeLabels();
@@ -65,7 +65,7 @@ test('acting in the past drops later actions with a notification, and undo resto
 
 test('rewinding and playing again gives the same run', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const crashed = await findStateMoment('election', 'raft', 5);
+  const crashed = await findMomentInClusterState('election', 'raft', 5);
   await conclave.open(crashed.fragment);
   await page.keyboard.press('n');
   const leader = await conclave.leader();
@@ -83,7 +83,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     const leader = await conclave.leader();
     const runAction = async (id: string, what: string): Promise<void> => {
       await conclave.node(id).click();

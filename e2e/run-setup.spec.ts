@@ -1,7 +1,7 @@
 /** Tests choosing the algorithm, node count, seed and library scenarios. */
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 test('selecting Bully elects the highest-ranked node', async ({ page }) => {
   const conclave = new ConclavePage(page);
@@ -183,7 +183,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
     const getPositions = () =>
       conclave.nodes.evaluateAll((all) =>
         all.map((node) => {
@@ -207,7 +207,7 @@ test(
 
 test('the details panel describes the current event', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const election = await findStateMoment('election', 'raft', 5);
+  const election = await findMomentInClusterState('election', 'raft', 5);
   await conclave.open(election.fragment);
   await conclave.openPanel('Why');
   const body = page.getByRole('tabpanel');

@@ -5,8 +5,8 @@
 import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { findFirstMoment } from './support/runMoments';
-import { getServiceSettings } from './support/serviceScenarios';
+import { findFirstMatchingMoment } from './support/runMoments';
+import { getServiceTestSettings } from './support/serviceScenarios';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -81,9 +81,9 @@ test(
       algorithm: 'etcd',
       nodes: 5,
       seed: '3',
-      ...getServiceSettings('etcd'),
+      ...getServiceTestSettings('etcd'),
     } as const;
-    const steady = await findFirstMoment(
+    const steady = await findFirstMatchingMoment(
       scenario,
       ({ us, world }) => us > 4_000_000 && world.leaderships.length === 1,
     );

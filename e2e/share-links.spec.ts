@@ -12,8 +12,8 @@ import { loadAlgorithm } from '../src/algorithms/registry';
 import { getCurrentVersions } from '../src/scenario/versions';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { createShareLink, findFirstMoment } from './support/runMoments';
-import { findStateMoment } from './support/clusterStates';
+import { createShareLink, findFirstMatchingMoment } from './support/runMoments';
+import { findMomentInClusterState } from './support/clusterStates';
 
 const execFileAsync = promisify(execFile);
 
@@ -83,7 +83,7 @@ test('the Share dialog pauses the run at the linked time, and closing it resumes
 
 test('a link whose run diverges shows a warning and stays usable', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const { scenario, event } = await findStateMoment('rest', 'raft', 5);
+  const { scenario, event } = await findMomentInClusterState('rest', 'raft', 5);
   await conclave.open(await createShareLink(scenario, { event, hash: '0'.repeat(32) }));
   await expect(conclave.notices).toContainText(
     /differs from the shared run .*although the version is the same/,
@@ -97,7 +97,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    const { scenario, event, hash } = await findStateMoment('rest', 'raft', 5);
+    const { scenario, event, hash } = await findMomentInClusterState('rest', 'raft', 5);
     const older = { engine: 999, algorithm: 1 };
     await conclave.open(await createShareLink(scenario, { event, hash }, older));
     await expect(conclave.notices).toContainText(
@@ -227,7 +227,7 @@ test('changing the scenario adds a history entry, and Back restores the previous
   page,
 }) => {
   const conclave = new ConclavePage(page);
-  const rest = await findStateMoment('rest', 'raft', 5);
+  const rest = await findMomentInClusterState('rest', 'raft', 5);
   await conclave.open(rest.fragment);
   const before = await conclave.getNodeLabels();
   await page.getByRole('combobox', { name: 'Nodes' }).selectOption({ label: '7 nodes' });
@@ -245,14 +245,14 @@ test('a link opens from the URL, a file or pasted text, despite trailing charact
 }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
-  const { fragment, us } = await findStateMoment('election', 'raft', 9);
+  const { fragment, us } = await findMomentInClusterState('election', 'raft', 9);
   await page.evaluate((hash) => {
     window.location.hash = hash;
   }, `${fragment}).&amp;utm_source=mail`);
   await expect(conclave.nodes).toHaveCount(9);
   await conclave.expectMs(us);
 
-  const crashed = await findStateMoment('crashed', 'raft', 5);
+  const crashed = await findMomentInClusterState('crashed', 'raft', 5);
   const buffer = Buffer.from(`Hello Ada,\n> look: <http://127.0.0.1/${crashed.fragment}>.\n`);
   await page.keyboard.press('s');
   await page
@@ -273,7 +273,7 @@ test('a link opens from the URL, a file or pasted text, despite trailing charact
 
 test('a run saved as a file opens again from the file', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('crashed', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('crashed', 'raft', 5)).fragment);
   await page.keyboard.press('s');
   const download = page.waitForEvent('download');
   await conclave.dialog.getByRole('button', { name: 'Save as a file' }).click();
@@ -291,12 +291,12 @@ test('a run saved as a file opens again from the file', async ({ page }) => {
 test('node states in the browser match the simulation in Node', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   for (const state of ['election', 'two-leaders'] as const) {
-    const { fragment, us, event, scenario } = await findStateMoment(state, 'bully', 5);
+    const { fragment, us, event, scenario } = await findMomentInClusterState(state, 'bully', 5);
     await conclave.openWithFullLoad(fragment);
     await conclave.expectMs(us);
     await expect(conclave.notices).toContainText(`reproduced exactly, up to event ${event}.`);
     const world: Record<string, string | null> = {};
-    await findFirstMoment(scenario, (instant) => {
+    await findFirstMatchingMoment(scenario, (instant) => {
       if (instant.events !== event) return false;
       for (const id of instant.world.candidates) {
         const { up, belief } = instant.world.node(id);
@@ -320,7 +320,7 @@ test('node states in the browser match the simulation in Node', SLOW, async ({ p
 
 test('a run too large for a share link survives a reload and Back', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const { fragment } = await findStateMoment('rest', 'raft', 9);
+  const { fragment } = await findMomentInClusterState('rest', 'raft', 9);
   await conclave.open(fragment);
   const commands = Array.from({ length: 3000 }, (_, at) => ({
     atMs: 5000 + ((at * 7919) % 9973) + at / 1000,
@@ -355,7 +355,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 9)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 9)).fragment);
     const uploadFile = async (buffer: Buffer): Promise<void> => {
       await page.keyboard.press('s');
       await page

@@ -6,7 +6,7 @@ import { scenarios } from '../src/algorithms/bully/scenarios';
 import type { Scenario } from '../src/scenario/types';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { findFirstMoment } from './support/runMoments';
+import { findFirstMatchingMoment } from './support/runMoments';
 
 const PRESET = scenarios.find(({ id }) => id === 'short-wait');
 const scenario = PRESET?.scenario as unknown as Scenario;
@@ -24,7 +24,7 @@ test('the scenario is in the library and shows its description', SLOW, async ({ 
 
 test('two nodes lead briefly, and the Checks panel blames the short timeout', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const over = await findFirstMoment(scenario, ({ us, world }) => {
+  const over = await findFirstMatchingMoment(scenario, ({ us, world }) => {
     return us >= 600_000 && world.leaderships.some(({ node }) => node === 'n4');
   });
   await conclave.open(over.fragment);
@@ -43,7 +43,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    const first = await findFirstMoment(scenario, ({ us, world }) => {
+    const first = await findFirstMatchingMoment(scenario, ({ us, world }) => {
       return us > 500_000 && world.node('n3').role === 'leader';
     });
     await conclave.open(first.fragment);
@@ -52,7 +52,7 @@ test(
       'n3 receives no OK within 40 ms, so it declares itself coordinator',
     );
 
-    const late = await findFirstMoment(scenario, ({ us, flights }) => {
+    const late = await findFirstMatchingMoment(scenario, ({ us, flights }) => {
       const isInFlight = flights().some(({ name }) => name.startsWith('n4>n3'));
       return us >= 560_000 && !isInFlight;
     });
@@ -64,7 +64,7 @@ test(
     await conclave.openPanel('Why');
     await expect(conclave.details).toContainText('it will do the same');
 
-    const second = await findFirstMoment(scenario, ({ us, world }) => {
+    const second = await findFirstMatchingMoment(scenario, ({ us, world }) => {
       return us > 560_000 && world.node('n4').role === 'leader';
     });
     await conclave.openWithFullLoad(second.fragment);

@@ -7,7 +7,7 @@ import { pageActionList } from '../src/ui/state/actions/pageActions';
 import { formatShortcut } from '../src/ui/lib/shortcuts';
 import { TIMELINE_KEYS } from '../src/ui/features/timeline/timelineKeys';
 import { ConclavePage } from './support/conclavePage';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 import { expect, test } from './support/fixtures';
 
 type ShortcutCheck = (conclave: ConclavePage, page: Page) => Promise<void>;
@@ -292,7 +292,7 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
     await expect(conclave.details).toHaveCount(0);
   },
   plainLabels: async (conclave, page) => {
-    const { fragment } = await findStateMoment('election', 'raft', 5);
+    const { fragment } = await findMomentInClusterState('election', 'raft', 5);
     await conclave.openWithFullLoad(fragment);
     await expect(conclave.stage).toContainText('RequestVote');
     await press(page, 'Shift+N');
@@ -329,7 +329,7 @@ for (const [name, group] of [
   test(`the ${name} shortcuts work`, async ({ page }) => {
     test.slow();
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     for (const [id, check] of Object.entries(group)) {
       await test.step(id, () => check(conclave, page));
     }
@@ -361,7 +361,7 @@ test('the Shortcuts dialog lists all page and timeline shortcuts, and the mouse 
 
 test('shortcuts are ignored in fields, menus and sliders', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const letters = ['c', 'p', 'h', '2'];
   const expectNoEffect = async (where: string): Promise<void> => {
     await expect(conclave.leaders, where).toHaveCount(1);

@@ -5,8 +5,8 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
-import { DESKTOP_MIN_SIZES, PHONE_MIN_SIZES, checkLayout } from './support/layoutChecks';
-import { findStateMoment } from './support/clusterStates';
+import { DESKTOP_MIN_SIZES, PHONE_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
+import { findMomentInClusterState } from './support/clusterStates';
 import { TimelinePage } from './support/timelinePage';
 
 /** Extracts the time from a text such as "n1. 1,086.1 ms: n1 receives AppendEntries from n3". */
@@ -23,14 +23,14 @@ function getViewHints(conclave: ConclavePage): Readonly<Record<string, unknown>>
 
 test('opens from its tab, changes its time range and closes', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
   const timeline = new TimelinePage(conclave);
   await timeline.open();
   await expect(timeline.button('Election')).toHaveAttribute('aria-pressed', 'true');
   await expect.poll(() => timeline.lines()).toBeGreaterThan(20);
   const close = conclave.notices.getByRole('button', { name: 'Close' });
   if (await close.isVisible()) await close.click();
-  expect((await checkLayout(page, DESKTOP_MIN_SIZES)).faults).toEqual([]);
+  expect((await findPageLayoutProblems(page, DESKTOP_MIN_SIZES)).faults).toEqual([]);
   const election = await timeline.window();
   await timeline.button('Run').click();
   await expect.poll(async () => (await timeline.window()).fromMs).toBe(0);
@@ -56,7 +56,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
     const timeline = new TimelinePage(conclave);
     await timeline.open();
     const bracket = page.locator('.timeline-bracket');
@@ -97,27 +97,27 @@ test(
 
 test('navigates events and nodes, selects a message and filters by keyboard', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
   const timeline = new TimelinePage(conclave);
   await timeline.open();
   await timeline.grid.focus();
   await page.keyboard.press('ArrowLeft');
-  await expect.poll(() => timeline.here()).toMatch(/^n1\. [\d,.]+ ms: /);
+  await expect.poll(() => timeline.getCursorDescription()).toMatch(/^n1\. [\d,.]+ ms: /);
   await page.keyboard.press('ArrowLeft');
-  const first = await timeline.here();
+  const first = await timeline.getCursorDescription();
   await page.keyboard.press('ArrowDown');
-  await expect.poll(() => timeline.here()).toMatch(/^n2\. /);
+  await expect.poll(() => timeline.getCursorDescription()).toMatch(/^n2\. /);
   await page.keyboard.press('ArrowUp');
-  await expect.poll(() => timeline.here()).toMatch(/^n1\. /);
+  await expect.poll(() => timeline.getCursorDescription()).toMatch(/^n1\. /);
   await page.keyboard.press('ArrowLeft');
   await expect
-    .poll(async () => parseTimeMs(await timeline.here()))
+    .poll(async () => parseTimeMs(await timeline.getCursorDescription()))
     .toBeLessThan(parseTimeMs(first));
   await expect(async () => {
     await page.keyboard.press('ArrowLeft');
-    expect(await timeline.here()).toContain('n1 receives');
+    expect(await timeline.getCursorDescription()).toContain('n1 receives');
   }).toPass({ timeout: 5000, intervals: [0] });
-  const chosen = await timeline.here();
+  const chosen = await timeline.getCursorDescription();
   await page.keyboard.press('Enter');
   await conclave.expectMs(parseTimeMs(chosen) * 1000);
   await expect(timeline.region.getByText('Causes and effects are highlighted.')).toBeVisible();
@@ -147,21 +147,21 @@ test('navigates events and nodes, selects a message and filters by keyboard', as
 
 test('selects an event, pans, zooms and resizes by mouse', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
   const timeline = new TimelinePage(conclave);
   await timeline.open();
   await timeline.grid.focus();
   for (const key of ['ArrowLeft', 'ArrowDown', 'ArrowDown', 'ArrowLeft', 'ArrowLeft']) {
     await page.keyboard.press(key);
   }
-  await expect.poll(() => timeline.here()).toMatch(/^n3\. /);
-  const targetMs = parseTimeMs(await timeline.here());
+  await expect.poll(() => timeline.getCursorDescription()).toMatch(/^n3\. /);
+  const targetMs = parseTimeMs(await timeline.getCursorDescription());
   await page.keyboard.press('Escape');
-  await expect.poll(() => timeline.here()).toBe('');
-  const point = await timeline.placeOf(targetMs, 2, 5);
+  await expect.poll(() => timeline.getCursorDescription()).toBe('');
+  const point = await timeline.getPointOnLane(targetMs, 2, 5);
   await page.mouse.click(point.x, point.y);
   await conclave.expectMs(targetMs * 1000);
-  await expect.poll(() => timeline.here()).toMatch(/^n3\. /);
+  await expect.poll(() => timeline.getCursorDescription()).toMatch(/^n3\. /);
 
   const before = await timeline.window();
   await page.mouse.move(point.x, point.y + 14);
@@ -201,7 +201,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('crashed', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('crashed', 'raft', 5)).fragment);
     const timeline = new TimelinePage(conclave);
     await conclave.button('Timeline').focus();
     await page.keyboard.press('Enter');
@@ -214,7 +214,7 @@ test(
     await conclave.node('n1').click();
     await conclave.toolbar('n1').getByRole('button', { name: 'Crash' }).click();
     await expect(timeline.region.getByText('Causes and effects are highlighted.')).toHaveCount(0);
-    await expect.poll(() => timeline.here()).toBe('');
+    await expect.poll(() => timeline.getCursorDescription()).toBe('');
     await expect.poll(() => timeline.lines()).toBeGreaterThan(5);
   },
 );
@@ -224,7 +224,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'bully', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'bully', 5)).fragment);
     const timeline = new TimelinePage(conclave);
     await timeline.open();
     await timeline.button('Detail').click();
@@ -260,7 +260,7 @@ for (const theme of ['light', 'dark'] as const) {
     async ({ page }) => {
       await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
       const conclave = new ConclavePage(page);
-      await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+      await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
       const timeline = new TimelinePage(conclave);
       await timeline.open();
       await timeline.grid.focus();
@@ -284,7 +284,7 @@ test.describe('a phone', () => {
     SLOW,
     async ({ page }) => {
       const conclave = new ConclavePage(page);
-      await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+      await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
       const timeline = new TimelinePage(conclave);
       await conclave.openTimeline();
       await expect.poll(() => timeline.lines()).toBeGreaterThan(20);
@@ -297,7 +297,7 @@ test.describe('a phone', () => {
       }
       const close = conclave.notices.getByRole('button', { name: 'Close' });
       if (await close.isVisible()) await close.tap();
-      const { faults } = await checkLayout(page, { ...PHONE_MIN_SIZES, caption: 15 });
+      const { faults } = await findPageLayoutProblems(page, { ...PHONE_MIN_SIZES, caption: 15 });
       expect(faults.filter((fault) => !fault.startsWith('over'))).toEqual([]);
       const scrolls = await page.evaluate(
         () => document.documentElement.scrollWidth > document.documentElement.clientWidth,

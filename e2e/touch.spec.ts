@@ -5,7 +5,7 @@ import type { CDPSession, Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 import { createShareLink } from './support/runMoments';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -53,7 +53,7 @@ class TouchInput {
 
 test('a tap opens the toolbar, and a long press opens a working menu', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await conclave.node('n2').tap();
   await expect(conclave.toolbar('n2')).toBeVisible();
   const touch = await TouchInput.of(page);
@@ -70,7 +70,7 @@ test('a tap opens the toolbar, and a long press opens a working menu', async ({ 
 
 test('two fingers zoom and pan without selecting or dragging a node', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const [a, b] = [await conclave.getNodeCenter('n1'), await conclave.getNodeCenter('n3')];
   const initialDistance = Math.hypot(a.x - b.x, a.y - b.y);
   const getDistance = async (): Promise<number> => {
@@ -128,7 +128,7 @@ test(
 
 test('a one-finger drag moves a node', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const home = await conclave.getNodeCenter('n3');
   const there = { x: home.x - 40, y: home.y - 60 };
   const touch = await TouchInput.of(page);

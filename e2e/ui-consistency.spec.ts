@@ -7,24 +7,24 @@
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePage';
-import type { KernelState } from './support/runMoments';
-import { getSelfDeclaredLeaders, findFirstMoment } from './support/runMoments';
-import { expect, slowUnless, test } from './support/fixtures';
+import type { MomentPredicateInput } from './support/runMoments';
+import { getSelfDeclaredLeaders, findFirstMatchingMoment } from './support/runMoments';
+import { expect, tagSlowUnless, test } from './support/fixtures';
 import { TimelinePage } from './support/timelinePage';
 import { recordCanvasCalls } from './support/truth/canvasRecorder';
-import type { InjectedError } from './support/truth/injectedErrors';
-import { injectGeneralErrors } from './support/truth/injectedErrors';
-import { injectLeaderErrors, injectVoteErrors } from './support/truth/injectedLeadershipErrors';
-import { injectIdErrors, injectNodeKindErrors } from './support/truth/injectedAlgorithmErrors';
-import { findPlaybackMismatches, captureDuringPlayback } from './support/truth/checkDuringPlayback';
+import type { InjectedSnapshotError } from './support/truth/injectedErrors';
+import { injectGeneralSnapshotErrors } from './support/truth/injectedErrors';
+import { injectLeaderDisplayErrors, injectVoteDisplayErrors } from './support/truth/injectedLeadershipErrors';
+import { injectWrongRingIds, injectWrongNodeKinds } from './support/truth/injectedAlgorithmErrors';
+import { findUiMismatchesInPlayback, capturePageDuringPlayback } from './support/truth/checkDuringPlayback';
 import type { PageSnapshot } from './support/truth/pageSnapshot';
 import { capturePageSnapshot } from './support/truth/pageSnapshot';
-import { readAllClaims, findMismatches } from './support/truth/findMismatches';
+import { readAllUiClaims, findUiMismatches } from './support/truth/findMismatches';
 import { CaptionVerifier, findCaptionErrors } from './support/truth/captionVerifier';
-import { ReferenceRun } from './support/truth/referenceRun';
+import { ReferenceSimulation } from './support/truth/referenceRun';
 import type { RandomRun } from './support/truth/randomRuns';
 import {
-  SAMPLES_PER_RUN,
+  CHECKPOINTS_PER_RANDOM_RUN,
   UI_SETTLE_MS,
   generateRandomRun,
   openRandomRun,
@@ -87,11 +87,11 @@ async function findPausedMismatches(
   first: PageSnapshot,
 ): Promise<readonly string[]> {
   let snapshot = first;
-  let found = findMismatches(snapshot, randomRun.run.at(snapshot.us));
+  let found = findUiMismatches(snapshot, randomRun.run.at(snapshot.us));
   for (let again = 0; again < 3 && found.length > 0; again += 1) {
     await page.clock.runFor(UI_SETTLE_MS);
     snapshot = await capturePageSnapshot(page);
-    found = findMismatches(snapshot, randomRun.run.at(snapshot.us));
+    found = findUiMismatches(snapshot, randomRun.run.at(snapshot.us));
   }
   const messages = [
     ...found.map((lie) => lie.said),
@@ -102,8 +102,8 @@ async function findPausedMismatches(
 
 /** Plays for a moment and returns the mismatches seen during playback. */
 async function findPlayingMismatches(page: Page, randomRun: RandomRun): Promise<readonly string[]> {
-  const snapshot = await captureDuringPlayback(page);
-  const messages = findPlaybackMismatches(snapshot, randomRun.run, randomRun.sworn) ?? [];
+  const snapshot = await capturePageDuringPlayback(page);
+  const messages = findUiMismatchesInPlayback(snapshot, randomRun.run, randomRun.sworn) ?? [];
   await page.clock.runFor(UI_SETTLE_MS);
   return told(
     randomRun,
@@ -139,13 +139,13 @@ for (let share = 0; share < SHARDS; share += 1) {
       const randomRun = await generateRandomRun(number);
       if (randomRun === null) continue;
       await openRandomRun(conclave, randomRun);
-      for (let instant = 0; instant < SAMPLES_PER_RUN && pairs < SAMPLES_PER_SHARD; instant += 1) {
+      for (let instant = 0; instant < CHECKPOINTS_PER_RANDOM_RUN && pairs < SAMPLES_PER_SHARD; instant += 1) {
         const snapshot: PageSnapshot = await capturePageSnapshot(page);
         const known = told.get(randomRun.form) ?? { pairs: 0, claims: 0 };
-        const claims = known.claims + readAllClaims(snapshot).length;
+        const claims = known.claims + readAllUiClaims(snapshot).length;
         told.set(randomRun.form, { pairs: known.pairs + 1, claims });
         wrong.push(...(await findPausedMismatches(page, randomRun, snapshot)));
-        const isLast = instant === SAMPLES_PER_RUN - 1;
+        const isLast = instant === CHECKPOINTS_PER_RANDOM_RUN - 1;
         if (isLast) wrong.push(...(await findPlayingMismatches(page, randomRun)));
         pairs += 1;
         await seekRandomly(conclave, snapshot, randomRun.draws);
@@ -162,8 +162,8 @@ for (let share = 0; share < SHARDS; share += 1) {
 /** A scenario, the moment to open it at and the errors to inject there. */
 interface InjectionCase {
   readonly scenario: Scenario;
-  readonly seen: (instant: KernelState) => boolean;
-  readonly lies: (snapshot: PageSnapshot) => readonly InjectedError[];
+  readonly seen: (instant: MomentPredicateInput) => boolean;
+  readonly lies: (snapshot: PageSnapshot) => readonly InjectedSnapshotError[];
 }
 
 const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
@@ -174,18 +174,18 @@ const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
       const isSettled = seat !== undefined && us > seat.sinceUs + 20_000 && us > 1_200_000;
       return isSettled && getSelfDeclaredLeaders(world).length > 1 && flights().length > 1;
     },
-    lies: (snapshot) => [...injectGeneralErrors(snapshot), ...injectLeaderErrors(snapshot)],
+    lies: (snapshot) => [...injectGeneralSnapshotErrors(snapshot), ...injectLeaderDisplayErrors(snapshot)],
   },
   'a vote refused': {
     scenario: SPLIT_VOTE,
     seen: ({ us, flights }) =>
       flights().some(({ message, sentUs }) => sentUs === us && message['granted'] === false),
-    lies: injectVoteErrors,
+    lies: injectVoteDisplayErrors,
   },
   'ids on a ring': {
     scenario: { v: 2, algorithm: 'ring', nodes: 5, seed: '3', view: { messages: 'all' } },
     seen: ({ us, story }) => story().length > 1 && us > story()[0]!.sentUs,
-    lies: injectIdErrors,
+    lies: injectWrongRingIds,
   },
   'servers and clients': {
     scenario: {
@@ -196,18 +196,18 @@ const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
       view: { messages: 'all', select: 'c1' },
     },
     seen: ({ world, flights }) => world.leaderships.length > 0 && flights().length > 1,
-    lies: injectNodeKindErrors,
+    lies: injectWrongNodeKinds,
   },
 };
 
 for (const [what, injection] of Object.entries(INJECTION_CASES)) {
   test(
     `detects an error injected into any one part of the page: ${what}`,
-    slowUnless(what === 'two leaders'),
+    tagSlowUnless(what === 'two leaders'),
     async ({ page }) => {
       test.setTimeout(120_000);
       const conclave = await openAll(page);
-      const moment = await findFirstMoment(injection.scenario, injection.seen);
+      const moment = await findFirstMatchingMoment(injection.scenario, injection.seen);
       await page.evaluate((hash) => window.location.assign(hash), moment.fragment);
       await expect
         .poll(async () => {
@@ -221,15 +221,15 @@ for (const [what, injection] of Object.entries(INJECTION_CASES)) {
       }
       await page.clock.runFor(UI_SETTLE_MS);
       const snapshot = await capturePageSnapshot(page);
-      const expectedStates = (await ReferenceRun.of(moment.scenario)).at(snapshot.us);
+      const expectedStates = (await ReferenceSimulation.of(moment.scenario)).at(snapshot.us);
       const verifier = await CaptionVerifier.of(moment.scenario);
       expect(
-        findMismatches(snapshot, expectedStates).map(({ said: messages }) => messages),
+        findUiMismatches(snapshot, expectedStates).map(({ said: messages }) => messages),
       ).toEqual([]);
       expect(findCaptionErrors(snapshot, verifier)).toEqual([]);
       for (const { lie, by, painted: told } of injection.lies(snapshot)) {
         const caught = [
-          ...findMismatches(told, expectedStates).map(({ claim }) => claim.by),
+          ...findUiMismatches(told, expectedStates).map(({ claim }) => claim.by),
           ...findCaptionErrors(told, verifier).map((words) => words.split(':')[0]),
         ];
         expect.soft(caught, lie).toContain(by);

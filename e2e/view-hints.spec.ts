@@ -5,10 +5,10 @@
 import { expect, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 import { createShareLink } from './support/runMoments';
-import type { ViewHints } from '../src/scenario/types';
+import type { SavedViewSettings } from '../src/scenario/types';
 import { TimelinePage } from './support/timelinePage';
 
-const VIEW: ViewHints = {
+const VIEW: SavedViewSettings = {
   at: 120,
   pace: 200,
   messages: 'all',

@@ -3,7 +3,7 @@ import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/fixtures';
 import { ConclavePage } from './support/conclavePage';
 import { createShareLink } from './support/runMoments';
-import { findStateMoment } from './support/clusterStates';
+import { findMomentInClusterState } from './support/clusterStates';
 
 /** Returns the smallest rendered font size in the cluster view, in CSS px. */
 function getSmallestFontSize(conclave: ConclavePage): Promise<number> {
@@ -30,7 +30,7 @@ async function wheelAt(page: Page, at: { x: number; y: number }, by: number): Pr
 
 test('the wheel zooms around the pointer within its limits', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await expect(conclave.button('Reset zoom')).toHaveCount(0);
   const [home, initialDistance] = [
     await conclave.getNodeCenter('n3'),
@@ -58,7 +58,7 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     const home = await conclave.getNodeCenter('n1');
     const stage = await conclave.stage.boundingBox();
     const corner = { x: (stage?.x ?? 0) + 30, y: (stage?.y ?? 0) + 40 };

@@ -83,7 +83,7 @@ async function describeDivergence(name, query) {
   );
   if (divergence === null)
     return `${name}: this engine agrees with Node, but the recorded hash differs.`;
-  return `${name}, Node (one) compared with this engine (other): ${nodeEngine.formatDivergence(divergence)}`;
+  return `${name}, Node (one) compared with this engine (other): ${nodeEngine.formatRunDivergence(divergence)}`;
 }
 
 /**

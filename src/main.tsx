@@ -17,11 +17,11 @@ import { createRoot } from 'react-dom/client';
 import { narrationTexts } from './narration/narrationTexts';
 import { createSession } from './session/createSession';
 import { AppContext } from './ui/state/context/app';
-import { showBootFailure } from './ui/app/bootFailure';
+import { showStartupError } from './ui/app/bootFailure';
 import { bindShortcuts } from './ui/features/shortcuts/bindShortcuts';
-import { loadSpeakerNotesPage, prefetchWhenIdle } from './ui/app/lazyComponents';
+import { loadSpeakerNotesPage, prefetchLazyModulesWhenIdle } from './ui/app/lazyComponents';
 import { initDefaultPanel } from './ui/app/defaultPanel';
-import { Page } from './ui/app/Page';
+import { MainPage } from './ui/app/Page';
 import { restorePresentationIfSaved } from './ui/features/present/presentationLauncher';
 import { reloadOnStaleChunk } from './ui/lib/staleChunks';
 import { initTheme } from './ui/state/persistence/theme';
@@ -29,7 +29,7 @@ import { composeApp } from './ui/app/composeApp';
 import { loadAlgorithmWithProperties } from './ui/state/persistence/loadAlgorithm';
 import { initPageTranslations } from './ui/app/i18nSetup';
 import { initPreferences } from './ui/state/persistence/preferences';
-import { watchLengthLimits } from './ui/features/notices/lengthLimit';
+import { warnOnInputTruncation } from './ui/features/notices/lengthLimit';
 import { bindFileDropAndPaste } from './ui/features/share/openFile';
 import { DEFAULT_SCENARIO } from './ui/state/persistence/defaultScenario';
 import './ui/app/enableHighlights';
@@ -52,17 +52,17 @@ async function boot(): Promise<void> {
   await start();
   bindShortcuts(app);
   bindFileDropAndPaste(app);
-  watchLengthLimits();
+  warnOnInputTruncation();
   await restorePresentationIfSaved(app);
   initDefaultPanel(app.stores);
   createRoot(root).render(
     <StrictMode>
       <AppContext value={app}>
-        <Page />
+        <MainPage />
       </AppContext>
     </StrictMode>,
   );
-  prefetchWhenIdle(app);
+  prefetchLazyModulesWhenIdle(app);
 }
 
-boot().catch(showBootFailure);
+boot().catch(showStartupError);

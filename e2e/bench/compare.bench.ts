@@ -5,8 +5,8 @@
 import { ConclavePage } from '../support/conclavePage';
 import { createShareLink } from '../support/runMoments';
 import { expect, test } from '../support/fixtures';
-import type { FrameStats } from './frameTiming';
-import { measureBestOfThree, reportBenchmarkResult, installFrameTimer } from './frameTiming';
+import type { FrameTimingStats } from './frameTiming';
+import { measureFramesBestOfThree, reportBenchmarkResult, installFrameTimer } from './frameTiming';
 
 /** The frame budget at 60 fps. */
 const FRAME_MS = 1000 / 60;
@@ -20,7 +20,7 @@ test('two compared clusters run at 60 fps', async ({ page }) => {
   test.slow();
   await installFrameTimer(page);
   const conclave = new ConclavePage(page);
-  const measure = async (clusters: number): Promise<FrameStats> => {
+  const measure = async (clusters: number): Promise<FrameTimingStats> => {
     await conclave.openWithFullLoad(
       await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '3' }),
     );
@@ -31,7 +31,7 @@ test('two compared clusters run at 60 fps', async ({ page }) => {
       await expect(conclave.stage).toHaveCount(clusters);
     }
     await conclave.expectPlaying(true);
-    return measureBestOfThree(page);
+    return measureFramesBestOfThree(page);
   };
   const single = await measure(1);
   for (const clusters of [2, 3] as const) {

@@ -6,7 +6,7 @@ import { appendFileSync, mkdirSync } from 'node:fs';
 import type { Page } from 'playwright/test';
 
 /** The measurements for one period of playback. */
-export interface FrameStats {
+export interface FrameTimingStats {
   readonly frames: number;
   readonly fps: number;
   /** Wall-clock script time per frame. */
@@ -46,7 +46,7 @@ async function createTaskDurationReader(page: Page): Promise<() => Promise<numbe
 }
 
 /** Measures `frames` frames of playback after a warm-up. */
-export async function measureFrames(page: Page, frames: number): Promise<FrameStats> {
+export async function measureFrames(page: Page, frames: number): Promise<FrameTimingStats> {
   const task = await createTaskDurationReader(page);
   const getFrameCount = (): Promise<number> =>
     page.evaluate(() => (window as unknown as { counted: FrameSamples }).counted.took.length);
@@ -85,11 +85,11 @@ const FRAMES_PER_ROUND = 300;
  * Measures three times and keeps the best value of each metric, because other load on the machine
  * can only make results worse.
  */
-export async function measureBestOfThree(page: Page): Promise<FrameStats> {
-  const rounds: FrameStats[] = [];
+export async function measureFramesBestOfThree(page: Page): Promise<FrameTimingStats> {
+  const rounds: FrameTimingStats[] = [];
   for (let round = 0; round < 3; round += 1)
     rounds.push(await measureFrames(page, FRAMES_PER_ROUND));
-  const getMin = (of: (one: FrameStats) => number): number => Math.min(...rounds.map(of));
+  const getMin = (of: (one: FrameTimingStats) => number): number => Math.min(...rounds.map(of));
   return {
     frames: FRAMES_PER_ROUND,
     fps: Math.max(...rounds.map(({ fps }) => fps)),

@@ -6,7 +6,7 @@ import type { Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePage';
 import {
   measureHeapMb,
-  createOneHourLink,
+  createOneHourRunLink,
   timeLeaderBarSeeks,
   seekToEndOfHour,
 } from '../support/longRun';
@@ -34,7 +34,7 @@ async function takeLongestTaskMs(page: Page): Promise<number> {
 
 test('a one-hour run stays responsive and within the heap budget', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  await conclave.open(await createOneHourLink());
+  await conclave.open(await createOneHourRunLink());
   await conclave.pause();
   const before = await measureHeapMb(page);
   await recordLongTasks(page);

@@ -4,11 +4,11 @@
  */
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePage';
-import { createShareLink, findFirstMoment } from '../support/runMoments';
-import { SERVICE_ALGORITHMS, getServiceSettings } from '../support/serviceScenarios';
+import { createShareLink, findFirstMatchingMoment } from '../support/runMoments';
+import { COORDINATION_SERVICE_ALGORITHMS, getServiceTestSettings } from '../support/serviceScenarios';
 import { expect, test } from '../support/fixtures';
-import type { FrameStats } from './frameTiming';
-import { measureBestOfThree, reportBenchmarkResult, installFrameTimer } from './frameTiming';
+import type { FrameTimingStats } from './frameTiming';
+import { measureFramesBestOfThree, reportBenchmarkResult, installFrameTimer } from './frameTiming';
 
 /**
  * Reports every benchmark result before asserting, so that one missed goal does not hide the other
@@ -16,7 +16,7 @@ import { measureBestOfThree, reportBenchmarkResult, installFrameTimer } from './
  */
 function checkFrameGoals(
   name: string,
-  stats: FrameStats,
+  stats: FrameTimingStats,
   goals: { scriptMs: number; taskMs?: number; fps: number | null },
 ): void {
   const { scriptMs, taskMs, fps } = stats;
@@ -50,10 +50,10 @@ test('five nodes stay within the frame budget', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.expectPlaying(true);
-  checkFrameGoals('stage/raft-5', await measureBestOfThree(page), { scriptMs: 1, fps: null });
+  checkFrameGoals('stage/raft-5', await measureFramesBestOfThree(page), { scriptMs: 1, fps: null });
 });
 
-for (const algorithm of SERVICE_ALGORITHMS) {
+for (const algorithm of COORDINATION_SERVICE_ALGORITHMS) {
   test(`${algorithm}: three replicas and five candidates stay within the frame budget`, async ({
     page,
   }) => {
@@ -65,11 +65,11 @@ for (const algorithm of SERVICE_ALGORITHMS) {
         algorithm,
         nodes: 5,
         seed: '3',
-        ...getServiceSettings(algorithm),
+        ...getServiceTestSettings(algorithm),
       }),
     );
     await conclave.expectPlaying(true);
-    checkFrameGoals(`stage/${algorithm}-3-5`, await measureBestOfThree(page), {
+    checkFrameGoals(`stage/${algorithm}-3-5`, await measureFramesBestOfThree(page), {
       scriptMs: 1,
       taskMs: 16.7,
       fps: null,
@@ -89,7 +89,7 @@ test('50 nodes with 500 messages stay within the frame budget', async ({ page })
     initial: { leader: 'n1' },
     view: { messages: 'all', pace: 50 },
   };
-  const { fragment } = await findFirstMoment(
+  const { fragment } = await findFirstMatchingMoment(
     scenario,
     ({ us, flights }) => us > 1e6 && flights().length >= 495,
   );
@@ -101,7 +101,7 @@ test('50 nodes with 500 messages stay within the frame budget', async ({ page })
   await conclave.revealMenuItem('Label every message');
   await expect(page.getByText(/^Messages \((4[5-9]|5[0-9])\d in flight\)$/)).toBeVisible();
   await conclave.menuItem('Label every message').click();
-  checkFrameGoals('stage/raft-50-messages-500', await measureBestOfThree(page), {
+  checkFrameGoals('stage/raft-50-messages-500', await measureFramesBestOfThree(page), {
     scriptMs: 2,
     fps: 57,
   });

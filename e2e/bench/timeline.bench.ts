@@ -5,10 +5,10 @@
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePage';
-import { findFirstMoment } from '../support/runMoments';
+import { findFirstMatchingMoment } from '../support/runMoments';
 import { expect, test } from '../support/fixtures';
 import { TimelinePage } from '../support/timelinePage';
-import type { FrameStats } from './frameTiming';
+import type { FrameTimingStats } from './frameTiming';
 import { measureFrames, reportBenchmarkResult, installFrameTimer } from './frameTiming';
 
 const FRAMES = 240;
@@ -28,13 +28,13 @@ const SCENARIO: Scenario = {
 };
 
 /** Takes the better result, because other load on the machine can only make results worse. */
-async function measureBestOfTwo(page: Page): Promise<FrameStats> {
+async function measureBestOfTwo(page: Page): Promise<FrameTimingStats> {
   const one = await measureFrames(page, FRAMES);
   const other = await measureFrames(page, FRAMES);
   return one.fps > other.fps ? one : other;
 }
 
-function reportFrameRate(name: string, { fps, scriptMs, taskMs }: FrameStats): boolean {
+function reportFrameRate(name: string, { fps, scriptMs, taskMs }: FrameTimingStats): boolean {
   reportBenchmarkResult(`${name}/script median`, scriptMs.median, 'ms', '', null);
   reportBenchmarkResult(`${name}/script p95`, scriptMs.p95, 'ms', '', null);
   reportBenchmarkResult(`${name}/main-thread task`, taskMs, 'ms', '', null);
@@ -45,7 +45,7 @@ function reportFrameRate(name: string, { fps, scriptMs, taskMs }: FrameStats): b
 test('the timeline keeps 55 fps with 100,000 events', async ({ page }) => {
   await installFrameTimer(page);
   const conclave = new ConclavePage(page);
-  const { fragment, event } = await findFirstMoment(SCENARIO, ({ events }) => events >= EVENTS);
+  const { fragment, event } = await findFirstMatchingMoment(SCENARIO, ({ events }) => events >= EVENTS);
   await conclave.open(fragment);
   await expect(conclave.notices).toContainText('reproduced exactly', { timeout: 60_000 });
   reportBenchmarkResult('timeline/events', event, '', `>= ${EVENTS}`, event >= EVENTS);

@@ -8,12 +8,12 @@ import { computeGoldenHashes, recordGoldenRun } from '../../src/tests/golden/gol
  * A request for either the trace hashes of all golden (reference) runs, given each run's expected
  * event count, or an event-by-event recording of one run.
  */
-export type EngineRequest =
+export type JsEngineCheckRequest =
   | { readonly ask: 'quarters'; readonly expected: readonly number[] }
   | { readonly ask: 'record'; readonly name: string };
 
 /** Runs the request in the current engine and returns serializable data. */
-export function answer(request: EngineRequest): Promise<unknown> {
+export function answer(request: JsEngineCheckRequest): Promise<unknown> {
   return request.ask === 'quarters'
     ? computeGoldenHashes(request.expected)
     : recordGoldenRun(request.name);

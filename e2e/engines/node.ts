@@ -3,14 +3,14 @@
  * as a worker thread.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import type { EngineRequest } from './answer';
+import type { JsEngineCheckRequest } from './answer';
 import { answer } from './answer';
 
 export { answer };
 export { describeCheckpointMismatch } from '../../src/tests/golden/checkpoints';
 export {
   toComparableRecording,
-  formatDivergence,
+  formatRunDivergence,
   findFirstDivergence,
 } from '../../src/session/divergence';
 
@@ -18,7 +18,7 @@ export {
 const WORKER_DATA = 'conclave:engines';
 
 if (workerData === WORKER_DATA) {
-  parentPort?.on('message', (question: EngineRequest) => {
+  parentPort?.on('message', (question: JsEngineCheckRequest) => {
     answer(question).then(
       (result) => parentPort?.postMessage({ answer: result }),
       (error: unknown) => parentPort?.postMessage({ failed: String(error) }),

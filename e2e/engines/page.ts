@@ -2,7 +2,7 @@
  * The browser side of the cross-engine comparison. It handles requests on the main thread and in a
  * web worker.
  */
-import type { EngineRequest } from './answer';
+import type { JsEngineCheckRequest } from './answer';
 import { answer } from './answer';
 
 interface WorkerResponse {
@@ -10,7 +10,7 @@ interface WorkerResponse {
   readonly failed?: string;
 }
 
-function runInWorker(question: EngineRequest): Promise<unknown> {
+function runInWorker(question: JsEngineCheckRequest): Promise<unknown> {
   const worker = new Worker(new URL('./pageWorker.ts', import.meta.url), { type: 'module' });
   const response = new Promise<unknown>((done, fail) => {
     worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) => {

@@ -2,7 +2,7 @@
 import type { Locator, Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePage';
 import { expect, test } from '../support/fixtures';
-import { showState, emulateTheme } from './picture';
+import { openPageInClusterState, emulateTheme } from './picture';
 
 const FOLDER = 'docs/images';
 
@@ -37,7 +37,7 @@ test.beforeEach(async ({ page }) => {
 });
 
 test('overview', async ({ page }) => {
-  await showState(page, 'raft', 'rest', 5);
+  await openPageInClusterState(page, 'raft', 'rest', 5);
   const { stage, leaderBar } = new ConclavePage(page);
   const [caption, playback] = [page.locator('.caption'), page.locator('.transport')];
   await saveAnnotated(page, 'overview', [
@@ -50,7 +50,7 @@ test('overview', async ({ page }) => {
 });
 
 test('election', async ({ page }) => {
-  await showState(page, 'raft', 'crashed', 5);
+  await openPageInClusterState(page, 'raft', 'crashed', 5);
   const conclave = new ConclavePage(page);
   const candidate = conclave.stage.getByRole('button', { name: /: candidate/ });
   await page.keyboard.press('PageDown');
@@ -61,14 +61,14 @@ test('election', async ({ page }) => {
 });
 
 test('partition', async ({ page }) => {
-  await showState(page, 'raft', 'two-leaders', 5);
+  await openPageInClusterState(page, 'raft', 'two-leaders', 5);
   const conclave = new ConclavePage(page);
   const stale = conclave.stage.getByRole('button', { name: /claims leadership/ });
   await saveAnnotated(page, 'partition', [stale, conclave.leaders, conclave.button('Heal').last()]);
 });
 
 test('share', async ({ page }) => {
-  await showState(page, 'raft', 'election', 5);
+  await openPageInClusterState(page, 'raft', 'election', 5);
   const conclave = new ConclavePage(page);
   await conclave.button('Share').click();
   await expect(conclave.dialog.getByText(/\d+ characters/)).toBeVisible();
@@ -78,7 +78,7 @@ test('share', async ({ page }) => {
 
 test('export', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 1000 });
-  await showState(page, 'raft', 'two-leaders', 5);
+  await openPageInClusterState(page, 'raft', 'two-leaders', 5);
   const conclave = new ConclavePage(page);
   await conclave.button('Share').click();
   await conclave.button('Export').click();
@@ -89,7 +89,7 @@ test('export', async ({ page }) => {
 });
 
 test('animation', async ({ page }) => {
-  await showState(page, 'raft', 'crashed', 5);
+  await openPageInClusterState(page, 'raft', 'crashed', 5);
   const conclave = new ConclavePage(page);
   await conclave.button('Share').click();
   await conclave.button('Export').click();

@@ -5,44 +5,44 @@
 import type { Page } from 'playwright/test';
 import { expect } from '../support/fixtures';
 import { ConclavePage } from '../support/conclavePage';
-import type { ClusterState } from '../support/clusterStates';
+import type { TestClusterStateName } from '../support/clusterStates';
 import type { RunMoment } from '../support/runMoments';
-import { findStateIfReachable, findStateMoment } from '../support/clusterStates';
+import { tryFindMomentInClusterState, findMomentInClusterState } from '../support/clusterStates';
 import { algorithmRegistry } from '../../src/algorithms/registry';
 
 export const SCREENSHOT_FOLDER = 'shots';
 
 /** Every algorithm, in its default variant. */
-export const ALGORITHMS: readonly string[] = algorithmRegistry.map(({ id }) => id);
-export const STATES = ['rest', 'election', 'partitioned', 'two-leaders'] as const;
-export const NODE_COUNTS = [5, 9, 25] as const;
-export const THEMES = ['paper', 'night'] as const;
-export const VIEWPORTS = [
+export const SCREENSHOT_ALGORITHM_IDS: readonly string[] = algorithmRegistry.map(({ id }) => id);
+export const SCREENSHOT_CLUSTER_STATES = ['rest', 'election', 'partitioned', 'two-leaders'] as const;
+export const SCREENSHOT_NODE_COUNTS = [5, 9, 25] as const;
+export const SCREENSHOT_THEMES = ['paper', 'night'] as const;
+export const SCREENSHOT_VIEWPORTS = [
   { width: 1280, height: 800 },
   { width: 1366, height: 768 },
   { width: 1920, height: 1080 },
   { width: 390, height: 844 },
 ] as const;
 
-export type Viewport = (typeof VIEWPORTS)[number];
-export type Theme = (typeof THEMES)[number];
+export type ScreenshotViewport = (typeof SCREENSHOT_VIEWPORTS)[number];
+export type ScreenshotTheme = (typeof SCREENSHOT_THEMES)[number];
 
-export function formatViewport({ width, height }: Viewport): string {
+export function formatViewport({ width, height }: ScreenshotViewport): string {
   return `${width}x${height}`;
 }
 
 export function getScreenshotPath(
   algorithm: string,
-  state: ClusterState,
+  state: TestClusterStateName,
   nodes: number,
-  size: Viewport,
-  theme: Theme,
+  size: ScreenshotViewport,
+  theme: ScreenshotTheme,
 ): string {
   return `${SCREENSHOT_FOLDER}/${algorithm}/${state}-${nodes}-${formatViewport(size)}-${theme}.png`;
 }
 
 /** Opens the page paused at the given moment and closes its notification. */
-export async function showMoment(page: Page, { fragment, us }: RunMoment): Promise<void> {
+export async function openPageAtMoment(page: Page, { fragment, us }: RunMoment): Promise<void> {
   const conclave = new ConclavePage(page);
   await conclave.openWithFullLoad(fragment);
   await conclave.expectMs(us);
@@ -52,31 +52,31 @@ export async function showMoment(page: Page, { fragment, us }: RunMoment): Promi
   await page.evaluate(() => document.fonts.ready);
 }
 
-export async function showState(
+export async function openPageInClusterState(
   page: Page,
   algorithm: string,
-  state: ClusterState,
+  state: TestClusterStateName,
   nodes: number,
 ): Promise<void> {
-  await showMoment(page, await findStateMoment(state, algorithm, nodes));
+  await openPageAtMoment(page, await findMomentInClusterState(state, algorithm, nodes));
 }
 
 /**
  * Returns false if the algorithm never reaches the state. For example, not every algorithm can have
  * two leaders.
  */
-export async function showStateIfReachable(
+export async function tryOpenPageInClusterState(
   page: Page,
   algorithm: string,
-  state: ClusterState,
+  state: TestClusterStateName,
   nodes: number,
 ): Promise<boolean> {
-  const moment = await findStateIfReachable(state, algorithm, nodes);
-  if (moment !== null) await showMoment(page, moment);
+  const moment = await tryFindMomentInClusterState(state, algorithm, nodes);
+  if (moment !== null) await openPageAtMoment(page, moment);
   return moment !== null;
 }
 
-export async function emulateTheme(page: Page, theme: Theme): Promise<void> {
+export async function emulateTheme(page: Page, theme: ScreenshotTheme): Promise<void> {
   await page.emulateMedia({
     colorScheme: theme === 'night' ? 'dark' : 'light',
     reducedMotion: 'reduce',

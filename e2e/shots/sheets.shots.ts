@@ -5,16 +5,16 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'playwright/test';
-import type { Viewport, Theme } from './picture';
+import type { ScreenshotViewport, ScreenshotTheme } from './picture';
 import {
-  ALGORITHMS,
+  SCREENSHOT_ALGORITHM_IDS,
   getScreenshotPath,
   SCREENSHOT_FOLDER,
-  NODE_COUNTS,
-  VIEWPORTS,
+  SCREENSHOT_NODE_COUNTS,
+  SCREENSHOT_VIEWPORTS,
   formatViewport,
-  STATES,
-  THEMES,
+  SCREENSHOT_CLUSTER_STATES,
+  SCREENSHOT_THEMES,
 } from './picture';
 
 interface Cell {
@@ -28,11 +28,11 @@ const TRANSPARENT_PIXEL =
 
 async function loadCells(
   algorithm: string,
-  size: Viewport,
-  theme: Theme,
+  size: ScreenshotViewport,
+  theme: ScreenshotTheme,
 ): Promise<readonly Cell[]> {
-  const cells = STATES.flatMap((state) =>
-    NODE_COUNTS.map((nodes) => ({
+  const cells = SCREENSHOT_CLUSTER_STATES.flatMap((state) =>
+    SCREENSHOT_NODE_COUNTS.map((nodes) => ({
       title: `${algorithm} · ${state} · ${nodes} nodes · ${formatViewport(size)} · ${theme}`,
       file: getScreenshotPath(algorithm, state, nodes, size, theme),
     })),
@@ -49,15 +49,15 @@ async function loadCells(
   );
 }
 
-for (const algorithm of ALGORITHMS) {
-  for (const size of VIEWPORTS) {
-    for (const theme of THEMES) {
+for (const algorithm of SCREENSHOT_ALGORITHM_IDS) {
+  for (const size of SCREENSHOT_VIEWPORTS) {
+    for (const theme of SCREENSHOT_THEMES) {
       test(`contact sheet for ${algorithm}, ${formatViewport(size)}, ${theme}`, async ({
         page,
       }) => {
         const cells = await loadCells(algorithm, size, theme);
         const wide = size.width < 600 ? 390 : 860;
-        await page.setViewportSize({ width: NODE_COUNTS.length * (wide + 16) + 16, height: 1000 });
+        await page.setViewportSize({ width: SCREENSHOT_NODE_COUNTS.length * (wide + 16) + 16, height: 1000 });
         await page.evaluate(
           async ({ all, columns, width }) => {
             document.body.style.cssText = `margin:16px;display:grid;gap:16px;grid-template-columns:repeat(${columns},${width}px);font:14px sans-serif;background:#888;color:#000`;
@@ -75,7 +75,7 @@ for (const algorithm of ALGORITHMS) {
               }),
             );
           },
-          { all: cells, columns: NODE_COUNTS.length, width: wide },
+          { all: cells, columns: SCREENSHOT_NODE_COUNTS.length, width: wide },
         );
         const name = `${SCREENSHOT_FOLDER}/sheet-${algorithm}-${formatViewport(size)}-${theme}`;
         await page.screenshot({ path: `${name}.png`, fullPage: true });

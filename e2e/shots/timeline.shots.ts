@@ -5,21 +5,21 @@
 import { ConclavePage } from '../support/conclavePage';
 import { TimelinePage } from '../support/timelinePage';
 import { test } from '../support/fixtures';
-import type { ClusterState } from '../support/clusterStates';
-import type { Viewport } from './picture';
+import type { TestClusterStateName } from '../support/clusterStates';
+import type { ScreenshotViewport } from './picture';
 import {
-  ALGORITHMS,
+  SCREENSHOT_ALGORITHM_IDS,
   SCREENSHOT_FOLDER,
-  showStateIfReachable,
+  tryOpenPageInClusterState,
   formatViewport,
-  THEMES,
+  SCREENSHOT_THEMES,
   emulateTheme,
 } from './picture';
 
-const DESKTOP: Viewport = { width: 1280, height: 800 };
-const PHONE: Viewport = { width: 390, height: 844 };
+const DESKTOP: ScreenshotViewport = { width: 1280, height: 800 };
+const PHONE: ScreenshotViewport = { width: 390, height: 844 };
 
-const CASES: readonly (readonly [ClusterState, number, Viewport])[] = [
+const CASES: readonly (readonly [TestClusterStateName, number, ScreenshotViewport])[] = [
   ['rest', 5, DESKTOP],
   ['election', 5, DESKTOP],
   ['two-leaders', 5, DESKTOP],
@@ -27,17 +27,17 @@ const CASES: readonly (readonly [ClusterState, number, Viewport])[] = [
   ['two-leaders', 5, PHONE],
 ];
 
-for (const algorithm of ALGORITHMS) {
+for (const algorithm of SCREENSHOT_ALGORITHM_IDS) {
   for (const [state, nodes, size] of CASES) {
     test(`timeline: ${algorithm}, ${state}, ${nodes} nodes, ${formatViewport(size)}`, async ({
       page,
     }) => {
       await page.setViewportSize(size);
       await emulateTheme(page, 'paper');
-      if (!(await showStateIfReachable(page, algorithm, state, nodes))) return;
+      if (!(await tryOpenPageInClusterState(page, algorithm, state, nodes))) return;
       const timeline = new TimelinePage(new ConclavePage(page));
       await timeline.open();
-      for (const theme of THEMES) {
+      for (const theme of SCREENSHOT_THEMES) {
         await emulateTheme(page, theme);
         const name = `timeline-${state}-${nodes}-${formatViewport(size)}-${theme}.png`;
         await page.screenshot({ path: `${SCREENSHOT_FOLDER}/${algorithm}/${name}` });

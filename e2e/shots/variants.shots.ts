@@ -3,19 +3,19 @@
  * different.
  */
 import { loadAlgorithm } from '../../src/algorithms/registry';
-import { findStateMoment } from '../support/clusterStates';
+import { findMomentInClusterState } from '../support/clusterStates';
 import { test } from '../support/fixtures';
-import type { Viewport } from './picture';
+import type { ScreenshotViewport } from './picture';
 import {
-  ALGORITHMS,
+  SCREENSHOT_ALGORITHM_IDS,
   getScreenshotPath,
-  showMoment,
+  openPageAtMoment,
   formatViewport,
-  THEMES,
+  SCREENSHOT_THEMES,
   emulateTheme,
 } from './picture';
 
-const CASES: readonly (readonly [number, Viewport])[] = [
+const CASES: readonly (readonly [number, ScreenshotViewport])[] = [
   [5, { width: 1280, height: 800 }],
   [9, { width: 1280, height: 800 }],
   [5, { width: 390, height: 844 }],
@@ -23,7 +23,7 @@ const CASES: readonly (readonly [number, Viewport])[] = [
 
 const VARIANTS = (
   await Promise.all(
-    ALGORITHMS.map(async (id) => {
+    SCREENSHOT_ALGORITHM_IDS.map(async (id) => {
       const { variantNames = [] } = (await loadAlgorithm(id)) ?? {};
       return variantNames.slice(1).map((variant) => ({ id, variant }));
     }),
@@ -35,8 +35,8 @@ for (const { id, variant } of VARIANTS) {
     test(`${id}, ${variant}, ${nodes} nodes, ${formatViewport(size)}`, async ({ page }) => {
       await page.setViewportSize(size);
       await emulateTheme(page, 'paper');
-      await showMoment(page, await findStateMoment('election', id, nodes, { params: { variant } }));
-      for (const theme of THEMES) {
+      await openPageAtMoment(page, await findMomentInClusterState('election', id, nodes, { params: { variant } }));
+      for (const theme of SCREENSHOT_THEMES) {
         await emulateTheme(page, theme);
         await page.screenshot({
           path: getScreenshotPath(`${id}-${variant}`, 'election', nodes, size, theme),

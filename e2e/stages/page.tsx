@@ -14,7 +14,7 @@ import { composeApp } from '../../src/ui/app/composeApp';
 import { loadAlgorithmWithProperties } from '../../src/ui/state/persistence/loadAlgorithm';
 import { initPageTranslations } from '../../src/ui/app/i18nSetup';
 import { seekToFirstLeader } from '../../src/ui/state/persistence/createRunAccess';
-import { Stage } from '../../src/ui/features/stage/Stage';
+import { ClusterStage } from '../../src/ui/features/stage/Stage';
 import { LeaderBar } from '../../src/ui/features/leader-bar/LeaderBar';
 
 const SCENARIOS: readonly Scenario[] = [
@@ -35,7 +35,7 @@ function Side({ app }: { readonly app: App }): ReactNode {
   return (
     <AppContext value={app}>
       <section className="side" aria-label={app.session.algorithm.id}>
-        <Stage />
+        <ClusterStage />
         <div>
           <LeaderBar />
           <PlaybackBar />

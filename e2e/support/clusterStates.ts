@@ -3,15 +3,15 @@
  * mid-election, partitioned, two leaders and crashed leader.
  */
 import { loadAlgorithm } from '../../src/algorithms/registry';
-import { selectVariant } from '../../src/engine/variants';
+import { selectAlgorithmVariant } from '../../src/engine/variants';
 import type { InFlightMessage } from '../../src/engine/protocol';
 import { supportsInitialState } from '../../src/scenario/algorithmCompatibility';
 import type { Command, Scenario } from '../../src/scenario/types';
-import type { KernelState, RunMoment } from './runMoments';
-import { getSelfDeclaredLeaders, findBestMoment } from './runMoments';
-import { getServiceSettings, getSteadyStateMs } from './serviceScenarios';
+import type { MomentPredicateInput, RunMoment } from './runMoments';
+import { getSelfDeclaredLeaders, findHighestScoringMoment } from './runMoments';
+import { getServiceTestSettings, getFirstLeaderDeadlineMs } from './serviceScenarios';
 
-export const CLUSTER_STATES = [
+export const TEST_CLUSTER_STATES = [
   'rest',
   'election',
   'partitioned',
@@ -19,7 +19,7 @@ export const CLUSTER_STATES = [
   'crashed',
 ] as const;
 
-export type ClusterState = (typeof CLUSTER_STATES)[number];
+export type TestClusterStateName = (typeof TEST_CLUSTER_STATES)[number];
 
 const crash = (atMs: number): Command => ({ atMs, do: 'crash', node: 'leader' });
 
@@ -30,7 +30,7 @@ function createPartition(atMs: number, nodes: number): Command {
   return { atMs, do: 'partition', groups: [side, ['rest']] };
 }
 
-function getCommandsForState(state: ClusterState, atMs: number, nodes: number): readonly Command[] {
+function getCommandsForState(state: TestClusterStateName, atMs: number, nodes: number): readonly Command[] {
   if (state === 'rest') return [];
   return [
     state === 'partitioned' || state === 'two-leaders' ? createPartition(atMs, nodes) : crash(atMs),
@@ -54,7 +54,7 @@ const SEARCH_LIMIT_US = 20_000_000;
  */
 interface MomentScorer {
   readonly enough: number;
-  score(instant: KernelState): number;
+  score(instant: MomentPredicateInput): number;
 }
 
 function countMidFlight(us: number, list: readonly InFlightMessage[]): number {
@@ -71,12 +71,12 @@ function createElectionScorer(nodes: number): MomentScorer {
   };
 }
 
-const createPredicateScorer = (predicate: (instant: KernelState) => boolean): MomentScorer => ({
+const createPredicateScorer = (predicate: (instant: MomentPredicateInput) => boolean): MomentScorer => ({
   enough: 1,
   score: (instant) => Number(predicate(instant)),
 });
 
-function getScorer(state: ClusterState, nodes: number): MomentScorer {
+function getScorer(state: TestClusterStateName, nodes: number): MomentScorer {
   switch (state) {
     case 'rest':
       return createPredicateScorer(
@@ -104,21 +104,21 @@ function getScorer(state: ClusterState, nodes: number): MomentScorer {
 
 async function supportsInitialLeader(id: string, params: Scenario['params']): Promise<boolean> {
   const algorithm = await loadAlgorithm(id);
-  return algorithm !== null && supportsInitialState(selectVariant(algorithm, params));
+  return algorithm !== null && supportsInitialState(selectAlgorithmVariant(algorithm, params));
 }
 
 /**
  * Returns the first moment in the given state, or null if the algorithm never reaches it. `nodes`
  * must be at least 3. An algorithm that elects only once shows its first election.
  */
-export async function findStateIfReachable(
-  state: ClusterState,
+export async function tryFindMomentInClusterState(
+  state: TestClusterStateName,
   algorithm: string,
   nodes: number,
   overrides: Partial<Scenario> = {},
 ): Promise<RunMoment | null> {
-  const faultMs = getSteadyStateMs(algorithm);
-  const extras = { ...getServiceSettings(algorithm), ...overrides };
+  const faultMs = getFirstLeaderDeadlineMs(algorithm);
+  const extras = { ...getServiceTestSettings(algorithm), ...overrides };
   const commands = getCommandsForState(state, faultMs, nodes);
   const plain: Scenario = { v: 2, algorithm, nodes, seed: '3', ...extras };
   const scenario: Scenario = {
@@ -135,21 +135,21 @@ export async function findStateIfReachable(
     ...extras,
   };
   const { score, enough } = getScorer(state, nodes);
-  const scoreAfterFault = (instant: KernelState): number =>
+  const scoreAfterFault = (instant: MomentPredicateInput): number =>
     instant.us < faultMs * 1000 ? 0 : score(instant);
-  const found = await findBestMoment(scenario, scoreAfterFault, enough, SEARCH_LIMIT_US);
+  const found = await findHighestScoringMoment(scenario, scoreAfterFault, enough, SEARCH_LIMIT_US);
   if (found !== null || (state !== 'election' && state !== 'rest')) return found;
-  return findBestMoment(plain, score, enough, SEARCH_LIMIT_US);
+  return findHighestScoringMoment(plain, score, enough, SEARCH_LIMIT_US);
 }
 
 /** Returns the first moment in the given cluster state, and throws if the run never reaches it. */
-export async function findStateMoment(
-  state: ClusterState,
+export async function findMomentInClusterState(
+  state: TestClusterStateName,
   algorithm: string,
   nodes: number,
   extras: Partial<Scenario> = {},
 ): Promise<RunMoment> {
-  const moment = await findStateIfReachable(state, algorithm, nodes, extras);
+  const moment = await tryFindMomentInClusterState(state, algorithm, nodes, extras);
   if (moment === null) throw new Error(`${algorithm} never comes to ${state}`);
   return moment;
 }

@@ -3,8 +3,8 @@
  * state only from the page and the URL.
  */
 import type { Locator, Page } from 'playwright/test';
-import type { DecodedLink } from '../../src/scenario/shareLink';
-import { decodeLink } from '../../src/scenario/shareLink';
+import type { DecodedShareLink } from '../../src/scenario/shareLink';
+import { decodeShareLink } from '../../src/scenario/shareLink';
 import { findTimeMs, TIME } from './displayedTime';
 import { expect } from './fixtures';
 
@@ -157,7 +157,7 @@ export class ConclavePage {
   /** Waits for exactly one leader and returns its ID. */
   async leader(): Promise<string> {
     await expect(this.leaders).toHaveCount(1);
-    return parseNodeId(await this.leaders.getAttribute('aria-label'));
+    return parseNodeIdFromAriaLabel(await this.leaders.getAttribute('aria-label'));
   }
 
   /**
@@ -178,7 +178,7 @@ export class ConclavePage {
         const names = await this.leaders.evaluateAll((all) =>
           all.map((node) => node.getAttribute('aria-label') ?? ''),
         );
-        return names.map((name) => parseNodeId(name)).join(' ');
+        return names.map((name) => parseNodeIdFromAriaLabel(name)).join(' ');
       })
       .toBe(id);
   }
@@ -234,8 +234,8 @@ export class ConclavePage {
   }
 
   /** Decodes the share link in the URL. Returns null if there is none. */
-  getLinkInUrl(): DecodedLink | null {
-    const link = decodeLink(new URL(this.page.url()).hash);
+  getLinkInUrl(): DecodedShareLink | null {
+    const link = decodeShareLink(new URL(this.page.url()).hash);
     return link.ok ? link.value : null;
   }
 
@@ -264,7 +264,7 @@ export class ConclavePage {
 }
 
 /** Extracts `n3` from an accessible name such as `n3: leader, term 1`. */
-export function parseNodeId(name: string | null): string {
+export function parseNodeIdFromAriaLabel(name: string | null): string {
   const id = name?.split(':')[0];
   if (!id) throw new Error(`no node is called ${name}`);
   return id;

@@ -8,7 +8,7 @@ import type { Page } from 'playwright/test';
  * Describes an error to inject: setting the DOM attribute `name` to a string that matches `value`
  * will throw.
  */
-export interface RenderFault {
+export interface InjectedRenderError {
   readonly name: string;
   readonly value: RegExp;
 }
@@ -37,7 +37,7 @@ export async function installErrorInjection(page: Page): Promise<void> {
   });
 }
 
-export async function injectRenderError(page: Page, fault: RenderFault): Promise<void> {
+export async function injectRenderError(page: Page, fault: InjectedRenderError): Promise<void> {
   await page.evaluate(({ name, value }) => {
     (window as unknown as Window).broken = { name, value };
   }, fault);
@@ -49,7 +49,7 @@ export async function injectRenderError(page: Page, fault: RenderFault): Promise
  */
 export async function injectRenderErrorOnLoad(
   page: Page,
-  { name, value }: RenderFault,
+  { name, value }: InjectedRenderError,
 ): Promise<void> {
   await page.addInitScript(
     ([attributeName, source]) => {

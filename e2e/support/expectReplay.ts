@@ -7,7 +7,7 @@ import type { Page } from 'playwright/test';
 import { loadAlgorithm } from '../../src/algorithms/registry';
 import { Kernel } from '../../src/engine/kernel';
 import { buildRunSpec } from '../../src/scenario/buildRunSpec';
-import type { LinkContent } from '../../src/scenario/types';
+import type { ShareLinkContent } from '../../src/scenario/types';
 import { validateDecodedLink } from '../../src/scenario/shareLink';
 import { ConclavePage } from './conclavePage';
 import { expect } from './fixtures';
@@ -26,7 +26,7 @@ interface RunPosition {
  * given event counts, which must be ascending.
  */
 async function computePositionsInNode(
-  { scenario }: LinkContent,
+  { scenario }: ShareLinkContent,
   events: readonly number[],
 ): Promise<readonly RunPosition[]> {
   const algorithm = await loadAlgorithm(scenario.algorithm);
@@ -56,7 +56,7 @@ async function stepAndExpectPosition(
  * Waits until the URL contains these commands, then opens it in a new page and compares the two.
  * The run must be paused.
  */
-export async function expectReplay(
+export async function expectUrlReplaysRun(
   conclave: ConclavePage,
   commands: readonly Readonly<Record<string, unknown>>[],
 ): Promise<void> {

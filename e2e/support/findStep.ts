@@ -8,7 +8,7 @@ import { createShareLink } from './runMoments';
 /** Bounds the search for a step. */
 const MAX_EVENTS = 20_000;
 
-export interface FoundStep {
+export interface StepWithShareLink {
   /** The event's number. The link opens just after this event. */
   readonly number: number;
   readonly step: Step;
@@ -16,10 +16,10 @@ export interface FoundStep {
 }
 
 /** Throws if no step matches. */
-export async function findFirstStep(
+export async function findFirstMatchingStep(
   scenario: Scenario,
   predicate: (step: Step) => boolean,
-): Promise<FoundStep> {
+): Promise<StepWithShareLink> {
   const algorithm = await loadAlgorithm(scenario.algorithm);
   if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
   const session = createSession(scenario, algorithm, undefined, () => []);

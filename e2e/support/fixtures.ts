@@ -27,7 +27,7 @@ export const SLOW = { tag: '@slow' };
 export const LONG = { tag: '@long' };
 
 /** Tags all but one variant of a parameterized test as slow. */
-export const slowUnless = (isQuick: boolean): { readonly tag?: string } => (isQuick ? {} : SLOW);
+export const tagSlowUnless = (isQuick: boolean): { readonly tag?: string } => (isQuick ? {} : SLOW);
 
 export interface ConclaveFixtures {
   /**

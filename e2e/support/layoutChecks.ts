@@ -5,7 +5,7 @@
 import type { Page } from 'playwright/test';
 
 /** The minimum size of any text, of each kind of text and of hit targets, in CSS px. */
-export interface MinimumSizes {
+export interface MinTextAndTargetSizes {
   readonly least: number;
   readonly names: number;
   readonly pills: number;
@@ -15,7 +15,7 @@ export interface MinimumSizes {
   readonly clearOfPills: boolean;
 }
 
-export const DESKTOP_MIN_SIZES: MinimumSizes = {
+export const DESKTOP_MIN_SIZES: MinTextAndTargetSizes = {
   least: 13,
   names: 18,
   pills: 14,
@@ -23,14 +23,14 @@ export const DESKTOP_MIN_SIZES: MinimumSizes = {
   hit: 24,
   clearOfPills: true,
 };
-export const PHONE_MIN_SIZES: MinimumSizes = {
+export const PHONE_MIN_SIZES: MinTextAndTargetSizes = {
   ...DESKTOP_MIN_SIZES,
   caption: 18,
   clearOfPills: false,
 };
 
 /** The problems found, and the number of elements checked, so that an empty page cannot pass. */
-export interface LayoutReport {
+export interface LayoutProblemReport {
   readonly faults: readonly string[];
   readonly texts: number;
   readonly names: number;
@@ -38,12 +38,12 @@ export interface LayoutReport {
   readonly controls: number;
 }
 
-export function checkLayout(page: Page, sizes: MinimumSizes): Promise<LayoutReport> {
+export function findPageLayoutProblems(page: Page, sizes: MinTextAndTargetSizes): Promise<LayoutProblemReport> {
   return page.evaluate(inspectLayout, sizes);
 }
 
 /** Serialized and run in the browser, so it cannot refer to anything outside itself. */
-function inspectLayout(sizes: MinimumSizes): LayoutReport {
+function inspectLayout(sizes: MinTextAndTargetSizes): LayoutProblemReport {
   interface Box {
     readonly left: number;
     readonly top: number;

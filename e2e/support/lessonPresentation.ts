@@ -23,7 +23,7 @@ export async function openSpeakerNotes(page: Page, context: BrowserContext): Pro
 }
 
 /** Returns the "Up next" text from the speaker notes, once the scene has loaded. */
-export async function readUpNext(notes: Page): Promise<string> {
+export async function readSpeakerNotesUpNext(notes: Page): Promise<string> {
   const next = notes.getByRole('status').filter({ hasText: 'Up next' });
   await expect(next).not.toContainText('is loading');
   return (await next.textContent()) ?? '';
@@ -31,15 +31,15 @@ export async function readUpNext(notes: Page): Promise<string> {
 
 export const LESSON_END_HEADING = 'Lesson complete';
 /** An upper bound on the key presses that any lesson needs. */
-export const MAX_KEY_PRESSES = 120;
+export const MAX_LESSON_KEY_PRESSES = 120;
 
-export const getAnswerLabel = (scene: string): string => `the answer of “${scene}”`;
+export const formatSceneAnswerLabel = (scene: string): string => `the answer of “${scene}”`;
 
 /**
  * Presses Page Down until the lesson ends. Returns the scene titles and revealed answers in the
  * order the audience saw them. Calls `onScene` when each scene opens.
  */
-export async function presentToEnd(
+export async function presentLessonToEnd(
   page: Page,
   notes: Page,
   onScene: (scene: string) => Promise<void> = () => Promise.resolve(),
@@ -49,17 +49,17 @@ export async function presentToEnd(
   const seen: string[] = [];
   for (
     let presses = 0;
-    presses < MAX_KEY_PRESSES && seen.at(-1) !== LESSON_END_HEADING;
+    presses < MAX_LESSON_KEY_PRESSES && seen.at(-1) !== LESSON_END_HEADING;
     presses++
   ) {
-    await readUpNext(notes);
+    await readSpeakerNotesUpNext(notes);
     const title = (await lesson.getByRole('heading').textContent()) ?? '';
     if (!seen.includes(title)) {
       seen.push(title);
       await expect(correctAnswer, 'nobody has asked for it').toHaveCount(0);
       await onScene(title);
-    } else if (!seen.includes(getAnswerLabel(title)) && (await correctAnswer.count()) > 0) {
-      seen.push(getAnswerLabel(title));
+    } else if (!seen.includes(formatSceneAnswerLabel(title)) && (await correctAnswer.count()) > 0) {
+      seen.push(formatSceneAnswerLabel(title));
     }
     await page.keyboard.press('PageDown');
   }

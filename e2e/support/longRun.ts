@@ -20,7 +20,7 @@ const ONE_HOUR_SCENARIO: Scenario = {
   ]).flat(),
 };
 
-export function createOneHourLink(): Promise<string> {
+export function createOneHourRunLink(): Promise<string> {
   return createShareLink(ONE_HOUR_SCENARIO);
 }
 

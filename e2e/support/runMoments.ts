@@ -5,10 +5,10 @@
 import { Kernel } from '../../src/engine/kernel';
 import type { Algorithm, InFlightMessage, NodeId, WorldView } from '../../src/engine/protocol';
 import { buildRunSpec } from '../../src/scenario/buildRunSpec';
-import { encodeLink } from '../../src/scenario/shareLink';
+import { encodeShareLink } from '../../src/scenario/shareLink';
 import { getCurrentVersions } from '../../src/scenario/versions';
 import { loadAlgorithmWithWorkload } from '../../src/scenario/loadWorkload';
-import type { Versions, Scenario } from '../../src/scenario/types';
+import type { SimulatorVersions, Scenario } from '../../src/scenario/types';
 
 /** A position in a run, with a link to it. */
 export interface RunMoment {
@@ -22,7 +22,7 @@ export interface RunMoment {
 }
 
 /** The state passed to a predicate after each event. */
-export interface KernelState {
+export interface MomentPredicateInput {
   readonly us: number;
   readonly events: number;
   readonly world: WorldView;
@@ -43,7 +43,7 @@ async function loadScenarioAlgorithm(scenario: Scenario): Promise<Algorithm> {
   return algorithm;
 }
 
-function getKernelState(kernel: Kernel, algorithm: Algorithm): KernelState {
+function getKernelState(kernel: Kernel, algorithm: Algorithm): MomentPredicateInput {
   const flights = (): readonly InFlightMessage[] => kernel.flights();
   return {
     us: kernel.us,
@@ -61,10 +61,10 @@ function getKernelState(kernel: Kernel, algorithm: Algorithm): KernelState {
 export async function createShareLink(
   scenario: Scenario,
   at?: { readonly event: number; readonly hash: string },
-  made?: Versions,
+  made?: SimulatorVersions,
 ): Promise<string> {
   const algorithm = await loadScenarioAlgorithm(scenario);
-  const link = encodeLink({
+  const link = encodeShareLink({
     scenario,
     ...(at && { at }),
     made: made ?? getCurrentVersions(algorithm),
@@ -74,11 +74,11 @@ export async function createShareLink(
 }
 
 /** Throws if the predicate never holds. */
-export async function findFirstMoment(
+export async function findFirstMatchingMoment(
   scenario: Scenario,
-  predicate: (state: KernelState) => boolean,
+  predicate: (state: MomentPredicateInput) => boolean,
 ): Promise<RunMoment> {
-  const moment = await findBestMoment(scenario, (state) => Number(predicate(state)), 1);
+  const moment = await findHighestScoringMoment(scenario, (state) => Number(predicate(state)), 1);
   if (moment !== null) return moment;
   throw new Error(`the run of ${scenario.algorithm} never shows what was asked for`);
 }
@@ -87,9 +87,9 @@ export async function findFirstMoment(
  * Returns the first moment that reaches `targetScore`, or else the first with the highest score
  * before `untilUs`. Returns null if all scores are 0.
  */
-export async function findBestMoment(
+export async function findHighestScoringMoment(
   scenario: Scenario,
-  score: (state: KernelState) => number,
+  score: (state: MomentPredicateInput) => number,
   targetScore: number,
   untilUs = Infinity,
 ): Promise<RunMoment | null> {

@@ -5,10 +5,10 @@
 import type { Scenario } from '../../src/scenario/types';
 
 /** Scenario settings other than the nodes and the seed. */
-export type ScenarioExtras = Pick<Scenario, 'params' | 'workload'>;
+export type ScenarioParamsAndWorkload = Pick<Scenario, 'params' | 'workload'>;
 
 /** Algorithms that are not listed use their defaults. */
-const SERVICE_SETTINGS: { readonly [algorithm: string]: ScenarioExtras } = {
+const SERVICE_SETTINGS: { readonly [algorithm: string]: ScenarioParamsAndWorkload } = {
   etcd: { params: { replicas: 3, ttlMs: 3000, keepAliveMs: 1000 } },
   consul: {
     params: {
@@ -27,7 +27,7 @@ const SERVICE_SETTINGS: { readonly [algorithm: string]: ScenarioExtras } = {
 };
 
 /** The algorithms whose candidates get leadership from a coordination service. */
-export const SERVICE_ALGORITHMS: readonly string[] = Object.keys(SERVICE_SETTINGS);
+export const COORDINATION_SERVICE_ALGORITHMS: readonly string[] = Object.keys(SERVICE_SETTINGS);
 
 /** The algorithm that each workload is tested with. */
 export const WORKLOAD_ALGORITHM_PAIRS = [
@@ -36,7 +36,7 @@ export const WORKLOAD_ALGORITHM_PAIRS = [
   ['register', 'etcd'],
 ] as const;
 
-export function getServiceSettings(algorithm: string): ScenarioExtras {
+export function getServiceTestSettings(algorithm: string): ScenarioParamsAndWorkload {
   return SERVICE_SETTINGS[algorithm] ?? {};
 }
 
@@ -44,6 +44,6 @@ export function getServiceSettings(algorithm: string): ScenarioExtras {
  * Returns the time by which a run has its first leader. Coordination services take longer, because
  * their servers first elect an internal leader.
  */
-export function getSteadyStateMs(algorithm: string): number {
-  return SERVICE_ALGORITHMS.includes(algorithm) ? 5000 : 1200;
+export function getFirstLeaderDeadlineMs(algorithm: string): number {
+  return COORDINATION_SERVICE_ALGORITHMS.includes(algorithm) ? 5000 : 1200;
 }

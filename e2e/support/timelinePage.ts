@@ -1,6 +1,6 @@
 /** The page object for the timeline. */
 import type { Locator } from 'playwright/test';
-import { computePlotArea, timeToX, laneToY } from '../../src/scene/timeline/buildTimelineScene';
+import { computeTimelinePlotArea, timeToX, laneToY } from '../../src/scene/timeline/buildTimelineScene';
 import type { TimelineView } from '../../src/scene/timeline/types';
 import { findTimeMs } from './displayedTime';
 import type { ConclavePage } from './conclavePage';
@@ -53,20 +53,20 @@ export class TimelinePage {
    * Returns the description of the event under the keyboard cursor, or an empty string if there is
    * no cursor.
    */
-  async here(): Promise<string> {
+  async getCursorDescription(): Promise<string> {
     const id = await this.grid.getAttribute('aria-activedescendant');
     if (id === null) return '';
     return (await this.grid.locator(`#${id}`).textContent()) ?? '';
   }
 
   /** Returns the viewport coordinates of a time on a lane. */
-  async placeOf(ms: number, lane: number, lanes: number): Promise<{ x: number; y: number }> {
+  async getPointOnLane(ms: number, lane: number, lanes: number): Promise<{ x: number; y: number }> {
     const box = await this.grid.locator('canvas').boundingBox();
     if (box === null) throw new Error('no timeline');
     const { fromMs, toMs } = await this.window();
     const window = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
     const view = { width: box.width, height: box.height, window } as TimelineView;
-    const plot = computePlotArea(view, lanes);
+    const plot = computeTimelinePlotArea(view, lanes);
     return { x: box.x + timeToX(plot, ms * 1000), y: box.y + laneToY(plot, lane) };
   }
 }

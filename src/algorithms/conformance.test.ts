@@ -3,15 +3,15 @@
  * their conditions have a separate suite.
  */
 import { describe, expect, it } from 'vitest';
-import type { AnyMessage, FieldKind, ProtocolLayer, LayerState, Step } from '../engine/protocol';
+import type { AnyMessage, MessageFieldKind, ProtocolLayer, LayerState, Step } from '../engine/protocol';
 import { freezeDeep } from '../engine/testing/freezeDeep';
 import { sampleTestCases } from '../lib/testing/testDepth';
 import { getPropertyCategory } from '../properties/category';
 import { loadProperties } from '../properties/registry';
-import { isCompleteAlgorithm } from './testing/completeAlgorithms';
+import { isFullFeaturedAlgorithm } from './testing/completeAlgorithms';
 import {
   createFaultFreeRunSpec,
-  allVariants,
+  allAlgorithmVariants,
   listVariantScenarios,
   runToCompletion,
   createPresetRunSpec,
@@ -20,11 +20,11 @@ import {
 } from './testing/conformanceRuns';
 import {
   getAlgorithmPresets,
-  hasOwnScenarios,
-  getTextsWithPresets,
+  hasOwnPresetScenarios,
+  getAlgorithmAndPresetTexts,
 } from '../scenario/algorithmPresets';
 
-describe.each(sampleTestCases(allVariants).map((one) => [one.name, one] as const))(
+describe.each(sampleTestCases(allAlgorithmVariants).map((one) => [one.name, one] as const))(
   '%s',
   (_, one) => {
     const { algorithm } = one;
@@ -138,11 +138,11 @@ describe.each(sampleTestCases(allVariants).map((one) => [one.name, one] as const
         expect(texts[wait.word]).toBeTypeOf('string');
       for (const param of algorithm.params)
         expect(texts[param.help], param.name).toBeTypeOf('string');
-      for (const { help, name } of isCompleteAlgorithm(algorithm.id) ? algorithm.params : [])
+      for (const { help, name } of isFullFeaturedAlgorithm(algorithm.id) ? algorithm.params : [])
         expect(texts[`${help}.label`], name).toBeTypeOf('string');
       const { assumes, differs } = presentation.about;
       expect(assumes).not.toEqual([]);
-      if (isCompleteAlgorithm(algorithm.id)) expect(differs).not.toEqual([]);
+      if (isFullFeaturedAlgorithm(algorithm.id)) expect(differs).not.toEqual([]);
       for (const { key } of presentation.deviations ?? []) expect(differs).toContain(key);
       for (const key of [...assumes, ...differs]) expect(texts[key], key).toBeTypeOf('string');
     });
@@ -176,12 +176,12 @@ describe.each(sampleTestCases(allVariants).map((one) => [one.name, one] as const
     });
 
     it('has scenarios with titles and descriptions', () => {
-      const presetTexts = getTextsWithPresets(algorithm);
+      const presetTexts = getAlgorithmAndPresetTexts(algorithm);
       expect(getAlgorithmPresets(algorithm).length).toBeGreaterThanOrEqual(
-        isCompleteAlgorithm(algorithm.id) ? 4 : 1,
+        isFullFeaturedAlgorithm(algorithm.id) ? 4 : 1,
       );
       // The default scenarios carry their texts directly, not as keys.
-      if (!hasOwnScenarios(algorithm.id)) return;
+      if (!hasOwnPresetScenarios(algorithm.id)) return;
       for (const preset of getAlgorithmPresets(algorithm)) {
         expect(presetTexts[preset.title], preset.id).toBeTypeOf('string');
         expect(presetTexts[preset.watch], preset.id).toBeTypeOf('string');
@@ -190,6 +190,6 @@ describe.each(sampleTestCases(allVariants).map((one) => [one.name, one] as const
   },
 );
 
-function isOptionalField(kind: FieldKind | undefined): boolean {
+function isOptionalField(kind: MessageFieldKind | undefined): boolean {
   return typeof kind === 'object' && 'maybe' in kind;
 }

@@ -9,7 +9,7 @@ export interface AlgorithmModule {
   readonly algorithm: Algorithm;
 }
 
-export interface AlgorithmEntry {
+export interface AlgorithmRegistryEntry {
   readonly id: string;
   /** The display name. */
   readonly name: string;
@@ -21,7 +21,7 @@ export interface AlgorithmEntry {
   readonly load: () => Promise<AlgorithmModule>;
 }
 
-export const algorithmRegistry: readonly AlgorithmEntry[] = [
+export const algorithmRegistry: readonly AlgorithmRegistryEntry[] = [
   { id: 'raft', name: 'Raft', load: () => import('./raft/index') },
   { id: 'bully', name: 'Bully', load: () => import('./bully/index') },
   { id: 'ring', name: 'Ring', fifo: true, load: () => import('./ring/index') },
@@ -34,7 +34,7 @@ export const algorithmRegistry: readonly AlgorithmEntry[] = [
   { id: 'etcd', name: 'etcd', load: () => import('./etcd/index') },
 ];
 
-export function assumesFifo(id: string): boolean {
+export function assumesFifoChannels(id: string): boolean {
   return algorithmRegistry.some((candidate) => candidate.id === id && candidate.fifo === true);
 }
 

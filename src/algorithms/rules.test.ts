@@ -6,11 +6,11 @@ import { describe, expect, it } from 'vitest';
 import type { RuleCondition, RuleConditionTable, Step } from '../engine/protocol';
 import { sampleTestCases } from '../lib/testing/testDepth';
 import { doesRuleApply } from '../sdk/conditions';
-import { isCompleteAlgorithm } from './testing/completeAlgorithms';
+import { isFullFeaturedAlgorithm } from './testing/completeAlgorithms';
 import type { VariantUnderTest } from './testing/conformanceRuns';
 import {
   exerciseAllRules,
-  allVariants,
+  allAlgorithmVariants,
   runToCompletion,
   createFaultyRunSpec,
 } from './testing/conformanceRuns';
@@ -86,7 +86,7 @@ function measureRuleCoverage(variant: VariantUnderTest): RuleCoverage {
   return { applied, tally, wrong };
 }
 
-describe.each(sampleTestCases(allVariants).map((variant) => [variant.name, variant] as const))(
+describe.each(sampleTestCases(allAlgorithmVariants).map((variant) => [variant.name, variant] as const))(
   '%s',
   (_, variant) => {
     const { whole: baseAlgorithm, algorithm, guards } = variant;
@@ -115,10 +115,10 @@ describe.each(sampleTestCases(allVariants).map((variant) => [variant.name, varia
       for (const seed of ['g1', 'g2', 'g3'])
         runToCompletion(createFaultyRunSpec(variant, 5, seed, slow), see);
       runToCompletion(createFaultyRunSpec(variant, 1, 'g1', slow), see);
-      expect(tally.steps).toBeGreaterThan(isCompleteAlgorithm(algorithm.id) ? 1500 : 0);
+      expect(tally.steps).toBeGreaterThan(isFullFeaturedAlgorithm(algorithm.id) ? 1500 : 0);
       for (const { id } of algorithm.rules)
         expect([...tally.held], `${id} never holds`).toContain(id);
-      if (!isCompleteAlgorithm(algorithm.id)) return;
+      if (!isFullFeaturedAlgorithm(algorithm.id)) return;
       // A condition that cannot fail explains nothing, so a fair share of the rules must also have
       // been rejected.
       expect(tally.failed.size).toBeGreaterThan(tally.held.size / 3);

@@ -12,14 +12,14 @@ export interface CliArgs {
 }
 
 /** Returns " Did you mean 'x'?", with its leading space, or an empty string if no name is close. */
-export function formatSuggestion(typed: string, known: readonly string[]): string {
+export function formatDidYouMean(typed: string, known: readonly string[]): string {
   const closest = findClosestWord(typed, known);
   return closest === null ? '' : ` Did you mean '${closest}'?`;
 }
 
 /** The message for a name that is not in a short list of valid ones. */
-export function formatUnknownName(kind: string, typed: string, known: readonly string[]): string {
-  return `Unknown ${kind} '${typed}'.${formatSuggestion(typed, known)} Choose from: ${known.join(', ')}.`;
+export function formatUnknownNameError(kind: string, typed: string, known: readonly string[]): string {
+  return `Unknown ${kind} '${typed}'.${formatDidYouMean(typed, known)} Choose from: ${known.join(', ')}.`;
 }
 
 /** Accepts `1500` and `1,500`, and rejects ambiguous input such as `1,5`. */
@@ -44,7 +44,7 @@ export function parseIntegerOption(name: string, text: string, min: number, max:
 }
 
 /** Throws `CliError` unless the value is one of the choices. */
-export function parseChoice<T extends string>(
+export function parseChoiceOption<T extends string>(
   name: string,
   text: string,
   choices: readonly T[],
@@ -53,6 +53,6 @@ export function parseChoice<T extends string>(
   if (found !== undefined) return found;
   const list = `${choices.slice(0, -1).join(', ')} or ${choices.at(-1)}`;
   throw createUsageError(
-    `--${name} must be ${list}, not '${text}'.${formatSuggestion(text, choices)}`,
+    `--${name} must be ${list}, not '${text}'.${formatDidYouMean(text, choices)}`,
   );
 }

@@ -2,16 +2,16 @@
 import { RUN_LIMIT_TEXT } from '../session/runEnd';
 import { availableParallelism } from 'node:os';
 import type { JobRunner, SeedRange } from '../lab/runLab';
-import type { StoppedRun } from '../lab/batch';
-import type { LabReport } from '../lab/statistics';
-import type { ElectionSelection } from '../lab/electionSelection';
+import type { RunStoppedAtLimit } from '../lab/batch';
+import type { BatchStatisticsReport } from '../lab/statistics';
+import type { ElectionToMeasure } from '../lab/electionSelection';
 import type { CliArgs } from './args';
 import type { CliIo } from './io';
-import { formatSuggestion, parseIntegerOption } from './args';
+import { formatDidYouMean, parseIntegerOption } from './args';
 import { createUsageError } from './exitCodes';
-import { runJobs } from './workerPool';
-import { startProgress } from './progress';
-import { formatCount, formatNumber } from './textFormat';
+import { runJobsInWorkerPool } from './workerPool';
+import { startProgressBar } from './progress';
+import { formatCountWithNoun, formatNumber } from './textFormat';
 
 const RUNS_MAX = 200_000;
 const FIRST_SEED_MAX = 1_000_000_000;
@@ -49,35 +49,35 @@ export function parseBatchRunOptions(
 }
 
 /** Parses `--election`. Returns null if the option is absent. */
-export function parseElectionOption(text: string | undefined): ElectionSelection | null {
+export function parseElectionOption(text: string | undefined): ElectionToMeasure | null {
   if (text === undefined) return null;
   if (text === 'fault' || text === 'first' || text === 'last' || text === 'all') return text;
   if (/^[1-9][0-9]{0,4}$/.test(text) && Number(text) <= ELECTION_MAX) return Number(text);
   const wanted = `fault, first, last, all or a number from 1 to ${ELECTION_MAX}`;
   throw createUsageError(
-    `--election must be ${wanted}, not '${text}'.${formatSuggestion(text, ['fault', 'first', 'last', 'all'])}`,
+    `--election must be ${wanted}, not '${text}'.${formatDidYouMean(text, ['fault', 'first', 'last', 'all'])}`,
   );
 }
 
 /** A worker pool for jobs that each cover a range of seeds, with one progress bar for `totalRuns` runs. */
 export function createJobRunner(workers: number, totalRuns: number, io: CliIo): JobRunner {
-  const advance = startProgress(io, totalRuns, 'runs');
+  const advance = startProgressBar(io, totalRuns, 'runs');
   return (kind, jobs) =>
-    runJobs(kind, jobs, workers, {
+    runJobsInWorkerPool(kind, jobs, workers, {
       onDone: (_done, _of, index) => advance((jobs[index] as SeedRange).runs),
     });
 }
 
 /** Formats a count as a share of all runs, such as `3 of 1,000 runs`. */
-export function formatRunFraction(count: number, runs: number): string {
-  return `${formatNumber(count)} of ${formatCount(runs, 'run')}`;
+export function formatCountOfRuns(count: number, runs: number): string {
+  return `${formatNumber(count)} of ${formatCountWithNoun(runs, 'run')}`;
 }
 
 /**
  * Describes unusual run outcomes that the percentile table does not show. `prefix` names the
  * cluster or the sweep value.
  */
-export function formatOutcomes(report: LabReport, prefix = ''): string[] {
+export function formatBatchOutcomeNotes(report: BatchStatisticsReport, prefix = ''): string[] {
   const { runs, outcomes, measures } = report;
   const lines: readonly (readonly [string, number])[] = [
     ['The leader survived', outcomes.leaderSurvived],
@@ -93,7 +93,7 @@ export function formatOutcomes(report: LabReport, prefix = ''): string[] {
   ];
   const findings = lines
     .filter(([, count]) => count > 0)
-    .map(([what, count]) => `${prefix}${what} in ${formatRunFraction(count, runs)}.`);
+    .map(([what, count]) => `${prefix}${what} in ${formatCountOfRuns(count, runs)}.`);
   if (outcomes.unknown > 0) {
     findings.push(
       'Some shards come from an older version that did not record which runs never recovered, so the total times may be too low. Rerun those shards.',
@@ -103,7 +103,7 @@ export function formatOutcomes(report: LabReport, prefix = ''): string[] {
 }
 
 /** Names the first few runs that reached a resource limit. */
-export function formatStoppedRuns(stopped: readonly StoppedRun[]): string[] {
+export function formatStoppedRuns(stopped: readonly RunStoppedAtLimit[]): string[] {
   const lines = stopped
     .slice(0, MAX_STOPPED_RUNS_LISTED)
     .map(
@@ -111,6 +111,6 @@ export function formatStoppedRuns(stopped: readonly StoppedRun[]): string[] {
         `The run with seed ${seed} stopped at the limit of ${RUN_LIMIT_TEXT[reason]}.`,
     );
   if (stopped.length > MAX_STOPPED_RUNS_LISTED)
-    lines.push(`In total, ${formatCount(stopped.length, 'run')} stopped after reaching a limit.`);
+    lines.push(`In total, ${formatCountWithNoun(stopped.length, 'run')} stopped after reaching a limit.`);
   return lines;
 }

@@ -4,7 +4,7 @@
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
-import type { SwarmReport, NamedCounts } from '../fuzz/swarm';
+import type { SwarmFuzzReport, CountsByName } from '../fuzz/swarm';
 import type { CliIo } from './io';
 import { runCommandLine } from './program';
 import * as pool from './workerPool';
@@ -19,7 +19,7 @@ const LABELS: Record<string, string> = {
 
 interface Outcome {
   readonly code: number;
-  readonly reports: readonly SwarmReport[];
+  readonly reports: readonly SwarmFuzzReport[];
   readonly said: string;
 }
 
@@ -28,13 +28,13 @@ async function check(...argv: readonly string[]): Promise<Outcome> {
   const stderr: string[] = [];
   const io: CliIo = {
     out: (text) => out.push(text),
-    say: (line) => stderr.push(line),
+    log: (line) => stderr.push(line),
     read: () => Promise.reject(new Error('Unexpected read')),
     lines: () => Promise.reject(new Error('Unexpected write')),
   };
   const code = await runCommandLine(['check', ...argv], io);
   const text = out.join('');
-  const reports = text === '' ? [] : (JSON.parse(text) as { swarm: SwarmReport[] }).swarm;
+  const reports = text === '' ? [] : (JSON.parse(text) as { swarm: SwarmFuzzReport[] }).swarm;
   return { code, reports, said: stderr.join('\n') };
 }
 
@@ -182,7 +182,7 @@ describe('check', () => {
     { runs: 200, code: 0 },
     { runs: 2000, code: 14 },
   ])('exits $code if $runs random runs miss one rule', async ({ runs, code }) => {
-    const checkWith = (seen: NamedCounts): Promise<Outcome> => {
+    const checkWith = (seen: CountsByName): Promise<Outcome> => {
       const hashes = Array.from({ length: runs }, String);
       const batch = {
         hashes,

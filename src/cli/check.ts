@@ -4,14 +4,14 @@
  */
 import { availableParallelism } from 'node:os';
 import type { Algorithm } from '../engine/protocol';
-import type { CoverageRow } from '../fuzz/coverage/types';
+import type { CoverageReportRow } from '../fuzz/coverage/types';
 import type { JobRunner } from '../lab/runLab';
 import type { CoverageReport } from '../fuzz/coverageReport';
-import type { SwarmBatch, SwarmReport } from '../fuzz/swarm';
-import type { TrialVerdict } from '../fuzz/runTrial';
+import type { SwarmFuzzJobResult, SwarmFuzzReport } from '../fuzz/swarm';
+import type { FuzzTrialVerdict } from '../fuzz/runTrial';
 import { algorithmRegistry } from '../algorithms/registry';
 import { MIN_COVERAGE_SEEDS } from '../fuzz/coverageReport';
-import { MAX_P99_RECOVERY_TIMEOUTS, createSwarmJobs, buildSwarmReport } from '../fuzz/swarm';
+import { MAX_P99_RECOVERY_TIMEOUTS, createSwarmFuzzJobs, buildSwarmFuzzReport } from '../fuzz/swarm';
 import { loadProperties } from '../properties/registry';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 import { matchIgnoringCase } from '../scenario/fuzzyMatch';
@@ -20,14 +20,14 @@ import type { CliArgs } from './args';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { createJobRunner } from './batchRuns';
-import { isSummaryShown, printOutput } from './output';
-import { startProgress } from './progress';
-import { formatCount, formatNumber, formatNumberTable } from './textFormat';
-import { formatUnknownName, parseIntegerOption } from './args';
+import { shouldPrintTextSummary, printSubcommandOutput } from './output';
+import { startProgressBar } from './progress';
+import { formatCountWithNoun, formatNumber, formatNumberTable } from './textFormat';
+import { formatUnknownNameError, parseIntegerOption } from './args';
 import { getProgramName, replaceProgramName } from './programName';
 import { EXIT_CODES, createUsageError } from './exitCodes';
-import { runJobs } from './workerPool';
-import type { CoverageJob } from './worker';
+import { runJobsInWorkerPool } from './workerPool';
+import type { FuzzCoverageJob } from './worker';
 
 const DEFAULT_RUNS = 200;
 const RUNS_MAX = 1_000_000;
@@ -48,7 +48,7 @@ const MIN_RUNS_FOR_PERCENTILES = 200;
 const COVERAGE_RUNS = 2000;
 
 /** The exit code for each kind of trial failure, most severe first. */
-const EXIT_CODE_BY_VERDICT: readonly (readonly [TrialVerdict, ExitCode])[] = [
+const EXIT_CODE_BY_VERDICT: readonly (readonly [FuzzTrialVerdict, ExitCode])[] = [
   ['crash', EXIT_CODES.crash],
   ['nondeterminism', EXIT_CODES.nondeterminism],
   ['safety', EXIT_CODES.safety],
@@ -63,7 +63,7 @@ async function loadAlgorithms(
   const ids = algorithmRegistry.map(({ id }) => id);
   const wanted = requested === undefined ? undefined : matchIgnoringCase(requested, ids);
   if (wanted === null) {
-    throw createUsageError(formatUnknownName('algorithm', requested ?? '', ids));
+    throw createUsageError(formatUnknownNameError('algorithm', requested ?? '', ids));
   }
   const algorithms: Algorithm[] = [];
   for (const id of wanted === undefined ? ids : [wanted]) {
@@ -78,12 +78,12 @@ async function runSwarm(
   firstSeed: number,
   runs: number,
   pool: JobRunner,
-): Promise<SwarmReport> {
+): Promise<SwarmFuzzReport> {
   const workload = algorithm.workload?.id;
-  const jobs = createSwarmJobs(algorithm.id, firstSeed, runs, RUNS_PER_JOB, workload);
-  const batches = await pool<SwarmBatch>('swarm', jobs);
+  const jobs = createSwarmFuzzJobs(algorithm.id, firstSeed, runs, RUNS_PER_JOB, workload);
+  const batches = await pool<SwarmFuzzJobResult>('swarm', jobs);
   const properties = await loadProperties(algorithm.id, workload);
-  const report = buildSwarmReport(algorithm, properties, firstSeed, batches);
+  const report = buildSwarmFuzzReport(algorithm, properties, firstSeed, batches);
   const failures = report.failures.map((one) => ({
     ...one,
     command: replaceProgramName(one.command),
@@ -92,7 +92,7 @@ async function runSwarm(
 }
 
 /** True if the 99th percentile of the recovery time exceeds the limit. */
-function isSlow({ runs, settled }: SwarmReport): boolean {
+function isSlow({ runs, settled }: SwarmFuzzReport): boolean {
   return runs >= MIN_RUNS_FOR_PERCENTILES && settled.p99 > MAX_P99_RECOVERY_TIMEOUTS;
 }
 
@@ -100,16 +100,16 @@ function isSlow({ runs, settled }: SwarmReport): boolean {
  * True if fuzzing missed something that it must cover. Fault classes and commands are always
  * required; rarer goals are required only when there are many runs.
  */
-function hasCoverageGap({ runs, unseen }: SwarmReport): boolean {
+function hasCoverageGap({ runs, unseen }: SwarmFuzzReport): boolean {
   return unseen.some((name) => runs >= COVERAGE_RUNS || /^(class|do):/.test(name));
 }
 
 /** A coverage goal that was not reached is a failure only once all of its seeds have been tried. */
-function hasFailed({ verdict, seeds }: CoverageRow): boolean {
+function hasFailed({ verdict, seeds }: CoverageReportRow): boolean {
   return verdict !== 'ok' && (verdict !== 'vacuous' || seeds >= SEEDS_MAX);
 }
 
-function listExitCodes(report: SwarmReport): readonly ExitCode[] {
+function listExitCodes(report: SwarmFuzzReport): readonly ExitCode[] {
   const codes = EXIT_CODE_BY_VERDICT.filter(([verdict]) => (report.verdicts[verdict] ?? 0) > 0).map(
     ([, code]) => code,
   );
@@ -118,9 +118,9 @@ function listExitCodes(report: SwarmReport): readonly ExitCode[] {
   return codes;
 }
 
-const countFailures = ({ runs, verdicts }: SwarmReport): number => runs - (verdicts['fine'] ?? 0);
+const countFailures = ({ runs, verdicts }: SwarmFuzzReport): number => runs - (verdicts['fine'] ?? 0);
 
-const FAILURE_LABELS: Readonly<Record<TrialVerdict, string>> = {
+const FAILURE_LABELS: Readonly<Record<FuzzTrialVerdict, string>> = {
   crash: 'Internal error',
   nondeterminism: 'Nondeterminism',
   safety: 'Safety violation',
@@ -129,10 +129,10 @@ const FAILURE_LABELS: Readonly<Record<TrialVerdict, string>> = {
   fine: 'Passed',
 };
 
-function formatSwarm(report: SwarmReport): string[] {
+function formatSwarm(report: SwarmFuzzReport): string[] {
   const { algorithm, engine, version, runs, unseen, failures } = report;
   const lines = [
-    `${algorithm}: ${formatCount(runs, 'run')}, ${formatNumber(countFailures(report))} failed.`,
+    `${algorithm}: ${formatCountWithNoun(runs, 'run')}, ${formatNumber(countFailures(report))} failed.`,
   ];
   for (const { seed, verdict, why, command, link } of failures) {
     lines.push(
@@ -162,7 +162,7 @@ function formatCoverage({ algorithm, rows, seedsASide }: CoverageReport): string
   ];
 }
 
-function summarize(swarm: readonly SwarmReport[], teach: readonly CoverageReport[]): string[] {
+function summarize(swarm: readonly SwarmFuzzReport[], teach: readonly CoverageReport[]): string[] {
   const rows = swarm.map((report) => {
     const { algorithm, runs, settled } = report;
     return [
@@ -193,17 +193,17 @@ function runCoverage(
   workers: number,
   io: CliIo,
 ): Promise<readonly CoverageReport[]> {
-  const jobs = algorithms.map(({ id, workload }): CoverageJob => ({
+  const jobs = algorithms.map(({ id, workload }): FuzzCoverageJob => ({
     algorithm: id,
     seedsASide,
     ...(workload && { workload: workload.id }),
   }));
-  const advance = startProgress(io, jobs.length, 'coverage checks');
-  return runJobs<CoverageReport>('teach', jobs, workers, { onDone: () => advance(1) });
+  const advance = startProgressBar(io, jobs.length, 'coverage checks');
+  return runJobsInWorkerPool<CoverageReport>('teach', jobs, workers, { onDone: () => advance(1) });
 }
 
 /** `check [--runs N] [--algorithm ID] [--workload KIND] [--first-seed K] [--jobs J]`: prints a report as JSON. */
-export async function runCheckCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runFuzzCheckCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { options } = args;
   const runs = parseIntegerOption('runs', options['runs'] ?? String(DEFAULT_RUNS), 1, RUNS_MAX);
   const firstSeed = parseIntegerOption(
@@ -217,14 +217,14 @@ export async function runCheckCommand(args: CliArgs, io: CliIo): Promise<ExitCod
   const kind = options['workload'];
   const workload = kind === undefined ? undefined : matchIgnoringCase(kind, workloadKinds);
   if (workload === null) {
-    throw createUsageError(formatUnknownName('workload', kind ?? '', workloadKinds));
+    throw createUsageError(formatUnknownNameError('workload', kind ?? '', workloadKinds));
   }
   const algorithms = await loadAlgorithms(options['algorithm'], workload);
-  const swarm: SwarmReport[] = [];
+  const swarm: SwarmFuzzReport[] = [];
   const codes = new Set<ExitCode>();
   // Without a summary at the end, each result is logged as it arrives, so a CI job that times out still shows it.
   const log = (lines: readonly string[]): void => {
-    if (!isSummaryShown(args, io)) for (const line of lines) io.say(line);
+    if (!shouldPrintTextSummary(args, io)) for (const line of lines) io.log(line);
   };
   const pool = createJobRunner(workers, algorithms.length * runs, io);
   for (const algorithm of algorithms) {
@@ -241,7 +241,7 @@ export async function runCheckCommand(args: CliArgs, io: CliIo): Promise<ExitCod
   log(teach.flatMap(formatCoverage));
   if (teach.some(({ rows }) => rows.some(hasFailed))) codes.add(EXIT_CODES.weak);
   const note = `Note: There were too few runs to judge coverage of rare rules. Use --runs ${COVERAGE_RUNS} or more.`;
-  printOutput(args, io, {
+  printSubcommandOutput(args, io, {
     json: { swarm, teach },
     summarize: () => summarize(swarm, teach),
     findings: runs < COVERAGE_RUNS ? [note] : [],

@@ -9,17 +9,17 @@ import { readLessonText, loadLessonCatalog } from '../lessons/index';
 import { looksLikeLessonLink } from '../lessons/lessonLink';
 import { parseJsonFile } from '../scenario/parseJsonText';
 import { findLibraryEntry, loadScenarioLibrary } from '../scenario/scenarioLibrary';
-import { encodeLink } from '../scenario/shareLink';
+import { encodeShareLink } from '../scenario/shareLink';
 import { looksLikeScenarioLink } from '../scenario/loadScenario';
 import type { Result, Scenario } from '../scenario/types';
 import { getCurrentVersions } from '../scenario/versions';
 import { createInvalidInputError } from './exitCodes';
 import type { CliIo } from './io';
 import {
-  createNotFoundError,
-  openLessonSource,
-  openScenarioSource,
-  readIfExists,
+  createInputNotFoundError,
+  loadLessonInput,
+  loadScenarioInput,
+  readFileIfExists,
 } from './inputSource';
 
 export { createProcessIo } from './io';
@@ -78,7 +78,7 @@ export function renderQrCode(text: string): readonly string[] {
 }
 
 /** The scenario or lesson that the app opens at startup. */
-export interface StartContent {
+export interface StartupScenarioOrLesson {
   /** The query string or fragment to append to the app's URL. */
   readonly address: string;
   /**
@@ -90,7 +90,7 @@ export interface StartContent {
 /** The app fetches the lesson under this name, relative to its own URL. */
 export const LESSON_FILE = 'lesson.json';
 
-function createLessonContent({ lesson }: LoadedLesson): StartContent {
+function createLessonContent({ lesson }: LoadedLesson): StartupScenarioOrLesson {
   const withoutNotes = (key: string, value: unknown) => (key === 'notes' ? undefined : value);
   const forClass = JSON.stringify(lesson, withoutNotes);
   return {
@@ -102,7 +102,7 @@ function createLessonContent({ lesson }: LoadedLesson): StartContent {
 function createScenarioContent(
   { scenario, algorithm }: Parameters<typeof createShareLink>[0],
   name: string,
-): StartContent {
+): StartupScenarioOrLesson {
   const link = createShareLink({ scenario, algorithm });
   if (!link.ok) throw createInvalidInputError(name, link.problems, 'converted to a share link');
   return { address: link.value };
@@ -112,7 +112,7 @@ function createShareLink(run: {
   readonly scenario: Scenario;
   readonly algorithm: Parameters<typeof getCurrentVersions>[0];
 }): Result<string> {
-  return encodeLink({ scenario: run.scenario, made: getCurrentVersions(run.algorithm) });
+  return encodeShareLink({ scenario: run.scenario, made: getCurrentVersions(run.algorithm) });
 }
 
 /** True for any JSON object with a `scenes` key, even if it is not a valid lesson. */
@@ -125,22 +125,22 @@ function isLesson(text: string): boolean {
  * Resolves a built-in scenario (`raft/split-vote`), a built-in lesson (`course/1-why`, `raft`), a
  * file or a share link. Throws `CliError` if the name is none of these.
  */
-export async function resolveStartContent(name: string, io: CliIo): Promise<StartContent> {
-  if (looksLikeLessonLink(name)) return createLessonContent(await openLessonSource(name, io));
+export async function resolveStartContent(name: string, io: CliIo): Promise<StartupScenarioOrLesson> {
+  if (looksLikeLessonLink(name)) return createLessonContent(await loadLessonInput(name, io));
   if (looksLikeScenarioLink(name))
-    return createScenarioContent(await openScenarioSource(name, io), 'The scenario');
-  const text = await readIfExists(name, io);
+    return createScenarioContent(await loadScenarioInput(name, io), 'The scenario');
+  const text = await readFileIfExists(name, io);
   if (text !== null && isLesson(text)) {
     const read = await readLessonText(text);
     if (!read.ok) throw createInvalidInputError(name, read.problems);
     return createLessonContent(read.value);
   }
   if (text !== null || (await findLibraryEntry(name)) !== null)
-    return createScenarioContent(await openScenarioSource(name, io), name);
+    return createScenarioContent(await loadScenarioInput(name, io), name);
   const lessons = await loadLessonCatalog();
   const entry = lessons.find(({ id }) => id === name);
   if (entry !== undefined) return createLessonContent(await entry.load());
-  throw createNotFoundError(name, 'scenario or lesson', [
+  throw createInputNotFoundError(name, 'scenario or lesson', [
     ...lessons,
     ...(await loadScenarioLibrary()),
   ]);

@@ -1,6 +1,6 @@
 /** Tests the `compare` and `sweep` subcommands, from arguments to exit code. */
 import { describe, expect, it } from 'vitest';
-import type { Comparison } from '../lab/clusterComparison';
+import type { ClusterComparisonReport } from '../lab/clusterComparison';
 import type { MetricDistribution } from '../lab/statistics';
 import type { Summary } from '../session/summary';
 import type { CliIo } from './io';
@@ -43,7 +43,7 @@ async function runInMemory(...argv: readonly string[]) {
   const said: string[] = [];
   const io: CliIo = {
     out: (text) => out.push(text),
-    say: (line) => said.push(line),
+    log: (line) => said.push(line),
     read: (path) => Promise.resolve(new TextEncoder().encode(JSON.stringify(FILES[path]))),
     lines: () => Promise.reject(new Error('Unexpected write')),
   };
@@ -53,8 +53,8 @@ async function runInMemory(...argv: readonly string[]) {
 
 async function compare(...argv: readonly string[]) {
   const { code, out, said } = await runInMemory('compare', ...argv, '--jobs', '1');
-  type Row = Comparison['clusters'][number]['perRun'][number] & { readonly link: string };
-  type Cluster = Omit<Comparison['clusters'][number], 'perRun'> & { readonly perRun: Row[] };
+  type Row = ClusterComparisonReport['clusters'][number]['perRun'][number] & { readonly link: string };
+  type Cluster = Omit<ClusterComparisonReport['clusters'][number], 'perRun'> & { readonly perRun: Row[] };
   return { code, said, ...(JSON.parse(out) as { readonly clusters: readonly Cluster[] }) };
 }
 

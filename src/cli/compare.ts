@@ -3,31 +3,31 @@
  * first. Prints a `lab` report for each cluster, with a share link in every row.
  */
 import type { Algorithm } from '../engine/protocol';
-import type { CompareRow, ClusterReport, Comparison } from '../lab/clusterComparison';
-import { runComparison, buildScenarioForRow, applySharedFaults } from '../lab/clusterComparison';
+import type { ClusterComparisonRow, ClusterReport, ClusterComparisonReport } from '../lab/clusterComparison';
+import { runClusterComparison, buildScenarioForResultRow, applySharedFaults } from '../lab/clusterComparison';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Scenario } from '../scenario/types';
 import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
 import { looksLikeScenarioLink } from '../scenario/loadScenario';
-import { encodeLink } from '../scenario/shareLink';
+import { encodeShareLink } from '../scenario/shareLink';
 import { validateScenario } from '../scenario/validateScenario';
 import { getCurrentVersions } from '../scenario/versions';
-import { findReachableLeader, makeStartReachable } from '../session/comparisonSetup';
+import { findElectableLeader, withElectableInitialLeader } from '../session/comparisonSetup';
 import type { CliArgs } from './args';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
-import { printOutput } from './output';
-import { summarizeComparison } from './summaries';
+import { printSubcommandOutput } from './output';
+import { summarizeClusterComparison } from './summaries';
 import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
 import {
-  formatOutcomes,
-  formatRunFraction,
+  formatBatchOutcomeNotes,
+  formatCountOfRuns,
   formatStoppedRuns,
   parseBatchRunOptions,
   createJobRunner,
 } from './batchRuns';
 import { printJsonWithRows } from './jsonRows';
-import { openScenarioSource } from './inputSource';
+import { loadScenarioInput } from './inputSource';
 
 /**
  * Throws if the faults of the first scenario refer to something that this cluster does not have.
@@ -52,14 +52,14 @@ function chooseStart(
   name: string,
   io: CliIo,
 ): Scenario {
-  const scenario = cluster === first ? first.scenario : makeStartReachable(cluster, first);
+  const scenario = cluster === first ? first.scenario : withElectableInitialLeader(cluster, first);
   const [given, used] = [cluster.scenario.initial?.leader, scenario.initial?.leader];
   if (used !== given) {
     const start =
       used === undefined ? 'elects its own leader' : `starts with ${used} as its leader`;
-    io.say(`${name} ${start}, because ${scenario.algorithm} would not elect ${given}.`);
-  } else if (findReachableLeader(cluster) !== given) {
-    io.say(
+    io.log(`${name} ${start}, because ${scenario.algorithm} would not elect ${given}.`);
+  } else if (findElectableLeader(cluster) !== given) {
+    io.log(
       `${name} starts with ${given} as its leader, although ${scenario.algorithm} would not elect that node.`,
     );
   }
@@ -70,21 +70,21 @@ function chooseStart(
  * Returns a function that adds a share link to a row, unless the scenario is too large for a link.
  */
 function withLink(scenario: Scenario, algorithm: Algorithm) {
-  return (row: CompareRow): object => {
+  return (row: ClusterComparisonRow): object => {
     const made = getCurrentVersions(algorithm);
-    const link = encodeLink({ scenario: buildScenarioForRow(scenario, row), made });
+    const link = encodeShareLink({ scenario: buildScenarioForResultRow(scenario, row), made });
     return { ...row, ...(link.ok && { link: link.value }) };
   };
 }
 
 function formatRecovery(cluster: ClusterReport, name: string): string[] {
   const { neverRecovered, runs } = cluster;
-  const line = `${name}: The cluster did not recover from the faults in ${formatRunFraction(neverRecovered, runs)}.`;
-  return [...(neverRecovered > 0 ? [line] : []), ...formatOutcomes(cluster, `${name}: `)];
+  const line = `${name}: The cluster did not recover from the faults in ${formatCountOfRuns(neverRecovered, runs)}.`;
+  return [...(neverRecovered > 0 ? [line] : []), ...formatBatchOutcomeNotes(cluster, `${name}: `)];
 }
 
 function printJson(
-  { election, clusters }: Comparison,
+  { election, clusters }: ClusterComparisonReport,
   algorithms: readonly Algorithm[],
   runs: number,
   io: CliIo,
@@ -111,7 +111,7 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
   );
   const { workers, ...seeds } = parseBatchRunOptions('compare', options);
   const loaded: LoadedScenario[] = [];
-  for (const source of given) loaded.push(await openScenarioSource(source, io));
+  for (const source of given) loaded.push(await loadScenarioInput(source, io));
   const algorithms = loaded.map(({ algorithm }) => algorithm);
   const scenarios = applySharedFaults(
     loaded.map((one, index) => chooseStart(one, loaded[0] ?? one, names[index] ?? '', io)),
@@ -121,11 +121,11 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
     validateWithSharedFaults(scenario, loaded[index] as LoadedScenario, names[index] ?? ''),
   );
   if (loaded.slice(1).some(({ scenario: { commands = [] } }) => commands.length > 0)) {
-    io.say(
+    io.log(
       `Note: The commands in ${names[0]} are applied to every cluster. Commands in the other scenarios are ignored.`,
     );
   }
-  const comparison = await runComparison(
+  const comparison = await runClusterComparison(
     { scenarios, ...seeds },
     createJobRunner(workers, seeds.runs, io),
   );
@@ -135,9 +135,9 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
     label: isDistinct ? scenario.algorithm : (names[index] ?? ''),
     measures,
   }));
-  printOutput(args, io, {
+  printSubcommandOutput(args, io, {
     json: () => printJson(comparison, algorithms, seeds.runs, io),
-    summarize: () => summarizeComparison(series, seeds.runs),
+    summarize: () => summarizeClusterComparison(series, seeds.runs),
     findings: [
       ...clusters.flatMap((cluster, index) => formatRecovery(cluster, names[index] ?? '')),
       ...formatStoppedRuns(stopped),

@@ -2,36 +2,36 @@
  * The `algorithms` and `describe` subcommands. All output comes from the definitions of the
  * algorithms and workloads.
  */
-import type { Algorithm, ParamSpec, ProtocolLayer, Preset } from '../engine/protocol';
+import type { Algorithm, ParamSpec, ProtocolLayer, ScenarioPreset } from '../engine/protocol';
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import { COMMAND_NAMES } from '../scenario/commandSchema';
 import {
   getActionNames,
   supportsInitialState,
   supportsClientRequests,
-  getLiveParams,
+  getParamsChangeableDuringRun,
   getParamBounds,
   getTimerNames,
 } from '../scenario/algorithmCompatibility';
-import { listAlgorithmVariants } from '../scenario/variants';
+import { listVariantsWithNames } from '../scenario/variants';
 import { matchIgnoringCase } from '../scenario/fuzzyMatch';
 import type { Property } from '../properties/types';
 import { loadProperties } from '../properties/registry';
-import { WORKLOAD_LAYER } from '../workloads/withWorkload';
+import { WORKLOAD_LAYER_NAME } from '../workloads/withWorkload';
 import { loadWorkload, workloadKinds } from '../workloads/registry';
 import type { CliArgs } from './args';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
-import { printOutput } from './output';
-import { formatUnknownName } from './args';
-import { formatSection, formatTable, wrapText } from './textFormat';
-import { getAlgorithmPresets, getTextsWithPresets } from '../scenario/algorithmPresets';
+import { printSubcommandOutput } from './output';
+import { formatUnknownNameError } from './args';
+import { formatTableSection, formatTable, wrapText } from './textFormat';
+import { getAlgorithmPresets, getAlgorithmAndPresetTexts } from '../scenario/algorithmPresets';
 import { EXIT_CODES, createUsageError } from './exitCodes';
 
 type Texts = { readonly [key: string]: string };
 
 /** `algorithms`: prints the ID, name and main idea of each algorithm. */
-export async function runAlgorithmsCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runListAlgorithmsCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const list = await Promise.all(
     algorithmRegistry.map(async ({ id, name, load }) => ({
       id,
@@ -40,7 +40,7 @@ export async function runAlgorithmsCommand(args: CliArgs, io: CliIo): Promise<Ex
     })),
   );
   const rows = list.map(({ id, idea }) => [id, idea]);
-  printOutput(args, io, { json: list, summarize: (width) => formatTable(rows, width) });
+  printSubcommandOutput(args, io, { json: list, summarize: (width) => formatTable(rows, width) });
   return EXIT_CODES.fine;
 }
 
@@ -87,7 +87,7 @@ function getElectionLayer({ kinds, candidates }: Algorithm): ProtocolLayer | und
  * variants lack lists the variants that have it.
  */
 function describeParams(algorithm: Algorithm) {
-  const variants = listAlgorithmVariants(algorithm);
+  const variants = listVariantsWithNames(algorithm);
   if (algorithm.variants === undefined) {
     return algorithm.params.map((spec) => describeParam(spec, algorithm.presentation.texts.en));
   }
@@ -113,7 +113,7 @@ function describeParams(algorithm: Algorithm) {
 function describeRules(algorithm: Algorithm): readonly object[] {
   const rules = [
     algorithm,
-    ...listAlgorithmVariants(algorithm).map(({ variant }) => variant),
+    ...listVariantsWithNames(algorithm).map(({ variant }) => variant),
   ].flatMap((one) => one.rules);
   return rules
     .filter((rule, at) => rules.findIndex(({ id }) => id === rule.id) === at)
@@ -130,7 +130,7 @@ function describeVariant(name: string, variant: Algorithm): object {
     messages: describeMessages(variant),
     timers: getTimerNames(variant),
     actions: getActionNames(variant),
-    live: getLiveParams(variant).map(({ name }) => name),
+    live: getParamsChangeableDuringRun(variant).map(({ name }) => name),
     suspect: getElectionLayer(variant)?.suspect ?? null,
     seats: supportsInitialState(variant),
     requests: supportsClientRequests(variant),
@@ -149,7 +149,7 @@ function describeProperties(properties: readonly Property[]) {
   }));
 }
 
-function describeScenarios(presets: readonly Preset[], texts: Texts) {
+function describeScenarios(presets: readonly ScenarioPreset[], texts: Texts) {
   return presets.map(({ id, title, watch }) => ({
     id,
     title: texts[title] ?? title,
@@ -158,7 +158,7 @@ function describeScenarios(presets: readonly Preset[], texts: Texts) {
 }
 
 /** Builds the JSON that `describe` prints for an algorithm. */
-export function describeAlgorithm(algorithm: Algorithm, properties: readonly Property[]) {
+export function buildAlgorithmDescriptionJson(algorithm: Algorithm, properties: readonly Property[]) {
   return {
     id: algorithm.id,
     version: algorithm.version,
@@ -169,19 +169,19 @@ export function describeAlgorithm(algorithm: Algorithm, properties: readonly Pro
     messages: describeMessages(algorithm),
     timers: getTimerNames(algorithm),
     actions: getActionNames(algorithm),
-    live: getLiveParams(algorithm).map(({ name }) => name),
+    live: getParamsChangeableDuringRun(algorithm).map(({ name }) => name),
     commands: COMMAND_NAMES,
     suspect: getElectionLayer(algorithm)?.suspect ?? null,
     seats: supportsInitialState(algorithm),
     requests: supportsClientRequests(algorithm),
     rules: describeRules(algorithm),
     ...(algorithm.variants !== undefined && {
-      forms: listAlgorithmVariants(algorithm).map(({ name, variant }) =>
+      forms: listVariantsWithNames(algorithm).map(({ name, variant }) =>
         describeVariant(name, variant),
       ),
     }),
     properties: describeProperties(properties),
-    scenarios: describeScenarios(getAlgorithmPresets(algorithm), getTextsWithPresets(algorithm)),
+    scenarios: describeScenarios(getAlgorithmPresets(algorithm), getAlgorithmAndPresetTexts(algorithm)),
   };
 }
 
@@ -193,7 +193,7 @@ async function describeWorkload(kind: string) {
   const { version, idea, params, app, kinds, rules, presentation, presets } =
     await loadWorkload(kind);
   const texts = presentation.texts.en;
-  const parts = [app, ...Object.values(kinds).map((one) => one.parts[WORKLOAD_LAYER])];
+  const parts = [app, ...Object.values(kinds).map((one) => one.parts[WORKLOAD_LAYER_NAME])];
   // Exclude the properties of the underlying algorithm, which are listed with that algorithm.
   const algorithmPropertyIds = new Set((await loadProperties('raft')).map(({ id }) => id));
   const properties = await loadProperties('raft', kind);
@@ -212,7 +212,7 @@ async function describeWorkload(kind: string) {
 }
 
 type Description =
-  | ReturnType<typeof describeAlgorithm>
+  | ReturnType<typeof buildAlgorithmDescriptionJson>
   | Awaited<ReturnType<typeof describeWorkload>>;
 
 function summarize(
@@ -226,14 +226,14 @@ function summarize(
   return [
     `${id} (version ${version})`,
     ...wrapText(idea, width),
-    ...formatSection('Parameters', paramRows, width),
-    ...formatSection('Messages', [[Object.keys(messages).join(', ')]], width),
-    ...formatSection(
+    ...formatTableSection('Parameters', paramRows, width),
+    ...formatTableSection('Messages', [[Object.keys(messages).join(', ')]], width),
+    ...formatTableSection(
       'Properties',
       properties.map((one) => [one.id, one.claim]),
       width,
     ),
-    ...formatSection(
+    ...formatTableSection(
       'Scenarios',
       scenarios.map((one) => [`${id}/${one.id}`, one.title]),
       width,
@@ -246,12 +246,12 @@ export async function runDescribeCommand(args: CliArgs, io: CliIo): Promise<Exit
   const [typed = ''] = args.given;
   const known = [...algorithmRegistry.map((line) => line.id), ...workloadKinds];
   const id = matchIgnoringCase(typed, known);
-  if (id === null) throw createUsageError(formatUnknownName('algorithm or workload', typed, known));
+  if (id === null) throw createUsageError(formatUnknownNameError('algorithm or workload', typed, known));
   const algorithm = await loadAlgorithm(id);
   const json =
     algorithm === null
       ? await describeWorkload(id)
-      : describeAlgorithm(algorithm, await loadProperties(id));
-  printOutput(args, io, { json, summarize: (width) => summarize(json, width) });
+      : buildAlgorithmDescriptionJson(algorithm, await loadProperties(id));
+  printSubcommandOutput(args, io, { json, summarize: (width) => summarize(json, width) });
   return EXIT_CODES.fine;
 }

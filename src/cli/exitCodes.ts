@@ -46,7 +46,7 @@ export function createUsageError(message: string): CliError {
  * Formats a validation problem on one line: `commands[2].node: There is no node "n9". The nodes are
  * n1, n2 or n3.`
  */
-export function formatProblem({ path, problem, hint }: Problem): string {
+export function formatValidationProblem({ path, problem, hint }: Problem): string {
   return `${path === '' ? '' : `${path}: `}${problem} ${hint}`;
 }
 
@@ -62,6 +62,6 @@ export function createInvalidInputError(
   const count = problems.length === 1 ? '' : ` (${problems.length} problems)`;
   return new CliError(EXIT_CODES.refused, [
     `${source} cannot be ${action}${count}:`,
-    ...problems.map((problem) => `  ${formatProblem(problem)}`),
+    ...problems.map((problem) => `  ${formatValidationProblem(problem)}`),
   ]);
 }

@@ -3,12 +3,12 @@
  * same run always gives identical bytes.
  */
 import type { EventLogFormat, ExportTimeRange } from '../export/eventLog';
-import { EVENT_FORMAT_EXTENSIONS, formatEventLog, getDefaultExportRange } from '../export/eventLog';
+import { EVENT_FORMAT_EXTENSIONS, formatEventLog, getDefaultExportTimeRange } from '../export/eventLog';
 import { formatNarratedLog } from '../export/narratedLog';
 import { stripControlCharacters } from './textFormat';
-import { IMAGE_VIEWS, renderRunSvg } from '../export/runImage';
+import { EXPORTABLE_VIEWS, renderRunSvg } from '../export/runImage';
 import { MERMAID_MAX_CHARACTERS } from '../export/mermaid';
-import { installHighlights } from '../narration/highlight';
+import { enableScenarioHighlights } from '../narration/highlight';
 import { loadProperties } from '../properties/registry';
 import { MAX_TIME_MS } from '../scenario/limits';
 import type { LoadedScenario } from '../scenario/loadScenario';
@@ -16,14 +16,14 @@ import { findHighlightEvent } from '../session/highlight';
 import { runToEnd } from '../session/runToEnd';
 import type { Session } from '../session/types';
 import type { CliArgs } from './args';
-import { parseNumberOption, parseChoice } from './args';
+import { parseNumberOption, parseChoiceOption } from './args';
 import type { ExitCode } from './exitCodes';
 import { EXIT_CODES, CliError, createUsageError } from './exitCodes';
 import type { CliIo } from './io';
-import { verifyLinkReproduces } from './reproducibility';
-import { applyRunOptions } from './run';
-import { openScenarioSource } from './inputSource';
-import { writeLines } from './outputFiles';
+import { verifyLinkReproducesRun } from './reproducibility';
+import { applySeedAndEndTimeOptions } from './run';
+import { loadScenarioInput } from './inputSource';
+import { writeLinesToFile } from './outputFiles';
 
 type Options = CliArgs['options'];
 
@@ -66,17 +66,17 @@ interface OpenedRun {
 /** Runs the scenario to its end and moves the playhead to the position to export. */
 async function openRun({ given, options }: CliArgs, io: CliIo): Promise<OpenedRun> {
   const [source = ''] = given;
-  const loaded = await openScenarioSource(source, io);
-  const scenario = applyRunOptions(loaded, options);
+  const loaded = await loadScenarioInput(source, io);
+  const scenario = applySeedAndEndTimeOptions(loaded, options);
   await loadProperties(loaded.algorithm.id, loaded.algorithm.workload?.id);
-  installHighlights(findHighlightEvent);
+  enableScenarioHighlights(findHighlightEvent);
   const session = runToEnd(scenario, loaded.algorithm);
   positionPlayhead(session, loaded, options);
   if (session.ended?.reason === 'error') {
     const { us, detail } = session.ended;
     throw new CliError(EXIT_CODES.crash, [`Internal error at ${us / 1000} ms: ${detail}`]);
   }
-  const isSame = options['seed'] !== undefined || verifyLinkReproduces(loaded, io);
+  const isSame = options['seed'] !== undefined || verifyLinkReproducesRun(loaded, io);
   return { session, code: isSame ? EXIT_CODES.fine : EXIT_CODES.nondeterminism };
 }
 
@@ -84,7 +84,7 @@ async function openRun({ given, options }: CliArgs, io: CliIo): Promise<OpenedRu
 function parseTimeRange(
   session: Session,
   options: Options,
-  fallback = getDefaultExportRange(session),
+  fallback = getDefaultExportTimeRange(session),
 ): ExportTimeRange {
   const { fromUs: usualFrom, toUs: usualTo } = fallback;
   const usual = { fromUs: usualFrom, toUs: Math.min(usualTo, session.frontier.us) };
@@ -108,11 +108,11 @@ function rejectRasterFormat(out: string): void {
 }
 
 /** `picture FILE-or-LINK`: writes a standalone SVG to `--out` or stdout. */
-export async function runPictureCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runSvgExportCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { options, flags } = args;
   const { out } = options;
-  const subject = parseChoice('what', options['what'] ?? 'stage', IMAGE_VIEWS);
-  const look = parseChoice('theme', options['theme'] ?? 'paper', ['paper', 'night']);
+  const subject = parseChoiceOption('what', options['what'] ?? 'stage', EXPORTABLE_VIEWS);
+  const look = parseChoiceOption('theme', options['theme'] ?? 'paper', ['paper', 'night']);
   if (out !== undefined) rejectRasterFormat(out);
   const { session, code } = await openRun(args, io);
   const { fromUs, toUs } = parseTimeRange(session, options);
@@ -126,7 +126,7 @@ export async function runPictureCommand(args: CliArgs, io: CliIo): Promise<ExitC
     window: { fromUs, spanUs: toUs - fromUs },
   });
   if (out === undefined) io.out(svg);
-  else await writeLines(out, [svg.trimEnd()], io, { replacesStdout: true });
+  else await writeLinesToFile(out, [svg.trimEnd()], io, { replacesStdout: true });
   return code;
 }
 
@@ -136,7 +136,7 @@ function parseEventFormat(options: Options): EventLogFormat | 'text' {
   const named = all.find((format) =>
     options['out']?.endsWith(`.${EVENT_FORMAT_EXTENSIONS[format]}`),
   );
-  return parseChoice('format', options['format'] ?? named ?? 'mermaid', [...all, 'text']);
+  return parseChoiceOption('format', options['format'] ?? named ?? 'mermaid', [...all, 'text']);
 }
 
 /**
@@ -146,13 +146,13 @@ function parseEventFormat(options: Options): EventLogFormat | 'text' {
 function narrate(session: Session, { options, flags }: CliArgs): readonly string[] {
   const entireRun = { fromUs: 0, toUs: session.frontier.us };
   const isEntireRun = ['at', 'from', 'to'].every((name) => options[name] === undefined);
-  const fallback = options['at'] === undefined ? entireRun : getDefaultExportRange(session);
+  const fallback = options['at'] === undefined ? entireRun : getDefaultExportTimeRange(session);
   const range = isEntireRun ? entireRun : parseTimeRange(session, options, fallback);
   return formatNarratedLog(session, range, flags.has('all')).map(stripControlCharacters);
 }
 
 /** `events FILE-or-LINK`: writes the events of a time range as text to `--out` or stdout. */
-export async function runEventsCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runEventLogExportCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { options, flags } = args;
   const format = parseEventFormat(options);
   const { session, code } = await openRun(args, io);
@@ -166,11 +166,11 @@ export async function runEventsCommand(args: CliArgs, io: CliIo): Promise<ExitCo
         });
   const text = `${lines.join('\n')}\n`;
   if (format === 'mermaid' && text.length > MERMAID_MAX_CHARACTERS) {
-    io.say(
+    io.log(
       `Note: This diagram has ${text.length} characters, but Mermaid renders at most ${MERMAID_MAX_CHARACTERS}. Use --from and --to to select a shorter time range.`,
     );
   }
   if (options['out'] === undefined) io.out(text);
-  else await writeLines(options['out'], lines, io, { replacesStdout: true });
+  else await writeLinesToFile(options['out'], lines, io, { replacesStdout: true });
   return code;
 }

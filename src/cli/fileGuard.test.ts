@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { packScenarioFragment } from '../scenario/shareLink';
 import { runCommandLine } from './program';
-import { createFileGuard } from './fileGuard';
+import { createOutputConflictGuard } from './fileGuard';
 import { createProcessIo } from './io';
 
 const SCENARIO = '{"v": 2, "algorithm": "raft", "nodes": 3, "untilMs": 500}';
@@ -89,25 +89,25 @@ it('grade --out overwrites neither the lesson nor the answers', async () => {
 
 describe('the file guard', () => {
   it('refuses two outputs that name one new file', () => {
-    const guard = createFileGuard(stdoutFile);
+    const guard = createOutputConflictGuard(stdoutFile);
     guard.addOutput(inFolder('new.csv'));
     expect(() => guard.addOutput(inFolder('folder/new.csv'))).toThrow('same file as the output');
   });
 
   it('refuses an input that was opened as an output before', () => {
-    const guard = createFileGuard(stdoutFile);
+    const guard = createOutputConflictGuard(stdoutFile);
     guard.addOutput(inFolder('hard.json'));
     expect(() => guard.addInput(inputFile, 'on stdin')).toThrow('same file as the output');
   });
 
   it('refuses an output to which stdout is redirected, unless it replaces stdout', () => {
-    const guard = createFileGuard(stdoutFile);
+    const guard = createOutputConflictGuard(stdoutFile);
     const path = inFolder('stdout.txt');
     expect(() => guard.addOutput(path)).toThrow('stdout is redirected');
     expect(() => guard.addOutput(path, { replacesStdout: true })).not.toThrow();
   });
 
   it('refuses an input to which stdout is redirected', () => {
-    expect(() => createFileGuard(inputFile).addInput(inputFile, input)).toThrow('stdout');
+    expect(() => createOutputConflictGuard(inputFile).addInput(inputFile, input)).toThrow('stdout');
   });
 });

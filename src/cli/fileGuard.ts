@@ -6,7 +6,7 @@ import type { BigIntStats } from 'node:fs';
 import { fstatSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
-export interface OutputOptions {
+export interface OutputFileOptions {
   /** The subcommand prints nothing, so stdout may be redirected to this file, as in `--out /dev/stdout > a.svg`. */
   readonly replacesStdout?: boolean;
 }
@@ -15,13 +15,13 @@ export interface OutputOptions {
  * Registers input and output files, and throws if a file is already in use. The error message
  * completes "Cannot write FILE: ...".
  */
-export interface FileGuard {
+export interface OutputConflictGuard {
   /**
    * Registers an input. `file` is an open file descriptor, and `name` is how error messages refer
    * to it.
    */
   addInput(file: number, name: string): void;
-  addOutput(path: string, options?: OutputOptions): void;
+  addOutput(path: string, options?: OutputFileOptions): void;
 }
 
 /**
@@ -39,7 +39,7 @@ function identifyPath(path: string): string | null {
 }
 
 /** `stdout` is the descriptor of standard output, which the shell may have redirected to a file. */
-export function createFileGuard(stdout: number): FileGuard {
+export function createOutputConflictGuard(stdout: number): OutputConflictGuard {
   const inputs = new Map<string, string>();
   const outputs = new Map<string, string>();
   const redirected = identify(fstatSync(stdout, { bigint: true }));

@@ -1,13 +1,13 @@
 /** Tests the `grade` subcommand with answers from a file or stdin, and with JSON and CSV output. */
 import { beforeAll, expect, it } from 'vitest';
-import { GRADING_TEST_LESSON, createClassSubmissions } from '../lessons/testing/sampleAnswers';
-import type { ClassSubmissions } from '../lessons/testing/sampleAnswers';
+import { GRADING_TEST_LESSON, createSampleClassSubmissions } from '../lessons/testing/sampleAnswers';
+import type { SampleClassSubmissions } from '../lessons/testing/sampleAnswers';
 import type { CliIo } from './io';
 import { runCommandLine } from './program';
 
-let submissions: ClassSubmissions;
+let submissions: SampleClassSubmissions;
 beforeAll(async () => {
-  submissions = await createClassSubmissions();
+  submissions = await createSampleClassSubmissions();
 });
 
 async function runGrade(argv: readonly string[], answers: string | Uint8Array) {
@@ -22,7 +22,7 @@ async function runGrade(argv: readonly string[], answers: string | Uint8Array) {
   const written: string[] = [];
   const io: CliIo = {
     out: (text) => out.push(text),
-    say: (line) => said.push(line),
+    log: (line) => said.push(line),
     read: (path) => Promise.resolve(Buffer.from(files[path] ?? '')),
     lines: () =>
       Promise.resolve({

@@ -2,7 +2,7 @@
  * The `grade` subcommand: reads students' lesson answers from a file and grades each by replaying
  * its run.
  */
-import { formatAnswersCsv, formatAnswersFile, prefixAnswerLinks } from '../lessons/answersCsv';
+import { formatGradedAnswersCsv, formatGradedAnswersCsvFile, makeAnswerLinksAbsolute } from '../lessons/answersCsv';
 import type { GradedAnswer, GradingJob } from '../lessons/grading';
 import { startGrading as gradeAnswers } from '../lessons/grading';
 import { MAX_ANSWERS_FILE_BYTES } from '../lessons/limits';
@@ -11,13 +11,13 @@ import { truncateWithEllipsis } from '../scenario/validationProblems';
 import type { CliArgs } from './args';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
-import { printOutput } from './output';
-import { startProgress } from './progress';
-import { formatCount, formatTable } from './textFormat';
-import { EXIT_CODES, formatProblem, createInvalidInputError, createUsageError } from './exitCodes';
+import { printSubcommandOutput } from './output';
+import { startProgressBar } from './progress';
+import { formatCountWithNoun, formatTable } from './textFormat';
+import { EXIT_CODES, formatValidationProblem, createInvalidInputError, createUsageError } from './exitCodes';
 import { parseBaseUrl } from './shareLinks';
-import { readInputBytes, openLessonSource } from './inputSource';
-import { writeLines } from './outputFiles';
+import { readInputBytes, loadLessonInput } from './inputSource';
+import { writeLinesToFile } from './outputFiles';
 
 const SKIPPED_LINES_SHOWN = 20;
 
@@ -29,7 +29,7 @@ const NO_ANSWER = {
 
 function formatResult({ link, solved, acts, why }: GradedAnswer): string {
   if (link === '') return 'no answer';
-  if (solved) return `solved with ${formatCount(acts ?? 0, 'action')}`;
+  if (solved) return `solved with ${formatCountWithNoun(acts ?? 0, 'action')}`;
   return why === undefined ? 'not solved' : `not solved. ${why}`;
 }
 
@@ -42,13 +42,13 @@ function summarize(answers: readonly GradedAnswer[], width: number): string[] {
   return formatTable([['Student', 'Task', 'Result'], ...rows], width);
 }
 
-function formatTotals({ answers, skippedLines, isCut }: GradingJob): string[] {
+function formatTotals({ answers, skippedLines, isTruncated }: GradingJob): string[] {
   const lines = skippedLines
     .slice(0, SKIPPED_LINES_SHOWN)
     .map((line) => `Skipped (no link): ${truncateWithEllipsis(line, 100)}`);
   const hidden = skippedLines.length - SKIPPED_LINES_SHOWN;
-  if (hidden > 0) lines.push(`Skipped ${formatCount(hidden, 'more line')}.`);
-  if (isCut)
+  if (hidden > 0) lines.push(`Skipped ${formatCountWithNoun(hidden, 'more line')}.`);
+  if (isTruncated)
     lines.push(
       `Only the first ${answers.length} answers were graded. Split the file to grade the rest.`,
     );
@@ -63,7 +63,7 @@ function formatTotals({ answers, skippedLines, isCut }: GradingJob): string[] {
 }
 
 /** `grade LESSON ANSWERS [--csv] [--out FILE] [--base URL]`. Wrong answers are not an error, but a file without any is. */
-export async function runGradeCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runGradeAnswersCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options, flags } = args;
   if (flags.has('csv') && options['format'] !== undefined)
     throw createUsageError('--csv and --format cannot be used together.');
@@ -71,12 +71,12 @@ export async function runGradeCommand(args: CliArgs, io: CliIo): Promise<ExitCod
   if (source === '-' && file === '-')
     throw createUsageError('The lesson and the answers cannot both be read from stdin.');
   const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
-  const lesson = await openLessonSource(source, io);
+  const lesson = await loadLessonInput(source, io);
   const fileName = file === '-' ? 'The input on stdin' : file;
   const text = decodeAnswersFile(await readInputBytes(file, MAX_ANSWERS_FILE_BYTES + 1, io));
   if (!text.ok) throw createInvalidInputError(fileName, text.problems);
   for (const note of text.notes ?? []) {
-    io.say(`Note: ${formatProblem(note)}`);
+    io.log(`Note: ${formatValidationProblem(note)}`);
   }
 
   const grading = gradeAnswers(lesson, text.value);
@@ -84,24 +84,24 @@ export async function runGradeCommand(args: CliArgs, io: CliIo): Promise<ExitCod
   let graded = 0;
   while (!grading.advance()) {
     if (grading.found === null) continue;
-    advance ??= startProgress(io, grading.found, 'answers');
+    advance ??= startProgressBar(io, grading.found, 'answers');
     advance(grading.answers.length - graded);
     graded = grading.answers.length;
   }
-  if (!grading.isCut && grading.answers.every(({ link }) => link === '')) {
+  if (!grading.isTruncated && grading.answers.every(({ link }) => link === '')) {
     throw createInvalidInputError(fileName, [NO_ANSWER], 'graded');
   }
 
-  const answers = prefixAnswerLinks(grading.answers, base);
+  const answers = makeAnswerLinksAbsolute(grading.answers, base);
   const { out } = options;
   if (out !== undefined) {
-    const lines = formatAnswersFile(answers).split('\n').slice(0, -1);
-    await writeLines(out, lines, io, { replacesStdout: options['format'] !== 'text' });
+    const lines = formatGradedAnswersCsvFile(answers).split('\n').slice(0, -1);
+    await writeLinesToFile(out, lines, io, { replacesStdout: options['format'] !== 'text' });
   }
   const printCsv = (): void => {
-    if (out === undefined) io.out(formatAnswersCsv(answers));
+    if (out === undefined) io.out(formatGradedAnswersCsv(answers));
   };
-  printOutput(args, io, {
+  printSubcommandOutput(args, io, {
     json: out !== undefined || flags.has('csv') ? printCsv : { answers },
     summarize: (width) => summarize(answers, width),
     findings: formatTotals(grading),

@@ -10,7 +10,7 @@ import { findClosestWord } from '../scenario/fuzzyMatch';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Result } from '../scenario/types';
 import { decodeTextFile } from '../scenario/decodeTextFile';
-import { MAX_FILE_BYTES } from '../scenario/limits';
+import { MAX_SCENARIO_FILE_BYTES } from '../scenario/limits';
 import {
   loadScenarioLink,
   loadScenarioText,
@@ -22,7 +22,7 @@ import { getProgramName } from './programName';
 import {
   EXIT_CODES,
   CliError,
-  formatProblem,
+  formatValidationProblem,
   createInvalidInputError,
   createUsageError,
 } from './exitCodes';
@@ -74,10 +74,10 @@ export async function readInputText(source: string, bytesMax: number, io: CliIo)
  * Reads and decodes a file or stdin. Reads one byte past the limit, so that the parser can reject
  * oversized input.
  */
-export async function readValidatedText(
+export async function readValidatedInputText(
   source: string,
   io: CliIo,
-  bytesMax: number = MAX_FILE_BYTES,
+  bytesMax: number = MAX_SCENARIO_FILE_BYTES,
 ): Promise<string> {
   const bytes = await readInputBytes(source, bytesMax + 1, io);
   // An oversized file may be truncated inside a character. Return spaces, so that it is reported as
@@ -89,9 +89,9 @@ export async function readValidatedText(
 }
 
 /** Reads a text file, or returns null if it does not exist. */
-export async function readIfExists(source: string, io: CliIo): Promise<string | null> {
+export async function readFileIfExists(source: string, io: CliIo): Promise<string | null> {
   try {
-    return await readValidatedText(source, io);
+    return await readValidatedInputText(source, io);
   } catch (error) {
     if (error instanceof MissingFileError) return null;
     throw error;
@@ -109,7 +109,7 @@ function findSimilarId(source: string, ids: readonly string[]): string | null {
 }
 
 /** The error for a name that is neither a file nor one of the library's IDs. */
-export function createNotFoundError(
+export function createInputNotFoundError(
   source: string,
   kind: string,
   items: readonly { readonly id: string }[],
@@ -126,46 +126,46 @@ export function createNotFoundError(
 
 async function load(source: string, io: CliIo): Promise<Result<LoadedScenario>> {
   if (looksLikeScenarioLink(source)) return loadScenarioLink(source);
-  const text = await readIfExists(source, io);
+  const text = await readFileIfExists(source, io);
   if (text !== null) return loadScenarioText(text);
   const entry = await findLibraryEntry(source);
-  if (entry === null) throw createNotFoundError(source, 'scenario', await loadScenarioLibrary());
+  if (entry === null) throw createInputNotFoundError(source, 'scenario', await loadScenarioLibrary());
   const loaded = entry.load();
   return loaded.ok ? { ok: true, value: { ...loaded.value, made: null } } : loaded;
 }
 
 async function loadLesson(source: string, io: CliIo): Promise<Result<LoadedLesson>> {
-  const text = looksLikeLessonLink(source) ? source : await readIfExists(source, io);
+  const text = looksLikeLessonLink(source) ? source : await readFileIfExists(source, io);
   if (text !== null) return looksLikeLessonLink(text) ? readLessonLink(text) : readLessonText(text);
   const lessons = await loadLessonCatalog();
   const entry = lessons.find(({ id }) => id === source);
-  if (entry === undefined) throw createNotFoundError(source, 'lesson', lessons);
+  if (entry === undefined) throw createInputNotFoundError(source, 'lesson', lessons);
   return { ok: true, value: await entry.load() };
 }
 
 /** Loads a lesson and prints its notes to stderr. Throws `CliError` if it cannot be loaded. */
-export async function openLessonSource(source: string, io: CliIo): Promise<LoadedLesson> {
+export async function loadLessonInput(source: string, io: CliIo): Promise<LoadedLesson> {
   const loaded = await loadLesson(source, io);
   if (!loaded.ok)
     throw createInvalidInputError(
       source === '-' ? 'The lesson on stdin' : getSourceLabel(source),
       loaded.problems,
     );
-  for (const note of loaded.notes ?? []) io.say(`Note: ${formatProblem(note)}`);
+  for (const note of loaded.notes ?? []) io.log(`Note: ${formatValidationProblem(note)}`);
   return loaded.value;
 }
 
 /** Loads a scenario and prints its notes to stderr. Throws `CliError` if it cannot be loaded. */
-export async function openScenarioSource(source: string, io: CliIo): Promise<LoadedScenario> {
+export async function loadScenarioInput(source: string, io: CliIo): Promise<LoadedScenario> {
   const loaded = await load(source, io);
   if (!loaded.ok) throw createInvalidInputError(getSourceLabel(source), loaded.problems);
   const warning = findVersionWarning(loaded.value);
-  if (warning !== null) io.say(`Warning: ${getSourceLabel(source)}: ${formatProblem(warning)}`);
-  for (const note of loaded.notes ?? []) io.say(`Note: ${formatProblem(note)}`);
+  if (warning !== null) io.log(`Warning: ${getSourceLabel(source)}: ${formatValidationProblem(warning)}`);
+  for (const note of loaded.notes ?? []) io.log(`Note: ${formatValidationProblem(note)}`);
   const others = loaded.value.beside?.map(({ algorithm }) => algorithm.id) ?? [];
   if (others.length > 0) {
     const all = [loaded.value.algorithm.id, ...others].join(' and ');
-    io.say(`Note: The link compares ${all}. Only the first scenario is used.`);
+    io.log(`Note: The link compares ${all}. Only the first scenario is used.`);
   }
   return loaded.value;
 }

@@ -4,8 +4,8 @@
  */
 import { open } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
-import type { FileGuard, OutputOptions } from './fileGuard';
-import { createFileGuard } from './fileGuard';
+import type { OutputConflictGuard, OutputFileOptions } from './fileGuard';
+import { createOutputConflictGuard } from './fileGuard';
 import type { LineWriter } from './atomicFileWriter';
 import { openAtomicWriter } from './atomicFileWriter';
 
@@ -15,7 +15,7 @@ export interface CliIo {
   /** Writes to stdout. */
   out(text: string): void;
   /** Writes a human-readable line to stderr. */
-  say(line: string): void;
+  log(line: string): void;
   /** Present only if stderr is a terminal. */
   readonly terminal?: {
     readonly columns: number;
@@ -31,13 +31,13 @@ export interface CliIo {
    * Opens a file to be written line by line; its old content stays until it is closed. Rejects if the file cannot be
    * written, or if it is an input or another output.
    */
-  lines(path: string, options?: OutputOptions): Promise<LineWriter>;
+  lines(path: string, options?: OutputFileOptions): Promise<LineWriter>;
 }
 
 const STDIN = 0;
 const STDOUT = 1;
 
-async function readStdin(bytesMax: number, guard: FileGuard): Promise<Uint8Array> {
+async function readStdin(bytesMax: number, guard: OutputConflictGuard): Promise<Uint8Array> {
   guard.addInput(STDIN, 'on stdin');
   const chunks: Uint8Array[] = [];
   let size = 0;
@@ -50,7 +50,7 @@ async function readStdin(bytesMax: number, guard: FileGuard): Promise<Uint8Array
 }
 
 /** Reads at most `bytesMax` bytes, however large the file is. */
-async function readFile(path: string, bytesMax: number, guard: FileGuard): Promise<Uint8Array> {
+async function readFile(path: string, bytesMax: number, guard: OutputConflictGuard): Promise<Uint8Array> {
   const file = await open(path, 'r');
   try {
     guard.addInput(file.fd, path);
@@ -79,7 +79,7 @@ async function readWithProjectFallback(
   path: string,
   bytesMax: number,
   root: string,
-  guard: FileGuard,
+  guard: OutputConflictGuard,
 ): Promise<Uint8Array> {
   try {
     return await readFile(path, bytesMax, guard);
@@ -98,7 +98,7 @@ async function readWithProjectFallback(
 
 /** Uses the real streams and file system. `root` is the project directory. */
 export function createProcessIo(root: string): CliIo {
-  const guard = createFileGuard(STDOUT);
+  const guard = createOutputConflictGuard(STDOUT);
   // Some pseudo-terminals report a width of 0.
   const columns = process.stderr.columns || 80;
   let hasStatus = false;
@@ -112,7 +112,7 @@ export function createProcessIo(root: string): CliIo {
       setStatus('');
       process.stdout.write(text);
     },
-    say: (line) => {
+    log: (line) => {
       setStatus('');
       process.stderr.write(`${line}\n`);
     },

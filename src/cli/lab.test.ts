@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bundle } from '../../scripts/lib/bundle.mjs';
 import { findParallel } from '../../scripts/lib/gnuParallel.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
-import type { LabReport } from '../lab/statistics';
+import type { BatchStatisticsReport } from '../lab/statistics';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/summary';
 import type { CliIo } from './io';
@@ -33,7 +33,7 @@ async function runInMemory(argv: readonly string[], document: object = CRASH) {
   const csv: string[] = [];
   const io: CliIo = {
     out: (text) => out.push(text),
-    say: (line) => said.push(line),
+    log: (line) => said.push(line),
     read: () => Promise.resolve(new TextEncoder().encode(JSON.stringify(document))),
     lines: (path) =>
       path.startsWith('/nowhere/')
@@ -49,7 +49,7 @@ async function runInMemory(argv: readonly string[], document: object = CRASH) {
 
 async function lab(options: readonly string[], document: object = CRASH) {
   const outcome = await runInMemory(['lab', '-', '--jobs', '1', ...options], document);
-  return { ...outcome, report: JSON.parse(outcome.out) as LabReport };
+  return { ...outcome, report: JSON.parse(outcome.out) as BatchStatisticsReport };
 }
 
 describe('lab', () => {
@@ -282,7 +282,7 @@ describe('lab on threads', () => {
 
   it('prints the same report with one thread and with three', { timeout: 60_000 }, async () => {
     one ??= labOnThreads(1);
-    expect((JSON.parse(await one) as LabReport).perRun).toHaveLength(90);
+    expect((JSON.parse(await one) as BatchStatisticsReport).perRun).toHaveLength(90);
     expect(await labOnThreads(3)).toBe(await one);
   });
 

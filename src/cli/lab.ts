@@ -2,33 +2,33 @@
  * The `lab` subcommand: runs one scenario with many seeds on worker threads and reports election
  * statistics. The results do not depend on the number of workers.
  */
-import type { StoppedRun } from '../lab/batch';
-import type { LabReportFile } from '../lab/mergeShards';
-import { formatLabCsv } from '../lab/csv';
-import { runLab } from '../lab/runLab';
-import { getDefaultElectionSelection } from '../lab/electionSelection';
-import { getTimingPeriodsMs, withRandomFaultOffset } from '../lab/faultOffset';
+import type { RunStoppedAtLimit } from '../lab/batch';
+import type { BatchReportFile } from '../lab/mergeShards';
+import { formatBatchResultsCsv } from '../lab/csv';
+import { runBatchExperiment } from '../lab/runLab';
+import { getDefaultElectionToMeasure } from '../lab/electionSelection';
+import { getHeartbeatAndDetectionMs, withRandomFaultOffset } from '../lab/faultOffset';
 import { loadProperties } from '../properties/registry';
 import { getCurrentVersions } from '../scenario/versions';
 import type { CliArgs } from './args';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
-import { printOutput } from './output';
-import { summarizeLab } from './summaries';
+import { printSubcommandOutput } from './output';
+import { summarizeBatchReport } from './summaries';
 import type { BatchRunOptions } from './batchRuns';
 import { EXIT_CODES, createUsageError } from './exitCodes';
 import {
   parseElectionOption,
-  formatOutcomes,
-  formatRunFraction,
+  formatBatchOutcomeNotes,
+  formatCountOfRuns,
   formatStoppedRuns,
   parseBatchRunOptions,
   createJobRunner,
 } from './batchRuns';
 import { printJsonWithRows } from './jsonRows';
-import { applyRunOptions } from './run';
-import { openScenarioSource } from './inputSource';
-import { openOutput } from './outputFiles';
+import { applySeedAndEndTimeOptions } from './run';
+import { loadScenarioInput } from './inputSource';
+import { openOutputFile } from './outputFiles';
 
 /**
  * `--shard i/n` selects the i-th of n seed ranges. The ranges differ in size by at most one run.
@@ -52,7 +52,7 @@ function selectShard(all: BatchRunOptions, text: string | undefined): BatchRunOp
   return { ...all, firstSeed: all.firstSeed + before, runs };
 }
 
-function printJson(file: LabReportFile, io: CliIo): void {
+function printJson(file: BatchReportFile, io: CliIo): void {
   const { runs, unfinished, outcomes, election, scenario, made, perRun, ...rest } = file;
   printJsonWithRows(
     { runs, unfinished, outcomes, election, scenario, made, ...rest },
@@ -64,21 +64,21 @@ function printJson(file: LabReportFile, io: CliIo): void {
 }
 
 /** Prints the report of `lab` or `merge`, and returns the exit code for it. */
-export function printLabReport(
-  file: LabReportFile,
-  stopped: readonly StoppedRun[],
+export function printBatchReport(
+  file: BatchReportFile,
+  stopped: readonly RunStoppedAtLimit[],
   args: CliArgs,
   io: CliIo,
 ): ExitCode {
   const violated = (file.claims ?? []).filter(({ bugs, stalled }) => bugs + stalled > 0);
   const violations = violated.map(
     ({ id, bugs, stalled, firstSeed }) =>
-      `Property ${id} was violated in ${formatRunFraction(bugs + stalled, file.runs)}. The first violation occurred with seed ${firstSeed}.`,
+      `Property ${id} was violated in ${formatCountOfRuns(bugs + stalled, file.runs)}. The first violation occurred with seed ${firstSeed}.`,
   );
-  printOutput(args, io, {
+  printSubcommandOutput(args, io, {
     json: () => printJson(file, io),
-    summarize: (width) => summarizeLab(file, width),
-    findings: [...formatOutcomes(file), ...formatStoppedRuns(stopped), ...violations],
+    summarize: (width) => summarizeBatchReport(file, width),
+    findings: [...formatBatchOutcomeNotes(file), ...formatStoppedRuns(stopped), ...violations],
   });
   if (violated.some(({ bugs }) => bugs > 0)) return EXIT_CODES.safety;
   if (violated.length > 0) return EXIT_CODES.liveness;
@@ -88,7 +88,7 @@ export function printLabReport(
 /**
  * `lab FILE-or-LINK --runs N ...`: prints the statistics and one row for each selected election.
  */
-export async function runLabCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runBatchStatisticsCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options, flags } = args;
   const [source = ''] = given;
   const { runs, firstSeed, workers } = selectShard(
@@ -96,31 +96,31 @@ export async function runLabCommand(args: CliArgs, io: CliIo): Promise<ExitCode>
     options['shard'],
   );
   const requested = parseElectionOption(options['election']);
-  const loaded = await openScenarioSource(source, io);
+  const loaded = await loadScenarioInput(source, io);
   const { algorithm } = loaded;
   const shifted = flags.has('vary')
     ? withRandomFaultOffset(
         loaded.scenario,
-        getTimingPeriodsMs(loaded.scenario, algorithm).routineMs,
+        getHeartbeatAndDetectionMs(loaded.scenario, algorithm).routineMs,
       )
     : loaded.scenario;
   const { until } = options;
-  const scenario = applyRunOptions(
+  const scenario = applySeedAndEndTimeOptions(
     { ...loaded, scenario: shifted },
     until === undefined ? {} : { until },
   );
   // Opened first, so that a file that cannot be written is reported before the runs.
-  const sink = options['csv'] === undefined ? null : await openOutput(options['csv'], io);
-  const election = requested ?? getDefaultElectionSelection(scenario);
+  const sink = options['csv'] === undefined ? null : await openOutputFile(options['csv'], io);
+  const election = requested ?? getDefaultElectionToMeasure(scenario);
   const properties = flags.has('claims') && {
     properties: await loadProperties(algorithm.id, algorithm.workload?.id),
   };
   const order = { scenario, runs, firstSeed, election, ...properties };
-  const { report, stopped } = await runLab(order, createJobRunner(workers, runs, io));
+  const { report, stopped } = await runBatchExperiment(order, createJobRunner(workers, runs, io));
   if (sink !== null) {
-    for (const line of formatLabCsv(report.perRun)) await sink.line(line);
+    for (const line of formatBatchResultsCsv(report.perRun)) await sink.line(line);
     await sink.close();
   }
   const file = { ...report, election, scenario, made: getCurrentVersions(algorithm) };
-  return printLabReport(file, stopped, args, io);
+  return printBatchReport(file, stopped, args, io);
 }

@@ -38,7 +38,7 @@ async function runLesson(argv: readonly string[], files: { readonly [name: strin
   const said: string[] = [];
   const io: CliIo = {
     out: (text) => out.push(text),
-    say: (line) => said.push(line),
+    log: (line) => said.push(line),
     read: (path) => Promise.resolve(new TextEncoder().encode(JSON.stringify(files[path]))),
     lines: () => Promise.reject(new Error('Unexpected write')),
   };

@@ -2,33 +2,33 @@
  * The `lesson` subcommand: plays every scene of a lesson headlessly and checks that it behaves as
  * its author intended.
  */
-import type { SceneReport } from '../lessons/sceneReport';
-import { createSceneReport } from '../lessons/sceneReport';
-import { readSolutions } from '../lessons/solutions';
+import type { SceneCheckReport } from '../lessons/sceneReport';
+import { createSceneCheckReport } from '../lessons/sceneReport';
+import { readTaskSolutions } from '../lessons/solutions';
 import type { TaskSolutions } from '../lessons/solutions';
 import type { LoadedLesson } from '../lessons/index';
 import { parseJsonFile } from '../scenario/parseJsonText';
 import type { CliArgs } from './args';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
-import { printOutput } from './output';
+import { printSubcommandOutput } from './output';
 import { EXIT_CODES, createInvalidInputError } from './exitCodes';
-import { openLessonSource, readValidatedText } from './inputSource';
-import { formatCount, wrapText } from './textFormat';
+import { loadLessonInput, readValidatedInputText } from './inputSource';
+import { formatCountWithNoun, wrapText } from './textFormat';
 
 async function loadSolutions(
   path: string,
   lesson: LoadedLesson,
   io: CliIo,
 ): Promise<TaskSolutions> {
-  const document = parseJsonFile(await readValidatedText(path, io));
-  const solutions = document.ok ? readSolutions(document.value, lesson) : document;
+  const document = parseJsonFile(await readValidatedInputText(path, io));
+  const solutions = document.ok ? readTaskSolutions(document.value, lesson) : document;
   if (!solutions.ok) throw createInvalidInputError(path, solutions.problems);
   return solutions.value;
 }
 
 function summarizeScene(
-  { title, options = [], task, problems }: SceneReport,
+  { title, options = [], task, problems }: SceneCheckReport,
   index: number,
   width: number,
 ): string[] {
@@ -36,7 +36,7 @@ function summarizeScene(
   if (task !== undefined) details.push(`Task: ${task.text}`);
   if (task?.solution?.solved === true)
     details.push(
-      `The model solution completes the task in ${formatCount(task.solution.acts, 'action')}.`,
+      `The model solution completes the task in ${formatCountWithNoun(task.solution.acts, 'action')}.`,
     );
   return [
     `${problems.length === 0 ? 'ok  ' : 'FAIL'}  ${index + 1}. ${title}`,
@@ -47,18 +47,18 @@ function summarizeScene(
 /** `lesson`: plays every scene, and fails if any of them has a problem. */
 export async function lesson(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source = ''] = args.given;
-  const loaded = await openLessonSource(source, io);
+  const loaded = await loadLessonInput(source, io);
   const path = args.options['solutions'];
   const solutions = path === undefined ? null : await loadSolutions(path, loaded, io);
   const scenes = loaded.scenes.map((one) =>
-    createSceneReport(one, solutions?.get(one.scene.title)),
+    createSceneCheckReport(one, solutions?.get(one.scene.title)),
   );
   const passed = scenes.filter(({ problems }) => problems.length === 0).length;
   const holds = passed === scenes.length;
-  printOutput(args, io, {
+  printSubcommandOutput(args, io, {
     json: { title: loaded.lesson.title, holds, scenes },
     summarize: (width) => [
-      `${loaded.lesson.title}: ${passed} of ${formatCount(scenes.length, 'scene')} passed`,
+      `${loaded.lesson.title}: ${passed} of ${formatCountWithNoun(scenes.length, 'scene')} passed`,
       '',
       ...scenes.flatMap((scene, index) => summarizeScene(scene, index, width)),
     ],

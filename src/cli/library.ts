@@ -14,7 +14,7 @@ import {
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
 import { buildRunSummary } from '../session/summary';
-import { formatProblem } from './exitCodes';
+import { formatValidationProblem } from './exitCodes';
 import type { TraceEvent } from '../session/traceEvents';
 import { iterateTraceEvents } from '../session/traceEvents';
 
@@ -34,7 +34,7 @@ export interface RunOptions {
 /** The input is not a valid scenario. `problems` gives the path and description of each error. */
 export class Refused extends Error {
   constructor(readonly problems: readonly Problem[]) {
-    super(['The scenario is invalid:', ...problems.map(formatProblem)].join('\n'));
+    super(['The scenario is invalid:', ...problems.map(formatValidationProblem)].join('\n'));
     this.name = 'Refused';
   }
 }

@@ -3,12 +3,12 @@ import { loadLessonCatalog } from '../lessons/index';
 import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { matchIgnoringCase } from '../scenario/fuzzyMatch';
 import type { CliArgs } from './args';
-import { formatUnknownName } from './args';
+import { formatUnknownNameError } from './args';
 import type { ExitCode } from './exitCodes';
 import { EXIT_CODES, createUsageError } from './exitCodes';
 import type { CliIo } from './io';
-import { printOutput } from './output';
-import { formatSection } from './textFormat';
+import { printSubcommandOutput } from './output';
+import { formatTableSection } from './textFormat';
 
 interface Item {
   readonly id: string;
@@ -17,24 +17,24 @@ interface Item {
 
 const getGroup = ({ id }: Item): string => id.replace(/\/.*/, '');
 
-export async function runListCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runListBuiltInsCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [typed] = args.given;
   const all = { scenarios: await loadScenarioLibrary(), lessons: await loadLessonCatalog() };
   const groups = [...new Set([...all.scenarios, ...all.lessons].map(getGroup))];
   const group = typed === undefined ? undefined : matchIgnoringCase(typed, groups);
-  if (group === null) throw createUsageError(formatUnknownName('group', typed ?? '', groups));
+  if (group === null) throw createUsageError(formatUnknownNameError('group', typed ?? '', groups));
   const select = (items: readonly Item[]): Item[] =>
     items
       .filter((item) => group === undefined || getGroup(item) === group)
       .map(({ id, title }) => ({ id, title }));
   const json = { scenarios: select(all.scenarios), lessons: select(all.lessons) };
   const toRow = ({ id, title }: Item): string[] => [id, title];
-  printOutput(args, io, {
+  printSubcommandOutput(args, io, {
     json,
     summarize: (width) =>
       [
-        ...formatSection('Scenarios', json.scenarios.map(toRow), width),
-        ...formatSection('Lessons', json.lessons.map(toRow), width),
+        ...formatTableSection('Scenarios', json.scenarios.map(toRow), width),
+        ...formatTableSection('Lessons', json.lessons.map(toRow), width),
       ].slice(1),
   });
   return EXIT_CODES.fine;

@@ -1,9 +1,9 @@
 /** The entry point of the CLI (`npm run -s sim -- <subcommand>`) and of its worker threads. */
 import { fileURLToPath } from 'node:url';
-import { isWorkerThread, serveJobs } from './worker';
+import { isWorkerThread, listenForWorkerJobs } from './worker';
 
 if (isWorkerThread()) {
-  serveJobs();
+  listenForWorkerJobs();
 } else {
   // A closed pipe, as with `| head`, is not an error.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {

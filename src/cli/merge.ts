@@ -2,20 +2,20 @@
  * The `merge` subcommand: combines the reports of `lab` shards. The result is byte-identical to the
  * report of an unsharded run.
  */
-import type { LabReportFile } from '../lab/mergeShards';
-import { mergeShards as merged } from '../lab/mergeShards';
+import type { BatchReportFile } from '../lab/mergeShards';
+import { mergeReportShards as merged } from '../lab/mergeShards';
 import type { CliArgs } from './args';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { createUsageError } from './exitCodes';
-import { printLabReport } from './lab';
+import { printBatchReport } from './lab';
 import { readInputText } from './inputSource';
 
 /** Large enough for 200,000 runs with a long row each. */
 const REPORT_BYTES_MAX = 256 * 1024 * 1024;
 
 /** Checks only the fields of a `lab` report that merging needs. */
-function isReport(value: unknown): value is LabReportFile {
+function isReport(value: unknown): value is BatchReportFile {
   if (typeof value !== 'object' || value === null) return false;
   const { runs, election, scenario, perRun } = value as { readonly [key: string]: unknown };
   return (
@@ -31,7 +31,7 @@ function isReport(value: unknown): value is LabReportFile {
   );
 }
 
-async function readReport(name: string, io: CliIo): Promise<LabReportFile> {
+async function readReport(name: string, io: CliIo): Promise<BatchReportFile> {
   const text = await readInputText(name, REPORT_BYTES_MAX, io);
   let value: unknown;
   try {
@@ -45,10 +45,10 @@ async function readReport(name: string, io: CliIo): Promise<LabReportFile> {
 }
 
 /** `merge REPORT ...`: prints the combined report. */
-export async function runMergeCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runMergeReportsCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const shards = [];
   for (const name of args.given) shards.push({ name, file: await readReport(name, io) });
   const combined = merged(shards);
   if (typeof combined === 'string') throw createUsageError(combined);
-  return printLabReport(combined, [], args, io);
+  return printBatchReport(combined, [], args, io);
 }

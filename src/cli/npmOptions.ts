@@ -5,14 +5,14 @@
  */
 import type { Command } from 'commander';
 
-export type Environment = { readonly [name: string]: string | undefined };
+export type EnvironmentVariables = { readonly [name: string]: string | undefined };
 
 /**
  * `jobs` is also an npm setting that may come from `.npmrc`. Losing it does not change the output.
  */
 const NPM_OWN_OPTION = 'jobs';
 
-const getConsumedValue = (env: Environment, option: string): string | undefined =>
+const getConsumedValue = (env: EnvironmentVariables, option: string): string | undefined =>
   env[`npm_config_${option.replaceAll('-', '_')}`];
 
 const quoteForShell = (word: string): string =>
@@ -25,7 +25,7 @@ const quoteForShell = (word: string): string =>
 export function reconstructCommandLine(
   subcommand: Command,
   words: readonly string[],
-  env: Environment,
+  env: EnvironmentVariables,
 ): string | null {
   if (env['npm_lifecycle_event'] !== 'sim') return null;
   const findConsumed = (takesValue: boolean): readonly (readonly [string, string])[] =>

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../session/summary';
-import { formatProgress } from './progress';
+import { formatProgressBar } from './progress';
 import { SUBCOMMANDS } from './subcommands';
 import { runCli } from './testing/runCli';
 import { formatMs } from './textFormat';
@@ -171,7 +171,7 @@ describe('the narrated log', () => {
 
 describe('the progress bar', () => {
   it('shows the count and the remaining time', () => {
-    expect(formatProgress(500, 2000, 'runs', 30_000)).toBe(
+    expect(formatProgressBar(500, 2000, 'runs', 30_000)).toBe(
       '[#####---------------] 500/2,000 runs, about 1m 30s left',
     );
   });

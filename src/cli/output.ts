@@ -1,9 +1,9 @@
 /** Prints the result of a subcommand as JSON, as a readable summary, or both. */
 import type { CliArgs } from './args';
 import type { CliIo } from './io';
-import { getOutputWidth, stripControlCharacters } from './textFormat';
+import { getTerminalOutputWidth, stripControlCharacters } from './textFormat';
 
-export interface Output {
+export interface SubcommandOutput {
   /** The value to print, or a function that prints it. */
   readonly json: object | (() => void);
   readonly summarize: (width: number) => readonly string[];
@@ -11,24 +11,24 @@ export interface Output {
   readonly findings?: readonly string[];
 }
 
-export function isSummaryShown({ options }: CliArgs, io: CliIo): boolean {
+export function shouldPrintTextSummary({ options }: CliArgs, io: CliIo): boolean {
   return options['format'] === 'text' || io.terminal !== undefined;
 }
 
-export function printOutput(
+export function printSubcommandOutput(
   args: CliArgs,
   io: CliIo,
-  { json, summarize, findings = [] }: Output,
+  { json, summarize, findings = [] }: SubcommandOutput,
 ): void {
   const isText = args.options['format'] === 'text';
   if (!isText) {
     if (typeof json === 'function') json();
     else io.out(`${JSON.stringify(json, null, 2)}\n`);
   }
-  const summary = isSummaryShown(args, io) ? summarize(getOutputWidth(io)) : [];
+  const summary = shouldPrintTextSummary(args, io) ? summarize(getTerminalOutputWidth(io)) : [];
   const gap = summary.length > 0 && findings.length > 0 ? [''] : [];
   const lines = [...summary, ...gap, ...findings].map(stripControlCharacters);
   if (isText) return io.out(`${lines.join('\n')}\n`);
-  if (summary.length > 0) io.say('');
-  for (const line of lines) io.say(line);
+  if (summary.length > 0) io.log('');
+  for (const line of lines) io.log(line);
 }

@@ -1,13 +1,13 @@
 /** Opens and writes the CLI's output files, and reports failures as usage errors. */
 import { createUsageError } from './exitCodes';
-import type { OutputOptions } from './fileGuard';
+import type { OutputFileOptions } from './fileGuard';
 import type { CliIo, LineWriter } from './io';
 
 /** Opens an output file. One that cannot be written, or that is also an input, is a usage error. */
-export async function openOutput(
+export async function openOutputFile(
   path: string,
   io: CliIo,
-  options?: OutputOptions,
+  options?: OutputFileOptions,
 ): Promise<LineWriter> {
   try {
     return await io.lines(path, options);
@@ -17,13 +17,13 @@ export async function openOutput(
   }
 }
 
-export async function writeLines(
+export async function writeLinesToFile(
   path: string,
   lines: Iterable<string>,
   io: CliIo,
-  options?: OutputOptions,
+  options?: OutputFileOptions,
 ): Promise<void> {
-  const sink = await openOutput(path, io, options);
+  const sink = await openOutputFile(path, io, options);
   for (const line of lines) await sink.line(line);
   await sink.close();
 }

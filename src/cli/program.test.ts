@@ -25,7 +25,7 @@ async function runInMemory(argv: readonly string[], files: Files = {}): Promise<
   const written = new Map<string, string[]>();
   const io: CliIo = {
     out: (text) => out.push(text),
-    say: (line) => said.push(line),
+    log: (line) => said.push(line),
     read: (path, bytesMax) => {
       const content = files[path];
       if (content === undefined) {

@@ -5,16 +5,16 @@
 import { Command, CommanderError } from 'commander';
 import { version } from '../../package.json';
 import type { CliArgs } from './args';
-import { parseChoice, formatSuggestion } from './args';
+import { parseChoiceOption, formatDidYouMean } from './args';
 import { INSTALLED_PROGRAM_NAME, getProgramName } from './programName';
 import type { ExitCode } from './exitCodes';
 import { EXIT_CODES, CliError, createUsageError } from './exitCodes';
 import type { CliIo } from './io';
-import type { Environment } from './npmOptions';
+import type { EnvironmentVariables } from './npmOptions';
 import { reconstructCommandLine } from './npmOptions';
 import type { Subcommand } from './subcommands';
 import { REPORT_FORMAT_OPTION, SUBCOMMANDS } from './subcommands';
-import { getOutputWidth } from './textFormat';
+import { getTerminalOutputWidth } from './textFormat';
 
 const EXAMPLES = [
   'list --format text',
@@ -49,9 +49,9 @@ function createProgram(io: CliIo): Command {
     .exitOverride()
     .configureOutput({
       writeOut: (text) => io.out(text),
-      writeErr: (text) => io.say(text.trimEnd()),
-      getOutHelpWidth: () => getOutputWidth(io),
-      getErrHelpWidth: () => getOutputWidth(io),
+      writeErr: (text) => io.log(text.trimEnd()),
+      getOutHelpWidth: () => getTerminalOutputWidth(io),
+      getErrHelpWidth: () => getTerminalOutputWidth(io),
       // Suppress commander's own error output, because `runCommandLine` reports the error in the
       // style of the other messages.
       outputError: () => undefined,
@@ -105,7 +105,7 @@ function addSubcommand(
   subcommand.action(async () => {
     const args = readArgs(subcommand);
     if (spec.options.includes(REPORT_FORMAT_OPTION)) {
-      parseChoice('format', args.options['format'] ?? 'json', ['json', 'text']);
+      parseChoiceOption('format', args.options['format'] ?? 'json', ['json', 'text']);
     }
     await run(args);
   });
@@ -119,7 +119,7 @@ function formatParseError({ message }: CommanderError, parser: Command): string 
     const known = parser.options.flatMap(({ long }) => long ?? []);
     return known.includes(flag)
       ? `Option '${flag}' does not take a value.`
-      : `Unknown option '${flag}'.${formatSuggestion(flag, known)}`;
+      : `Unknown option '${flag}'.${formatDidYouMean(flag, known)}`;
   }
   const [problem = '', hint = ''] = message.replace(/^error: /, '').split('\n(');
   const sentence = problem
@@ -134,7 +134,7 @@ function formatParseError({ message }: CommanderError, parser: Command): string 
 }
 
 /** Rejects a call whose options npm has consumed. */
-function checkNpmCall(parser: Command, rawArgs: readonly string[], env: Environment): void {
+function checkNpmCall(parser: Command, rawArgs: readonly string[], env: EnvironmentVariables): void {
   const intended = reconstructCommandLine(parser, rawArgs, env);
   if (intended === null) return;
   const problem = "npm consumed some of the options because '--' is missing after 'sim'.";
@@ -155,7 +155,7 @@ function reduceToTopic(program: Command, argv: readonly string[]): readonly stri
   return /^\w/.test(topic) && !isKnown ? [topic] : argv;
 }
 
-async function dispatch(argv: readonly string[], io: CliIo, env: Environment): Promise<ExitCode> {
+async function dispatch(argv: readonly string[], io: CliIo, env: EnvironmentVariables): Promise<ExitCode> {
   let code: ExitCode = EXIT_CODES.fine;
   const program = createProgram(io);
   for (const spec of SUBCOMMANDS) {
@@ -199,17 +199,17 @@ async function dispatch(argv: readonly string[], io: CliIo, env: Environment): P
 export async function runCommandLine(
   argv: readonly string[],
   io: CliIo,
-  env: Environment = {},
+  env: EnvironmentVariables = {},
 ): Promise<ExitCode> {
   try {
     return await dispatch(argv, io, env);
   } catch (thrown) {
     if (thrown instanceof CliError) {
-      for (const line of thrown.lines) io.say(line);
+      for (const line of thrown.lines) io.log(line);
       return thrown.code;
     }
-    io.say(`Internal error: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
-    if (thrown instanceof Error && thrown.stack !== undefined) io.say(thrown.stack);
+    io.log(`Internal error: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
+    if (thrown instanceof Error && thrown.stack !== undefined) io.log(thrown.stack);
     return EXIT_CODES.crash;
   }
 }

@@ -15,7 +15,7 @@ function formatDuration(ms: number): string {
     : `${Math.floor(minutes / 60)}h ${minutes % 60}m`;
 }
 
-export function formatProgress(
+export function formatProgressBar(
   done: number,
   total: number,
   unit: string,
@@ -31,20 +31,20 @@ export function formatProgress(
 }
 
 /** Draws an empty bar and returns a function that advances it. The bar is erased when it is full. */
-export function startProgress(io: CliIo, total: number, unit: string): (count: number) => void {
+export function startProgressBar(io: CliIo, total: number, unit: string): (count: number) => void {
   const { terminal } = io;
   if (terminal === undefined || total === 0) return () => undefined;
   const startMs = performance.now();
   let drawnMs = -Infinity;
   let done = 0;
-  terminal.setStatus(formatProgress(0, total, unit, 0));
+  terminal.setStatus(formatProgressBar(0, total, unit, 0));
   return (count) => {
     done += count;
     const nowMs = performance.now();
     if (done >= total) terminal.setStatus('');
     else if (nowMs - drawnMs >= REDRAW_MS) {
       drawnMs = nowMs;
-      terminal.setStatus(formatProgress(done, total, unit, nowMs - startMs));
+      terminal.setStatus(formatProgressBar(done, total, unit, nowMs - startMs));
     }
   };
 }

@@ -6,9 +6,9 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import { encodeLink } from '../scenario/shareLink';
+import { encodeShareLink } from '../scenario/shareLink';
 import { getCurrentVersions } from '../scenario/versions';
-import type { LinkContent, Scenario } from '../scenario/types';
+import type { ShareLinkContent, Scenario } from '../scenario/types';
 import { runCommandLine } from './program';
 
 const SCENARIO: Scenario = {
@@ -32,17 +32,17 @@ function hashAt(events: number): string {
 /** Runs a subcommand on a share link to the scenario, and returns its output and exit code. */
 async function runOnLink(
   subcommand: 'open' | 'run',
-  content: Partial<LinkContent>,
+  content: Partial<ShareLinkContent>,
   ...options: readonly string[]
 ): Promise<{ readonly code: number; readonly said: string; readonly out: string }> {
-  const link = encodeLink({ scenario: SCENARIO, made: getCurrentVersions(raft), ...content });
+  const link = encodeShareLink({ scenario: SCENARIO, made: getCurrentVersions(raft), ...content });
   if (!link.ok) throw new Error('Failed to encode the link');
   const said: string[] = [];
   const out: string[] = [];
   const nothing = () => Promise.reject(new Error('no files here'));
   const code = await runCommandLine([subcommand, link.value, ...options], {
     out: (text) => out.push(text),
-    say: (line) => said.push(line),
+    log: (line) => said.push(line),
     read: nothing,
     lines: nothing,
   });

@@ -4,22 +4,22 @@
  * link.
  */
 import type { LoadedScenario } from '../scenario/loadScenario';
-import type { Versions } from '../scenario/types';
+import type { SimulatorVersions } from '../scenario/types';
 import { hasDifferentVersions, getCurrentVersions } from '../scenario/versions';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import {
   toComparableRecording,
-  formatDivergence,
+  formatRunDivergence,
   findFirstDivergence,
-  recordRun,
+  recordRunHashes,
 } from '../session/divergence';
-import { checkReproduction } from '../session/checkReproduction';
+import { checkLinkReproducesRun } from '../session/checkReproduction';
 import type { CliIo } from './io';
 
 /** Longer runs are too expensive to record twice for comparison. */
 const MAX_RECORDED_EVENTS = 200_000;
 
-function formatVersions({ engine, algorithm, workload }: Versions): string {
+function formatVersions({ engine, algorithm, workload }: SimulatorVersions): string {
   const on = workload === undefined ? '' : `, workload ${workload}`;
   return `engine ${engine}, algorithm ${algorithm}${on}`;
 }
@@ -34,12 +34,12 @@ function reportLocalDivergence(
   io: CliIo,
 ): void {
   if (events > MAX_RECORDED_EVENTS) return;
-  const record = () => toComparableRecording(recordRun(buildRunSpec(scenario, algorithm), events));
+  const record = () => toComparableRecording(recordRunHashes(buildRunSpec(scenario, algorithm), events));
   const divergence = findFirstDivergence(record(), record());
-  io.say(
+  io.log(
     divergence === null
       ? 'Two local runs gave identical results, so the link was probably edited or created by a modified version of Conclave.'
-      : `Two local runs gave different results, which is a bug in Conclave. ${formatDivergence(divergence)}`,
+      : `Two local runs gave different results, which is a bug in Conclave. ${formatRunDivergence(divergence)}`,
   );
 }
 
@@ -47,22 +47,22 @@ function reportLocalDivergence(
  * Reports whether the link's run is reproduced. Returns false only if the run differs although the
  * versions match.
  */
-export function verifyLinkReproduces(loaded: LoadedScenario, io: CliIo): boolean {
+export function verifyLinkReproducesRun(loaded: LoadedScenario, io: CliIo): boolean {
   const { scenario, algorithm, at, made } = loaded;
   if (at === undefined || made === null) return true;
   const { event } = at;
   const hasOtherVersions = hasDifferentVersions(made, algorithm);
   if (hasOtherVersions) {
-    io.say(
+    io.log(
       `The link was created with ${formatVersions(made)}. This version of Conclave has ${formatVersions(getCurrentVersions(algorithm))}.`,
     );
   }
-  const outcome = checkReproduction(scenario, algorithm, at);
+  const outcome = checkLinkReproducesRun(scenario, algorithm, at);
   if (outcome === 'reproduced') {
-    io.say(`The shared run was reproduced up to event ${event}.`);
+    io.log(`The shared run was reproduced up to event ${event}.`);
     return true;
   }
-  io.say(
+  io.log(
     outcome === 'ended'
       ? `The link points to event ${event}, but the run ends before that event.`
       : `The run diverges from the shared run before event ${event}${hasOtherVersions ? '' : ', although the versions match'}.`,

@@ -13,16 +13,16 @@ import { iterateTraceEvents } from '../session/traceEvents';
 import type { CliArgs } from './args';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
-import { printOutput } from './output';
+import { printSubcommandOutput } from './output';
 import { summarizeRun } from './summaries';
 import { parseNumberOption } from './args';
 import { EXIT_CODES, createUsageError } from './exitCodes';
-import { verifyLinkReproduces } from './reproducibility';
-import { openScenarioSource } from './inputSource';
-import { writeLines } from './outputFiles';
+import { verifyLinkReproducesRun } from './reproducibility';
+import { loadScenarioInput } from './inputSource';
+import { writeLinesToFile } from './outputFiles';
 
 /** Applies `--seed` and `--until` to the scenario. */
-export function applyRunOptions(
+export function applySeedAndEndTimeOptions(
   { scenario, algorithm }: LoadedScenario,
   options: CliArgs['options'],
 ): Scenario {
@@ -70,14 +70,14 @@ function* traceLines(session: Session): Generator<string> {
 export async function runScenarioCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options } = args;
   const [source = ''] = given;
-  const loaded = await openScenarioSource(source, io);
-  const scenario = applyRunOptions(loaded, options);
+  const loaded = await loadScenarioInput(source, io);
+  const scenario = applySeedAndEndTimeOptions(loaded, options);
   await loadProperties(loaded.algorithm.id, loaded.algorithm.workload?.id);
   const session = runToEnd(scenario, loaded.algorithm);
-  if (options['trace'] !== undefined) await writeLines(options['trace'], traceLines(session), io);
-  const isSame = options['seed'] !== undefined || verifyLinkReproduces(loaded, io);
+  if (options['trace'] !== undefined) await writeLinesToFile(options['trace'], traceLines(session), io);
+  const isSame = options['seed'] !== undefined || verifyLinkReproducesRun(loaded, io);
   const summary = buildRunSummary(session);
-  printOutput(args, io, {
+  printSubcommandOutput(args, io, {
     json: summary,
     summarize: (width) => summarizeRun(summary, width),
     findings: formatFindings(summary, session),

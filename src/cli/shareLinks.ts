@@ -1,14 +1,14 @@
 /** The `link` and `open` subcommands: convert a scenario to a share link and back, without loss. */
-import { encodeLink } from '../scenario/shareLink';
-import { getCurrentVersions, withVersions } from '../scenario/versions';
+import { encodeShareLink } from '../scenario/shareLink';
+import { getCurrentVersions, addVersionsToScenario } from '../scenario/versions';
 import type { CliArgs } from './args';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
-import { printOutput } from './output';
+import { printSubcommandOutput } from './output';
 import { summarizeScenario } from './summaries';
-import { EXIT_CODES, formatProblem, createInvalidInputError, createUsageError } from './exitCodes';
-import { verifyLinkReproduces } from './reproducibility';
-import { openScenarioSource } from './inputSource';
+import { EXIT_CODES, formatValidationProblem, createInvalidInputError, createUsageError } from './exitCodes';
+import { verifyLinkReproducesRun } from './reproducibility';
+import { loadScenarioInput } from './inputSource';
 
 /** Validates the `--base` URL and removes its fragment. */
 export function parseBaseUrl(text: string): string {
@@ -25,17 +25,17 @@ export function parseBaseUrl(text: string): string {
  * `link FILE [--base URL]`: prints `{"link": "#s=..."}`. The base URL, if given, precedes the
  * fragment.
  */
-export async function runLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runCreateLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options } = args;
   const [source = ''] = given;
   const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
-  const { scenario, algorithm } = await openScenarioSource(source, io);
-  const encoded = encodeLink({ scenario, made: getCurrentVersions(algorithm) });
+  const { scenario, algorithm } = await loadScenarioInput(source, io);
+  const encoded = encodeShareLink({ scenario, made: getCurrentVersions(algorithm) });
   if (!encoded.ok)
     throw createInvalidInputError('The scenario', encoded.problems, 'converted to a share link');
-  for (const note of encoded.notes ?? []) io.say(`Note: ${formatProblem(note)}`);
+  for (const note of encoded.notes ?? []) io.log(`Note: ${formatValidationProblem(note)}`);
   const url = base + encoded.value;
-  printOutput(args, io, { json: { link: url }, summarize: () => [url] });
+  printSubcommandOutput(args, io, { json: { link: url }, summarize: () => [url] });
   return EXIT_CODES.fine;
 }
 
@@ -43,14 +43,14 @@ export async function runLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode
  * `open LINK`: prints the link's scenario and versions as a file, and reports whether its run is
  * reproduced.
  */
-export async function runOpenCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runOpenLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source = ''] = args.given;
-  const loaded = await openScenarioSource(source, io);
+  const loaded = await loadScenarioInput(source, io);
   const { scenario } = loaded.saved ?? loaded;
-  const file = withVersions(scenario, loaded.made ?? getCurrentVersions(loaded.algorithm));
-  printOutput(args, io, {
+  const file = addVersionsToScenario(scenario, loaded.made ?? getCurrentVersions(loaded.algorithm));
+  printSubcommandOutput(args, io, {
     json: file,
     summarize: (width) => summarizeScenario(scenario, width),
   });
-  return verifyLinkReproduces(loaded, io) ? EXIT_CODES.fine : EXIT_CODES.nondeterminism;
+  return verifyLinkReproducesRun(loaded, io) ? EXIT_CODES.fine : EXIT_CODES.nondeterminism;
 }

@@ -1,23 +1,23 @@
 /** Every subcommand with its arguments, options, help text and examples. */
 import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
 import type { CliArgs } from './args';
-import { runCheckCommand } from './check';
+import { runFuzzCheckCommand } from './check';
 import { runCompareCommand } from './compare';
-import { runAlgorithmsCommand, runDescribeCommand } from './describe';
+import { runListAlgorithmsCommand, runDescribeCommand } from './describe';
 import type { ExitCode } from './exitCodes';
-import { runGradeCommand } from './grade';
+import { runGradeAnswersCommand } from './grade';
 import type { CliIo } from './io';
-import { runLabCommand } from './lab';
+import { runBatchStatisticsCommand } from './lab';
 import { lesson } from './lesson';
-import { runLinkCommand, runOpenCommand } from './shareLinks';
-import { runListCommand } from './list';
-import { runMergeCommand } from './merge';
+import { runCreateLinkCommand, runOpenLinkCommand } from './shareLinks';
+import { runListBuiltInsCommand } from './list';
+import { runMergeReportsCommand } from './merge';
 import { runScenarioCommand } from './run';
-import { runSweepCommand } from './sweep';
-import { runEventsCommand, runPictureCommand } from './exportCommands';
+import { runParameterSweepCommand } from './sweep';
+import { runEventLogExportCommand, runSvgExportCommand } from './exportCommands';
 
 /** An argument or option in commander's syntax, and its help text. */
-export type ParameterSpec = readonly [syntax: string, help: string];
+export type CliParameterSpec = readonly [syntax: string, help: string];
 
 export interface Subcommand {
   readonly name: string;
@@ -25,46 +25,46 @@ export interface Subcommand {
   readonly group: string;
   readonly summary: string;
   readonly description: string;
-  readonly arguments: readonly ParameterSpec[];
-  readonly options: readonly ParameterSpec[];
+  readonly arguments: readonly CliParameterSpec[];
+  readonly options: readonly CliParameterSpec[];
   /** Example command lines for the help text, without the program name. */
   readonly examples: readonly string[];
   readonly perform: (args: CliArgs, io: CliIo) => Promise<ExitCode>;
 }
 
-const SCENARIO: ParameterSpec = [
+const SCENARIO: CliParameterSpec = [
   '<scenario>',
   'a scenario file, a library ID, a share link in quotes, or - for stdin',
 ];
-const LESSON: ParameterSpec = [
+const LESSON: CliParameterSpec = [
   '<lesson>',
   'a lesson file, a library ID, a share link in quotes, or - for stdin',
 ];
 
-export const REPORT_FORMAT_OPTION: ParameterSpec = [
+export const REPORT_FORMAT_OPTION: CliParameterSpec = [
   '--format <format>',
   'json, or text for a readable summary (default: json)',
 ];
-const SEED: ParameterSpec = ['--seed <seed>', "use this seed instead of the scenario's seed"];
-const UNTIL: ParameterSpec = [
+const SEED: CliParameterSpec = ['--seed <seed>', "use this seed instead of the scenario's seed"];
+const UNTIL: CliParameterSpec = [
   '--until <ms>',
   "stop at this simulated time (default: the scenario's untilMs, or 10000)",
 ];
-const RUNS: ParameterSpec = ['--runs <n>', 'number of runs, each with its own seed (required)'];
-const FIRST_SEED: ParameterSpec = [
+const RUNS: CliParameterSpec = ['--runs <n>', 'number of runs, each with its own seed (required)'];
+const FIRST_SEED: CliParameterSpec = [
   '--first-seed <k>',
   'use the seeds k, k+1, and so on (default: 1)',
 ];
-const JOBS: ParameterSpec = ['--jobs <n>', 'number of worker threads (default: one per CPU core)'];
-const ELECTION: ParameterSpec = [
+const JOBS: CliParameterSpec = ['--jobs <n>', 'number of worker threads (default: one per CPU core)'];
+const ELECTION: CliParameterSpec = [
   '--election <which>',
   'the election to measure in each run: fault (the first one after the first fault), first, last, all, or a number (default: fault, or last if there are no faults)',
 ];
-const VARY: ParameterSpec = [
+const VARY: CliParameterSpec = [
   '--vary',
   'delay the faults by a random offset for each seed, so that they occur at different points in the heartbeat or ping interval',
 ];
-const OUT: ParameterSpec = ['--out <file>', 'write to this file instead of stdout'];
+const OUT: CliParameterSpec = ['--out <file>', 'write to this file instead of stdout'];
 
 const SINGLE_RUNS = 'Single runs:';
 const EXPERIMENTS = 'Experiments:';
@@ -117,7 +117,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'events examples/leader-crash.json --out election.mmd',
       'events examples/bully.json --format ndjson --from 0 --to 500',
     ],
-    perform: runEventsCommand,
+    perform: runEventLogExportCommand,
   },
   {
     name: 'picture',
@@ -145,7 +145,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'picture raft/split-vote --wide --out split-vote.svg',
       'picture examples/leader-crash.json --what timeline --out timeline.svg',
     ],
-    perform: runPictureCommand,
+    perform: runSvgExportCommand,
   },
   {
     name: 'link',
@@ -161,7 +161,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'link examples/leader-crash.json',
       'link raft/split-vote --base http://127.0.0.1:4173/ --format text',
     ],
-    perform: runLinkCommand,
+    perform: runCreateLinkCommand,
   },
   {
     name: 'open',
@@ -172,7 +172,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     arguments: [SCENARIO],
     options: [REPORT_FORMAT_OPTION],
     examples: ['open raft/split-vote > split-vote.json', 'open raft/split-vote --format text'],
-    perform: runOpenCommand,
+    perform: runOpenLinkCommand,
   },
   {
     name: 'lab',
@@ -197,7 +197,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'lab examples/leader-crash.json --runs 100 --format text',
       'lab examples/bully.json --runs 100 --vary --csv runs.csv',
     ],
-    perform: runLabCommand,
+    perform: runBatchStatisticsCommand,
   },
   {
     name: 'compare',
@@ -238,7 +238,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'sweep examples/leader-crash.json --over nodes=3,5,7 --runs 50 --format text',
       'sweep examples/leader-crash.json --over loss=0,0.1,0.2 --runs 50',
     ],
-    perform: runSweepCommand,
+    perform: runParameterSweepCommand,
   },
   {
     name: 'merge',
@@ -253,7 +253,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'lab raft/split-vote --runs 100 --shard 2/2 > shard-2.json',
       'merge shard-1.json shard-2.json --format text',
     ],
-    perform: runMergeCommand,
+    perform: runMergeReportsCommand,
   },
   {
     name: 'check',
@@ -274,7 +274,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'check --algorithm raft --runs 20 --format text',
       'check --algorithm bully --first-seed 17 --runs 1',
     ],
-    perform: runCheckCommand,
+    perform: runFuzzCheckCommand,
   },
   {
     name: 'lesson',
@@ -307,7 +307,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'grade examples/lesson.json examples/answers.csv --format text',
       'grade examples/lesson.json examples/answers.csv --out grades.csv',
     ],
-    perform: runGradeCommand,
+    perform: runGradeAnswersCommand,
   },
   {
     name: 'list',
@@ -318,7 +318,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     arguments: [['[group]', "an algorithm, a workload, or 'course' (default: all)"]],
     options: [REPORT_FORMAT_OPTION],
     examples: ['list --format text', 'list raft'],
-    perform: runListCommand,
+    perform: runListBuiltInsCommand,
   },
   {
     name: 'algorithms',
@@ -328,7 +328,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     arguments: [],
     options: [REPORT_FORMAT_OPTION],
     examples: ['algorithms --format text'],
-    perform: runAlgorithmsCommand,
+    perform: runListAlgorithmsCommand,
   },
   {
     name: 'describe',

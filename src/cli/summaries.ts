@@ -1,16 +1,16 @@
 /** Readable summaries of a scenario, of one run, and of many runs. */
-import type { LabReport, MetricDistribution } from '../lab/statistics';
-import type { LabReportFile } from '../lab/mergeShards';
-import type { ElectionSelection } from '../lab/electionSelection';
+import type { BatchStatisticsReport, MetricDistribution } from '../lab/statistics';
+import type { BatchReportFile } from '../lab/mergeShards';
+import type { ElectionToMeasure } from '../lab/electionSelection';
 import { DEFAULT_SEED } from '../scenario/defaults';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/summary';
 import {
-  formatCount,
+  formatCountWithNoun,
   formatMs,
   formatNumber,
   formatNumberTable,
-  formatSection,
+  formatTableSection,
   formatTable,
   wrapText,
 } from './textFormat';
@@ -51,7 +51,7 @@ export function summarizeScenario(scenario: Scenario, width: number): string[] {
     ...(about ? wrapText(about, width) : []),
     '',
     ...formatTable(settings, width),
-    ...formatSection('Commands', limitRows(rows), width),
+    ...formatTableSection('Commands', limitRows(rows), width),
   ];
 }
 
@@ -89,18 +89,18 @@ export function summarizeRun(summary: Summary, width: number): string[] {
     .map(({ index, why }) => [`commands[${index}]`, why]);
   const metrics = Object.entries(workload).map(([name, value]) => [name, formatNumber(value)]);
   return [
-    `${formatTitle(scenario)}, seed ${seed}: ${formatCount(events, 'event')} in ${formatMs(endMs)} of simulated time`,
+    `${formatTitle(scenario)}, seed ${seed}: ${formatCountWithNoun(events, 'event')} in ${formatMs(endMs)} of simulated time`,
     '',
     ...formatTable(totals, width),
     ...(periods.length === 0
       ? ['', 'No leader was established.']
-      : formatSection('Leaders', limitRows(periods), width)),
-    ...formatSection('Commands that had no effect', limitRows(skipped), width),
-    ...formatSection('Workload', metrics, width),
+      : formatTableSection('Leaders', limitRows(periods), width)),
+    ...formatTableSection('Commands that had no effect', limitRows(skipped), width),
+    ...formatTableSection('Workload', metrics, width),
   ];
 }
 
-type Measures = LabReport['measures'];
+type Measures = BatchStatisticsReport['measures'];
 
 function listMetrics(
   measures: Measures,
@@ -131,14 +131,14 @@ function formatStatistics(rows: readonly (readonly string[])[]): string[] {
   return [...formatNumberTable(rows), ...(hasNever ? ['', legend] : [])];
 }
 
-function formatSelection(election: ElectionSelection): string {
+function formatSelection(election: ElectionToMeasure): string {
   if (election === 'fault') return 'the first election after the first fault';
   if (election === 'all') return 'every election';
   return typeof election === 'number' ? `election ${election}` : `the ${election} election`;
 }
 
-export function summarizeLab(
-  { scenario, runs, election, measures, claims }: LabReportFile,
+export function summarizeBatchReport(
+  { scenario, runs, election, measures, claims }: BatchReportFile,
   width: number,
 ): string[] {
   const keys = ['min', 'p50', 'p95', 'p99', 'max'] as const;
@@ -150,16 +150,16 @@ export function summarizeLab(
     .filter(({ broken }) => broken > 0)
     .map(({ id, broken, lessons, firstSeed }) => [
       id,
-      `${formatCount(broken, 'run')} (${formatNumber(lessons)} expected), first with seed ${firstSeed}`,
+      `${formatCountWithNoun(broken, 'run')} (${formatNumber(lessons)} expected), first with seed ${firstSeed}`,
     ]);
   return [
     ...wrapText(
-      `${formatTitle(scenario)}: ${formatCount(runs, 'run')}, measuring ${formatSelection(election)}`,
+      `${formatTitle(scenario)}: ${formatCountWithNoun(runs, 'run')}, measuring ${formatSelection(election)}`,
       width,
     ),
     '',
     ...formatStatistics([['', 'Minimum', 'Median', '95th pct', '99th pct', 'Maximum'], ...rows]),
-    ...formatSection('Property violations', violations, width),
+    ...formatTableSection('Property violations', violations, width),
     ...(claims !== undefined && violations.length === 0 ? ['', 'No property was violated.'] : []),
   ];
 }
@@ -173,7 +173,7 @@ const formatSpread = (measure: MetricDistribution): string =>
   `${formatStatistic(measure, 'p50')} / ${formatStatistic(measure, 'p95')}`;
 
 /** Formats the results of a cluster comparison as a table with one column per cluster. */
-export function summarizeComparison(clusters: readonly Series[], runs: number): string[] {
+export function summarizeClusterComparison(clusters: readonly Series[], runs: number): string[] {
   const columns = clusters.map(({ measures }) => new Map(listMetrics(measures)));
   const labels = [...new Set(columns.flatMap((column) => [...column.keys()]))];
   const rows = labels.map((label) => [
@@ -184,20 +184,20 @@ export function summarizeComparison(clusters: readonly Series[], runs: number): 
     }),
   ]);
   return [
-    `${formatCount(runs, 'run')} per cluster (median / 95th percentile)`,
+    `${formatCountWithNoun(runs, 'run')} per cluster (median / 95th percentile)`,
     '',
     ...formatStatistics([['', ...clusters.map(({ label }) => label)], ...rows]),
   ];
 }
 
 /** Formats the results of a parameter sweep as a table with one row per swept value. */
-export function summarizeSweep(name: string, points: readonly Series[], runs: number): string[] {
+export function summarizeParameterSweep(name: string, points: readonly Series[], runs: number): string[] {
   const rows = points.map(({ label, measures: { downtimeMs, rounds, messages, splitBrainMs } }) => [
     label,
     ...[downtimeMs, rounds, messages, splitBrainMs].map(formatSpread),
   ]);
   return [
-    `${formatCount(runs, 'run')} per value (median / 95th percentile)`,
+    `${formatCountWithNoun(runs, 'run')} per value (median / 95th percentile)`,
     '',
     ...formatStatistics([
       [name, 'Downtime (ms)', 'Rounds', 'Messages', 'Split-brain time (ms)'],

@@ -5,28 +5,28 @@
 import type { Json } from '../engine/protocol';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Scenario } from '../scenario/types';
-import { runLab } from '../lab/runLab';
-import { getDefaultElectionSelection } from '../lab/electionSelection';
-import { withSweepValue, parseSweepValues } from '../lab/sweep';
-import { getTimingPeriodsMs, withRandomFaultOffset } from '../lab/faultOffset';
+import { runBatchExperiment } from '../lab/runLab';
+import { getDefaultElectionToMeasure } from '../lab/electionSelection';
+import { applySweepValueToScenario, parseSweepValues } from '../lab/sweep';
+import { getHeartbeatAndDetectionMs, withRandomFaultOffset } from '../lab/faultOffset';
 import { MAX_TIME_MS, MIN_TIME_MS } from '../scenario/limits';
 import { validateScenario } from '../scenario/validateScenario';
 import { getCurrentVersions } from '../scenario/versions';
 import type { CliArgs } from './args';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
-import { printOutput } from './output';
-import { summarizeSweep } from './summaries';
+import { printSubcommandOutput } from './output';
+import { summarizeParameterSweep } from './summaries';
 import { parseNumberOption } from './args';
 import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
 import {
   parseElectionOption,
-  formatOutcomes,
+  formatBatchOutcomeNotes,
   formatStoppedRuns,
   parseBatchRunOptions,
   createJobRunner,
 } from './batchRuns';
-import { openScenarioSource } from './inputSource';
+import { loadScenarioInput } from './inputSource';
 
 /** Each value is a full batch of runs, and a longer report would be unreadable. */
 const VALUES_MAX = 100;
@@ -57,25 +57,25 @@ function validateSweepScenario(
 }
 
 /** `sweep FILE-or-LINK --over NAME=a,b,c --runs N ...`: prints the statistics for each value. */
-export async function runSweepCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runParameterSweepCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options, flags } = args;
   const [source = ''] = given;
   const { workers, ...seeds } = parseBatchRunOptions('sweep', options);
   const requested = parseElectionOption(options['election']);
   const { name, values } = parseOverOption(options['over']);
-  const loaded = await openScenarioSource(source, io);
+  const loaded = await loadScenarioInput(source, io);
   const { until } = options;
   const untilMs = until && { untilMs: parseNumberOption('until', until, MIN_TIME_MS, MAX_TIME_MS) };
   const scenarios = values.map((value) =>
     validateSweepScenario(
-      { ...withSweepValue(loaded.scenario, name, value), ...untilMs },
+      { ...applySweepValueToScenario(loaded.scenario, name, value), ...untilMs },
       loaded,
       `${name}=${JSON.stringify(value)}`,
     ),
   );
   // All values share one fault offset range, so that the runs differ only in the swept value.
-  const periods = scenarios.map((one) => getTimingPeriodsMs(one, loaded.algorithm).routineMs);
-  const election = requested ?? getDefaultElectionSelection(loaded.scenario);
+  const periods = scenarios.map((one) => getHeartbeatAndDetectionMs(one, loaded.algorithm).routineMs);
+  const election = requested ?? getDefaultElectionToMeasure(loaded.scenario);
   const points = [];
   const stopped = [];
   const findings = [];
@@ -85,17 +85,17 @@ export async function runSweepCommand(args: CliArgs, io: CliIo): Promise<ExitCod
     const scenario = flags.has('vary')
       ? withRandomFaultOffset(unshifted, Math.max(...periods))
       : unshifted;
-    const outcome = await runLab({ scenario, election, ...seeds }, pool);
+    const outcome = await runBatchExperiment({ scenario, election, ...seeds }, pool);
     const { unfinished, outcomes, measures } = outcome.report;
     points.push({ value, unfinished, outcomes, measures, scenario });
-    findings.push(...formatOutcomes(outcome.report, `${name}=${JSON.stringify(value)}: `));
+    findings.push(...formatBatchOutcomeNotes(outcome.report, `${name}=${JSON.stringify(value)}: `));
     stopped.push(...outcome.stopped);
   }
   const made = getCurrentVersions(loaded.algorithm);
   const series = points.map(({ value, measures }) => ({ label: JSON.stringify(value), measures }));
-  printOutput(args, io, {
+  printSubcommandOutput(args, io, {
     json: { over: name, runs: seeds.runs, election, made, points },
-    summarize: () => summarizeSweep(name, series, seeds.runs),
+    summarize: () => summarizeParameterSweep(name, series, seeds.runs),
     findings: [...findings, ...formatStoppedRuns(stopped)],
   });
   return stopped.length > 0 ? EXIT_CODES.budget : EXIT_CODES.fine;

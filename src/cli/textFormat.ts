@@ -4,7 +4,7 @@ import type { CliIo } from './io';
 const MIN_WIDTH = 60;
 const MAX_WIDTH = 100;
 
-export function getOutputWidth({ terminal }: CliIo): number {
+export function getTerminalOutputWidth({ terminal }: CliIo): number {
   return Math.max(MIN_WIDTH, Math.min(MAX_WIDTH, terminal?.columns ?? MAX_WIDTH));
 }
 
@@ -23,7 +23,7 @@ export function formatNumber(value: number): string {
 export const formatMs = (ms: number): string => `${formatNumber(ms)} ms`;
 
 /** Formats a count with a singular or plural noun, such as `1 run` or `2,000 runs`. */
-export function formatCount(count: number, noun: string, plural = `${noun}s`): string {
+export function formatCountWithNoun(count: number, noun: string, plural = `${noun}s`): string {
   return `${formatNumber(count)} ${count === 1 ? noun : plural}`;
 }
 
@@ -67,6 +67,6 @@ export function formatTable(rows: Rows, width: number, indent = ''): string[] {
 }
 
 /** A blank line, a heading and an indented table. Empty if there are no rows. */
-export function formatSection(heading: string, rows: Rows, width: number): string[] {
+export function formatTableSection(heading: string, rows: Rows, width: number): string[] {
   return rows.length === 0 ? [] : ['', `${heading}:`, ...formatTable(rows, width, '  ')];
 }

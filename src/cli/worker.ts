@@ -3,59 +3,59 @@
  * depends only on its job, so it does not matter which thread runs it or when.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import type { JobHandler } from '../lab/jobHandlers';
-import type { SwarmJob } from '../fuzz/swarm';
-import { LAB_JOB_HANDLERS } from '../lab/jobHandlers';
+import type { BatchJobHandler } from '../lab/jobHandlers';
+import type { SwarmFuzzJob } from '../fuzz/swarm';
+import { BATCH_JOB_HANDLERS } from '../lab/jobHandlers';
 import { buildCoverageReport } from '../fuzz/coverageReport';
-import { runSwarmJob } from '../fuzz/swarm';
+import { runSwarmFuzzJob } from '../fuzz/swarm';
 import { loadProperties } from '../properties/registry';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 
-async function swarm(job: SwarmJob): Promise<unknown> {
+async function swarm(job: SwarmFuzzJob): Promise<unknown> {
   const algorithm = await loadAlgorithmWithWorkload(job.algorithm, job.workload);
   if (algorithm === null) throw new Error(`Unknown algorithm '${job.algorithm}'`);
-  return runSwarmJob(job, algorithm, await loadProperties(job.algorithm, job.workload));
+  return runSwarmFuzzJob(job, algorithm, await loadProperties(job.algorithm, job.workload));
 }
 
-async function teach({ algorithm: id, workload, seedsASide }: CoverageJob): Promise<unknown> {
+async function teach({ algorithm: id, workload, seedsASide }: FuzzCoverageJob): Promise<unknown> {
   const algorithm = await loadAlgorithmWithWorkload(id, workload);
   if (algorithm === null) throw new Error(`Unknown algorithm '${id}'`);
   return buildCoverageReport(algorithm, await loadProperties(id, workload), seedsASide);
 }
 
 /** Runs the coverage goals and fault experiments of one algorithm. */
-export interface CoverageJob {
+export interface FuzzCoverageJob {
   readonly algorithm: string;
   /** If set, the checks of this workload are run instead, on top of the algorithm. */
   readonly workload?: string;
   readonly seedsASide: number;
 }
 
-const JOB_HANDLERS: { readonly [kind: string]: JobHandler } = { ...LAB_JOB_HANDLERS, swarm, teach };
+const JOB_HANDLERS: { readonly [kind: string]: BatchJobHandler } = { ...BATCH_JOB_HANDLERS, swarm, teach };
 
 /** Runs one job in the current thread. Rejects if the job throws. */
-export async function performJob(kind: string, job: object): Promise<unknown> {
+export async function performWorkerJob(kind: string, job: object): Promise<unknown> {
   const handler = JOB_HANDLERS[kind];
   if (handler === undefined) throw new Error(`Unknown job type '${kind}'`);
   return handler(job as never);
 }
 
 /** Passed as `workerData`, so that a thread can recognize that the pool started it. */
-export const WORKER_MARKER = 'conclave:jobs';
+export const POOL_WORKER_MARKER = 'conclave:jobs';
 
 /** True in a thread that the pool started. */
 export function isWorkerThread(): boolean {
-  return parentPort !== null && workerData === WORKER_MARKER;
+  return parentPort !== null && workerData === POOL_WORKER_MARKER;
 }
 
 /** The message that sends a job to a worker thread. */
-export interface JobRequest {
+export interface WorkerJobRequest {
   readonly kind: string;
   readonly job: object;
 }
 
 /** A worker's reply: the job's result, or the message and stack of its error. */
-export type JobResponse =
+export type WorkerJobResponse =
   | { readonly answer: unknown }
   | { readonly failed: string; readonly stack: string };
 
@@ -63,14 +63,14 @@ export type JobResponse =
  * Handles job requests from the pool. A job that throws is reported back and does not end the
  * thread.
  */
-export function serveJobs(): void {
-  parentPort?.on('message', ({ kind, job }: JobRequest) => {
-    performJob(kind, job).then(
-      (answer) => parentPort?.postMessage({ answer } satisfies JobResponse),
+export function listenForWorkerJobs(): void {
+  parentPort?.on('message', ({ kind, job }: WorkerJobRequest) => {
+    performWorkerJob(kind, job).then(
+      (answer) => parentPort?.postMessage({ answer } satisfies WorkerJobResponse),
       (error: unknown) => {
         const failed = error instanceof Error ? error.message : String(error);
         const stack = error instanceof Error ? (error.stack ?? '') : '';
-        parentPort?.postMessage({ failed, stack } satisfies JobResponse);
+        parentPort?.postMessage({ failed, stack } satisfies WorkerJobResponse);
       },
     );
   });

@@ -4,7 +4,7 @@
  */
 import { Worker } from 'node:worker_threads';
 import { describe, expect, it } from 'vitest';
-import { runJobs } from './workerPool';
+import { runJobsInWorkerPool } from './workerPool';
 
 /**
  * A worker that responds with `n * 10` after `rounds` event loop turns, or crashes or fails if the
@@ -41,7 +41,7 @@ async function runPool(jobs: readonly Job[], workers: number) {
   const lives = new SharedArrayBuffer(4 * jobs.length);
   let started = 0;
   const done: number[] = [];
-  const answers = await runJobs<string>('x', jobs, workers, {
+  const answers = await runJobsInWorkerPool<string>('x', jobs, workers, {
     onDone: (count) => done.push(count),
     start: () => {
       started += 1;
@@ -98,6 +98,6 @@ describe('worker pool', () => {
   });
 
   it('rejects an unknown job type', async () => {
-    await expect(runJobs('tea', [{}], 1)).rejects.toThrow("Unknown job type 'tea'");
+    await expect(runJobsInWorkerPool('tea', [{}], 1)).rejects.toThrow("Unknown job type 'tea'");
   });
 });

@@ -4,13 +4,13 @@
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import type { JobResponse, JobRequest } from './worker';
-import { WORKER_MARKER, performJob } from './worker';
+import type { WorkerJobResponse, WorkerJobRequest } from './worker';
+import { POOL_WORKER_MARKER, performWorkerJob } from './worker';
 
 /** The pool fails once the same job has crashed this many threads. */
 const MAX_CRASHES_PER_JOB = 2;
 
-export interface PoolOptions {
+export interface WorkerPoolOptions {
   /** Called whenever a job finishes. `job` is its index. */
   readonly onDone?: (done: number, of: number, job: number) => void;
   /**
@@ -24,7 +24,7 @@ export interface PoolOptions {
  * Starts a worker thread from the CLI bundle. It runs until it is terminated or the process exits.
  */
 export function startWorker(): Worker {
-  return new Worker(fileURLToPath(import.meta.url), { workerData: WORKER_MARKER });
+  return new Worker(fileURLToPath(import.meta.url), { workerData: POOL_WORKER_MARKER });
 }
 
 /** Tracks pending jobs and the results of finished ones. */
@@ -37,7 +37,7 @@ class JobQueue<T> {
 
   constructor(
     readonly jobs: readonly object[],
-    private readonly onDone: PoolOptions['onDone'],
+    private readonly onDone: WorkerPoolOptions['onDone'],
   ) {}
 
   /** Returns the index of the next unassigned job, or null if there is none. */
@@ -83,7 +83,7 @@ class WorkerThread {
   private crashReason: string | null = null;
 
   constructor(private readonly worker: Worker) {
-    worker.on('message', (response: JobResponse) => this.handleResponse(response));
+    worker.on('message', (response: WorkerJobResponse) => this.handleResponse(response));
     worker.on('messageerror', (error) => this.handleCrash(error.message));
     worker.on('error', (error: Error) => this.handleCrash(error.message));
     worker.on('exit', (code) => this.handleCrash(`exit code ${code}`));
@@ -93,7 +93,7 @@ class WorkerThread {
    * Resolves to the job's result. Rejects with `WorkerCrashError` if the thread has crashed or
    * crashes on this job.
    */
-  send(request: JobRequest): Promise<unknown> {
+  send(request: WorkerJobRequest): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.waiting = { resolve, reject };
       if (this.crashReason === null) this.worker.postMessage(request);
@@ -105,7 +105,7 @@ class WorkerThread {
     await this.worker.terminate();
   }
 
-  private handleResponse(response: JobResponse): void {
+  private handleResponse(response: WorkerJobResponse): void {
     const { waiting } = this;
     this.waiting = null;
     if ('answer' in response) waiting?.resolve(response.answer);
@@ -147,7 +147,7 @@ async function drainQueue<T>(
 /** Runs the jobs without a worker thread. Used when there is only one worker or one job. */
 async function runInCurrentThread<T>(kind: string, queue: JobQueue<T>): Promise<T[]> {
   for (let job = queue.take(); job !== null; job = queue.take()) {
-    queue.put(job, (await performJob(kind, queue.jobs[job] as object)) as T);
+    queue.put(job, (await performWorkerJob(kind, queue.jobs[job] as object)) as T);
   }
   return queue.all;
 }
@@ -158,11 +158,11 @@ async function runInCurrentThread<T>(kind: string, queue: JobQueue<T>): Promise<
  * thread. If a thread crashes, it is replaced and its job is retried once. After a second crash, or
  * if a job throws, all threads are terminated and the promise rejects.
  */
-export async function runJobs<T>(
+export async function runJobsInWorkerPool<T>(
   kind: string,
   jobs: readonly object[],
   workers: number,
-  { onDone, start }: PoolOptions = {},
+  { onDone, start }: WorkerPoolOptions = {},
 ): Promise<T[]> {
   const queue = new JobQueue<T>(jobs, onDone);
   const threads = Math.min(workers, jobs.length);

@@ -6,8 +6,8 @@ import { RandomStream } from '../lib/random';
 import type { RandomStreamState } from '../lib/random';
 import { toLocalTime } from './clock';
 import type { NodeClock } from './clock';
-import { compileSchema, hashTextCached } from './messageHashing';
-import type { CompiledSchema } from './messageHashing';
+import { compileMessageSchema, hashTextCached } from './messageHashing';
+import type { CompiledMessageSchema } from './messageHashing';
 import type { LayerRuleDecision } from './handlerContext';
 import type {
   AnyMessage,
@@ -20,7 +20,7 @@ import type {
   LayerState,
   Micros,
 } from './protocol';
-import type { ActorSpec, DiskSpec, RunSpec } from './runSpec';
+import type { ActorSpec, DiskLatencySpec, RunSpec } from './runSpec';
 
 /** A protocol layer's message type, precompiled for sending and hashing. */
 export interface CompiledMessageType {
@@ -29,7 +29,7 @@ export interface CompiledMessageType {
   /** The type name on the wire, which has a prefix for embedded layers. */
   readonly wire: string;
   readonly word: number;
-  readonly schema: CompiledSchema;
+  readonly schema: CompiledMessageSchema;
   /**
    * The sending layer and its own handler for this type. Cached because most messages go to the
    * same layer on another node.
@@ -90,13 +90,13 @@ export interface TimerSlot {
 }
 
 /** A protocol layer instantiated on one actor. */
-export interface LayerRuntime {
+export interface ProtocolLayerInstance {
   readonly name: string;
   readonly part: ProtocolLayer;
   readonly env: NodeEnv;
   readonly types: readonly CompiledMessageType[];
   readonly net: RandomStream;
-  readonly own: RandomStream;
+  readonly nodeRandom: RandomStream;
   state: LayerState;
   /** The most recent copy of `stable` that reached the disk. */
   durable: object;
@@ -106,7 +106,7 @@ export interface LayerRuntime {
  * A disk write in progress, with the handler's state and effects that are deferred until it
  * completes.
  */
-export interface PendingWrite {
+export interface PendingDiskWrite {
   /** Completion time. Infinite while the disk is stuck. */
   readonly untilUs: Micros;
   /**
@@ -159,7 +159,7 @@ export type DeferredEffect =
   | { readonly do: 'spawn'; readonly node: NodeId; readonly us: Micros };
 
 /** A client request or named action that a user or a workload sends to a node. */
-export type ExternalRequest = {
+export type ExternalNodeRequest = {
   /** Index of the command that issued the request. */
   readonly command: number;
 } & ({ readonly op: ClientOperation } | { readonly action: string; readonly args: Json });
@@ -168,7 +168,7 @@ export type ExternalRequest = {
 export type InboxItem =
   | { readonly what: 'message'; readonly flying: MessageEnvelope }
   | { readonly what: 'timer'; readonly slot: number; readonly seq: number }
-  | { readonly what: 'asked'; readonly asked: ExternalRequest }
+  | { readonly what: 'asked'; readonly asked: ExternalNodeRequest }
   | { readonly what: 'written' };
 
 export interface Actor {
@@ -177,7 +177,7 @@ export interface Actor {
   readonly kind: string;
   readonly candidate: boolean;
   readonly priority: number;
-  readonly parts: readonly LayerRuntime[];
+  readonly parts: readonly ProtocolLayerInstance[];
   readonly disk: RandomStream;
   readonly slots: TimerSlot[];
   clock: NodeClock;
@@ -194,9 +194,9 @@ export interface Actor {
   resumeFirst: 'timers' | 'messages';
   /** Pause counter, which prevents the `forMs` of an earlier pause from ending a later one. */
   pauses: number;
-  writing: PendingWrite | null;
+  writing: PendingDiskWrite | null;
   /** Disk write latency. */
-  writeTime: DiskSpec;
+  writeTime: DiskLatencySpec;
   /** True while the disk is stuck and no write completes. */
   stuck: boolean;
   /**
@@ -262,7 +262,7 @@ function compileTypes(part: ProtocolLayer, prefix: string): readonly CompiledMes
   // oxlint-disable-next-line conclave/no-restricted-syntax -- the result is a lookup table, so key order cannot affect a run
   for (const [type, fields] of Object.entries({ ...part.messages, ...part.sends })) {
     const wire = prefix + type;
-    const schema = compileSchema(fields);
+    const schema = compileMessageSchema(fields);
     types.push({
       name: type,
       wire,
@@ -344,7 +344,7 @@ export function createActor(
     throw new Error(`Algorithm ${spec.algorithm.id} has no kind of node named ${of.kind}`);
   }
   const env = new ActorEnv(getRoster(spec.actors), of.id, of.kind, live);
-  const parts = kind.order.map((name, position): LayerRuntime => {
+  const parts = kind.order.map((name, position): ProtocolLayerInstance => {
     const part = kind.parts[name];
     if (part === undefined) throw new Error(`Kind ${of.kind} lists no part named ${name}`);
     const state = part.init(env);
@@ -354,7 +354,7 @@ export function createActor(
       env,
       types: getMessageTypes(part, position === 0 || part.plain === true ? '' : `${name}/`),
       net: new RandomStream(`${spec.seed}/net:${of.id}:${name}`),
-      own: new RandomStream(`${spec.seed}/node:${of.id}:${name}`),
+      nodeRandom: new RandomStream(`${spec.seed}/node:${of.id}:${name}`),
       state,
       durable: { ...state.stable },
     };
@@ -393,10 +393,10 @@ export function createActor(
  * Creates a slot for each timer that the layers declare. Uses plain loops because it runs for every
  * node of every run.
  */
-function createTimerSlots(parts: readonly LayerRuntime[]): TimerSlot[] {
+function createTimerSlots(parts: readonly ProtocolLayerInstance[]): TimerSlot[] {
   const slots: TimerSlot[] = [];
   for (let part = 0; part < parts.length; part++) {
-    const { timers } = (parts[part] as LayerRuntime).part;
+    const { timers } = (parts[part] as ProtocolLayerInstance).part;
     for (const name of timers) slots.push(createUnarmedTimer(part, name, ''));
   }
   return slots;
@@ -426,11 +426,11 @@ export function getLocalTime(actor: Actor, us: Micros): Micros {
 }
 
 /** True if the actor cannot handle events now: it is writing, paused or not yet started. */
-export function isBusy(actor: Actor): boolean {
+export function isActorBusy(actor: Actor): boolean {
   return actor.writing !== null || actor.paused || !actor.started;
 }
 
-export function saveActor(actor: Actor): ActorState {
+export function saveActorState(actor: Actor): ActorState {
   const { clock, up, started, paused, resumeFirst, pauses, writing, incarnation } = actor;
   const { role, leader, attempt, draining, writeTime, stuck, writeTurns, isHostUp } = actor;
   return {
@@ -438,7 +438,7 @@ export function saveActor(actor: Actor): ActorState {
     durables: actor.parts.map((runtime) => runtime.durable),
     streams: [
       actor.disk.save(),
-      ...actor.parts.flatMap((runtime) => [runtime.net.save(), runtime.own.save()]),
+      ...actor.parts.flatMap((runtime) => [runtime.net.save(), runtime.nodeRandom.save()]),
     ],
     slots: actor.slots.map((slot) => ({ ...slot })),
     rest: {
@@ -463,7 +463,7 @@ export function saveActor(actor: Actor): ActorState {
   };
 }
 
-export function loadActor(actor: Actor, saved: ActorState): void {
+export function restoreActorState(actor: Actor, saved: ActorState): void {
   Object.assign(actor, saved.rest);
   actor.inbox = saved.inbox.slice();
   actor.slots.length = 0;
@@ -474,6 +474,6 @@ export function loadActor(actor: Actor, saved: ActorState): void {
     runtime.state = runtime.part.copyState(saved.states[part] as LayerState);
     runtime.durable = saved.durables[part] as object;
     runtime.net.load(streams.shift() as RandomStreamState);
-    runtime.own.load(streams.shift() as RandomStreamState);
+    runtime.nodeRandom.load(streams.shift() as RandomStreamState);
   });
 }

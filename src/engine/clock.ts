@@ -27,7 +27,7 @@ export function toLocalTime(clock: NodeClock, trueUs: Micros): Micros {
 /**
  * Returns the earliest true time, not before `nowUs`, at which the clock reads at least `localDue`.
  */
-export function toTrueDueTime(clock: NodeClock, localDue: Micros, nowUs: Micros): Micros {
+export function toSimulationDueTime(clock: NodeClock, localDue: Micros, nowUs: Micros): Micros {
   const wanted = localDue - clock.localUs;
   let due = clock.trueUs + wanted;
   if (clock.ppm !== 0) {

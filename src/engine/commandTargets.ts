@@ -3,7 +3,7 @@
  */
 import { RandomStream } from '../lib/random';
 import type { Actor } from './actor';
-import type { SkipReason } from './skipReasons';
+import type { CommandSkipReason } from './skipReasons';
 import type { CommandSpec } from './runSpec';
 import type { CommandTarget, CommandTargets } from '../scenario/types';
 import type { World } from './world';
@@ -13,19 +13,19 @@ import type { World } from './world';
  * skipped.
  */
 export type CommandResult =
-  | SkipReason
+  | CommandSkipReason
   | { readonly actors: readonly Actor[]; readonly message?: number };
 
 /**
  * Creates a command's random stream. The first draw picks its time, and later draws pick its
  * targets.
  */
-export function createCommandStream(seed: string, spec: CommandSpec): RandomStream {
+export function createCommandRandomStream(seed: string, spec: CommandSpec): RandomStream {
   return new RandomStream(`${seed}/command:${spec.key}`);
 }
 
 /** Resolves the targets of one command, and remembers which actors it has already selected. */
-export class TargetResolver {
+export class CommandTargetResolver {
   private readonly named = new Set<number>();
   /** Created lazily, because most commands name their nodes and need no randomness. */
   private cachedStream: RandomStream | null = null;
@@ -37,14 +37,14 @@ export class TargetResolver {
 
   private get stream(): RandomStream {
     if (this.cachedStream === null) {
-      this.cachedStream = createCommandStream(this.world.spec.seed, this.spec);
+      this.cachedStream = createCommandRandomStream(this.world.spec.seed, this.spec);
       this.cachedStream.draw();
     }
     return this.cachedStream;
   }
 
   /** Returns the targeted actors in the order given, or the reason there are none. */
-  find(targets: CommandTargets): readonly Actor[] | SkipReason {
+  find(targets: CommandTargets): readonly Actor[] | CommandSkipReason {
     const list = typeof targets === 'string' ? [targets] : targets;
     const found: Actor[] = [];
     for (const target of list) {
@@ -57,10 +57,10 @@ export class TargetResolver {
   }
 
   /** Applies `act` to each target. The command is skipped only if it applies to none of them. */
-  each(targets: CommandTargets, act: (actor: Actor) => SkipReason | null): CommandResult {
+  each(targets: CommandTargets, act: (actor: Actor) => CommandSkipReason | null): CommandResult {
     const found = this.find(targets);
     if (typeof found === 'string') return found;
-    let why: SkipReason = 'noTarget';
+    let why: CommandSkipReason = 'noTarget';
     const done = found.filter((actor) => {
       const skipReason = act(actor);
       if (skipReason !== null) why = skipReason;
@@ -74,7 +74,7 @@ export class TargetResolver {
     return this.stream.draw();
   }
 
-  private findOne(target: CommandTarget): readonly Actor[] | SkipReason {
+  private findOne(target: CommandTarget): readonly Actor[] | CommandSkipReason {
     switch (target) {
       case 'leader':
         return this.leader();
@@ -100,7 +100,7 @@ export class TargetResolver {
    * Returns the most recently established leader, or else the running node with the highest attempt
    * that believes it is the leader.
    */
-  private leader(): readonly Actor[] | SkipReason {
+  private leader(): readonly Actor[] | CommandSkipReason {
     const { actors, leaderships, view } = this.world;
     let latest = leaderships[0];
     for (const leadership of leaderships)
@@ -123,7 +123,7 @@ export class TargetResolver {
   }
 
   /** The leader among the replicas of a service, where the algorithm has one. */
-  private storeLeader(): readonly Actor[] | SkipReason {
+  private storeLeader(): readonly Actor[] | CommandSkipReason {
     const { actors, spec, view } = this.world;
     const actor = actors[view.indexOf(spec.algorithm.storeLeader?.(view) ?? '')];
     return actor === undefined ? 'noLeader' : [actor];
@@ -133,7 +133,7 @@ export class TargetResolver {
    * Picks a random running candidate that the command has not selected yet. Always uses exactly one
    * draw.
    */
-  private pickRandom(target: 'follower' | 'any'): readonly Actor[] | SkipReason {
+  private pickRandom(target: 'follower' | 'any'): readonly Actor[] | CommandSkipReason {
     const draw = this.stream.draw();
     const startingLeader = this.findStartingLeader();
     const eligible = this.world.actors.filter(

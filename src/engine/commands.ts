@@ -5,20 +5,20 @@
  */
 import type { Actor, TimerSlot } from './actor';
 import { getLocalTime, createUnarmedTimer } from './actor';
-import { toTrueDueTime } from './clock';
+import { toSimulationDueTime } from './clock';
 import { HoldCommands } from './holdCommands';
-import { writeInitialDisk } from './initialDisk';
+import { writeInitialDiskState } from './initialDisk';
 import { LinkCommands } from './linkCommands';
 import { MessageCommands } from './messageCommands';
 import { applyParamChanges } from './paramChanges';
 import type { Json } from './protocol';
 import type { CommandSpec } from './runSpec';
-import type { CommandAction, DiskChange } from '../scenario/types';
+import type { CommandAction, DiskSettingsChange } from '../scenario/types';
 import type { EventStepper } from './eventStepper';
-import { TargetResolver } from './commandTargets';
-import type { SkipReason } from './skipReasons';
+import { CommandTargetResolver } from './commandTargets';
+import type { CommandSkipReason } from './skipReasons';
 import type { CommandResult } from './commandTargets';
-import { FATE, EVENT_KIND } from './trace';
+import { MESSAGE_STATUS_CODES, EVENT_KIND_CODES } from './trace';
 import type { World } from './world';
 
 type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
@@ -40,9 +40,9 @@ export class CommandExecutor {
   /** Executes a command as one event. `index` is its position in the command list. */
   fire(spec: CommandSpec, index: number): void {
     const { world, stepper } = this;
-    stepper.begin(EVENT_KIND.command, null, index);
+    stepper.begin(EVENT_KIND_CODES.command, null, index);
     world.hash.word(index);
-    const outcome = this.perform(spec, new TargetResolver(world, spec), index);
+    const outcome = this.perform(spec, new CommandTargetResolver(world, spec), index);
     const command = spec.command;
     if (typeof outcome === 'string') {
       world.fact({
@@ -70,7 +70,7 @@ export class CommandExecutor {
     stepper.finish();
   }
 
-  private perform(spec: CommandSpec, finder: TargetResolver, index: number): CommandResult {
+  private perform(spec: CommandSpec, finder: CommandTargetResolver, index: number): CommandResult {
     if (spec.command.unsupportedTarget !== undefined) return 'unsupportedTarget';
     const command: CommandAction = spec.command;
     switch (command.do) {
@@ -132,11 +132,11 @@ export class CommandExecutor {
   }
 
   /** Connected peers are notified when a process crashes, but not when its machine loses power. */
-  private crash(actor: Actor, how: CommandOf<'crash'>['how']): SkipReason | null {
+  private crash(actor: Actor, how: CommandOf<'crash'>['how']): CommandSkipReason | null {
     if (!actor.up) return 'alreadyDown';
     const { world } = this;
     const kept = world.spec.crashedInbox === 'kept';
-    if (!actor.started && actor.incarnation === 1) writeInitialDisk(world, actor);
+    if (!actor.started && actor.incarnation === 1) writeInitialDiskState(world, actor);
     actor.up = false;
     actor.started = false;
     actor.paused = false;
@@ -158,7 +158,7 @@ export class CommandExecutor {
       for (const item of waiting) {
         if (item.what !== 'message') continue;
         // The messages are lost even if the node restarts at the same timestamp.
-        world.releaseMessage(actor, { ...item.flying, plannedFate: FATE.crashed });
+        world.releaseMessage(actor, { ...item.flying, plannedFate: MESSAGE_STATUS_CODES.crashed });
       }
     }
     world.links.breakAll(actor.index);
@@ -188,7 +188,7 @@ export class CommandExecutor {
   }
 
   /** Resets the disk to its contents at first start, except for the variables in `keep`. */
-  private wipe(actor: Actor, keep: readonly string[]): SkipReason | null {
+  private wipe(actor: Actor, keep: readonly string[]): CommandSkipReason | null {
     const isKnown = (name: string): boolean =>
       actor.parts.some(({ durable }) => Object.hasOwn(durable, name));
     if (!keep.every(isKnown)) return 'noVariable';
@@ -215,9 +215,9 @@ export class CommandExecutor {
    */
   private setDisk(
     actor: Actor,
-    { stuck = actor.stuck }: DiskChange,
+    { stuck = actor.stuck }: DiskSettingsChange,
     writeTime = actor.writeTime,
-  ): SkipReason | null {
+  ): CommandSkipReason | null {
     const { world } = this;
     const { writing } = actor;
     actor.writeTime = writeTime;
@@ -237,14 +237,14 @@ export class CommandExecutor {
     return null;
   }
 
-  private restart(actor: Actor): SkipReason | null {
+  private restart(actor: Actor): CommandSkipReason | null {
     if (actor.up) return 'notDown';
     this.world.revive(actor);
     this.world.scheduleImmediate('restart', actor);
     return null;
   }
 
-  private pause(actor: Actor, command: CommandOf<'pause'>, index: number): SkipReason | null {
+  private pause(actor: Actor, command: CommandOf<'pause'>, index: number): CommandSkipReason | null {
     if (!actor.up) return 'down';
     if (actor.paused) return 'paused';
     const { world } = this;
@@ -259,14 +259,14 @@ export class CommandExecutor {
     return null;
   }
 
-  private resume(actor: Actor): SkipReason | null {
+  private resume(actor: Actor): CommandSkipReason | null {
     if (!actor.paused) return 'notPaused';
     this.stepper.resume(actor);
     return null;
   }
 
   /** A rate change reschedules timers that are not yet due. A jump changes only the wall clock. */
-  private clock(actor: Actor, command: CommandOf<'clock'>): SkipReason | null {
+  private clock(actor: Actor, command: CommandOf<'clock'>): CommandSkipReason | null {
     const { world, stepper } = this;
     const { us } = world;
     const jumpUs = Math.round((command.jumpMs ?? 0) * 1000);
@@ -275,7 +275,7 @@ export class CommandExecutor {
     actor.clock = { trueUs: us, localUs: getLocalTime(actor, us), aheadUs: aheadUs + jumpUs, ppm };
     for (const [index, slot] of actor.slots.entries()) {
       if (!slot.armed || ppm === before || slot.dueUs <= us) continue;
-      stepper.effects.arm(actor, index, toTrueDueTime(actor.clock, slot.localUs, us), slot.localUs);
+      stepper.effects.arm(actor, index, toSimulationDueTime(actor.clock, slot.localUs, us), slot.localUs);
     }
     const readsWall = actor.parts.some(({ part }) => part.wallClock?.(world.params) === true);
     world.fact({ fact: 'clock', node: actor.id, ppm, jumpUs, readsWall });
@@ -287,7 +287,7 @@ export class CommandExecutor {
     actor: Actor,
     timer: string | undefined,
     key: string | undefined,
-  ): SkipReason | null {
+  ): CommandSkipReason | null {
     if (!actor.up) return 'down';
     if (actor.paused) return 'paused';
     const { effects } = this.stepper;
@@ -306,7 +306,7 @@ export class CommandExecutor {
     actor: Actor,
     { action, args = null }: CommandOf<'act'>,
     command: number,
-  ): SkipReason | null {
+  ): CommandSkipReason | null {
     if (!actor.up) return 'down';
     if (!Object.hasOwn(actor.parts[0]?.part.actions ?? {}, action)) return 'noAction';
     this.world.scheduleImmediate('asked', actor, { command, action, args });

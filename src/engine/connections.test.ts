@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { Algorithm, Context, MessageContext, ProtocolLayer, LayerState } from './protocol';
-import { ClusterDriver, createTestSpec } from './testing/clusterDriver';
+import { TestClusterDriver, createTestRunSpec } from './testing/clusterDriver';
 import { createTimedCommands } from './testing/toyRuns';
 import { toyAlgorithm } from './testing/toyAlgorithm';
 
@@ -39,12 +39,12 @@ const greeterAlgorithm: Algorithm = {
   kinds: { node: { parts: { toy: part as unknown as ProtocolLayer }, order: ['toy'] } },
 };
 
-const getReceived = (driver: ClusterDriver, node: string): readonly string[] =>
+const getReceived = (driver: TestClusterDriver, node: string): readonly string[] =>
   driver.state<State>(node).heard;
 
 describe('a process crash', () => {
   it('notifies only connected nodes, after one network delay', () => {
-    const driver = new ClusterDriver(greeterAlgorithm, { nodes: 3, delayUs: 1000 });
+    const driver = new TestClusterDriver(greeterAlgorithm, { nodes: 3, delayUs: 1000 });
     driver.cut('n1', 'n3').fire('n1', 'hello').settle().heal();
     driver.do({ do: 'crash', node: 'n1' });
     expect(getReceived(driver, 'n2')).toEqual(['hello n1']);
@@ -58,11 +58,11 @@ describe('a process crash', () => {
       { do: 'crash', node: 'n1', how: 'power' } as const,
       { do: 'wipe', node: 'n1' } as const,
     ]) {
-      const driver = new ClusterDriver(greeterAlgorithm, { nodes: 2 }).fire('n1', 'hello').settle();
+      const driver = new TestClusterDriver(greeterAlgorithm, { nodes: 2 }).fire('n1', 'hello').settle();
       driver.do(command).settle();
       expect(getReceived(driver, 'n2')).toEqual(['hello n1']);
     }
-    const cut = new ClusterDriver(greeterAlgorithm, { nodes: 2 })
+    const cut = new TestClusterDriver(greeterAlgorithm, { nodes: 2 })
       .fire('n1', 'hello')
       .settle()
       .cut('n1', 'n2');
@@ -82,7 +82,7 @@ describe('a message to a crashed process', () => {
   };
 
   it('is refused after one round trip', () => {
-    const driver = new ClusterDriver(algorithm, { nodes: 2, delayUs: 1000 });
+    const driver = new TestClusterDriver(algorithm, { nodes: 2, delayUs: 1000 });
     driver.do({ do: 'crash', node: 'n1' }).fire('n2', 'hello').advance(1999);
     expect(getReceived(driver, 'n2')).toEqual([]);
     driver.advance(1);
@@ -92,9 +92,9 @@ describe('a message to a crashed process', () => {
   it('gets no reply after a power loss, across a cut link, or from a layer without a refuse handler', () => {
     const crash = { do: 'crash', node: 'n1' } as const;
     for (const driver of [
-      new ClusterDriver(algorithm, { nodes: 2 }).do({ ...crash, how: 'power' }),
-      new ClusterDriver(algorithm, { nodes: 2 }).do(crash).cut('n1', 'n2'),
-      new ClusterDriver(greeterAlgorithm, { nodes: 2 }).do(crash),
+      new TestClusterDriver(algorithm, { nodes: 2 }).do({ ...crash, how: 'power' }),
+      new TestClusterDriver(algorithm, { nodes: 2 }).do(crash).cut('n1', 'n2'),
+      new TestClusterDriver(greeterAlgorithm, { nodes: 2 }).do(crash),
     ]) {
       expect(getReceived(driver.fire('n2', 'hello').settle(), 'n2')).toEqual([]);
     }
@@ -103,7 +103,7 @@ describe('a message to a crashed process', () => {
 
 describe('a new connection', () => {
   it('is reported once to each end, with the first message after a loss', () => {
-    const driver = new ClusterDriver(greeterAlgorithm, { nodes: 2 });
+    const driver = new TestClusterDriver(greeterAlgorithm, { nodes: 2 });
     driver.fire('n1', 'hello').settle().cut('n1', 'n2').fire('n1', 'hello').settle().heal();
     driver.fire('n1', 'hello').settle().fire('n1', 'hello').settle().fire('n2', 'hello').settle();
     expect(getReceived(driver, 'n2')).toEqual(['hello n1', 'new n1', 'hello n1', 'hello n1']);
@@ -111,7 +111,7 @@ describe('a new connection', () => {
   });
 
   it('follows a crash, while the close notification still uses the old connection', () => {
-    const driver = new ClusterDriver(greeterAlgorithm, { nodes: 2 }).fire('n1', 'hello').settle();
+    const driver = new TestClusterDriver(greeterAlgorithm, { nodes: 2 }).fire('n1', 'hello').settle();
     driver.do({ do: 'crash', node: 'n1' }).settle().do({ do: 'restart', node: 'n1' });
     driver.fire('n1', 'hello').settle();
     expect(getReceived(driver, 'n2')).toEqual(['hello n1', 'gone n1', 'new n1', 'hello n1']);
@@ -119,7 +119,7 @@ describe('a new connection', () => {
 
   it('is still reported after restoring a snapshot', () => {
     const spec = {
-      ...createTestSpec(greeterAlgorithm, { nodes: 2 }),
+      ...createTestRunSpec(greeterAlgorithm, { nodes: 2 }),
       commands: createTimedCommands([
         { atMs: 1, do: 'cut', from: 'n1', to: 'n2' },
         { atMs: 2, do: 'timeout', node: 'n1' },

@@ -3,11 +3,11 @@
  * and manually rescheduled messages are discarded. Items that are held or go straight into an inbox
  * become events later.
  */
-import { isBusy } from './actor';
+import { isActorBusy } from './actor';
 import type { Actor, MessageEnvelope, TimerSlot } from './actor';
-import type { QueueItem, World } from './world';
+import type { EventQueueItem, World } from './world';
 
-export class DueItemFilter {
+export class StaleEventFilter {
   constructor(private readonly world: World) {}
 
   /**
@@ -15,7 +15,7 @@ export class DueItemFilter {
    * repeated. Otherwise the item was stale (a canceled timer, an earlier incarnation) or has been
    * moved to an inbox or a hold, and the caller must remove it.
    */
-  isLive(item: QueueItem): boolean {
+  isLive(item: EventQueueItem): boolean {
     const actor = this.world.actors[item.actor] as Actor;
     switch (item.due) {
       case 'message':
@@ -36,7 +36,7 @@ export class DueItemFilter {
         return false;
       case 'asked':
         if (item.incarnation !== actor.incarnation || !actor.up) return false;
-        if (!isBusy(actor) || item.asked === null) return true;
+        if (!isActorBusy(actor) || item.asked === null) return true;
         actor.inbox.push({ what: 'asked', asked: item.asked });
         return false;
       case 'spawn':
@@ -46,7 +46,7 @@ export class DueItemFilter {
     }
   }
 
-  private messageIsLive(item: QueueItem, flying: MessageEnvelope): boolean {
+  private messageIsLive(item: EventQueueItem, flying: MessageEnvelope): boolean {
     const { voided, holding } = this.world;
     if (voided.size > 0 && voided.delete(item.seq)) return false;
     // The user cannot hold a node's messages to itself, or messages that the network loses.
@@ -54,7 +54,7 @@ export class DueItemFilter {
     return !holding.tryHold('messages', item);
   }
 
-  private timerIsLive(actor: Actor, item: QueueItem): boolean {
+  private timerIsLive(actor: Actor, item: EventQueueItem): boolean {
     const slot = actor.slots[item.slot];
     if (slot === undefined || slot.entrySeq !== item.seq) return false;
     if (!slot.armed) {
@@ -72,7 +72,7 @@ export class DueItemFilter {
       slot.entrySeq = -1;
       return false;
     }
-    if (isBusy(actor) || actor.inbox.length > 0) {
+    if (isActorBusy(actor) || actor.inbox.length > 0) {
       slot.entrySeq = -1;
       actor.inbox.push({ what: 'timer', slot: item.slot, seq: slot.seq });
       return false;
@@ -85,7 +85,7 @@ export class DueItemFilter {
    * now.
    */
   private inboxIsLive(actor: Actor): boolean {
-    const stuck = actor.paused || (isBusy(actor) && actor.inbox[0]?.what !== 'written');
+    const stuck = actor.paused || (isActorBusy(actor) && actor.inbox[0]?.what !== 'written');
     for (;;) {
       const first = actor.inbox[0];
       if (stuck || first === undefined) {

@@ -3,11 +3,11 @@
  * `getEmbeddedStep` removes it again.
  */
 import { describe, expect, it } from 'vitest';
-import type { LayerEmbedding } from './embeddedView';
-import { getEmbeddedStep, getEmbeddedWorld } from './embeddedView';
+import type { EmbeddedLayerSpec } from './embeddedView';
+import { projectStepOntoEmbeddedLayer, getEmbeddedLayerWorldView } from './embeddedView';
 import { Kernel } from './kernel';
 import type { Algorithm, ProtocolLayer, Step } from './protocol';
-import { createTestSpec } from './testing/clusterDriver';
+import { createTestRunSpec } from './testing/clusterDriver';
 import { Trace } from './trace';
 
 interface CounterState {
@@ -83,7 +83,7 @@ const host = {
   storeLeader: () => 'n2',
 } as unknown as Algorithm;
 
-const embedding: LayerEmbedding = {
+const embedding: EmbeddedLayerSpec = {
   kind: 'node',
   part: 'inner',
   place: 1,
@@ -97,7 +97,7 @@ function runHosts(commands: Parameters<typeof createCommandSpecs>[0] = []): {
   readonly kernel: Kernel;
 } {
   const spec = {
-    ...createTestSpec(host, { nodes: 2, timers: true }),
+    ...createTestRunSpec(host, { nodes: 2, timers: true }),
     commands: createCommandSpecs(commands),
   };
   const kernel = new Kernel({ ...spec, untilUs: 10_000 });
@@ -136,7 +136,7 @@ describe('an embedded layer', () => {
   it('is projected with unprefixed names and its own states', () => {
     const [step] = helloSteps;
     if (step === undefined) throw new Error('No message was received');
-    const embeddedStep = getEmbeddedStep(step, embedding);
+    const embeddedStep = projectStepOntoEmbeddedLayer(step, embedding);
     expect(embeddedStep.message?.type).toBe('Hello');
     expect(embeddedStep.event.kind).toBe('deliver');
     expect([embeddedStep.before, embeddedStep.after]).toMatchObject([{ count: 0 }, { count: 1 }]);
@@ -144,8 +144,8 @@ describe('an embedded layer', () => {
     expect(embeddedStep.effects.flatMap((one) => (one.do === 'rule' ? [one.id] : []))).toEqual([
       'H1',
     ]);
-    expect(getEmbeddedStep(step, embedding)).toBe(embeddedStep);
-    expect(getEmbeddedWorld(step.world, embedding).node('n1')).toMatchObject({ role: 'greeter' });
+    expect(projectStepOntoEmbeddedLayer(step, embedding)).toBe(embeddedStep);
+    expect(getEmbeddedLayerWorldView(step.world, embedding).node('n1')).toMatchObject({ role: 'greeter' });
   });
 
   it('handles a timeout for store-leader if the outer layer has no failure detection timer', () => {

@@ -6,11 +6,11 @@
  */
 import type {
   AnyMessage,
-  Effect,
+  StepEffect,
   NodeId,
   NodeView,
   LayerState,
-  RuleDecision,
+  RuleConditionResult,
   Leadership,
   Step,
   WorldView,
@@ -20,7 +20,7 @@ import type {
  * Says where a layer is embedded, and how to derive its role and belief, which the engine tracks
  * only for the outermost layer.
  */
-export interface LayerEmbedding {
+export interface EmbeddedLayerSpec {
   /** The kind of node that hosts the layer. */
   readonly kind: string;
   /** The layer's name, and its index among the host's layers (0 is the outermost). */
@@ -36,7 +36,7 @@ export interface LayerEmbedding {
 }
 
 /** Returns the nodes that host the embedded layer, in list order. */
-export function getHostNodes(world: WorldView, { kind }: LayerEmbedding): readonly NodeId[] {
+export function getNodesHostingLayer(world: WorldView, { kind }: EmbeddedLayerSpec): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === kind);
 }
 
@@ -54,7 +54,7 @@ class EmbeddedNodeView implements NodeView {
   constructor(
     private readonly world: WorldView,
     node: NodeView,
-    private readonly embedding: LayerEmbedding,
+    private readonly embedding: EmbeddedLayerSpec,
   ) {
     this.id = node.id;
     this.index = node.index;
@@ -110,7 +110,7 @@ class EmbeddedNodeView implements NodeView {
 function findEmbeddedLeaderships(
   world: WorldView,
   hosts: readonly NodeView[],
-  embedding: LayerEmbedding,
+  embedding: EmbeddedLayerSpec,
 ): readonly Leadership[] {
   return hosts.flatMap(({ id, up, state }) => {
     const { leader, attempt } = embedding.beliefOf(state);
@@ -139,10 +139,10 @@ class EmbeddedWorldView implements WorldView {
 
   constructor(
     private readonly world: WorldView,
-    private readonly embedding: LayerEmbedding,
+    private readonly embedding: EmbeddedLayerSpec,
   ) {
     this.ids = world.ids;
-    this.candidates = getHostNodes(world, embedding);
+    this.candidates = getNodesHostingLayer(world, embedding);
     this.hosts = new Map(
       this.candidates.map((id) => [id, new EmbeddedNodeView(world, world.node(id), embedding)]),
     );
@@ -174,13 +174,13 @@ class EmbeddedWorldView implements WorldView {
     this.hosts.get(id) ?? { ...copyNodeView(this.world.node(id)), candidate: false };
 }
 
-const embeddedWorldCache = new WeakMap<WorldView, Map<LayerEmbedding, WorldView>>();
+const embeddedWorldCache = new WeakMap<WorldView, Map<EmbeddedLayerSpec, WorldView>>();
 
 /**
  * Returns the world from the embedded layer's perspective. The view is live, so one is cached per
  * run.
  */
-export function getEmbeddedWorld(world: WorldView, embedding: LayerEmbedding): WorldView {
+export function getEmbeddedLayerWorldView(world: WorldView, embedding: EmbeddedLayerSpec): WorldView {
   let found = embeddedWorldCache.get(world);
   if (found === undefined) embeddedWorldCache.set(world, (found = new Map()));
   let seen = found.get(embedding);
@@ -211,7 +211,7 @@ function copyNodeView(node: NodeView): NodeView {
   };
 }
 
-function stripLayerPrefix(message: AnyMessage | null, { part }: LayerEmbedding): AnyMessage | null {
+function stripLayerPrefix(message: AnyMessage | null, { part }: EmbeddedLayerSpec): AnyMessage | null {
   if (message === null || !message.type.startsWith(`${part}/`)) return null;
   return { ...message, type: message.type.slice(part.length + 1) };
 }
@@ -221,10 +221,10 @@ function stripLayerPrefix(message: AnyMessage | null, { part }: LayerEmbedding):
  * layers are included.
  */
 function getEmbeddedEffects(
-  effects: readonly Effect[],
-  embedding: LayerEmbedding,
-): readonly Effect[] {
-  const kept: Effect[] = [];
+  effects: readonly StepEffect[],
+  embedding: EmbeddedLayerSpec,
+): readonly StepEffect[] {
+  const kept: StepEffect[] = [];
   for (const effect of effects) {
     if (effect.do === 'send') {
       const message = stripLayerPrefix(effect.message, embedding);
@@ -239,16 +239,16 @@ function getEmbeddedEffects(
 }
 
 function getEmbeddedDecisions(
-  reasons: readonly RuleDecision[],
-  { part }: LayerEmbedding,
-): readonly RuleDecision[] {
+  reasons: readonly RuleConditionResult[],
+  { part }: EmbeddedLayerSpec,
+): readonly RuleConditionResult[] {
   return reasons
     .filter((reason) => reason.part === part)
     .map((reason) => ({ ...reason, rule: reason.rule.slice(part.length + 1) }));
 }
 
 /** Effects that describe the host node rather than the embedded layer. */
-const HOST_EFFECTS: readonly Effect['do'][] = ['becomes', 'believes', 'attempt'];
+const HOST_EFFECTS: readonly StepEffect['do'][] = ['becomes', 'believes', 'attempt'];
 const LIFECYCLE_EVENTS: readonly string[] = ['start', 'restart', 'written'];
 
 /**
@@ -257,7 +257,7 @@ const LIFECYCLE_EVENTS: readonly string[] = ['start', 'restart', 'written'];
  */
 function getEmbeddedEventKind(
   step: Step,
-  embedding: LayerEmbedding,
+  embedding: EmbeddedLayerSpec,
   isMessage: boolean,
 ): Step['event']['kind'] | null {
   const { kind, timer } = step.event;
@@ -273,13 +273,13 @@ function getEmbeddedEventKind(
 }
 
 /** The last projected step for each embedding. Many checkers ask for the same step in a row. */
-const lastProjection = new WeakMap<LayerEmbedding, { readonly step: Step; readonly seen: Step }>();
+const lastProjection = new WeakMap<EmbeddedLayerSpec, { readonly step: Step; readonly seen: Step }>();
 
 /**
  * Returns a step from the embedded layer's perspective. If the layer was not involved, its states
  * are null, as for a command. The last result is cached.
  */
-export function getEmbeddedStep(step: Step, embedding: LayerEmbedding): Step {
+export function projectStepOntoEmbeddedLayer(step: Step, embedding: EmbeddedLayerSpec): Step {
   const last = lastProjection.get(embedding);
   if (last?.step === step) return last.seen;
   const seen = projectStep(step, embedding);
@@ -287,7 +287,7 @@ export function getEmbeddedStep(step: Step, embedding: LayerEmbedding): Step {
   return seen;
 }
 
-function projectStep(step: Step, embedding: LayerEmbedding): Step {
+function projectStep(step: Step, embedding: EmbeddedLayerSpec): Step {
   const { node, event, world } = step;
   const isHost = node !== null && world.node(node).kind === embedding.kind;
   const message = isHost ? stripLayerPrefix(step.message, embedding) : null;
@@ -312,6 +312,6 @@ function projectStep(step: Step, embedding: LayerEmbedding): Step {
     from: message === null ? null : step.from,
     byHand: step.byHand,
     params: step.params,
-    world: getEmbeddedWorld(world, embedding),
+    world: getEmbeddedLayerWorldView(world, embedding),
   };
 }

@@ -2,22 +2,22 @@
  * Handles due items: delivers, drops or queues a message, fires a timer, or completes a disk write.
  * Each method handles at most one event.
  */
-import { isBusy } from './actor';
+import { isActorBusy } from './actor';
 import type {
   Actor,
-  ExternalRequest,
+  ExternalNodeRequest,
   MessageEnvelope,
   InboxItem,
-  LayerRuntime,
+  ProtocolLayerInstance,
   TimerSlot,
 } from './actor';
-import type { LayerContext } from './handlerContext';
+import type { LayerHandlerContext } from './handlerContext';
 import { EffectExecutor } from './handlerEffects';
 import { hashTextCached } from './messageHashing';
 import type { NodeId, ProtocolLayer, LayerState, Step } from './protocol';
 import { findLeadershipChanges } from './leadership';
-import { FATE, EVENT_KIND } from './trace';
-import type { QueueItem, World } from './world';
+import { MESSAGE_STATUS_CODES, EVENT_KIND_CODES } from './trace';
+import type { EventQueueItem, World } from './world';
 
 /** The states of an actor's layers, outermost first; null if no observer needs them. */
 type LayerStates = readonly LayerState[] | null;
@@ -150,7 +150,7 @@ export class EventStepper {
     if (this.world.effects === null) return null;
     const { parts } = actor;
     return parts.length === 1
-      ? [(parts[0] as LayerRuntime).state]
+      ? [(parts[0] as ProtocolLayerInstance).state]
       : parts.map(({ state }) => state);
   }
 
@@ -161,14 +161,14 @@ export class EventStepper {
   }
 
   /** Runs a handler of the outermost layer as the current event's step. */
-  private handle(actor: Actor, invoke: (runtime: LayerRuntime, ctx: LayerContext) => void): void {
+  private handle(actor: Actor, invoke: (runtime: ProtocolLayerInstance, ctx: LayerHandlerContext) => void): void {
     const before = this.open(actor);
-    invoke(actor.parts[0] as LayerRuntime, this.effects.contextOf(actor, 0));
+    invoke(actor.parts[0] as ProtocolLayerInstance, this.effects.contextOf(actor, 0));
     this.close(actor, before, null);
   }
 
   /** Handles an item that `DueItemFilter` accepted, as one event. */
-  handleItem(item: QueueItem): void {
+  handleItem(item: EventQueueItem): void {
     const actor = this.world.actors[item.actor] as Actor;
     switch (item.due) {
       case 'message':
@@ -188,7 +188,7 @@ export class EventStepper {
         break;
       case 'restart':
       case 'spawn':
-        this.begin(EVENT_KIND.restart, actor, -1);
+        this.begin(EVENT_KIND_CODES.restart, actor, -1);
         if (item.due === 'spawn') this.world.revive(actor);
         actor.started = true;
         this.handle(actor, (runtime, ctx) => {
@@ -198,10 +198,10 @@ export class EventStepper {
         this.drain(actor);
         break;
       case 'asked':
-        this.handleRequest(actor, item.asked as ExternalRequest);
+        this.handleRequest(actor, item.asked as ExternalNodeRequest);
         break;
       case 'resume':
-        this.begin(EVENT_KIND.command, null, item.command);
+        this.begin(EVENT_KIND_CODES.command, null, item.command);
         this.resume(actor);
         this.finish();
         break;
@@ -214,13 +214,13 @@ export class EventStepper {
    */
   private startWorkloadLayer(actor: Actor, how: 'onStart' | 'onRestart'): void {
     const last = actor.parts.length - 1;
-    const { part, state } = actor.parts[last] as LayerRuntime;
+    const { part, state } = actor.parts[last] as ProtocolLayerInstance;
     if (last > 0 && part.plain === true) part[how](state, this.effects.contextOf(actor, last));
   }
 
   private start(actor: Actor): void {
     const { state: initialState } = this.world.spec.initial;
-    this.begin(EVENT_KIND.start, actor, -1);
+    this.begin(EVENT_KIND_CODES.start, actor, -1);
     this.world.starting = true;
     actor.started = true;
     this.handle(actor, (runtime, ctx) => {
@@ -237,14 +237,14 @@ export class EventStepper {
   private arrive(actor: Actor, flying: MessageEnvelope): void {
     const { world } = this;
     if (flying.plannedFate !== 0) return this.drop(actor, flying, flying.plannedFate);
-    if (world.links.isCut(flying.from, flying.to)) return this.drop(actor, flying, FATE.cut);
+    if (world.links.isCut(flying.from, flying.to)) return this.drop(actor, flying, MESSAGE_STATUS_CODES.cut);
     if (world.links.isBlocked(flying.from, flying.to, flying.type.wire)) {
-      return this.drop(actor, flying, FATE.blocked);
+      return this.drop(actor, flying, MESSAGE_STATUS_CODES.blocked);
     }
     if (!actor.up && world.spec.crashedInbox === 'lost') {
-      return this.drop(actor, flying, FATE.crashed);
+      return this.drop(actor, flying, MESSAGE_STATUS_CODES.crashed);
     }
-    if (!actor.up || isBusy(actor) || actor.inbox.length > 0) return this.wait(actor, flying);
+    if (!actor.up || isActorBusy(actor) || actor.inbox.length > 0) return this.wait(actor, flying);
     this.deliver(actor, flying);
   }
 
@@ -259,7 +259,7 @@ export class EventStepper {
 
   private endMessage(flying: MessageEnvelope, fate: number): void {
     if (flying.sent < 0) return;
-    if (fate !== FATE.waiting) this.world.inFlight--;
+    if (fate !== MESSAGE_STATUS_CODES.waiting) this.world.inFlight--;
     this.world.observer?.trace?.endSend(flying.sent, fate);
   }
 
@@ -268,29 +268,29 @@ export class EventStepper {
   }
 
   private drop(actor: Actor, flying: MessageEnvelope, fate: number): void {
-    this.beginMessage(EVENT_KIND.drop, actor, flying);
+    this.beginMessage(EVENT_KIND_CODES.drop, actor, flying);
     this.world.hash.word(fate);
     this.world.links.breakConnection(flying.from, flying.to);
     this.endMessage(flying, fate);
     // A message that was already marked to be dropped reached the inbox before the crash, so its
     // connection is closed rather than refused.
-    const isRefused = fate === FATE.crashed && flying.plannedFate === 0 && actor.isHostUp;
+    const isRefused = fate === MESSAGE_STATUS_CODES.crashed && flying.plannedFate === 0 && actor.isHostUp;
     if (isRefused) this.effects.refuseConnection(actor, flying);
     this.finish(actor, flying);
   }
 
   private wait(actor: Actor, flying: MessageEnvelope): void {
-    this.beginMessage(EVENT_KIND.arrive, actor, flying);
-    this.endMessage(flying, FATE.waiting);
+    this.beginMessage(EVENT_KIND_CODES.arrive, actor, flying);
+    this.endMessage(flying, MESSAGE_STATUS_CODES.waiting);
     actor.inbox.push({ what: 'message', flying });
     this.finish(actor, flying);
   }
 
   private deliver(actor: Actor, flying: MessageEnvelope): void {
-    this.beginMessage(EVENT_KIND.deliver, actor, flying);
-    this.endMessage(flying, FATE.delivered);
+    this.beginMessage(EVENT_KIND_CODES.deliver, actor, flying);
+    this.endMessage(flying, MESSAGE_STATUS_CODES.delivered);
     const { message, type } = flying;
-    const runtime = actor.parts[flying.part] as LayerRuntime;
+    const runtime = actor.parts[flying.part] as ProtocolLayerInstance;
     const handler = runtime.part === type.part ? type.handler : runtime.part.on[type.name];
     if (handler === undefined) throw new Error(`${actor.id} has no handler for ${message.type}`);
     const ctx = this.effects.contextOf(actor, flying.part);
@@ -317,7 +317,7 @@ export class EventStepper {
     if (slot.entrySeq === slot.seq) slot.entrySeq = -1;
     const partName = actor.parts[part]?.name ?? '';
     this.begin(
-      EVENT_KIND.timer,
+      EVENT_KIND_CODES.timer,
       actor,
       this.world.observer?.trace?.timerId(partName, name, key) ?? -1,
     );
@@ -325,7 +325,7 @@ export class EventStepper {
     slot.byHand = false;
     this.world.hash.word(slot.word);
     if (key !== '') this.world.hash.word(hashTextCached(key));
-    const runtime = actor.parts[part] as LayerRuntime;
+    const runtime = actor.parts[part] as ProtocolLayerInstance;
     const handler = runtime.part.timeouts[name];
     if (handler === undefined) throw new Error(`${actor.id} has no handler for timer ${name}`);
     const before = this.open(actor);
@@ -334,7 +334,7 @@ export class EventStepper {
   }
 
   private completeWrite(actor: Actor): void {
-    this.begin(EVENT_KIND.written, actor, -1);
+    this.begin(EVENT_KIND_CODES.written, actor, -1);
     const before = this.states(actor);
     this.effects.release(actor);
     this.drain(actor);
@@ -342,11 +342,11 @@ export class EventStepper {
   }
 
   /** Passes a client request or named action to the node's outermost layer. */
-  private handleRequest(actor: Actor, request: ExternalRequest): void {
+  private handleRequest(actor: Actor, request: ExternalNodeRequest): void {
     const { hash } = this.world;
     if ('op' in request) {
       const { op } = request;
-      this.begin(EVENT_KIND.request, actor, -1);
+      this.begin(EVENT_KIND_CODES.request, actor, -1);
       for (const text of 'put' in op ? op.put : [op.get]) hash.word(hashTextCached(text));
       this.handle(actor, (runtime, ctx) => {
         this.effects.command = request.command;
@@ -355,7 +355,7 @@ export class EventStepper {
       return;
     }
     const { action, args } = request;
-    this.begin(EVENT_KIND.act, actor, -1);
+    this.begin(EVENT_KIND_CODES.act, actor, -1);
     hash.word(hashTextCached(action));
     this.handle(actor, (runtime, ctx) => {
       this.effects.command = request.command;
@@ -365,7 +365,7 @@ export class EventStepper {
 
   /** Schedules a non-empty inbox to be handled, item by item, starting now. */
   drain(actor: Actor): void {
-    if (actor.draining || actor.inbox.length === 0 || isBusy(actor)) return;
+    if (actor.draining || actor.inbox.length === 0 || isActorBusy(actor)) return;
     actor.draining = true;
     this.world.schedule(this.world.us, 'inbox', actor);
   }

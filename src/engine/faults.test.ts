@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { Step } from './protocol';
-import { ClusterDriver, createTestSpec } from './testing/clusterDriver';
+import { TestClusterDriver, createTestRunSpec } from './testing/clusterDriver';
 import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/toyRuns';
 import { toyAlgorithm } from './testing/toyAlgorithm';
 import type { ToyState } from './testing/toyAlgorithm';
@@ -37,7 +37,7 @@ describe('messages', () => {
   });
 
   it('applies cuts and crashes at delivery time (E4)', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 1000 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 1000 });
     driver.do({ do: 'timeout', node: 'n1' }).cut('n1', 'n2').settle();
     const fate = (to: string): string | undefined =>
       Array.from({ length: driver.trace.sends }, (_, index) => driver.trace.sent(index)).find(
@@ -48,13 +48,13 @@ describe('messages', () => {
   });
 
   it('delivers a message whose link was cut and restored while it was in flight', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.hup('n1').cut('n1', 'n2').heal().settle();
     expect(driver.state<ToyState>('n2').leader).toBe('n1');
   });
 
   it('blocks message types until they are unblocked', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3 });
     driver
       .do({ do: 'block', types: ['Claim'], to: 'n3' })
       .hup('n1')
@@ -69,7 +69,7 @@ describe('messages', () => {
   });
 
   it('unblocks only the named messages and keeps blocking the rest', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3 });
     const reached = (): readonly string[] =>
       ['n2', 'n3'].filter((id) => driver.state<ToyState>(id).leader === 'n1');
     driver
@@ -92,7 +92,7 @@ describe('messages', () => {
   });
 
   it('removes message blocks on heal', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3 });
     driver
       .do({ do: 'block', types: ['Claim'] })
       .heal()
@@ -103,7 +103,7 @@ describe('messages', () => {
 
   it('drops messages to a crashed node unless crashedInbox is kept', () => {
     for (const crashedInbox of ['lost', 'kept'] as const) {
-      const base = { ...createTestSpec(toyAlgorithm, { nodes: 3 }), crashedInbox };
+      const base = { ...createTestRunSpec(toyAlgorithm, { nodes: 3 }), crashedInbox };
       const kernel = new Kernel({
         ...base,
         commands: createTimedCommands([
@@ -121,12 +121,12 @@ describe('messages', () => {
 });
 
 describe('disks', () => {
-  const getClaims = (driver: ClusterDriver): number => driver.state<ToyState>('n1').stable.claims;
+  const getClaims = (driver: TestClusterDriver): number => driver.state<ToyState>('n1').stable.claims;
   // n1 considers itself the leader only after its disk write completes.
-  const isLeader = (driver: ClusterDriver): boolean => driver.state<ToyState>('n1').leader === 'n1';
+  const isLeader = (driver: TestClusterDriver): boolean => driver.state<ToyState>('n1').leader === 'n1';
 
   it('blocks a node at its next write while the disk is stuck, and completes the write afterward', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
     driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
     expect(driver.kernel.view.node('n1').writingUntilUs).toBeNull();
     driver.hup('n1').advance(50_000);
@@ -140,7 +140,7 @@ describe('disks', () => {
   });
 
   it('ignores earlier scheduled completions when the disk gets stuck during a write', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
     driver.hup('n1');
     driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
     driver.do({ do: 'set', disk: { node: 'n1', stuck: false } });
@@ -155,7 +155,7 @@ describe('disks', () => {
   ] as const)(
     'does not complete a write deferred by %s if the disk gets stuck meanwhile',
     (_, stop, resume) => {
-      const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
+      const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
       driver.hup('n1');
       driver.do(stop);
       driver.advance(5000);
@@ -174,14 +174,14 @@ describe('disks', () => {
       { atMs: 1, do: 'set', disk: { node: 'n1', writeMs: 3 } },
       { atMs: 2, do: 'timeout', node: 'n1' },
     ]).map((command) => ({ ...command, disk: { loUs: 3000, hiUs: 3000 } }));
-    const kernel = new Kernel({ ...createTestSpec(toyAlgorithm, { nodes: 3 }), commands: list });
+    const kernel = new Kernel({ ...createTestRunSpec(toyAlgorithm, { nodes: 3 }), commands: list });
     while (kernel.us < 2000) kernel.step();
     while (kernel.nextUs() === 2000) kernel.step();
     expect(kernel.view.node('n1').writingUntilUs).toBe(5000);
   });
 
   it('wipes all but the kept variables, and is skipped for an unknown variable', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.hup('n1').settle();
     driver.do({ do: 'wipe', node: 'n1', keep: ['claim'] });
     expect(driver.facts.at(-1)).toMatchObject({ effect: 'missed', why: 'noVariable' });
@@ -195,7 +195,7 @@ describe('disks', () => {
 
 describe('crash and restart', () => {
   it('keeps only persisted state and cancels old timers (E5)', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, timers: true });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, timers: true });
     driver.hup('n1').settle();
     driver.do({ do: 'crash', node: 'n1' });
     expect(driver.kernel.view.node('n1').up).toBe(false);
@@ -213,7 +213,7 @@ describe('crash and restart', () => {
   });
 
   it('skips an inapplicable command with a reason', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.do({ do: 'restart', node: 'n1' }).do({ do: 'crash', node: 'leader' }).do({ do: 'heal' });
     const outcomes = driver.facts.filter((fact) => fact.fact === 'command');
     expect(outcomes.map((fact) => fact.why)).toEqual(['notDown', 'noLeader', 'nothingCut']);
@@ -222,7 +222,7 @@ describe('crash and restart', () => {
 
 describe('disk writes', () => {
   it('defers everything after persist() until the write completes', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 5000 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 5000 });
     driver.hup('n1');
     expect(driver.role('n1')).toBe('follower');
     expect(driver.kernel.view.node('n1').writingUntilUs).toBe(5000);
@@ -233,13 +233,13 @@ describe('disk writes', () => {
   });
 
   it('keeps the last durable copy if the node crashes before the write ends', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 5000 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 5000 });
     driver.hup('n1').do({ do: 'crash', node: 'n1' }).do({ do: 'restart', node: 'n1' });
     expect(driver.state<ToyState>('n1').stable.claims).toBe(0);
   });
 
   it('queues messages in the inbox while a write is in progress', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 5000 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 5000 });
     driver.hup('n1').hup('n2').settle();
     const arrives = driver.steps.filter((step) => step.event.kind === 'arrive');
     expect(arrives.length).toBeGreaterThan(0);
@@ -255,7 +255,7 @@ describe('pause', () => {
   it('queues timers and messages, and handles them in the requested order on resume (E11)', () => {
     const order = (resumeFirst: 'timers' | 'messages'): string[] => {
       const kernel = new Kernel({
-        ...createTestSpec(toyAlgorithm, { nodes: 3, timers: true, params: { waitMs: 50 } }),
+        ...createTestRunSpec(toyAlgorithm, { nodes: 3, timers: true, params: { waitMs: 50 } }),
         commands: createTimedCommands([
           { atMs: 1, do: 'pause', node: 'n2', forMs: 80, resumeFirst },
           { atMs: 2, do: 'timeout', node: 'n1' },
@@ -277,7 +277,7 @@ describe('pause', () => {
 
 describe('links', () => {
   it('cuts and restores one direction of a link', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.do({ do: 'cut', from: 'n1', to: ['n2', 'n3'], oneWay: true });
     expect(driver.kernel.view.linked('n1', 'n2')).toBe(false);
     expect(driver.kernel.view.linked('n2', 'n1')).toBe(true);
@@ -287,7 +287,7 @@ describe('links', () => {
   });
 
   it('puts nodes not named in a partition into one additional group', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 5 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 5 });
     driver.do({ do: 'partition', groups: [['n2'], ['n4']] });
     expect(driver.kernel.view.groups).toEqual([['n1', 'n3', 'n5'], ['n2'], ['n4']]);
   });

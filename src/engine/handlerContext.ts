@@ -3,30 +3,30 @@
  * to the kernel's `HandlerHost`.
  */
 import { getLocalTime } from './actor';
-import type { Actor, LayerRuntime } from './actor';
+import type { Actor, ProtocolLayerInstance } from './actor';
 import type {
   AnyMessage,
   Attempt,
   Json,
   MessageContext,
   MessageMap,
-  SkipReason,
+  CommandSkipReason,
   NodeId,
-  LayerCall,
+  InterLayerCall,
   Micros,
-  RuleDecision,
-  ConditionValues,
+  RuleConditionResult,
+  RuleConditionValues,
 } from './protocol';
 
 /** A rule decision before the kernel adds the name of its layer. */
-export type LayerRuleDecision = Omit<RuleDecision, 'part'>;
+export type LayerRuleDecision = Omit<RuleConditionResult, 'part'>;
 
-const NO_VALUES: ConditionValues = {};
+const NO_VALUES: RuleConditionValues = {};
 
 /**
  * The operations that the kernel provides to handlers. `part` is the index of the calling layer.
  */
-export interface HandlerHost {
+export interface KernelHandlerApi {
   readonly us: Micros;
   readonly params: object;
   send(actor: Actor, part: number, to: NodeId, message: AnyMessage): void;
@@ -44,36 +44,36 @@ export interface HandlerHost {
   readonly wantsReasons: boolean;
   reason(actor: Actor, part: number, reason: LayerRuleDecision): void;
   note(actor: Actor, part: number, text: string): void;
-  refuse(actor: Actor, part: number, why: SkipReason): void;
-  down(actor: Actor, part: number, call: LayerCall): Json;
-  up(actor: Actor, part: number, event: LayerCall): void;
+  refuse(actor: Actor, part: number, why: CommandSkipReason): void;
+  down(actor: Actor, part: number, call: InterLayerCall): Json;
+  up(actor: Actor, part: number, event: InterLayerCall): void;
   spawn(actor: Actor, node: NodeId, us: Micros): void;
 }
 
 /** The handler context for one layer of one actor. */
-export class LayerContext implements MessageContext {
+export class LayerHandlerContext implements MessageContext {
   readonly self: NodeId;
   readonly peers: readonly NodeId[];
   readonly all: readonly NodeId[];
   readonly rank: (id: NodeId) => number;
   readonly of: (kind: string) => readonly NodeId[];
   readonly random: { between(lo: number, hi: number): number };
-  private readonly readsWall: LayerRuntime['part']['wallClock'];
+  private readonly readsWall: ProtocolLayerInstance['part']['wallClock'];
   /** Sender of the message being handled; set by the kernel before a message handler runs. */
   from: NodeId = '';
 
   constructor(
-    private readonly host: HandlerHost,
+    private readonly host: KernelHandlerApi,
     private readonly actor: Actor,
     private readonly part: number,
-    runtime: LayerRuntime,
+    runtime: ProtocolLayerInstance,
   ) {
     this.self = runtime.env.self;
     this.peers = runtime.env.peers;
     this.all = runtime.env.all;
     this.rank = runtime.env.rank;
     this.of = runtime.env.of;
-    this.random = runtime.own;
+    this.random = runtime.nodeRandom;
     this.readsWall = runtime.part.wallClock;
   }
 
@@ -119,34 +119,34 @@ export class LayerContext implements MessageContext {
   persist(): void {
     this.host.persist(this.actor);
   }
-  rule(id: string, values?: ConditionValues): void {
+  rule(id: string, values?: RuleConditionValues): void {
     if (this.host.wantsReasons) this.reason(id, 'rule', true, values);
     this.host.rule(this.actor, this.part, id);
   }
   // Kept small enough to be inlined, so that the compiler can skip allocating `values` when nothing
   // records them.
-  when(id: string, holds: boolean, values?: ConditionValues): boolean {
+  when(id: string, holds: boolean, values?: RuleConditionValues): boolean {
     if (this.host.wantsReasons) this.reason(id, 'when', holds, values);
     if (holds) this.host.rule(this.actor, this.part, id);
     return holds;
   }
-  given(id: string, holds: boolean, values?: ConditionValues): boolean {
+  given(id: string, holds: boolean, values?: RuleConditionValues): boolean {
     if (this.host.wantsReasons) this.reason(id, 'given', holds, values);
     return holds;
   }
-  private reason(rule: string, as: RuleDecision['as'], holds: boolean, values = NO_VALUES): void {
+  private reason(rule: string, as: RuleConditionResult['as'], holds: boolean, values = NO_VALUES): void {
     this.host.reason(this.actor, this.part, { rule, as, holds, values });
   }
   note(text: string): void {
     this.host.note(this.actor, this.part, text);
   }
-  refuse(why: SkipReason): void {
+  refuse(why: CommandSkipReason): void {
     this.host.refuse(this.actor, this.part, why);
   }
-  down(call: LayerCall): Json {
+  down(call: InterLayerCall): Json {
     return this.host.down(this.actor, this.part, call);
   }
-  up(event: LayerCall): void {
+  up(event: InterLayerCall): void {
     this.host.up(this.actor, this.part, event);
   }
   spawn(node: NodeId, us: Micros): void {

@@ -8,17 +8,17 @@ import type {
   DeferredEffect,
   MessageEnvelope,
   CompiledMessageType,
-  LayerRuntime,
-  PendingWrite,
+  ProtocolLayerInstance,
+  PendingDiskWrite,
   TimerSlot,
 } from './actor';
-import { toTrueDueTime } from './clock';
-import { LayerContext } from './handlerContext';
-import type { LayerRuleDecision, HandlerHost } from './handlerContext';
-import { sampleDelay } from './networkDelay';
+import { toSimulationDueTime } from './clock';
+import { LayerHandlerContext } from './handlerContext';
+import type { LayerRuleDecision, KernelHandlerApi } from './handlerContext';
+import { sampleNetworkDelay } from './networkDelay';
 import { hashMessageFields, hashTextCached } from './messageHashing';
-import type { AnyMessage, Attempt, Json, SkipReason, NodeId, LayerCall, Micros } from './protocol';
-import { FATE } from './trace';
+import type { AnyMessage, Attempt, Json, CommandSkipReason, NodeId, InterLayerCall, Micros } from './protocol';
+import { MESSAGE_STATUS_CODES } from './trace';
 import type { World } from './world';
 
 /** Tags that identify each kind of effect in the trace hash. Append only. */
@@ -35,8 +35,8 @@ const EFFECT_HASH_TAGS = {
 interface StartedWrite {
   readonly untilUs: Micros;
   readonly writeUs: Micros;
-  readonly visibleStates: PendingWrite['states'];
-  readonly durables: PendingWrite['durables'];
+  readonly visibleStates: PendingDiskWrite['states'];
+  readonly durables: PendingDiskWrite['durables'];
   readonly effects: DeferredEffect[];
 }
 
@@ -75,7 +75,7 @@ function createEnvelope(
   };
 }
 
-function findMessageType({ types }: LayerRuntime, name: string): CompiledMessageType | undefined {
+function findMessageType({ types }: ProtocolLayerInstance, name: string): CompiledMessageType | undefined {
   for (const type of types) if (type.name === name) return type;
   return undefined;
 }
@@ -87,8 +87,8 @@ function findActorIndex(actors: readonly Actor[], id: NodeId): number {
   return at;
 }
 
-export class EffectExecutor implements HandlerHost {
-  private readonly contexts: readonly (readonly LayerContext[])[];
+export class EffectExecutor implements KernelHandlerApi {
+  private readonly contexts: readonly (readonly LayerHandlerContext[])[];
   private startedWrite: StartedWrite | null = null;
   private persisted = false;
   wantsReasons = false;
@@ -97,7 +97,7 @@ export class EffectExecutor implements HandlerHost {
 
   constructor(private readonly world: World) {
     this.contexts = world.actors.map((actor) =>
-      actor.parts.map((runtime, part) => new LayerContext(this, actor, part, runtime)),
+      actor.parts.map((runtime, part) => new LayerHandlerContext(this, actor, part, runtime)),
     );
   }
 
@@ -108,8 +108,8 @@ export class EffectExecutor implements HandlerHost {
     return this.world.params;
   }
 
-  contextOf(actor: Actor, part: number): LayerContext {
-    return (this.contexts[actor.index] as readonly LayerContext[])[part] as LayerContext;
+  contextOf(actor: Actor, part: number): LayerHandlerContext {
+    return (this.contexts[actor.index] as readonly LayerHandlerContext[])[part] as LayerHandlerContext;
   }
 
   /**
@@ -157,7 +157,7 @@ export class EffectExecutor implements HandlerHost {
 
   /** Completes the pending write and applies its deferred state and effects. */
   release(actor: Actor): void {
-    const writing = actor.writing as PendingWrite;
+    const writing = actor.writing as PendingDiskWrite;
     actor.writing = null;
     this.wantsReasons = this.world.reasons !== null;
     actor.parts.forEach((runtime, part) => {
@@ -256,7 +256,7 @@ export class EffectExecutor implements HandlerHost {
   }
 
   /** An initial leader and its followers are connected at 0 ms, even before their states say so. */
-  private startsConnected(actor: Actor, { part }: LayerRuntime, peer: Actor): boolean {
+  private startsConnected(actor: Actor, { part }: ProtocolLayerInstance, peer: Actor): boolean {
     if (actor.started || actor.incarnation > 1 || part.onInitialState === undefined) return false;
     const leader = this.world.spec.initial.state?.leader;
     return leader === actor.id || leader === peer.id;
@@ -272,7 +272,7 @@ export class EffectExecutor implements HandlerHost {
   /** Sends a message over its link. `at` is the index of the receiving layer. */
   private transmit(
     actor: Actor,
-    runtime: LayerRuntime,
+    runtime: ProtocolLayerInstance,
     target: number,
     at: number,
     type: CompiledMessageType,
@@ -290,18 +290,18 @@ export class EffectExecutor implements HandlerHost {
     const delayDraw = net.draw();
     const lateDraw = net.draw();
     const ordered = runtime.part.ordered === true;
-    const planned = us + sampleDelay(rules.delay, delayDraw);
+    const planned = us + sampleNetworkDelay(rules.delay, delayDraw);
     const inOrder = rules.fifo || ordered;
     const due = inOrder ? world.links.inOrder(link, planned) : world.links.noteDue(link, planned);
     const number = world.links.nextNumber(link);
-    const plannedFate = lossDraw < rules.loss ? FATE.lost : 0;
+    const plannedFate = lossDraw < rules.loss ? MESSAGE_STATUS_CODES.lost : 0;
     const sent = world.sendCount++;
     world.observer?.sends?.add(world.events - 1, type.wire);
     this.launch(
       createEnvelope(sent, actor, target, at, type, message, number, false, us, due, plannedFate),
     );
     if (ordered || duplicateDraw >= rules.duplicate) return;
-    const late = us + sampleDelay(rules.delay, lateDraw);
+    const late = us + sampleNetworkDelay(rules.delay, lateDraw);
     const copyDue = inOrder ? world.links.inOrder(link, late) : world.links.noteDue(link, late);
     const copy = world.sendCount++;
     this.launch(
@@ -326,7 +326,7 @@ export class EffectExecutor implements HandlerHost {
     const { sentUs, arrivesUs, from, to, type, number, copy } = flying;
     const receiver = world.actors[to] as Actor;
     const endsUs =
-      flying.plannedFate === FATE.lost ? sentUs + Math.floor((arrivesUs - sentUs) / 2) : arrivesUs;
+      flying.plannedFate === MESSAGE_STATUS_CODES.lost ? sentUs + Math.floor((arrivesUs - sentUs) / 2) : arrivesUs;
     world.scheduleMessage(endsUs, receiver, flying);
     world.inFlight++;
     world.observer?.trace?.addSend(from, to, type.wire, number, copy, arrivesUs);
@@ -363,7 +363,7 @@ export class EffectExecutor implements HandlerHost {
     const us = first ? world.init.between(0, duration) : duration;
     const { clock } = actor;
     const localDue = getLocalTime(actor, world.us) + us;
-    const due = clock.ppm === 0 ? world.us + us : toTrueDueTime(clock, localDue, world.us);
+    const due = clock.ppm === 0 ? world.us + us : toSimulationDueTime(clock, localDue, world.us);
     const index = this.slotOf(actor, part, name, key);
     const slot = actor.slots[index] as TimerSlot;
     slot.setUs = world.us;
@@ -503,12 +503,12 @@ export class EffectExecutor implements HandlerHost {
    * Only the outermost layer can refuse a command. An embedded layer's refusal concerns only the
    * layer above it.
    */
-  refuse(actor: Actor, part: number, why: SkipReason): void {
+  refuse(actor: Actor, part: number, why: CommandSkipReason): void {
     if (part !== 0 || this.command === null) return;
     this.world.fact({ fact: 'refused', index: this.command, node: actor.id, why });
   }
 
-  down(actor: Actor, part: number, call: LayerCall): Json {
+  down(actor: Actor, part: number, call: InterLayerCall): Json {
     const below = actor.parts[part + 1];
     const handler = below?.part.calls?.[call.call];
     if (below === undefined || handler === undefined) {
@@ -517,7 +517,7 @@ export class EffectExecutor implements HandlerHost {
     return handler(below.state, call, this.contextOf(actor, part + 1));
   }
 
-  up(actor: Actor, part: number, event: LayerCall): void {
+  up(actor: Actor, part: number, event: InterLayerCall): void {
     const above = actor.parts[part - 1];
     // Having no layer above is not an error, because a layer sends its events upward whether or not
     // anything listens.

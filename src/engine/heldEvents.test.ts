@@ -4,27 +4,27 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Fact } from './protocol';
-import { ClusterDriver } from './testing/clusterDriver';
+import { TestClusterDriver } from './testing/clusterDriver';
 import { toyAlgorithm } from './testing/toyAlgorithm';
 import type { ToyState } from './testing/toyAlgorithm';
 
 /** Creates a cluster with all events on hold and n1's two claims in flight (10 ms delay). */
-function startWithHold(options: { writeUs?: number; timers?: boolean } = {}): ClusterDriver {
-  const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, ...options });
+function startWithHold(options: { writeUs?: number; timers?: boolean } = {}): TestClusterDriver {
+  const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, ...options });
   return driver.do({ do: 'hold' }).hup('n1');
 }
 
-function getLastCommand(driver: ClusterDriver): Extract<Fact, { fact: 'command' }> {
+function getLastCommand(driver: TestClusterDriver): Extract<Fact, { fact: 'command' }> {
   const fact = driver.facts.findLast((one) => one.fact === 'command');
   if (fact?.fact !== 'command') throw new Error('No command was executed');
   return fact;
 }
 
-const countReceived = (driver: ClusterDriver): number[] =>
+const countReceived = (driver: TestClusterDriver): number[] =>
   ['n1', 'n2', 'n3'].map((node) => driver.state<ToyState>(node).heard);
 
 /** Formats each pending event as a short string. */
-const listPending = (driver: ClusterDriver): string[] =>
+const listPending = (driver: TestClusterDriver): string[] =>
   driver.kernel.pending().map((one) => {
     const what =
       one.what === 'message' ? one.flight.name : one.what === 'timer' ? one.timer.name : 'write';
@@ -47,7 +47,7 @@ describe('hold', () => {
   });
 
   it('covers only the kinds and nodes it names', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 });
     driver
       .do({ do: 'hold', kinds: ['messages'], nodes: ['n2'] })
       .hup('n1')
@@ -63,7 +63,7 @@ describe('hold', () => {
   });
 
   it('holds due timers but still fires manually triggered ones', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold', kinds: ['timers'] }).advance(1_000_000);
     expect(driver.trace.sends).toBe(0);
     driver.hup('n2');
@@ -90,7 +90,7 @@ describe('choose', () => {
   });
 
   it('fires a held timer, but not one that has since been canceled', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold' }).advance(500_000);
     driver.do({ do: 'choose', node: 'n3', timer: 'wait' });
     expect(driver.role('n3')).toBe('leader');
@@ -120,7 +120,7 @@ describe('choose', () => {
 
 describe('unhold', () => {
   it('releases all events in the order in which they became due', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold' }).hup('n1').advance(15_000);
     driver.hup('n2').advance(500_000);
     const before = driver.steps.length;

@@ -3,17 +3,17 @@
  * them. The hold commands decide what releasing does.
  */
 import type { HeldEventKind } from '../scenario/types';
-import type { QueueItem } from './world';
+import type { EventQueueItem } from './world';
 
 /** The events that a hold covers. `nodes` lists actor indices; null means all nodes. */
-export interface HoldScope {
+export interface EventHoldFilter {
   readonly kinds: readonly HeldEventKind[];
   readonly nodes: readonly number[] | null;
 }
 
 export interface HeldEventsState {
-  readonly hold: HoldScope | null;
-  readonly items: readonly QueueItem[];
+  readonly hold: EventHoldFilter | null;
+  readonly items: readonly EventQueueItem[];
   readonly free: ReadonlySet<number>;
 }
 
@@ -21,9 +21,9 @@ const NO_KINDS: readonly HeldEventKind[] = [];
 const EMPTY_SET: ReadonlySet<number> = new Set();
 
 export class HeldEvents {
-  private hold: HoldScope | null = null;
+  private hold: EventHoldFilter | null = null;
   /** Overdue items on hold, in the order in which they became due. */
-  items: QueueItem[] = [];
+  items: EventQueueItem[] = [];
   /** Sequence numbers of released items, which are exempt from the hold. */
   private free = new Set<number>();
 
@@ -43,7 +43,7 @@ export class HeldEvents {
    * Puts a due item on hold if the hold covers it. Returns true if so, in which case the item is
    * not an event yet.
    */
-  tryHold(kind: HeldEventKind, item: QueueItem): boolean {
+  tryHold(kind: HeldEventKind, item: EventQueueItem): boolean {
     if (this.hold === null || !this.covers(kind, item.actor, item.seq)) return false;
     this.items.push(item);
     return true;
@@ -55,7 +55,7 @@ export class HeldEvents {
   }
 
   /** Starts, replaces or (with null) ends the hold. Returns the items that were on hold. */
-  change(hold: HoldScope | null): readonly QueueItem[] {
+  change(hold: EventHoldFilter | null): readonly EventQueueItem[] {
     const heldItems = this.items;
     this.hold = hold;
     this.items = [];
@@ -64,12 +64,12 @@ export class HeldEvents {
   }
 
   /** Puts an item returned by `change` back on hold. */
-  holdAgain(item: QueueItem): void {
+  holdAgain(item: EventQueueItem): void {
     this.items.push(item);
   }
 
   /** Removes one item from the hold. */
-  take(item: QueueItem): void {
+  take(item: EventQueueItem): void {
     this.items = this.items.filter((other) => other !== item);
   }
 

@@ -3,12 +3,12 @@
  * chosen event happens now or at its due time, whichever is later.
  */
 import type { Actor, MessageEnvelope, TimerSlot } from './actor';
-import { findWriteEntry } from './pendingEvents';
-import { findMessage } from './messageCommands';
+import { findDiskWriteQueueEntry } from './pendingEvents';
+import { findMessageInFlight } from './messageCommands';
 import type { CommandAction, HeldEventKind, MessageSelector } from '../scenario/types';
-import type { SkipReason } from './skipReasons';
-import type { CommandResult, TargetResolver } from './commandTargets';
-import type { QueueItem, World } from './world';
+import type { CommandSkipReason } from './skipReasons';
+import type { CommandResult, CommandTargetResolver } from './commandTargets';
+import type { EventQueueItem, World } from './world';
 
 type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
 
@@ -21,7 +21,7 @@ export class HoldCommands {
    * Starts a hold. A second hold replaces the first and releases the events that it no longer
    * covers.
    */
-  hold(command: CommandOf<'hold'>, finder: TargetResolver): CommandResult {
+  hold(command: CommandOf<'hold'>, finder: CommandTargetResolver): CommandResult {
     const { world } = this;
     const found = command.nodes === undefined ? null : finder.find(command.nodes);
     if (typeof found === 'string') return found;
@@ -48,19 +48,19 @@ export class HoldCommands {
     return { actors: world.actors };
   }
 
-  choose(command: CommandOf<'choose'>, finder: TargetResolver): CommandResult {
+  choose(command: CommandOf<'choose'>, finder: CommandTargetResolver): CommandResult {
     if (this.world.holding.kinds.length === 0) return 'notHolding';
     if ('message' in command) return this.chooseMessage(command);
     return finder.each(command.node, (actor) =>
       'timer' in command
         ? this.chooseTimer(actor, command.timer, command.key ?? '')
-        : this.chooseEntry(findWriteEntry(this.world, actor)),
+        : this.chooseEntry(findDiskWriteQueueEntry(this.world, actor)),
     );
   }
 
   private chooseMessage(wanted: MessageSelector): CommandResult {
     const { world } = this;
-    const found = findMessage(world, wanted);
+    const found = findMessageInFlight(world, wanted);
     if (typeof found === 'string') return found === 'notInFlight' ? 'notPending' : found;
     const skipReason = this.chooseEntry(found.item);
     if (skipReason !== null) return skipReason;
@@ -68,7 +68,7 @@ export class HoldCommands {
     return { actors: [world.actors[from] as Actor, world.actors[to] as Actor], message: sent };
   }
 
-  private chooseTimer(actor: Actor, name: string, key: string): SkipReason | null {
+  private chooseTimer(actor: Actor, name: string, key: string): CommandSkipReason | null {
     const { world } = this;
     const slot = actor.slots.find((one) => one.armed && one.name === name && one.key === key);
     if (slot === undefined) return 'notPending';
@@ -83,7 +83,7 @@ export class HoldCommands {
   }
 
   /** Releases one queue entry: immediately if it is overdue, otherwise at its due time. */
-  private chooseEntry(item: QueueItem | null): SkipReason | null {
+  private chooseEntry(item: EventQueueItem | null): CommandSkipReason | null {
     const { world } = this;
     if (item === null) return 'notPending';
     if (!world.holding.items.includes(item)) {
@@ -98,7 +98,7 @@ export class HoldCommands {
    * Makes a held item the next event, or requeues it if a lookahead put it on hold before its due
    * time. Returns false if the item is stale.
    */
-  private release(item: QueueItem): boolean {
+  private release(item: EventQueueItem): boolean {
     const { world } = this;
     if (item.time > world.us) {
       world.putBack(item);
@@ -121,7 +121,7 @@ export class HoldCommands {
   }
 }
 
-function getHeldKind(item: QueueItem): HeldEventKind {
+function getHeldKind(item: EventQueueItem): HeldEventKind {
   if (item.due === 'message') return 'messages';
   return item.due === 'timer' ? 'timers' : 'writes';
 }

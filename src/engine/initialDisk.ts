@@ -2,9 +2,9 @@
  * Sets up the disk of a node that crashes at 0 ms, before its start handler has written the
  * scenario's `initial.logs`.
  */
-import type { Actor, LayerRuntime } from './actor';
-import { LayerContext } from './handlerContext';
-import type { HandlerHost } from './handlerContext';
+import type { Actor, ProtocolLayerInstance } from './actor';
+import { LayerHandlerContext } from './handlerContext';
+import type { KernelHandlerApi } from './handlerContext';
 import type { World } from './world';
 
 const ignore = (): null => null;
@@ -13,9 +13,9 @@ const ignore = (): null => null;
  * Runs `onInitialState` with all its effects discarded, and keeps only the durable state that it
  * sets up.
  */
-export function writeInitialDisk(world: World, actor: Actor): void {
+export function writeInitialDiskState(world: World, actor: Actor): void {
   const { state: initialState } = world.spec.initial;
-  const runtime = actor.parts[0] as LayerRuntime;
+  const runtime = actor.parts[0] as ProtocolLayerInstance;
   const { onInitialState } = runtime.part;
   if (
     initialState === null ||
@@ -23,7 +23,7 @@ export function writeInitialDisk(world: World, actor: Actor): void {
     !Object.hasOwn(initialState.logs, actor.id)
   )
     return;
-  const host: HandlerHost = {
+  const host: KernelHandlerApi = {
     us: world.us,
     params: world.params,
     wantsReasons: false,
@@ -43,6 +43,6 @@ export function writeInitialDisk(world: World, actor: Actor): void {
     spawn: ignore,
   };
   const state = runtime.part.init(runtime.env);
-  onInitialState(state, initialState, new LayerContext(host, actor, 0, runtime));
+  onInitialState(state, initialState, new LayerHandlerContext(host, actor, 0, runtime));
   runtime.durable = { ...state.stable };
 }

@@ -7,7 +7,7 @@ import { RUN_LIMITS } from './runLimits';
 import { Kernel } from './kernel';
 import type { Algorithm, ProtocolLayer } from './protocol';
 import type { CommandSpec } from './runSpec';
-import { ClusterDriver, createTestSpec } from './testing/clusterDriver';
+import { TestClusterDriver, createTestRunSpec } from './testing/clusterDriver';
 import { formatGoldenTrace } from './testing/goldenTrace';
 import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/toyRuns';
 import { toyAlgorithm } from './testing/toyAlgorithm';
@@ -58,7 +58,7 @@ describe('determinism', () => {
 
   it("does not change a node's random numbers when more nodes are added", () => {
     const first = (nodes: number): number => {
-      const driver = new ClusterDriver(toyAlgorithm, { nodes, timers: true, seed: 'x' });
+      const driver = new TestClusterDriver(toyAlgorithm, { nodes, timers: true, seed: 'x' });
       return driver.kernel.view.node('n2').timers[0]?.dueUs ?? -1;
     };
     expect(first(3)).toBe(first(6));
@@ -135,7 +135,7 @@ describe('clocks', () => {
     for (const ppm of [0, 100_000, -100_000, 333_333, -1]) {
       const clocks = new Map([['n1', { ppm, offsetUs: 17 }]]);
       const kernel = new Kernel({
-        ...createTestSpec(toyAlgorithm, { nodes: 1, timers: true, params: { waitMs: 90 } }),
+        ...createTestRunSpec(toyAlgorithm, { nodes: 1, timers: true, params: { waitMs: 90 } }),
         clocks,
       });
       kernel.step();
@@ -150,7 +150,7 @@ describe('clocks', () => {
 describe('initial state', () => {
   it('spreads the first timers over their whole range when initial timers are random', () => {
     const dues = (timers: 'fresh' | 'random'): number[] => {
-      const base = createTestSpec(toyAlgorithm, {
+      const base = createTestRunSpec(toyAlgorithm, {
         nodes: 50,
         timers: true,
         params: { waitMs: 100 },
@@ -166,7 +166,7 @@ describe('initial state', () => {
   });
 
   it("starts with the scenario's initial leader already established", () => {
-    const kernel = new Kernel(createTestSpec(toyAlgorithm, { nodes: 3, leader: 'n2' }));
+    const kernel = new Kernel(createTestRunSpec(toyAlgorithm, { nodes: 3, leader: 'n2' }));
     for (let start = 0; start < 3; start++) kernel.step();
     expect(kernel.view.leaderships).toEqual([{ node: 'n2', attempt: 0, sinceUs: 0 }]);
   });
@@ -174,7 +174,7 @@ describe('initial state', () => {
 
 describe('leadership', () => {
   it('establishes a leader that a majority follows, until a partition removes the majority', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 5 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 5 });
     driver.hup('n1').settle();
     expect(driver.kernel.view.leaderships.map((leadership) => leadership.node)).toEqual(['n1']);
     driver.do({ do: 'partition', groups: [['leader', 'n2'], ['rest']] });
@@ -199,7 +199,7 @@ describe('run limits', () => {
       ...toyAlgorithm,
       kinds: { node: { parts: { toy: storm }, order: ['toy'] } },
     };
-    const kernel = new Kernel(createTestSpec(algorithm, { nodes: 2 }));
+    const kernel = new Kernel(createTestRunSpec(algorithm, { nodes: 2 }));
     while (kernel.step());
     expect(kernel.ended).toEqual({ reason: 'guardInstant', us: 0 });
     expect(kernel.events).toBe(RUN_LIMITS.instantEvents);
@@ -209,14 +209,14 @@ describe('run limits', () => {
     expect(runKernelToEnd(createFaultyToySpec({ untilUs: 100_000 })).kernel.ended?.reason).toBe(
       'until',
     );
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 2 });
     expect(driver.kernel.ended?.reason).toBe('quiet');
   });
 });
 
 describe('golden trace format', () => {
   it('shows events, effects and facts', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 2 });
     driver.hup('n2').settle();
     expect(formatGoldenTrace(driver.steps, driver.facts)).toContain('rule T1');
     expect(formatGoldenTrace(driver.steps, driver.facts)).toContain('SEATED n2 1');

@@ -3,26 +3,26 @@
  * only virtual time, so when and how often it is called has no effect on the run.
  */
 import { CommandExecutor } from './commands';
-import { DueItemFilter } from './dueItemFilter';
+import { StaleEventFilter } from './dueItemFilter';
 import { RUN_LIMITS } from './runLimits';
 import type { RunLimitReason } from './runLimits';
 import { listInFlightMessages, findOldestSendTime, listPendingEvents } from './pendingEvents';
 import type { InFlightMessage, PendingEvent, Micros, WorldView } from './protocol';
 import type { CommandSpec, RunSpec } from './runSpec';
 import { EventStepper } from './eventStepper';
-import { createCommandStream } from './commandTargets';
+import { createCommandRandomStream } from './commandTargets';
 import { World } from './world';
-import type { QueueItem, Observer, WorldState } from './world';
+import type { EventQueueItem, RunObserver, WorldSnapshot } from './world';
 
 /** The reason and time at which the kernel stopped handling events. */
-export interface KernelEnd {
+export interface SimulationEnd {
   readonly reason: 'until' | RunLimitReason | 'quiet' | 'held';
   readonly us: Micros;
 }
 
 /** All mutable state of a kernel. `restore` continues the run exactly from this point. */
 export interface KernelSnapshot {
-  readonly world: WorldState;
+  readonly world: WorldSnapshot;
   readonly fired: number;
 }
 
@@ -36,7 +36,7 @@ interface ScheduledCommand {
 export class Kernel {
   private readonly world: World;
   private readonly stepper: EventStepper;
-  private readonly due: DueItemFilter;
+  private readonly due: StaleEventFilter;
   private readonly commands: CommandExecutor;
   private scheduledCommands: readonly ScheduledCommand[] = [];
   /** Number of `scheduledCommands` that have been executed. */
@@ -45,7 +45,7 @@ export class Kernel {
   constructor(readonly spec: RunSpec) {
     this.world = new World(spec);
     this.stepper = new EventStepper(this.world);
-    this.due = new DueItemFilter(this.world);
+    this.due = new StaleEventFilter(this.world);
     this.commands = new CommandExecutor(this.world, this.stepper);
     this.setCommands(spec.commands);
     for (const actor of this.world.actors) this.world.schedule(0, 'start', actor);
@@ -69,7 +69,7 @@ export class Kernel {
    * Attaches an observer, or detaches it with null. Without an observer, handlers mutate the live
    * state, which is fastest.
    */
-  observe(observer: Observer | null): void {
+  observe(observer: RunObserver | null): void {
     this.world.observer = observer;
   }
 
@@ -111,7 +111,7 @@ export class Kernel {
   }
 
   /** The reason that `step` returns false; null while the run can continue. */
-  get ended(): KernelEnd | null {
+  get ended(): SimulationEnd | null {
     const limit = this.findExceededLimit();
     if (limit !== null) return { reason: limit, us: this.world.us };
     if (this.nextUs() !== null) return null;
@@ -146,7 +146,7 @@ export class Kernel {
    * Returns the first item that is an event, permanently dropping stale items before it. An item
    * that a command precedes is not checked yet, because the command may change its outcome.
    */
-  private nextItem(): QueueItem | null {
+  private nextItem(): EventQueueItem | null {
     const { immediate, queue } = this.world;
     for (;;) {
       const item = immediate.length > 0 ? immediate[0] : queue.peek();
@@ -173,7 +173,7 @@ export class Kernel {
     this.scheduledCommands = commands
       .map((spec, index): ScheduledCommand => {
         const span = spec.atHiUs - spec.atLoUs;
-        const draw = span === 0 ? 0 : createCommandStream(seed, spec).between(0, span);
+        const draw = span === 0 ? 0 : createCommandRandomStream(seed, spec).between(0, span);
         return { spec, index, us: spec.atLoUs + draw };
       })
       .sort((a, b) => a.us - b.us || a.spec.after - b.spec.after || a.index - b.index);
@@ -187,7 +187,7 @@ export class Kernel {
   }
 
   /** Returns the next command if it is due before `item`; otherwise null. */
-  private commandBefore(item: QueueItem | null): ScheduledCommand | null {
+  private commandBefore(item: EventQueueItem | null): ScheduledCommand | null {
     if (this.fired >= this.scheduledCommands.length) return null;
     const command = this.scheduledCommands[this.fired] as ScheduledCommand;
     if (item !== null && command.us > item.time) return null;

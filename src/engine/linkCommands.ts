@@ -1,10 +1,10 @@
 /** Commands that act on network links: partitions, cuts, message blocks and link settings. */
 import type { Actor } from './actor';
 import { getDelayBounds } from './networkDelay';
-import type { MessageBlock } from './links';
-import type { LinkSpec } from './runSpec';
-import type { CommandAction, LinkChange, LinkRules } from '../scenario/types';
-import type { CommandResult, TargetResolver } from './commandTargets';
+import type { MessageDropFilter } from './links';
+import type { NetworkLinkSpec } from './runSpec';
+import type { CommandAction, LinkSettingsChange, NetworkLinkSettings } from '../scenario/types';
+import type { CommandResult, CommandTargetResolver } from './commandTargets';
 import type { World } from './world';
 
 type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
@@ -14,7 +14,7 @@ type LinkSettingsCommand = Exclude<CommandOf<'set'>, { params: object } | { disk
 export class LinkCommands {
   constructor(private readonly world: World) {}
 
-  partition(groups: CommandOf<'partition'>['groups'], finder: TargetResolver): CommandResult {
+  partition(groups: CommandOf<'partition'>['groups'], finder: CommandTargetResolver): CommandResult {
     const { world } = this;
     // Candidates not named in any group form one additional group. Other unnamed nodes can reach
     // every group.
@@ -35,7 +35,7 @@ export class LinkCommands {
 
   heal(): CommandResult {
     const { world } = this;
-    const isCut = world.links.cutNames().size > 0;
+    const isCut = world.links.getCutLinkNames().size > 0;
     const isBlocked = world.links.blocked().length > 0;
     if (!isCut && !isBlocked) return 'nothingCut';
     world.links.heal();
@@ -44,7 +44,7 @@ export class LinkCommands {
     return { actors: world.actors };
   }
 
-  cutOrJoin(command: CommandOf<'cut' | 'join'>, finder: TargetResolver): CommandResult {
+  cutOrJoin(command: CommandOf<'cut' | 'join'>, finder: CommandTargetResolver): CommandResult {
     const ends = this.linksBetween(command, finder);
     if (typeof ends === 'string') return ends;
     const { links } = this.world;
@@ -65,8 +65,8 @@ export class LinkCommands {
    * set.
    */
   private linksBetween(
-    { from: senders, to: receivers, oneWay }: Pick<LinkChange, 'from' | 'to' | 'oneWay'>,
-    finder: TargetResolver,
+    { from: senders, to: receivers, oneWay }: Pick<LinkSettingsChange, 'from' | 'to' | 'oneWay'>,
+    finder: CommandTargetResolver,
   ):
     | Exclude<CommandResult, object>
     | { readonly actors: readonly Actor[]; readonly links: readonly (readonly [Actor, Actor])[] } {
@@ -88,17 +88,17 @@ export class LinkCommands {
   private linksChanged(): void {
     const { world } = this;
     world.leadershipDirty = true;
-    world.fact({ fact: 'links', groups: world.links.groups(), cuts: world.links.cutNames() });
+    world.fact({ fact: 'links', groups: world.links.groups(), cuts: world.links.getCutLinkNames() });
   }
 
-  block(command: CommandOf<'block' | 'unblock'>, finder: TargetResolver): CommandResult {
+  block(command: CommandOf<'block' | 'unblock'>, finder: CommandTargetResolver): CommandResult {
     const from = command.from === undefined ? null : finder.find(command.from);
     if (typeof from === 'string') return from;
     const to = command.to === undefined ? null : finder.find(command.to);
     if (typeof to === 'string') return to;
     const indices = (actors: readonly Actor[] | null): readonly number[] | null =>
       actors === null ? null : actors.map((actor) => actor.index);
-    const block: MessageBlock = { types: command.types, from: indices(from), to: indices(to) };
+    const block: MessageDropFilter = { types: command.types, from: indices(from), to: indices(to) };
     const { world } = this;
     if (command.do === 'block') world.links.addBlock(block);
     else if (!world.links.removeBlocks(block)) return 'nothingBlocked';
@@ -109,8 +109,8 @@ export class LinkCommands {
   /** Changes link settings for future sends. Messages already in flight are unaffected. */
   set(
     command: LinkSettingsCommand,
-    spec: Partial<LinkSpec>,
-    finder: TargetResolver,
+    spec: Partial<NetworkLinkSpec>,
+    finder: CommandTargetResolver,
   ): CommandResult {
     const { world } = this;
     if ('network' in command) {
@@ -133,8 +133,8 @@ export class LinkCommands {
   /** `rules` and `spec` hold the same settings, in scenario format and kernel format. */
   private setRules(
     links: readonly number[] | null,
-    rules: LinkRules,
-    spec: Partial<LinkSpec>,
+    rules: NetworkLinkSettings,
+    spec: Partial<NetworkLinkSpec>,
   ): void {
     const { world } = this;
     world.links.setRules(links, spec);

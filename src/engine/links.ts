@@ -3,14 +3,14 @@
  * directed link is numbered `from * n + to` by actor index. Cuts and blocks take effect at delivery
  * time.
  */
-import type { LinkSpec, RunSpec } from './runSpec';
+import type { NetworkLinkSpec, RunSpec } from './runSpec';
 import type { BlockedMessages, LinkName, NodeId, Micros } from './protocol';
 
 /** Actor indices; null matches any actor. */
 type Endpoints = readonly number[] | null;
 
 /** A filter that drops the given message types between the given actors at delivery time. */
-export interface MessageBlock {
+export interface MessageDropFilter {
   readonly types: readonly string[];
   readonly from: Endpoints;
   readonly to: Endpoints;
@@ -21,8 +21,8 @@ export interface NetworkLinksState {
   readonly lastDue: readonly Micros[];
   readonly cuts: Uint8Array;
   readonly broken: Uint8Array;
-  readonly blocks: readonly MessageBlock[];
-  readonly rules: readonly LinkSpec[];
+  readonly blocks: readonly MessageDropFilter[];
+  readonly rules: readonly NetworkLinkSpec[];
 }
 
 export class NetworkLinks {
@@ -30,7 +30,7 @@ export class NetworkLinks {
    * Settings by directed link. The array is replaced rather than mutated, so snapshots can share
    * it.
    */
-  private rules: readonly LinkSpec[];
+  private rules: readonly NetworkLinkSpec[];
   /** Number of sends so far, by link. */
   private counts: number[];
   /** Latest scheduled arrival, by link. On a FIFO link, no new message may arrive earlier. */
@@ -41,7 +41,7 @@ export class NetworkLinks {
    * one.
    */
   private broken: Uint8Array;
-  private blocks: readonly MessageBlock[] = [];
+  private blocks: readonly MessageDropFilter[] = [];
   private readonly isCandidate: readonly boolean[];
   private cached: readonly (readonly NodeId[])[] | null = null;
 
@@ -52,7 +52,7 @@ export class NetworkLinks {
     const n = ids.length;
     this.rules =
       spec.links.size === 0
-        ? new Array<LinkSpec>(n * n).fill(spec.link)
+        ? new Array<NetworkLinkSpec>(n * n).fill(spec.link)
         : ids.flatMap((from) => ids.map((to) => spec.links.get(`${from}>${to}`) ?? spec.link));
     this.counts = new Array<number>(n * n).fill(0);
     this.lastDue = new Array<Micros>(n * n).fill(0);
@@ -61,12 +61,12 @@ export class NetworkLinks {
     this.isCandidate = spec.actors.map(({ candidate }) => candidate);
   }
 
-  rulesOf(link: number): LinkSpec {
-    return this.rules[link] as LinkSpec;
+  rulesOf(link: number): NetworkLinkSpec {
+    return this.rules[link] as NetworkLinkSpec;
   }
 
   /** Changes the settings of the given directed links, or of all links if `links` is null. */
-  setRules(links: readonly number[] | null, change: Partial<LinkSpec>): void {
+  setRules(links: readonly number[] | null, change: Partial<NetworkLinkSpec>): void {
     this.rules = this.rules.map((rules, link) =>
       links === null || links.includes(link) ? { ...rules, ...change } : rules,
     );
@@ -157,7 +157,7 @@ export class NetworkLinks {
     this.cached = null;
   }
 
-  addBlock(block: MessageBlock): void {
+  addBlock(block: MessageDropFilter): void {
     this.blocks = [...this.blocks, block];
   }
 
@@ -165,7 +165,7 @@ export class NetworkLinks {
    * Unblocks the given message types between the given endpoints. Returns false if none of them was
    * blocked.
    */
-  removeBlocks(lifted: MessageBlock): boolean {
+  removeBlocks(lifted: MessageDropFilter): boolean {
     const kept = this.blocks.map((block) => this.subtractBlock(block, lifted));
     const isLifted = kept.some((rest) => rest !== null);
     this.blocks = this.blocks.flatMap((block, index) => kept[index] ?? [block]);
@@ -173,7 +173,7 @@ export class NetworkLinks {
   }
 
   /** Returns what remains of `block` after removing `lifted`, or null if the two do not overlap. */
-  private subtractBlock(block: MessageBlock, lifted: MessageBlock): readonly MessageBlock[] | null {
+  private subtractBlock(block: MessageDropFilter, lifted: MessageDropFilter): readonly MessageDropFilter[] | null {
     const types = block.types.filter((type) => lifted.types.includes(type));
     const from = this.intersect(block.from, lifted.from);
     const to = this.intersect(block.to, lifted.to);
@@ -248,7 +248,7 @@ export class NetworkLinks {
   }
 
   /** Returns the names of all directed links that are cut. */
-  cutNames(): ReadonlySet<LinkName> {
+  getCutLinkNames(): ReadonlySet<LinkName> {
     const names = new Set<LinkName>();
     this.cuts.forEach((cut, link) => {
       if (cut === 1) names.add(this.nameOf(link));

@@ -3,7 +3,7 @@
  * read and always show the current state.
  */
 import { getLocalTime } from './actor';
-import type { Actor, LayerRuntime } from './actor';
+import type { Actor, ProtocolLayerInstance } from './actor';
 import type { HeldEvents } from './heldEvents';
 import type { NetworkLinks } from './links';
 import type {
@@ -141,7 +141,7 @@ export class LiveWorldView implements WorldView {
     return view;
   };
 
-  private runtime(id: NodeId, part: string): LayerRuntime {
+  private runtime(id: NodeId, part: string): ProtocolLayerInstance {
     const actor = this.kernel.actors[this.indices.get(id) ?? -1];
     const runtime = actor?.parts.find((candidate) => candidate.name === part);
     if (runtime === undefined) throw new RangeError(`Node ${id} has no part named ${part}`);

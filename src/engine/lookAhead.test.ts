@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { RunSpec } from './runSpec';
-import { createTestSpec } from './testing/clusterDriver';
+import { createTestRunSpec } from './testing/clusterDriver';
 import { createTimedCommands, createFaultyToySpec } from './testing/toyRuns';
 import { toyAlgorithm } from './testing/toyAlgorithm';
 import { Trace } from './trace';
@@ -13,7 +13,7 @@ import { Trace } from './trace';
 /** Creates a single-node run, whose only events between commands come from its timer. */
 function createSingleNodeSpec(list: Parameters<typeof createTimedCommands>[0]): RunSpec {
   return {
-    ...createTestSpec(toyAlgorithm, { nodes: 1, timers: true, params: { waitMs: 100 } }),
+    ...createTestRunSpec(toyAlgorithm, { nodes: 1, timers: true, params: { waitMs: 100 } }),
     commands: createTimedCommands(list),
     untilUs: 300_000,
   };

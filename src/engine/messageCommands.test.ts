@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandAction } from '../scenario/types';
 import type { Fact, NodeId } from './protocol';
-import { ClusterDriver } from './testing/clusterDriver';
+import { TestClusterDriver } from './testing/clusterDriver';
 import { toyAlgorithm } from './testing/toyAlgorithm';
 import type { ToyState } from './testing/toyAlgorithm';
 
@@ -10,22 +10,22 @@ import type { ToyState } from './testing/toyAlgorithm';
  * Creates three nodes with a constant 10 ms delay. n1 has just claimed leadership, so two claims
  * are in flight.
  */
-function startWithClaimsInFlight(options: { writeUs?: number } = {}): ClusterDriver {
-  return new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, ...options }).hup('n1');
+function startWithClaimsInFlight(options: { writeUs?: number } = {}): TestClusterDriver {
+  return new TestClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, ...options }).hup('n1');
 }
 
-function getLastCommand(driver: ClusterDriver): Extract<Fact, { fact: 'command' }> {
+function getLastCommand(driver: TestClusterDriver): Extract<Fact, { fact: 'command' }> {
   const fact = driver.facts.findLast((one) => one.fact === 'command');
   if (fact?.fact !== 'command') throw new Error('No command was executed');
   return fact;
 }
 
-function getSkipReason(driver: ClusterDriver, command: CommandAction): string {
+function getSkipReason(driver: TestClusterDriver, command: CommandAction): string {
   driver.do(command);
   return getLastCommand(driver).why;
 }
 
-function countReceived(driver: ClusterDriver, node: NodeId): number {
+function countReceived(driver: TestClusterDriver, node: NodeId): number {
   return driver.state<ToyState>(node).heard;
 }
 
@@ -63,7 +63,7 @@ describe('deliver', () => {
   });
 
   it('delivers a message that would have been lost', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 });
     driver.do({ do: 'set', network: { loss: 1 } }, { loss: 1 }).hup('n1');
     driver.do({ do: 'deliver', message: 'n1>n2#1' }).settle();
     expect([countReceived(driver, 'n2'), countReceived(driver, 'n3')]).toEqual([1, 0]);

@@ -1,13 +1,13 @@
 /** Commands that drop, duplicate, delay or deliver a single message in flight. */
 import type { Actor, MessageEnvelope } from './actor';
-import { sampleDelay } from './networkDelay';
+import { sampleNetworkDelay } from './networkDelay';
 import type { EffectExecutor } from './handlerEffects';
-import { forEachInFlight } from './pendingEvents';
+import { forEachInFlightMessage } from './pendingEvents';
 import type { CommandAction, MessageSelector } from '../scenario/types';
-import type { SkipReason } from './skipReasons';
-import type { CommandResult, TargetResolver } from './commandTargets';
-import { FATE, formatMessageName } from './trace';
-import type { QueueItem, World } from './world';
+import type { CommandSkipReason } from './skipReasons';
+import type { CommandResult, CommandTargetResolver } from './commandTargets';
+import { MESSAGE_STATUS_CODES, formatMessageName } from './trace';
+import type { EventQueueItem, World } from './world';
 
 type MessageCommand = Extract<CommandAction, { do: 'drop' | 'duplicate' | 'delay' | 'deliver' }>;
 
@@ -15,22 +15,22 @@ type MessageCommand = Extract<CommandAction, { do: 'drop' | 'duplicate' | 'delay
 export interface MessageLocation {
   readonly flying: MessageEnvelope;
   /** Null if the message is queued in the receiver's inbox. */
-  readonly item: QueueItem | null;
+  readonly item: EventQueueItem | null;
 }
 
 /** Finds a message by name among those in flight or queued in an inbox. */
-export function findMessage(
+export function findMessageInFlight(
   world: World,
   { message, type }: MessageSelector,
-): MessageLocation | SkipReason {
+): MessageLocation | CommandSkipReason {
   let found: MessageLocation | null = null;
-  const visit = (flying: MessageEnvelope, item: QueueItem | null): void => {
+  const visit = (flying: MessageEnvelope, item: EventQueueItem | null): void => {
     const from = world.actors[flying.from]?.id ?? '';
     const to = world.actors[flying.to]?.id ?? '';
     if (formatMessageName(from, to, flying.number, flying.copy) === message)
       found = { flying, item };
   };
-  forEachInFlight(world, (item) => visit(item.flying as MessageEnvelope, item));
+  forEachInFlightMessage(world, (item) => visit(item.flying as MessageEnvelope, item));
   for (const actor of world.actors) {
     for (const item of actor.inbox) {
       if (item.what === 'message' && item.flying.sent >= 0) visit(item.flying, null);
@@ -48,8 +48,8 @@ export class MessageCommands {
     private readonly effects: EffectExecutor,
   ) {}
 
-  perform(command: MessageCommand, finder: TargetResolver): CommandResult {
-    const found = findMessage(this.world, command);
+  perform(command: MessageCommand, finder: CommandTargetResolver): CommandResult {
+    const found = findMessageInFlight(this.world, command);
     if (typeof found === 'string') return found;
     const { flying, item } = found;
     const receiver = this.world.actors[flying.to] as Actor;
@@ -62,10 +62,10 @@ export class MessageCommands {
   private act(
     command: MessageCommand,
     flying: MessageEnvelope,
-    item: QueueItem | null,
+    item: EventQueueItem | null,
     receiver: Actor,
-    finder: TargetResolver,
-  ): SkipReason | null {
+    finder: CommandTargetResolver,
+  ): CommandSkipReason | null {
     const { world } = this;
     if (command.do === 'duplicate') return this.duplicate(flying, finder);
     if (command.do === 'drop') {
@@ -74,7 +74,7 @@ export class MessageCommands {
           (one) => one.what !== 'message' || one.flying !== flying,
         );
       } else this.cancelEntry(item);
-      world.releaseMessage(receiver, { ...flying, plannedFate: FATE.byHand, byHand: true });
+      world.releaseMessage(receiver, { ...flying, plannedFate: MESSAGE_STATUS_CODES.byHand, byHand: true });
       return null;
     }
     if (item === null) return 'waiting';
@@ -93,7 +93,7 @@ export class MessageCommands {
   }
 
   /** Cancels a queue entry, whether it is still queued or on hold. */
-  private cancelEntry(item: QueueItem): void {
+  private cancelEntry(item: EventQueueItem): void {
     const { world } = this;
     if (world.holding.items.includes(item)) world.holding.take(item);
     else world.voided.add(item.seq);
@@ -103,15 +103,15 @@ export class MessageCommands {
    * Duplicates a message as the network would. The copy's delay comes from the command's random
    * stream.
    */
-  private duplicate(flying: MessageEnvelope, finder: TargetResolver): SkipReason | null {
+  private duplicate(flying: MessageEnvelope, finder: CommandTargetResolver): CommandSkipReason | null {
     if (flying.copy) return 'alreadyCopied';
     const { world } = this;
     const from = world.actors[flying.from]?.id ?? '';
     const to = world.actors[flying.to]?.id ?? '';
     const name = formatMessageName(from, to, flying.number, true);
-    if (typeof findMessage(world, { message: name }) !== 'string') return 'alreadyCopied';
+    if (typeof findMessageInFlight(world, { message: name }) !== 'string') return 'alreadyCopied';
     const link = flying.from * world.actors.length + flying.to;
-    const arrivesUs = world.us + sampleDelay(world.links.rulesOf(link).delay, finder.draw());
+    const arrivesUs = world.us + sampleNetworkDelay(world.links.rulesOf(link).delay, finder.draw());
     const sent = world.sendCount++;
     const { us: sentUs } = world;
     this.effects.launch({

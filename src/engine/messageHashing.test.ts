@@ -1,12 +1,12 @@
 /** Tests that message hashing follows the schema order and ignores absent optional fields. */
 import { describe, expect, it } from 'vitest';
 import { RollingHash } from '../lib/hash';
-import { compileSchema, hashMessageFields } from './messageHashing';
+import { compileMessageSchema, hashMessageFields } from './messageHashing';
 import type { MessageSchema } from './protocol';
 
 function hashMessage(schema: MessageSchema, message: object): string {
   const hasher = new RollingHash();
-  hashMessageFields(hasher, compileSchema(schema), message);
+  hashMessageFields(hasher, compileMessageSchema(schema), message);
   return hasher.digest();
 }
 

@@ -4,7 +4,7 @@
  */
 import { hashText } from '../lib/hash';
 import type { RollingHash } from '../lib/hash';
-import type { FieldKind, MessageSchema } from './protocol';
+import type { MessageFieldKind, MessageSchema } from './protocol';
 
 /** Represents null in the hash. No small number or boolean produces this value. */
 const NULL_WORD = 0x6e756c6c;
@@ -28,7 +28,7 @@ export function hashTextCached(text: string): number {
 type FieldHasher = (hasher: RollingHash, value: unknown) => void;
 
 /** A precompiled message schema: field names with their hash functions. */
-export interface CompiledSchema {
+export interface CompiledMessageSchema {
   readonly fields: readonly string[];
   readonly hash: readonly FieldHasher[];
   /** Number of leading fields up to the last required one. All later fields are optional. */
@@ -48,7 +48,7 @@ function hashTextField(hasher: RollingHash, value: unknown): void {
   hasher.word(value === null ? NULL_WORD : hashTextCached(value as string));
 }
 
-function createListHasher(items: FieldKind | MessageSchema): FieldHasher {
+function createListHasher(items: MessageFieldKind | MessageSchema): FieldHasher {
   const item = createFieldHasher(items);
   return (hasher, value) => {
     if (value === null) {
@@ -62,7 +62,7 @@ function createListHasher(items: FieldKind | MessageSchema): FieldHasher {
 }
 
 /** An absent optional field contributes nothing to the hash. */
-function createOptionalHasher(kind: FieldKind): FieldHasher {
+function createOptionalHasher(kind: MessageFieldKind): FieldHasher {
   const present = createFieldHasher(kind);
   return (hasher, value) => {
     if (value !== undefined) present(hasher, value);
@@ -82,22 +82,22 @@ function hashJson(hasher: RollingHash, value: unknown): void {
 
 const hashJsonList = createListHasher('json');
 
-function createFieldHasher(kind: FieldKind | MessageSchema): FieldHasher {
+function createFieldHasher(kind: MessageFieldKind | MessageSchema): FieldHasher {
   if (kind === 'int') return hashInt;
   if (kind === 'bool') return hashBool;
   if (kind === 'json') return hashJson;
   if (kind === 'text' || kind === 'id') return hashTextField;
-  const { maybe, list } = kind as { maybe?: FieldKind; list?: FieldKind | MessageSchema };
+  const { maybe, list } = kind as { maybe?: MessageFieldKind; list?: MessageFieldKind | MessageSchema };
   if (maybe !== undefined) return createOptionalHasher(maybe);
   if (list !== undefined) return createListHasher(list);
-  const compiled = compileSchema(kind as MessageSchema);
+  const compiled = compileMessageSchema(kind as MessageSchema);
   return (hasher, value) => hashMessageFields(hasher, compiled, value as object);
 }
 
-const isOptional = (kind: FieldKind): boolean => typeof kind === 'object' && 'maybe' in kind;
+const isOptional = (kind: MessageFieldKind): boolean => typeof kind === 'object' && 'maybe' in kind;
 
 /** Compiles a message schema. Fields are hashed in the order in which they are declared. */
-export function compileSchema(schema: MessageSchema): CompiledSchema {
+export function compileMessageSchema(schema: MessageSchema): CompiledMessageSchema {
   // oxlint-disable-next-line conclave/no-restricted-syntax -- key order is deterministic, because a schema is an object literal in the source
   const entries = Object.entries(schema);
   return {
@@ -121,7 +121,7 @@ function hashSimpleValue(value: unknown): number | null {
 /** Adds the fields of a message, or of a list entry, to the hash. */
 export function hashMessageFields(
   hasher: RollingHash,
-  schema: CompiledSchema,
+  schema: CompiledMessageSchema,
   value: object,
 ): void {
   const record = value as Readonly<Record<string, unknown>>;

@@ -1,12 +1,12 @@
 /** Tests the bounds, medians and percentiles of the delay distributions. */
 import { expect, it } from 'vitest';
 import { RandomStream } from '../lib/random';
-import { getDelayBounds, sampleDelay } from './networkDelay';
-import type { DelaySpec } from './runSpec';
+import { getDelayBounds, sampleNetworkDelay } from './networkDelay';
+import type { NetworkDelaySpec } from './runSpec';
 
-function sampleSortedDelays(spec: DelaySpec): number[] {
+function sampleSortedDelays(spec: NetworkDelaySpec): number[] {
   const stream = new RandomStream('delays');
-  return Array.from({ length: 20_000 }, () => sampleDelay(spec, stream.draw())).sort(
+  return Array.from({ length: 20_000 }, () => sampleNetworkDelay(spec, stream.draw())).sort(
     (a, b) => a - b,
   );
 }
@@ -31,7 +31,7 @@ it('gives longTail a higher maximum than normal for the same 99th percentile', (
 });
 
 it('samples only delays within the reported bounds', () => {
-  const specs: DelaySpec[] = [
+  const specs: NetworkDelaySpec[] = [
     { dist: 'fixed', us: 7 },
     { dist: 'uniform', loUs: 5, hiUs: 15 },
     { dist: 'longTail', p50Us: 100, p99Us: 900, minUs: 50 },

@@ -5,7 +5,7 @@
  * engines.
  */
 import type { Micros } from './protocol';
-import type { DelaySpec } from './runSpec';
+import type { NetworkDelaySpec } from './runSpec';
 
 /**
  * Quantiles of the normal distribution at 0, 1/256 ... 1 (the ends at 1/1024 from the edge), scaled so
@@ -72,7 +72,7 @@ function interpolateQuantile(table: readonly number[], fraction: number): number
 }
 
 /** Maps a random number in [0, 1) to a delay in microseconds. */
-export function sampleDelay(spec: DelaySpec, draw: number): Micros {
+export function sampleNetworkDelay(spec: NetworkDelaySpec, draw: number): Micros {
   switch (spec.dist) {
     case 'fixed':
       return spec.us;
@@ -88,7 +88,7 @@ export function sampleDelay(spec: DelaySpec, draw: number): Micros {
 }
 
 /** Returns the minimum, median (as `mean`) and maximum delay of a distribution, in microseconds. */
-export function getDelayBounds(spec: DelaySpec): { min: Micros; mean: Micros; max: Micros } {
+export function getDelayBounds(spec: NetworkDelaySpec): { min: Micros; mean: Micros; max: Micros } {
   switch (spec.dist) {
     case 'fixed':
       return { min: spec.us, mean: spec.us, max: spec.us };
@@ -97,9 +97,9 @@ export function getDelayBounds(spec: DelaySpec): { min: Micros; mean: Micros; ma
     case 'normal':
     case 'longTail':
       return {
-        min: sampleDelay(spec, 0),
+        min: sampleNetworkDelay(spec, 0),
         mean: spec.p50Us,
-        max: sampleDelay(spec, 4294967295 / 4294967296),
+        max: sampleNetworkDelay(spec, 4294967295 / 4294967296),
       };
   }
 }

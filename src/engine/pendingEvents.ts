@@ -5,7 +5,7 @@
 import type { Actor, MessageEnvelope } from './actor';
 import type { InFlightMessage, PendingEvent, TimerView, Micros } from './protocol';
 import { formatMessageName } from './trace';
-import type { QueueItem, World } from './world';
+import type { EventQueueItem, World } from './world';
 
 function toInFlightMessage(
   world: World,
@@ -29,8 +29,8 @@ function toInFlightMessage(
 }
 
 /** Visits the queue entry of every message in flight, including those on hold. */
-export function forEachInFlight(world: World, visit: (item: QueueItem) => void): void {
-  const inspect = (item: QueueItem): void => {
+export function forEachInFlightMessage(world: World, visit: (item: EventQueueItem) => void): void {
+  const inspect = (item: EventQueueItem): void => {
     if (item.flying === null || item.flying.sent < 0 || world.voided.has(item.seq)) return;
     visit(item);
   };
@@ -42,7 +42,7 @@ export function forEachInFlight(world: World, visit: (item: QueueItem) => void):
 /** Returns the messages in flight or queued in an inbox, in sending order. */
 export function listInFlightMessages(world: World): InFlightMessage[] {
   const flights: InFlightMessage[] = [];
-  forEachInFlight(world, (item) => {
+  forEachInFlightMessage(world, (item) => {
     const held = world.holding.covers('messages', item.actor, item.seq);
     flights.push(toInFlightMessage(world, item.flying as MessageEnvelope, false, held));
   });
@@ -65,7 +65,7 @@ export function findOldestSendTime(world: World): Micros | null {
   const inspect = (flying: MessageEnvelope): void => {
     if (oldest === null || flying.sentUs < oldest) oldest = flying.sentUs;
   };
-  forEachInFlight(world, (item) => inspect(item.flying as MessageEnvelope));
+  forEachInFlightMessage(world, (item) => inspect(item.flying as MessageEnvelope));
   for (const actor of world.actors) {
     for (const item of actor.inbox) {
       if (item.what === 'message' && item.flying.sent >= 0) inspect(item.flying);
@@ -78,7 +78,7 @@ export function findOldestSendTime(world: World): Micros | null {
 export function listPendingEvents(world: World): PendingEvent[] {
   const found: { readonly pending: PendingEvent; readonly seq: number }[] = [];
   const { holding } = world;
-  forEachInFlight(world, (item) => {
+  forEachInFlightMessage(world, (item) => {
     const flying = item.flying as MessageEnvelope;
     const held = holding.covers('messages', item.actor, item.seq);
     const node = (world.actors[item.actor] as Actor).id;
@@ -104,7 +104,7 @@ export function listPendingEvents(world: World): PendingEvent[] {
     }
     const { writing } = actor;
     if (writing === null || actor.stuck || actor.inbox[0]?.what === 'written') continue;
-    const seq = findWriteEntry(world, actor)?.seq ?? -1;
+    const seq = findDiskWriteQueueEntry(world, actor)?.seq ?? -1;
     const held = holding.covers('writes', actor.index, seq);
     found.push({ pending: { what: 'write', node: actor.id, dueUs: writing.untilUs, held }, seq });
   }
@@ -114,9 +114,9 @@ export function listPendingEvents(world: World): PendingEvent[] {
 }
 
 /** Returns the queue entry that completes an actor's pending disk write, even if it is on hold. */
-export function findWriteEntry(world: World, actor: Actor): QueueItem | null {
-  let entry: QueueItem | null = null;
-  const inspect = (item: QueueItem): void => {
+export function findDiskWriteQueueEntry(world: World, actor: Actor): EventQueueItem | null {
+  let entry: EventQueueItem | null = null;
+  const inspect = (item: EventQueueItem): void => {
     if (item.due !== 'written' || item.actor !== actor.index) return;
     if (item.slot !== actor.writing?.turn) return;
     if (item.incarnation === actor.incarnation) entry = item;

@@ -24,7 +24,7 @@ export type RoleGlyph = 'crown' | 'hand' | 'plain' | 'waiting' | 'electing' | 'k
 export type MessageShape = 'request' | 'grant' | 'refusal' | 'answer' | 'announce' | 'routine';
 
 /** Semantic color names that map to design tokens. Algorithms never specify literal colors. */
-export type ColorRole = 'ask' | 'yes' | 'no' | 'lead' | 'quiet';
+export type SemanticColor = 'ask' | 'yes' | 'no' | 'lead' | 'quiet';
 
 /**
  * The appearance of one message. It can depend on the message's fields, such as whether a vote is
@@ -36,7 +36,7 @@ export interface MessageStyle {
   /** One or two letters shown when there is no room for the label. */
   readonly initial: string;
   readonly shape: MessageShape;
-  readonly color: ColorRole;
+  readonly color: SemanticColor;
   /**
    * A payload value worth following, such as a ring token's ID, a fencing token or a ballot. Shown
    * after the label, or alone when the label does not fit. At most 4 characters are drawn.
@@ -92,7 +92,7 @@ export type Deadline =
  * The decorations that the scene can draw on a node. `label` is always a key in the presentation's
  * texts, and explains the decoration in the legend.
  */
-export type Decoration =
+export type NodeDecoration =
   /**
    * A ring around the node with one segment per voter, placed in that voter's direction. `notch` is
    * the number of votes needed to win.
@@ -198,14 +198,14 @@ export type Decoration =
     };
 
 /** An untranslated sentence: the translation key of its template and the placeholder values. */
-export interface Phrase {
+export interface TranslatablePhrase {
   /** Key in the presentation's texts or in the UI's text catalog. */
   readonly key: string;
   readonly values?: { readonly [name: string]: string | number };
 }
 
 /** Describes which node sends to which in a ring layout. */
-export interface RingPresentation {
+export interface RingLayoutOptions {
   /** The order around the ring, if it is not the order of `nodes`. */
   readonly order?: (world: WorldView) => readonly NodeId[];
   /** Returns the node's current successor. Defaults to the next running node in ring order. */
@@ -237,7 +237,7 @@ export interface BlockingLease {
 }
 
 /** An algorithm-specific sentence that explains why there is no leader yet. */
-export interface LeaderlessExplanation extends Phrase {
+export interface LeaderlessExplanation extends TranslatablePhrase {
   /** The end of the wait, if known. Fills `{{left}}` in the sentence. */
   readonly until?: Deadline;
 }
@@ -247,14 +247,14 @@ export interface LeaderlessExplanation extends Phrase {
  * fixes it.
  */
 export interface StrandedNodes {
-  readonly phrase: Phrase;
+  readonly phrase: TranslatablePhrase;
   readonly remedy: 'restart' | 'timeout' | 'heal' | 'replay';
   /** The node to restart, or the node that should start an election. */
   readonly node?: NodeId;
 }
 
 /** A documented difference from the source or the real system that is reported in the runs it affects. */
-export interface Deviation {
+export interface DeviationFromSource {
   /** One of the keys in `about.differs`. */
   readonly key: string;
   /** True if the difference takes effect in this step. `facts` are all facts of the run so far. */
@@ -345,12 +345,12 @@ export interface Presentation {
    * While there is no leader, returns an algorithm-specific explanation of what is missing, or
    * null.
    */
-  readonly awaits?: (world: WorldView) => LeaderlessExplanation | null;
+  readonly explainNoLeader?: (world: WorldView) => LeaderlessExplanation | null;
   /**
    * While there is one leader, describes anything unusual, or returns null. Replaces the usual
    * reason for its leadership.
    */
-  readonly underLeader?: (world: WorldView, leader: NodeId) => Phrase | null;
+  readonly underLeader?: (world: WorldView, leader: NodeId) => TranslatablePhrase | null;
   /**
    * Returns the translation key that describes what a paused leader will do on resuming, before it
    * checks that it still leads. Null if there is nothing.
@@ -374,7 +374,7 @@ export interface Presentation {
    * Caption functions by rule ID, used when that rule is the most significant in a step. A null
    * result selects the generic caption.
    */
-  readonly sentences: { readonly [rule: string]: (step: Step) => Phrase | null };
+  readonly sentences: { readonly [rule: string]: (step: Step) => TranslatablePhrase | null };
   /**
    * Returns the variables to list in the Node panel, named as in the paper and in display order.
    */
@@ -394,20 +394,20 @@ export interface Presentation {
     state: LayerState,
     world: WorldView,
     node: NodeId,
-  ) => readonly Decoration[];
+  ) => readonly NodeDecoration[];
   /**
    * Text keys for the algorithm's assumptions, and for the differences between this implementation
    * and its source.
    */
   readonly about: { readonly assumes: readonly string[]; readonly differs: readonly string[] };
-  readonly deviations?: readonly Deviation[];
+  readonly deviations?: readonly DeviationFromSource[];
   /**
    * `ring`: nodes in order, each linked to its neighbor and skipping nodes that are down. `circle`:
    * every node talks to every other. `tiers`: `service` nodes above, `main` nodes below. With more
    * than 25 `main` nodes, the scene may use a grid instead of a circle.
    */
   readonly layout: 'ring' | 'circle' | 'tiers';
-  readonly ring?: RingPresentation;
+  readonly ring?: RingLayoutOptions;
   /** Set if candidates have `queue` decorations, so that they are drawn in the order of the queue. */
   readonly hasQueue?: true;
   /** All texts of this algorithm by language, then key. i18next templates: `{{name}}`. */

@@ -6,14 +6,14 @@
  * UI.
  */
 
-import type { CanBeNull } from '../lib/nullableFields';
+import type { NullableFieldBrand } from '../lib/nullableFields';
 import type { Presentation } from './presentation';
-import type { SkipReason } from './skipReasons';
+import type { CommandSkipReason } from './skipReasons';
 import type { ParamSpec } from './paramSpec';
-import type { Fact, Step, ConditionValues, WorldView } from './runRecords';
+import type { Fact, Step, RuleConditionValues, WorldView } from './runRecords';
 
 export type * from './presentation';
-export type { SkipReason };
+export type { CommandSkipReason };
 export type * from './paramSpec';
 export type * from './runRecords';
 
@@ -43,24 +43,24 @@ export type Json =
  * hashed as null; nullable fields use `intOrNull` and its siblings so that their types allow it.
  * `maybe` is an optional field, which contributes nothing to the hash when absent.
  */
-export type FieldKind =
+export type MessageFieldKind =
   | 'int'
   | 'bool'
   | 'text'
   | 'id'
   | 'json'
-  | { readonly list: FieldKind | MessageSchema }
+  | { readonly list: MessageFieldKind | MessageSchema }
   | { readonly maybe: 'int' | 'bool' | 'text' | 'id' };
 
 /**
  * The fields of a message type in their declared order: the order in which they are hashed.
  * `{ '*': 'json' }` allows any fields.
  */
-export type MessageSchema = { readonly [field: string]: FieldKind };
+export type MessageSchema = { readonly [field: string]: MessageFieldKind };
 
 /** The TypeScript type of a field of kind `K`. */
 type ValueOf<K> =
-  | (K extends CanBeNull ? null : never)
+  | (K extends NullableFieldBrand ? null : never)
   | (K extends 'int'
       ? number
       : K extends 'bool'
@@ -70,24 +70,24 @@ type ValueOf<K> =
           : K extends { readonly maybe: infer Inner }
             ? ValueOf<Inner>
             : K extends { readonly list: infer Item }
-              ? readonly (Item extends FieldKind ? ValueOf<Item> : FieldsOf<Item>)[]
+              ? readonly (Item extends MessageFieldKind ? ValueOf<Item> : MessageFieldsOf<Item>)[]
               : K extends 'json'
                 ? Json
                 : never);
 
 interface OptionalField {
-  readonly maybe: FieldKind;
+  readonly maybe: MessageFieldKind;
 }
 
 /** The TypeScript type of the fields that a message schema declares. */
-export type FieldsOf<S> = {
+export type MessageFieldsOf<S> = {
   readonly [F in keyof S as S[F] extends OptionalField ? never : F]: ValueOf<S[F]>;
 } & {
   readonly [F in keyof S as S[F] extends OptionalField ? F : never]?: ValueOf<S[F]>;
 };
 
 /** The TypeScript message types that a table of schemas declares. */
-export type MessagesOf<T> = { readonly [M in keyof T]: FieldsOf<T[M]> };
+export type MessagesOf<T> = { readonly [M in keyof T]: MessageFieldsOf<T[M]> };
 
 /** A layer's message types, mapping each type name to its fields. */
 export type MessageMap = { readonly [type: string]: object };
@@ -201,29 +201,29 @@ export interface Context<
    * Records that an unconditional pseudocode rule, or an "else" branch, was applied. `values` feed
    * its caption and the Why panel. Has no effect on the run.
    */
-  rule(id: R, values?: ConditionValues): void;
+  rule(id: R, values?: RuleConditionValues): void;
   /**
    * Records a rule's final condition and returns `holds`. If it holds, the rule counts as applied.
    * `values` are recorded only when an observer asks for them, so a plain literal costs nothing
    * otherwise.
    */
-  when(id: R, holds: boolean, values?: ConditionValues): boolean;
+  when(id: R, holds: boolean, values?: RuleConditionValues): boolean;
   /**
    * Records a condition that precedes a rule's final `when`, and returns `holds`. Call in
    * evaluation order.
    */
-  given(id: R, holds: boolean, values?: ConditionValues): boolean;
+  given(id: R, holds: boolean, values?: RuleConditionValues): boolean;
   /** Adds a free-form note to the trace. Has no effect on the run. */
   note(text: string): void;
   /**
    * Reports the `request` or `act` command being handled as skipped, with a reason. Has no effect
    * on the run.
    */
-  refuse(why: SkipReason): void;
+  refuse(why: CommandSkipReason): void;
   /** Synchronously calls the protocol layer embedded below this one. */
-  down(call: LayerCall): Json;
+  down(call: InterLayerCall): Json;
   /** Synchronously notifies the layer or workload above this one. */
-  up(event: LayerCall): void;
+  up(event: InterLayerCall): void;
   /**
    * Restarts a node that is down, after `us` of true time. Used by workloads that repair servers.
    */
@@ -258,7 +258,7 @@ export interface MessageContext<
 }
 
 /** A call between the layers of one node: a name and its arguments. */
-export interface LayerCall {
+export interface InterLayerCall {
   readonly call: string;
   readonly [argument: string]: unknown;
 }
@@ -270,7 +270,7 @@ export interface LayerCall {
 type Method<A extends readonly unknown[], R = void> = { bivariant(...args: A): R }['bivariant'];
 
 /** Defines how a layer's peers learn that a process crashed. */
-export interface ConnectionSpec<S, T extends string> {
+export interface ConnectionCloseSpec<S, T extends string> {
   /**
    * The message type, without fields, that the crashed process's host sends to close the
    * connection.
@@ -325,11 +325,11 @@ export interface ProtocolLayer<
   };
   /** Handlers for calls from the layer above, by name. */
   readonly calls?: {
-    readonly [name: string]: Method<[state: S, call: LayerCall, ctx: Context<M, T, P>], Json>;
+    readonly [name: string]: Method<[state: S, call: InterLayerCall, ctx: Context<M, T, P>], Json>;
   };
   /** Handlers for events from the layer below, by name. */
   readonly ups?: {
-    readonly [name: string]: Method<[state: S, event: LayerCall, ctx: Context<M, T, P>]>;
+    readonly [name: string]: Method<[state: S, event: InterLayerCall, ctx: Context<M, T, P>]>;
   };
   /**
    * Called on a node's last layer, within the same step, when the node's belief about the leader
@@ -344,7 +344,7 @@ export interface ProtocolLayer<
    * Makes this layer's links connections that close when a process crashes. If omitted, peers are
    * not notified of crashes.
    */
-  readonly connection?: ConnectionSpec<S, keyof M & string>;
+  readonly connection?: ConnectionCloseSpec<S, keyof M & string>;
   /**
    * Returns the "connection refused" reply that a machine sends for a message that arrives after
    * its process crashed. No reply is sent if this is omitted or returns null, or if the machine
@@ -418,7 +418,7 @@ export interface NonCandidateNode {
 }
 
 /** An application that runs on top of an election algorithm and uses its leader. */
-export interface RunningWorkload {
+export interface WorkloadRuntimeInfo {
   /** The `kind` in a scenario's `workload`. */
   readonly id: string;
   /** Incremented whenever behavior or a default changes. */
@@ -440,7 +440,7 @@ export interface RunningWorkload {
 }
 
 /** A workload that has been attached to an algorithm. */
-export interface AttachedWorkload extends RunningWorkload {
+export interface AttachedWorkload extends WorkloadRuntimeInfo {
   /** The type names of the workload's own messages, none of which is a vote or a promise. */
   readonly messages: readonly string[];
 }
@@ -530,7 +530,7 @@ export interface Algorithm {
   readonly guards?: RuleConditionTable;
   readonly presentation: Presentation;
   /** The generic properties to check, in addition to those in the algorithm's `properties/` folder. */
-  readonly checks?: ElectionChecks;
+  readonly checks?: ElectionPropertyChecks;
 }
 
 export type ElectionPropertyId =
@@ -541,7 +541,7 @@ export type ElectionPropertyId =
   | 'stability';
 
 /** Selects the generic election properties to check. `P` is the type of the resolved parameters. */
-export interface ElectionChecks<P = object> {
+export interface ElectionPropertyChecks<P = object> {
   readonly properties: readonly ElectionPropertyId[];
   /** How long the algorithm may take to settle after the last fault. */
   readonly timeLimitUs: (params: P) => Micros;
@@ -553,7 +553,7 @@ export interface ElectionChecks<P = object> {
 }
 
 /** A named example scenario, with a hint on what to watch. `scenario` is a scenario document. */
-export interface Preset {
+export interface ScenarioPreset {
   readonly id: string;
   /** `title` and `watch` are keys in the presentation's texts. */
   readonly title: string;

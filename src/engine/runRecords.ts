@@ -3,8 +3,8 @@
  * module.
  */
 import type { AnyMessage, Attempt, Json, NodeId, LayerState, Micros } from './protocol';
-import type { SkipReason } from './skipReasons';
-import type { CommandAction, HeldEventKind, LinkRules } from '../scenario/types';
+import type { CommandSkipReason } from './skipReasons';
+import type { CommandAction, HeldEventKind, NetworkLinkSettings } from '../scenario/types';
 
 /**
  * The kinds of event. `arrive`: a message reached a busy or paused node and is queued in its inbox
@@ -23,7 +23,7 @@ export type EventKind =
   | 'act';
 
 /** A message's current status or final outcome. `byHand` means that the user dropped it. */
-export type MessageFate =
+export type MessageDeliveryStatus =
   | 'flying'
   | 'waiting'
   | 'delivered'
@@ -36,7 +36,7 @@ export type MessageFate =
 /**
  * One message sent over one link. `name` has the form `n1>n2#14`, or `n1>n2#14b` for a duplicate.
  */
-export interface SendRecord {
+export interface SentMessageRecord {
   /** Index among all sends of the run. */
   readonly index: number;
   readonly name: string;
@@ -52,7 +52,7 @@ export interface SendRecord {
   /** Number of the event that delivered or dropped the message; -1 if neither has happened yet. */
   readonly endedBy: number;
   readonly endedUs: Micros;
-  readonly fate: MessageFate;
+  readonly fate: MessageDeliveryStatus;
 }
 
 /** A message that is in flight at the current playback position. */
@@ -106,7 +106,7 @@ export interface EventRecord {
  * prefixed with the layer name (`raft/RequestVote`, `raft:RV3`); their role and belief changes are
  * not reported.
  */
-export type Effect =
+export type StepEffect =
   | {
       readonly do: 'send';
       readonly sent: number;
@@ -123,19 +123,19 @@ export type Effect =
   | { readonly do: 'note'; readonly text: string };
 
 /** The named values that a rule condition examined. */
-export type ConditionValues = { readonly [name: string]: Json };
+export type RuleConditionValues = { readonly [name: string]: Json };
 
 /**
  * The result of one rule condition, as recorded by a handler. `given` is a preliminary condition,
  * `when` is the final one (the rule was applied if it holds), and `rule` is an unconditional
  * application.
  */
-export interface RuleDecision {
+export interface RuleConditionResult {
   readonly rule: string;
   readonly part: string;
   readonly as: 'given' | 'when' | 'rule';
   readonly holds: boolean;
-  readonly values: ConditionValues;
+  readonly values: RuleConditionValues;
 }
 
 /**
@@ -156,12 +156,12 @@ export interface Step {
     readonly before: readonly LayerState[] | null;
     readonly after: readonly LayerState[] | null;
   };
-  readonly effects: readonly Effect[];
+  readonly effects: readonly StepEffect[];
   /**
    * The handlers' rule decisions in order, with rule IDs as in `effects`. Absent unless the
    * observer asked for them.
    */
-  readonly reasons?: readonly RuleDecision[];
+  readonly reasons?: readonly RuleConditionResult[];
   /** The message handled or dropped, with its sender. */
   readonly message: AnyMessage | null;
   readonly from: NodeId | null;
@@ -216,7 +216,7 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
   | {
       readonly fact: 'rules';
       readonly links: readonly LinkName[] | null;
-      readonly rules: LinkRules;
+      readonly rules: NetworkLinkSettings;
       /** Minimum and maximum delay under the new settings. Absent if the delay did not change. */
       readonly delayUs?: { readonly min: Micros; readonly max: Micros };
     }
@@ -261,7 +261,7 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
       readonly fact: 'refused';
       readonly index: number;
       readonly node: NodeId;
-      readonly why: SkipReason;
+      readonly why: CommandSkipReason;
     }
   | {
       readonly fact: 'command';
@@ -270,7 +270,7 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
       readonly targets: readonly NodeId[];
       readonly effect: 'done' | 'missed';
       /** The reason the command was skipped; empty if it took effect. */
-      readonly why: SkipReason | '';
+      readonly why: CommandSkipReason | '';
       /** For a command on a single message, the index of that message's send. */
       readonly message?: number;
     }

@@ -6,7 +6,7 @@ import type { Algorithm, Json, NodeId, InitialState, Micros } from './protocol';
 import type { Command } from '../scenario/types';
 
 /** A one-way delay distribution in microseconds. Each sample uses one random draw. */
-export type DelaySpec =
+export type NetworkDelaySpec =
   | { readonly dist: 'fixed'; readonly us: Micros }
   | { readonly dist: 'uniform'; readonly loUs: Micros; readonly hiUs: Micros }
   | {
@@ -17,15 +17,15 @@ export type DelaySpec =
     };
 
 /** The settings of one directed link. `loss` and `duplicate` are probabilities from 0 to 1. */
-export interface LinkSpec {
-  readonly delay: DelaySpec;
+export interface NetworkLinkSpec {
+  readonly delay: NetworkDelaySpec;
   readonly loss: number;
   readonly duplicate: number;
   readonly fifo: boolean;
 }
 
 /** The range from which each disk write's latency is sampled. */
-export interface DiskSpec {
+export interface DiskLatencySpec {
   readonly loUs: Micros;
   readonly hiUs: Micros;
 }
@@ -52,9 +52,9 @@ export interface CommandSpec {
   /** The command's ID, or its index as a string. */
   readonly key: string;
   /** The new link settings, for a `set` command on the network or on links. */
-  readonly rules?: Partial<LinkSpec>;
+  readonly rules?: Partial<NetworkLinkSpec>;
   /** The new write latency, for a `set` command on disks. */
-  readonly disk?: DiskSpec;
+  readonly disk?: DiskLatencySpec;
 }
 
 export interface RunSpec {
@@ -66,13 +66,13 @@ export interface RunSpec {
   readonly params: object;
   /** All simulated nodes in list order, with the candidates first. */
   readonly actors: readonly ActorSpec[];
-  readonly link: LinkSpec;
+  readonly link: NetworkLinkSpec;
   /** Per-link overrides of the default network settings, keyed by `from>to`. */
-  readonly links: ReadonlyMap<string, LinkSpec>;
+  readonly links: ReadonlyMap<string, NetworkLinkSpec>;
   readonly crashedInbox: 'lost' | 'kept';
-  readonly disk: DiskSpec;
+  readonly disk: DiskLatencySpec;
   /** Per-node overrides of the default disk latency. */
-  readonly disks: ReadonlyMap<NodeId, DiskSpec>;
+  readonly disks: ReadonlyMap<NodeId, DiskLatencySpec>;
   readonly clocks: ReadonlyMap<NodeId, { readonly ppm: number; readonly offsetUs: Micros }>;
   readonly initial: { readonly timers: 'fresh' | 'random'; readonly state: InitialState | null };
   readonly commands: readonly CommandSpec[];

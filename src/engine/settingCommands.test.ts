@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { Context, ProtocolLayer, TimerView } from './protocol';
-import { ClusterDriver, createTestSpec } from './testing/clusterDriver';
+import { TestClusterDriver, createTestRunSpec } from './testing/clusterDriver';
 import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/toyRuns';
 import { toyAlgorithm } from './testing/toyAlgorithm';
 import type { ToyState } from './testing/toyAlgorithm';
@@ -15,7 +15,7 @@ function runWithClockChange(change: { ppm?: number; jumpMs?: number }): {
   timer: TimerView | undefined;
 } {
   const kernel = new Kernel({
-    ...createTestSpec(toyAlgorithm, { nodes: 1, params: { waitMs: [100, 100] }, timers: true }),
+    ...createTestRunSpec(toyAlgorithm, { nodes: 1, params: { waitMs: [100, 100] }, timers: true }),
     commands: createTimedCommands([{ atMs: 40, do: 'clock', node: 'n1', ...change }]),
   });
   kernel.step();
@@ -56,7 +56,7 @@ describe('clock', () => {
         kinds: { node: { parts: { toy: part }, order: ['toy'] } },
         resolveParams: () => ({ reads, waitUs: [100, 100], beatUs: 1 }),
       };
-      const driver = new ClusterDriver(algorithm, { nodes: 1 });
+      const driver = new TestClusterDriver(algorithm, { nodes: 1 });
       driver.do({ do: 'clock', node: 'n1', jumpMs: 60 }).request('n1', { get: 'x' });
       expect(driver.facts.find(({ fact }) => fact === 'clock')).toMatchObject({ readsWall: reads });
     }
@@ -65,7 +65,7 @@ describe('clock', () => {
 
   it("applies a rate change after a jump to the timer's remaining time", () => {
     const kernel = new Kernel({
-      ...createTestSpec(toyAlgorithm, { nodes: 1, params: { waitMs: [100, 100] }, timers: true }),
+      ...createTestRunSpec(toyAlgorithm, { nodes: 1, params: { waitMs: [100, 100] }, timers: true }),
       commands: createTimedCommands([
         { atMs: 20, do: 'clock', node: 'n1', jumpMs: -500 },
         { atMs: 40, do: 'clock', node: 'n1', ppm: 500_000 },
@@ -81,7 +81,7 @@ describe('clock', () => {
 
 describe('set', () => {
   it('applies a parameter change at its next use and leaves armed timers unchanged', () => {
-    const driver = new ClusterDriver(toyAlgorithm, {
+    const driver = new TestClusterDriver(toyAlgorithm, {
       nodes: 2,
       params: { waitMs: [100, 100] },
       timers: true,
@@ -95,7 +95,7 @@ describe('set', () => {
 
   it('changes the settings of one link only', () => {
     const { trace } = runKernelToEnd({
-      ...createTestSpec(toyAlgorithm, { nodes: 3, timers: true, delayUs: 1000 }),
+      ...createTestRunSpec(toyAlgorithm, { nodes: 3, timers: true, delayUs: 1000 }),
       untilUs: 2_000_000,
       commands: createTimedCommands([
         { atMs: 500, do: 'set', link: { from: 'n1', to: 'n2', loss: 1 } },
@@ -139,7 +139,7 @@ describe('set', () => {
 
 describe('facts', () => {
   it('record the concrete links that a command affected, even if it named a role', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 }).hup('n2').settle();
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3 }).hup('n2').settle();
     const seen = driver.facts.length;
     const delay = { dist: 'uniform', loUs: 2000, hiUs: 9000 } as const;
     driver
@@ -169,7 +169,7 @@ describe('facts', () => {
 
 describe('wipe', () => {
   it('erases the durable state that survives a crash', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 }).hup('n1').settle();
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3 }).hup('n1').settle();
     driver.do({ do: 'crash', node: 'n1' });
     expect(driver.state<ToyState>('n1').stable.claims).toBe(1);
     driver.do({ do: 'wipe', node: ['n1', 'n2'] });
@@ -185,7 +185,7 @@ describe('wipe', () => {
 
 describe('act', () => {
   it('performs a declared action and skips an unknown one', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 2 });
     driver.do({ do: 'act', node: 'n2', action: 'shout', args: 'loud' });
     expect(driver.state<ToyState>('n2').heard).toBe(1000);
     expect(driver.steps.at(-1)).toMatchObject({ node: 'n2', event: { kind: 'act' } });
@@ -194,7 +194,7 @@ describe('act', () => {
   });
 
   it('is queued until a paused node resumes', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 }).do({ do: 'pause', node: 'n2' });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 2 }).do({ do: 'pause', node: 'n2' });
     driver.do({ do: 'act', node: 'n2', action: 'shout', args: null });
     expect(driver.state<ToyState>('n2').heard).toBe(0);
     driver.do({ do: 'resume', node: 'n2' });
@@ -208,7 +208,7 @@ describe('resume', () => {
     // A claim handled first resets the timer, so the order decides whether the timer fires.
     ['messages', ['deliver']],
   ] as const)('handles %s first if the pause requested it', (resumeFirst, kinds) => {
-    const live = new ClusterDriver(toyAlgorithm, { nodes: 2, delayUs: 1000, timers: true });
+    const live = new TestClusterDriver(toyAlgorithm, { nodes: 2, delayUs: 1000, timers: true });
     live.do({ do: 'pause', node: 'n2', resumeFirst }).hup('n1').advance(400_000);
     const before = live.steps.length;
     live.do({ do: 'resume', node: 'n2' });
@@ -220,7 +220,7 @@ describe('resume', () => {
 
 describe('a node that has not started yet', () => {
   it('queues events until its restart and handles them right afterward', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 })
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 })
       .do({ do: 'hold' })
       .hup('n1');
     driver.do({ do: 'crash', node: 'n2' }).advance(20_000);
@@ -237,7 +237,7 @@ describe('a node that has not started yet', () => {
 
   it('handles a request and a timeout at 0 ms after it starts', () => {
     const { steps, facts } = runKernelToEnd({
-      ...createTestSpec(toyAlgorithm, { nodes: 2, timers: true }),
+      ...createTestRunSpec(toyAlgorithm, { nodes: 2, timers: true }),
       untilUs: 10_000,
       commands: createTimedCommands([
         { atMs: 0, do: 'request', node: 'n1', op: { get: 'x' } },
@@ -252,7 +252,7 @@ describe('a node that has not started yet', () => {
   });
 
   it('loses its inbox in a crash, even if it restarts immediately', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 }).do({
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 }).do({
       do: 'pause',
       node: 'n2',
     });

@@ -2,7 +2,7 @@
  * All reasons why a command can have no effect, each with a short form for summaries and a full
  * sentence for the UI.
  */
-export const SKIP_REASONS = {
+export const COMMAND_SKIP_REASONS = {
   noLeader: {
     brief: 'there is no leader',
     sentence: 'The action had no effect because there is no leader.',
@@ -149,4 +149,4 @@ export const SKIP_REASONS = {
   readonly [reason: string]: { readonly brief: string; readonly sentence: string };
 };
 
-export type SkipReason = keyof typeof SKIP_REASONS;
+export type CommandSkipReason = keyof typeof COMMAND_SKIP_REASONS;

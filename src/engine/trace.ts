@@ -3,10 +3,10 @@
  * 24 per send). Details such as fields, rules, notes and states are not stored; they are recomputed
  * by replay.
  */
-import type { EventKind, EventRecord, MessageFate, NodeId, SendRecord, Micros } from './protocol';
+import type { EventKind, EventRecord, MessageDeliveryStatus, NodeId, SentMessageRecord, Micros } from './protocol';
 
 /** Numeric codes for event kinds. They are part of the trace hash, so append only. */
-export const EVENT_KIND = {
+export const EVENT_KIND_CODES = {
   start: 0,
   deliver: 1,
   drop: 2,
@@ -35,7 +35,7 @@ const EVENT_KIND_NAMES: readonly EventKind[] = [
  * Numeric codes for a message's delivery status. They are part of the trace hash, so only append to
  * this list.
  */
-export const FATE = {
+export const MESSAGE_STATUS_CODES = {
   flying: 0,
   waiting: 1,
   delivered: 2,
@@ -45,7 +45,7 @@ export const FATE = {
   blocked: 6,
   byHand: 7,
 } as const;
-const FATE_NAMES: readonly MessageFate[] = [
+const FATE_NAMES: readonly MessageDeliveryStatus[] = [
   'flying',
   'waiting',
   'delivered',
@@ -204,15 +204,15 @@ export class Trace {
     for (let sent = 0; sent < this.sends; sent++) {
       if ((this.sendEnd[sent] as number) >= events) {
         this.sendEnd[sent] = -1;
-        this.sendFate[sent] = FATE.flying;
+        this.sendFate[sent] = MESSAGE_STATUS_CODES.flying;
       }
     }
     // Messages that had reached an inbox before the truncation point are queued again.
     for (let event = 0; event < events; event++) {
       const sent = this.refs[event] as number;
-      if (this.kinds[event] !== EVENT_KIND.arrive || sent < 0) continue;
-      if (this.sendFate[sent] !== FATE.flying) continue;
-      this.sendFate[sent] = FATE.waiting;
+      if (this.kinds[event] !== EVENT_KIND_CODES.arrive || sent < 0) continue;
+      if (this.sendFate[sent] !== MESSAGE_STATUS_CODES.flying) continue;
+      this.sendFate[sent] = MESSAGE_STATUS_CODES.waiting;
       this.sendEnd[sent] = event;
     }
   }
@@ -237,8 +237,8 @@ export class Trace {
   }
 
   /** Returns a message's current delivery status, without building its full record. */
-  fateOf(sent: number): MessageFate {
-    return FATE_NAMES[this.sendFate[sent] as number] as MessageFate;
+  fateOf(sent: number): MessageDeliveryStatus {
+    return FATE_NAMES[this.sendFate[sent] as number] as MessageDeliveryStatus;
   }
 
   /** Returns a message's type. Cheaper than `sent`. */
@@ -298,13 +298,13 @@ export class Trace {
     };
   }
 
-  sent(index: number): SendRecord {
+  sent(index: number): SentMessageRecord {
     if (!(index >= 0 && index < this.sends)) {
       throw new RangeError(`Message ${index} is outside the run of ${this.sends} messages`);
     }
     const from = this.ids[this.sendFrom[index] as number] as string;
     const to = this.ids[this.sendTo[index] as number] as string;
-    const fate = FATE_NAMES[this.sendFate[index] as number] as MessageFate;
+    const fate = FATE_NAMES[this.sendFate[index] as number] as MessageDeliveryStatus;
     const sentBy = this.sendEvent[index] as number;
     const ended = fate === 'flying' || fate === 'waiting' ? -1 : (this.sendEnd[index] as number);
     return {

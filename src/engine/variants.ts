@@ -2,7 +2,7 @@
  * Applies a variant's layers, rules and presentation to its algorithm. All other code receives the
  * result and never checks the variant's name.
  */
-import { getOwn } from '../lib/getOwn';
+import { getOwnProperty } from '../lib/getOwn';
 import type { Algorithm } from './protocol';
 
 const variantCache = new WeakMap<Algorithm, Map<string, Algorithm>>();
@@ -11,9 +11,9 @@ const variantCache = new WeakMap<Algorithm, Map<string, Algorithm>>();
  * Returns the algorithm with the named variant's overrides applied, or unchanged if the variant has
  * none.
  */
-export function applyVariant<A extends Algorithm>(algorithm: A, name: unknown): A {
+export function applyAlgorithmVariant<A extends Algorithm>(algorithm: A, name: unknown): A {
   if (typeof name !== 'string') return algorithm;
-  const variant = getOwn(algorithm.variants, name);
+  const variant = getOwnProperty(algorithm.variants, name);
   if (variant === undefined) return algorithm;
   let byName = variantCache.get(algorithm);
   if (byName === undefined) variantCache.set(algorithm, (byName = new Map()));
@@ -26,17 +26,17 @@ export function applyVariant<A extends Algorithm>(algorithm: A, name: unknown): 
 }
 
 /** Returns every distinct variant of the algorithm, or just the algorithm if it has no variants. */
-export function listVariants(algorithm: Algorithm): readonly Algorithm[] {
+export function listAlgorithmVariants(algorithm: Algorithm): readonly Algorithm[] {
   const { variantNames } = algorithm;
   return variantNames.length === 0
     ? [algorithm]
-    : [...new Set(variantNames.map((name) => applyVariant(algorithm, name)))];
+    : [...new Set(variantNames.map((name) => applyAlgorithmVariant(algorithm, name)))];
 }
 
 /** Returns the variant that a scenario's parameters select. The first variant is the default. */
-export function selectVariant<A extends Algorithm>(
+export function selectAlgorithmVariant<A extends Algorithm>(
   algorithm: A,
   params: { readonly [name: string]: unknown } | undefined,
 ): A {
-  return applyVariant(algorithm, params?.['variant'] ?? algorithm.variantNames[0]);
+  return applyAlgorithmVariant(algorithm, params?.['variant'] ?? algorithm.variantNames[0]);
 }

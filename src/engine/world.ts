@@ -3,17 +3,17 @@
  * `EventStepper` and `CommandExecutor` decide what events do.
  */
 import { RollingHash } from '../lib/hash';
-import type { HashState } from '../lib/hash';
+import type { RollingHashState } from '../lib/hash';
 import { PriorityQueue } from '../lib/priorityQueue';
 import { RandomStream } from '../lib/random';
 import type { RandomStreamState } from '../lib/random';
-import { loadActor, createActor, saveActor } from './actor';
-import type { Actor, ActorState, ExternalRequest, MessageEnvelope, TimerSlot } from './actor';
+import { restoreActorState, createActor, saveActorState } from './actor';
+import type { Actor, ActorState, ExternalNodeRequest, MessageEnvelope, TimerSlot } from './actor';
 import { HeldEvents } from './heldEvents';
 import type { HeldEventsState } from './heldEvents';
 import { NetworkLinks } from './links';
 import type { NetworkLinksState } from './links';
-import type { Effect, Fact, Json, RuleDecision, Leadership, Step, Micros } from './protocol';
+import type { StepEffect, Fact, Json, RuleConditionResult, Leadership, Step, Micros } from './protocol';
 import type { RunSpec } from './runSpec';
 import type { Trace } from './trace';
 import { LiveWorldView } from './liveWorldView';
@@ -21,7 +21,7 @@ import { LiveWorldView } from './liveWorldView';
 /**
  * The kind of a queue item. This differs from `EventKind` because some items never become events.
  */
-export type QueueItemKind =
+export type EventQueueItemKind =
   | 'start'
   | 'message'
   | 'timer'
@@ -33,10 +33,10 @@ export type QueueItemKind =
   | 'resume';
 
 /** An entry in the event queue. Immutable, so snapshots can share it. */
-export interface QueueItem {
+export interface EventQueueItem {
   readonly time: Micros;
   readonly seq: number;
-  readonly due: QueueItemKind;
+  readonly due: EventQueueItemKind;
   /** Index of the actor. */
   readonly actor: number;
   readonly flying: MessageEnvelope | null;
@@ -44,7 +44,7 @@ export interface QueueItem {
    * The timer slot for `timer`, the pause number for `resume`, or the write number for `written`.
    */
   readonly slot: number;
-  readonly asked: ExternalRequest | null;
+  readonly asked: ExternalNodeRequest | null;
   /**
    * The actor's incarnation when the item was scheduled. Items from an earlier incarnation are
    * stale.
@@ -55,13 +55,13 @@ export interface QueueItem {
 }
 
 /** A `timeout` command for a node that has not started yet: indices of the actor and its timer slot. */
-export interface EarlyTimeout {
+export interface TimeoutBeforeNodeStart {
   readonly actor: number;
   readonly slot: number;
 }
 
 /** Receives a run's events. Attaching, changing or removing an observer never affects the run. */
-export interface Observer {
+export interface RunObserver {
   /** The trace to which every event is appended, or null to record none. */
   readonly trace: Trace | null;
   readonly facts: Fact[] | null;
@@ -77,7 +77,7 @@ export interface Observer {
 }
 
 /** A fact before its event number and time are added. */
-export type UnstampedFact = Fact extends infer F
+export type FactWithoutTimestamp = Fact extends infer F
   ? F extends Fact
     ? Omit<F, 'event' | 'us'>
     : never
@@ -87,7 +87,7 @@ export type UnstampedFact = Fact extends infer F
 const EMPTY_SET: ReadonlySet<number> = new Set();
 
 /** A snapshot of the world's mutable state. */
-export interface WorldState {
+export interface WorldSnapshot {
   readonly us: Micros;
   readonly events: number;
   readonly instantCount: number;
@@ -98,7 +98,7 @@ export interface WorldState {
   readonly leaderships: readonly Leadership[];
   readonly lastCrashed: number;
   readonly leadershipDirty: boolean;
-  readonly hash: HashState;
+  readonly hash: RollingHashState;
   readonly init: RandomStreamState;
   readonly links: NetworkLinksState;
   readonly holding: HeldEventsState;
@@ -106,9 +106,9 @@ export interface WorldState {
   readonly given: { readonly [name: string]: Json };
   readonly params: object;
   readonly actors: readonly ActorState[];
-  readonly queue: readonly QueueItem[];
-  readonly immediate: readonly QueueItem[];
-  readonly earlyTimeouts: readonly EarlyTimeout[];
+  readonly queue: readonly EventQueueItem[];
+  readonly immediate: readonly EventQueueItem[];
+  readonly earlyTimeouts: readonly TimeoutBeforeNodeStart[];
 }
 
 export class World {
@@ -133,19 +133,19 @@ export class World {
    * True while an `onStart` handler runs, because the scenario may randomize a node's first timers.
    */
   starting = false;
-  observer: Observer | null = null;
+  observer: RunObserver | null = null;
   /** Effects of the current step; null unless an observer needs them. */
-  effects: Effect[] | null = null;
+  effects: StepEffect[] | null = null;
   /** Rule decisions of the current step; null unless the observer asked for them. */
-  reasons: RuleDecision[] | null = null;
+  reasons: RuleConditionResult[] | null = null;
   /** Items due at the current timestamp, which are handled before anything in the queue. */
-  immediate: QueueItem[] = [];
+  immediate: EventQueueItem[] = [];
   /**
    * Timeouts requested for nodes that have not started yet. The array is replaced, never mutated,
    * so that snapshots can share it.
    */
-  earlyTimeouts: readonly EarlyTimeout[] = [];
-  readonly queue = new PriorityQueue<QueueItem>();
+  earlyTimeouts: readonly TimeoutBeforeNodeStart[] = [];
+  readonly queue = new PriorityQueue<EventQueueItem>();
   readonly holding = new HeldEvents();
   /**
    * Sequence numbers of queue entries that were canceled because the user dropped or rescheduled
@@ -183,7 +183,7 @@ export class World {
   }
 
   /** Queues an item at `time`, after all items already due at that time. */
-  schedule(time: Micros, due: QueueItemKind, actor: Actor, slot = -1, command = -1): void {
+  schedule(time: Micros, due: EventQueueItemKind, actor: Actor, slot = -1, command = -1): void {
     this.queue.push(this.item(time, this.seq++, due, actor, null, slot, null, command));
   }
 
@@ -228,7 +228,7 @@ export class World {
    */
   fireEarlyTimeouts(): void {
     if (this.actors.some(({ up, started }) => up && !started)) return;
-    const waiting: EarlyTimeout[] = [];
+    const waiting: TimeoutBeforeNodeStart[] = [];
     for (const early of this.earlyTimeouts) {
       const actor = this.actors[early.actor] as Actor;
       if (actor.writing === null) this.fireTimerNow(actor, early.slot);
@@ -238,7 +238,7 @@ export class World {
   }
 
   /** Requeues an item that was put on hold before its due time, and exempts it from the hold. */
-  putBack(item: QueueItem): void {
+  putBack(item: EventQueueItem): void {
     this.holding.exempt(item.seq);
     const slot = this.actors[item.actor]?.slots[item.slot];
     if (item.due === 'timer' && slot?.seq === item.seq) {
@@ -249,16 +249,16 @@ export class World {
   }
 
   /** Schedules a held disk write to complete at the current time. */
-  releaseWrite(held: QueueItem): void {
+  releaseWrite(held: EventQueueItem): void {
     this.holding.exempt(this.seq);
     this.immediate.push({ ...held, time: this.us, seq: this.seq++ });
   }
 
   /** Schedules a restart or request at the current time, ahead of the queue. */
   scheduleImmediate(
-    due: QueueItemKind,
+    due: EventQueueItemKind,
     actor: Actor,
-    request: ExternalRequest | null = null,
+    request: ExternalNodeRequest | null = null,
   ): void {
     this.immediate.push(this.item(this.us, this.seq++, due, actor, null, -1, request, -1));
   }
@@ -266,13 +266,13 @@ export class World {
   private item(
     time: Micros,
     seq: number,
-    due: QueueItemKind,
+    due: EventQueueItemKind,
     actor: Actor,
     flying: MessageEnvelope | null,
     slot: number,
-    request: ExternalRequest | null,
+    request: ExternalNodeRequest | null,
     command: number,
-  ): QueueItem {
+  ): EventQueueItem {
     const { index, incarnation } = actor;
     return { time, seq, due, actor: index, flying, slot, asked: request, incarnation, command };
   }
@@ -299,14 +299,14 @@ export class World {
    * Stamps a fact with the current event and passes it to the observer. Mutates the argument, so
    * callers must pass a fresh object.
    */
-  fact(unstamped: UnstampedFact): void {
-    const fact = unstamped as UnstampedFact & { event: number; us: Micros };
+  fact(unstamped: FactWithoutTimestamp): void {
+    const fact = unstamped as FactWithoutTimestamp & { event: number; us: Micros };
     fact.event = this.events - 1;
     fact.us = this.us;
     this.observer?.facts?.push(fact);
   }
 
-  save(): WorldState {
+  save(): WorldSnapshot {
     return {
       us: this.us,
       events: this.events,
@@ -325,14 +325,14 @@ export class World {
       voided: this.voided.size === 0 ? EMPTY_SET : new Set(this.voided),
       given: this.given,
       params: this.params,
-      actors: this.actors.map(saveActor),
+      actors: this.actors.map(saveActorState),
       queue: this.queue.save(),
       immediate: this.immediate.slice(),
       earlyTimeouts: this.earlyTimeouts,
     };
   }
 
-  load(state: WorldState): void {
+  load(state: WorldSnapshot): void {
     this.us = state.us;
     this.events = state.events;
     this.instantCount = state.instantCount;
@@ -350,7 +350,7 @@ export class World {
     this.voided = new Set(state.voided);
     this.given = state.given;
     this.params = state.params;
-    this.actors.forEach((actor, index) => loadActor(actor, state.actors[index] as ActorState));
+    this.actors.forEach((actor, index) => restoreActorState(actor, state.actors[index] as ActorState));
     this.queue.load(state.queue);
     this.immediate = state.immediate.slice();
     this.earlyTimeouts = state.earlyTimeouts;

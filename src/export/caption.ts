@@ -1,11 +1,11 @@
 /** The caption under an exported image, and line wrapping for SVG text. */
-import { findDeadEnd, isScenarioEnd } from '../narration/deadEnd';
+import { findWhyRunIsStuck, isScenarioEndTimeReached } from '../narration/deadEnd';
 import { getCurrentCaption, formatCaptionText } from '../narration/currentCaption';
 import { explainLeadershipStatus } from '../narration/leadershipStatus';
 import { isNotableEvent } from '../narration/notableEvents';
 import { estimateTextWidth } from '../scene/fontMetrics';
 import type { RunView } from '../session/types';
-import type { ExportFormatter } from './formatter';
+import type { ExportTextFormatter } from './formatter';
 
 export interface ImageCaption {
   /** The formatted time that the caption refers to. Empty if it describes an ongoing state. */
@@ -22,14 +22,14 @@ const MAX_CAPTION_LENGTH = 176;
  */
 export function buildImageCaption(
   run: RunView,
-  { say, instant }: ExportFormatter,
+  { say, instant }: ExportTextFormatter,
   pace: number | 'auto' | null,
 ): ImageCaption {
-  const end = findDeadEnd(run);
+  const end = findWhyRunIsStuck(run);
   const when = instant(run.playhead.us);
   // "The scenario is over" would not describe the image, so describe the cluster's state instead.
   if (end !== null)
-    return { when, text: say(isScenarioEnd(end) ? explainLeadershipStatus(run) : end.phrase) };
+    return { when, text: say(isScenarioEndTimeReached(end) ? explainLeadershipStatus(run) : end.phrase) };
   const current = getCurrentCaption(run, pace !== null, pace ?? 'auto');
   // Nothing has happened yet, and a prompt to press Play makes no sense in an image.
   if (current === null) return { when: '', text: '' };

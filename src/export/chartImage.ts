@@ -1,10 +1,10 @@
 /** Exports the app's charts as one SVG image, with a title and an explanatory note. */
 import { wrapBalancedLines } from './caption';
-import type { SvgDrawing, ImageStyle } from './svgDocument';
-import { centerDrawing, renderSvgDocument } from './svgDocument';
+import type { SvgDrawing, ImageExportStyle } from './svgDocument';
+import { centerSvgDrawing, renderSvgDocument } from './svgDocument';
 import { SvgNode, appendSvgNode } from './svgTree';
 
-export interface Chart {
+export interface ExportedChart {
   /** The heading above the chart. Empty if there is only one chart. */
   readonly name: string;
   readonly svg: SvgNode;
@@ -12,10 +12,10 @@ export interface Chart {
   readonly height: number;
 }
 
-export interface ChartGroup {
+export interface ExportedChartGroup {
   readonly title: string;
   readonly subtitle: string;
-  readonly charts: readonly Chart[];
+  readonly charts: readonly ExportedChart[];
   /** A note that explains how to read the charts. */
   readonly how: string;
 }
@@ -28,7 +28,7 @@ const NOTE_PX = 14;
 const NOTE_LINE = 20;
 const GAP = 16;
 
-export function drawCharts({ title, subtitle, charts, how }: ChartGroup): SvgDrawing {
+export function drawCharts({ title, subtitle, charts, how }: ExportedChartGroup): SvgDrawing {
   const inner = Math.max(...charts.map(({ width }) => width));
   const shape = new SvgNode('g');
   let y = MARGIN;
@@ -67,14 +67,14 @@ export function drawCharts({ title, subtitle, charts, how }: ChartGroup): SvgDra
 
 /** With `wide`, the charts are centered on a 16:9 canvas. */
 export function renderChartsSvg(
-  charts: ChartGroup,
-  style: ImageStyle & { readonly wide: boolean },
+  charts: ExportedChartGroup,
+  style: ImageExportStyle & { readonly wide: boolean },
   scale: number,
 ): string {
   const drawing = drawCharts(charts);
   const unit = Math.ceil(Math.max(drawing.width / 16, drawing.height / 9));
   return renderSvgDocument(
-    style.wide ? centerDrawing(drawing, 16 * unit, 9 * unit) : drawing,
+    style.wide ? centerSvgDrawing(drawing, 16 * unit, 9 * unit) : drawing,
     style,
     scale,
   );

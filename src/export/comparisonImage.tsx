@@ -7,11 +7,11 @@ import { TALL_LEADER_BAR_ROWS } from '../render/leader-bar/LeaderBarBody';
 import { estimateTextWidth } from '../scene/fontMetrics';
 import type { RunView } from '../session/types';
 import { buildImageCaption, wrapBalancedLines } from './caption';
-import { renderReactInto } from './reactToSvg';
+import { renderReactToSvgTree } from './reactToSvg';
 import type { SvgDrawing } from './svgDocument';
-import { createExportFormatter } from './formatter';
+import { createExportTextFormatter } from './formatter';
 import type { StageExportOptions } from './stageImage';
-import { paintStage, createStaticView } from './stageImage';
+import { paintStageToSvg, createStaticSceneOptions } from './stageImage';
 import { drawLeaderBar, drawLeaderBarLegend } from './leaderBarImage';
 import { SvgNode, appendSvgNode } from './svgTree';
 
@@ -33,14 +33,14 @@ function addCluster(
   { name, run, stage }: ComparedRun,
   { x, width, height }: { readonly x: number; readonly width: number; readonly height: number },
 ): void {
-  const formatter = createExportFormatter(run.algorithm);
+  const formatter = createExportTextFormatter(run.algorithm);
   const side = appendSvgNode(parent, 'g', { class: 'stage-svg', transform: `translate(${x} 0)` });
   const head = { x: MARGIN, y: 30, 'font-size': 22, 'font-weight': 700, fill: 'var(--ink)' };
   appendSvgNode(side, 'text', head, name);
   const stageHeight = height - HEAD_PX - CAPTION_LINES * CAPTION_LINE - 12;
-  const { shape } = paintStage(
+  const { shape } = paintStageToSvg(
     run,
-    createStaticView(formatter, { width, height: stageHeight }, stage),
+    createStaticSceneOptions(formatter, { width, height: stageHeight }, stage),
   );
   delete shape.attribs['viewBox'];
   shape.setAttribute('transform', `translate(0 ${HEAD_PX})`);
@@ -68,13 +68,13 @@ export function drawComparison(
 ): SvgDrawing {
   const [first] = runs;
   if (first === undefined) throw new Error('there is nothing to compare');
-  const formatter = createExportFormatter(first.run.algorithm);
+  const formatter = createExportTextFormatter(first.run.algorithm);
   const shape = new SvgNode('g');
   const namesPx = 16 + Math.max(...runs.map(({ name }) => estimateTextWidth(name, 15, true)));
   const leaderBarPx = width - 2 * MARGIN - namesPx;
   const spanUs = Math.max(1, ...runs.map(({ run }) => run.frontier.us));
   const leaderBars = runs.map(({ run }, index) =>
-    drawLeaderBar(run, createExportFormatter(run.algorithm), leaderBarPx, spanUs, `strip${index}`),
+    drawLeaderBar(run, createExportTextFormatter(run.algorithm), leaderBarPx, spanUs, `strip${index}`),
   );
   const legend = drawLeaderBarLegend(leaderBars, formatter, width - 2 * MARGIN);
   const rowPx = TALL_LEADER_BAR_ROWS.height + LEADER_BAR_GAP;
@@ -83,7 +83,7 @@ export function drawComparison(
   runs.forEach((one, index) => {
     addCluster(shape, one, { x: index * sidePx, width: sidePx, height: height - footerPx });
   });
-  renderReactInto(
+  renderReactToSvgTree(
     shape,
     <g transform={`translate(${MARGIN} ${height - footerPx})`}>
       <LeaderBarPatterns />

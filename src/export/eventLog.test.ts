@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../scenario/types';
 import { createTestSession } from '../scene/testing/fixtures';
 import type { Session } from '../session/types';
-import type { EventLogOptions } from './eventLog';
+import type { EventLogExportOptions } from './eventLog';
 import { formatEventLog } from './eventLog';
 import { escapeMermaidText } from './mermaid';
 
@@ -18,7 +18,7 @@ async function createCrashSession(more: object = {}): Promise<Session> {
 }
 
 const RANGE = { fromUs: 990_000, toUs: 1_300_000 };
-const lines = (run: Session, format: EventLogOptions['format'], all = false): readonly string[] =>
+const lines = (run: Session, format: EventLogExportOptions['format'], all = false): readonly string[] =>
   formatEventLog(run, { format, range: RANGE, all });
 
 describe('a sequence diagram', () => {

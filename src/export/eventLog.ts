@@ -5,7 +5,7 @@ import type { RunView } from '../session/types';
 import { iterateTraceEvents } from '../session/traceEvents';
 import { formatMermaidDiagram } from './mermaid';
 import { formatShivizLog } from './shiviz';
-import { createExportFormatter } from './formatter';
+import { createExportTextFormatter } from './formatter';
 
 export const EVENT_FORMAT_EXTENSIONS = { mermaid: 'mmd', shiviz: 'log', ndjson: 'ndjson' } as const;
 export type EventLogFormat = keyof typeof EVENT_FORMAT_EXTENSIONS;
@@ -20,12 +20,12 @@ export interface ExportTimeRange {
  * Returns the range of the election at the playhead, from its cause until it settles. The range may
  * extend past the simulated part of the run.
  */
-export function getDefaultExportRange(run: RunView): ExportTimeRange {
+export function getDefaultExportTimeRange(run: RunView): ExportTimeRange {
   const { fromUs, spanUs } = getElectionContextWindow(run);
   return { fromUs, toUs: fromUs + spanUs };
 }
 
-export interface EventLogOptions {
+export interface EventLogExportOptions {
   readonly format: EventLogFormat;
   readonly range: ExportTimeRange;
   /** Include routine traffic, such as heartbeats, in a sequence diagram. */
@@ -34,15 +34,15 @@ export interface EventLogOptions {
 
 export function formatEventLog(
   run: RunView,
-  { format, range, all }: EventLogOptions,
+  { format, range, all }: EventLogExportOptions,
 ): readonly string[] {
   const from = run.trace.countAt(range.fromUs - 1);
   const to = run.trace.countAt(range.toUs);
   switch (format) {
     case 'mermaid':
-      return formatMermaidDiagram(run, createExportFormatter(run.algorithm), { from, to }, all);
+      return formatMermaidDiagram(run, createExportTextFormatter(run.algorithm), { from, to }, all);
     case 'shiviz':
-      return formatShivizLog(run, createExportFormatter(run.algorithm), { from, to });
+      return formatShivizLog(run, createExportTextFormatter(run.algorithm), { from, to });
     case 'ndjson':
       return Array.from(iterateTraceEvents(run, from, to), (event) => JSON.stringify(event));
   }

@@ -4,7 +4,7 @@ import mermaid from 'mermaid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { EVENT_FORMAT_EXTENSIONS } from './eventLog';
 import type { EventLogFormat } from './eventLog';
-import { IMAGE_VIEWS } from './runImage';
+import { EXPORTABLE_VIEWS } from './runImage';
 import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { getCandidateIds } from '../scenario/nodeList';
 import * as headless from '../session/runToEnd';
@@ -94,7 +94,7 @@ describe.each(await loadScenarioLibrary())('$id', (entry) => {
     },
   );
 
-  it.each(IMAGE_VIEWS)('picture --what %s', async (subject) => {
+  it.each(EXPORTABLE_VIEWS)('picture --what %s', async (subject) => {
     checkSvg((await runOnScenario('picture', '--what', subject)).stdout);
   });
 

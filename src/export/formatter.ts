@@ -4,37 +4,37 @@
  */
 import type { TOptions } from 'i18next';
 import { createInstance } from 'i18next';
-import type { Algorithm, Micros, Phrase } from '../engine/protocol';
+import type { Algorithm, Micros, TranslatablePhrase } from '../engine/protocol';
 import { narrationTexts as narration } from '../narration/narrationTexts';
 import { NARRATION_NAMESPACE, formatPhrase } from '../narration/phraseFormat';
 import type { SceneViewOptions } from '../scene/types';
 import { formatAxisTick, formatTime } from '../i18n/format';
 import { legendTexts } from '../i18n/en/legend';
-import { pageTexts } from '../i18n/en/page';
-import { timeTexts } from '../i18n/en/time';
+import { initialPageTexts } from '../i18n/en/page';
+import { timeNavigationTexts } from '../i18n/en/time';
 import { timelineTexts } from '../i18n/en/timeline';
 import { formatZoomedAxisTick } from '../i18n/axis';
 
 /** English is the only language so far. */
 const LANGUAGE = 'en';
 
-export interface ExportFormatter {
+export interface ExportTextFormatter {
   /** Translates a UI text key. */
   readonly t: SceneViewOptions['words'];
   /** Translates one of the algorithm's text keys. */
   readonly words: SceneViewOptions['words'];
-  readonly say: (phrase: Phrase) => string;
+  readonly say: (phrase: TranslatablePhrase) => string;
   readonly instant: (us: Micros) => string;
   readonly axis: (us: Micros, lastUs: Micros) => string;
   /** Formats an axis label with enough decimals to distinguish ticks that are `stepUs` apart. */
   readonly fineAxis: (us: Micros, stepUs: Micros, lastUs: Micros) => string;
 }
 
-export function createExportFormatter({
+export function createExportTextFormatter({
   presentation,
-}: Pick<Algorithm, 'presentation'>): ExportFormatter {
+}: Pick<Algorithm, 'presentation'>): ExportTextFormatter {
   const i18n = createInstance();
-  const uiTexts = { ...pageTexts, ...legendTexts, ...timeTexts, ...timelineTexts };
+  const uiTexts = { ...initialPageTexts, ...legendTexts, ...timeNavigationTexts, ...timelineTexts };
   void i18n.init({
     lng: LANGUAGE,
     resources: {

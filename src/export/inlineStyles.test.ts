@@ -2,7 +2,7 @@
  * Tests that the app's style sheets are inlined into SVG attributes according to the CSS cascade.
  */
 import { describe, expect, it } from 'vitest';
-import { inlineStyles } from './inlineStyles';
+import { inlineSvgStyles } from './inlineStyles';
 import { SvgNode, appendSvgNode, serializeSvg } from './svgTree';
 
 /** Returns the styled SVG of one element inside a group with the classes `parentClass`. */
@@ -14,7 +14,7 @@ function renderStyled(
 ): string {
   const group = new SvgNode('g', { class: parentClass });
   appendSvgNode(group, tag, { class: name, d: 'M0 0H1', 'data-node': 'n1', 'aria-hidden': 'true' });
-  inlineStyles(group, theme);
+  inlineSvgStyles(group, theme);
   return serializeSvg(group);
 }
 
@@ -50,7 +50,7 @@ describe('inlineStyles', () => {
     appendSvgNode(group, 'circle', { class: 'node-hit', r: 9 });
     appendSvgNode(group, 'path', { d: 'M0 0', display: 'none', stroke: '#000' });
     appendSvgNode(group, 'text', {}, 'stays');
-    inlineStyles(group, 'paper');
+    inlineSvgStyles(group, 'paper');
     expect(serializeSvg(group)).toBe('<g><text>stays</text></g>');
   });
 });

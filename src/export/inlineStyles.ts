@@ -104,7 +104,7 @@ const getAllRules = (): readonly CssRule[] =>
 const tokenCache = new Map<ExportTheme, CssValues>();
 
 /** Returns the CSS custom properties of a theme. */
-export function getThemeTokens(theme: ExportTheme): CssValues {
+export function getThemeCssVariables(theme: ExportTheme): CssValues {
   let known = tokenCache.get(theme);
   if (known === undefined) {
     const themeRules = readSheet(themeCss).filter(
@@ -204,6 +204,6 @@ function inlineSubtreeStyles(element: Element, variables: CssValues, parentKey: 
  * Inlines the styles of an element and its descendants. Selectors also match the classes of its
  * ancestors.
  */
-export function inlineStyles(element: Element, theme: ExportTheme): void {
-  inlineSubtreeStyles(element, getThemeTokens(theme), '');
+export function inlineSvgStyles(element: Element, theme: ExportTheme): void {
+  inlineSubtreeStyles(element, getThemeCssVariables(theme), '');
 }

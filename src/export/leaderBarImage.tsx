@@ -15,11 +15,11 @@ import { buildLeaderBarLayout } from '../scene/leader-bar/leaderBarLayout';
 import type { LeaderBarLayout } from '../scene/leader-bar/leaderBarTypes';
 import { getRunMetricsEndUs } from '../session/runEnd';
 import type { RunView } from '../session/types';
-import { renderReactInto } from './reactToSvg';
+import { renderReactToSvgTree } from './reactToSvg';
 import type { SvgDrawing } from './svgDocument';
 import type { SymbolLegend } from './symbolLegend';
 import { drawSymbolLegend } from './symbolLegend';
-import type { ExportFormatter } from './formatter';
+import type { ExportTextFormatter } from './formatter';
 import { SvgNode } from './svgTree';
 
 const MARGIN = 24;
@@ -31,7 +31,7 @@ const LEGEND_GAP = 12;
  */
 function buildExtraLegendEntries(
   { gaps, lines }: Pick<LeaderBarLayout, 'gaps' | 'lines'>,
-  { t }: ExportFormatter,
+  { t }: ExportTextFormatter,
 ) {
   const gap = (
     <rect className="strip__gap" x={0} y={-6} width={13} height={12} fill="url(#strip-hatch)" />
@@ -54,7 +54,7 @@ interface DrawnLeaderBar {
  */
 export function drawLeaderBar(
   run: RunView,
-  formatter: ExportFormatter,
+  formatter: ExportTextFormatter,
   width: number,
   spanUs: Micros,
   name = 'strip',
@@ -99,7 +99,7 @@ export function drawLeaderBar(
 /** Draws one legend for the symbols of all the given leader bars. */
 export function drawLeaderBarLegend(
   leaderBars: readonly DrawnLeaderBar[],
-  formatter: ExportFormatter,
+  formatter: ExportTextFormatter,
   width: number,
 ): SymbolLegend {
   const marks = leaderBars.flatMap(({ picture }) => picture.marks);
@@ -120,14 +120,14 @@ export function drawLeaderBarLegend(
  */
 export function drawLeaderBarWithLegend(
   run: RunView,
-  formatter: ExportFormatter,
+  formatter: ExportTextFormatter,
   widthPx: number,
 ): SvgDrawing {
   const width = widthPx - 2 * MARGIN;
   const leaderBar = drawLeaderBar(run, formatter, width, Math.max(1, run.frontier.us));
   const legend = drawLeaderBarLegend([leaderBar], formatter, width);
   const shape = new SvgNode('g');
-  renderReactInto(
+  renderReactToSvgTree(
     shape,
     <g transform={`translate(${MARGIN} ${MARGIN})`}>
       <LeaderBarPatterns />

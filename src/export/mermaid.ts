@@ -8,7 +8,7 @@ import { isNotableMessage } from '../narration/notableEvents';
 import { getSentMessageAppearance } from '../scene/messageAppearance';
 import { formatMessageLabel } from '../narration/messageName';
 import type { RunView } from '../session/types';
-import type { ExportFormatter } from './formatter';
+import type { ExportTextFormatter } from './formatter';
 
 /** `from` is inclusive and `to` is exclusive. */
 export interface EventIndexRange {
@@ -44,7 +44,7 @@ const RESPONSE_SHAPES: readonly MessageShape[] = ['grant', 'refusal', 'answer'];
 
 export function formatMermaidDiagram(
   run: RunView,
-  { say, instant }: ExportFormatter,
+  { say, instant }: ExportTextFormatter,
   { from, to }: EventIndexRange,
   all: boolean,
 ): readonly string[] {

@@ -5,7 +5,7 @@ import { describeEvent } from '../narration/stepSentence';
 import { isNotableEvent } from '../narration/notableEvents';
 import type { RunView } from '../session/types';
 import type { ExportTimeRange } from './eventLog';
-import { createExportFormatter } from './formatter';
+import { createExportTextFormatter } from './formatter';
 
 /** Key events that describe the whole cluster, and so add something to the caption of a single node's step. */
 const CLUSTER_EVENTS: ReadonlySet<KeyEventKind> = new Set([
@@ -24,7 +24,7 @@ export function formatNarratedLog(
   { fromUs, toUs }: ExportTimeRange,
   includesRoutine: boolean,
 ): string[] {
-  const { say } = createExportFormatter(run.algorithm);
+  const { say } = createExportTextFormatter(run.algorithm);
   const entries = getKeyEvents(run)
     .all.filter(({ kind, us }) => CLUSTER_EVENTS.has(kind) && us >= fromUs && us <= toUs)
     // Sort each key event (such as an election result) just after the last step that belongs to it.

@@ -43,6 +43,6 @@ function appendElement({ type, props }: ReactElement<Props>, parent: SvgNode): v
 }
 
 /** Appends to `parent` the elements that React would render there. */
-export function renderReactInto(parent: SvgNode, drawing: ReactNode): void {
+export function renderReactToSvgTree(parent: SvgNode, drawing: ReactNode): void {
   appendNode(drawing, parent);
 }

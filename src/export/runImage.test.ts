@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../scene/testing/fixtures';
 import type { Session } from '../session/types';
-import type { ImageOptions } from './runImage';
-import { IMAGE_VIEWS, renderRunSvg } from './runImage';
+import type { ImageExportOptions } from './runImage';
+import { EXPORTABLE_VIEWS, renderRunSvg } from './runImage';
 
 async function createPartitionedSession(): Promise<Session> {
   const run = await createTestSession({
@@ -15,7 +15,7 @@ async function createPartitionedSession(): Promise<Session> {
   return run;
 }
 
-const DEFAULT_OPTIONS: ImageOptions = {
+const DEFAULT_OPTIONS: ImageExportOptions = {
   subject: 'stage',
   look: 'paper',
   transparent: false,
@@ -26,7 +26,7 @@ const stripFont = (svg: string): string => svg.replace(/base64,[^)]*/, '');
 const extractTexts = (svg: string): readonly string[] =>
   [...svg.matchAll(/<text[^>]*>([^<]*)</g)].map(([, texts = '']) => texts);
 
-describe.each(IMAGE_VIEWS)('an image of the %s', (subject) => {
+describe.each(EXPORTABLE_VIEWS)('an image of the %s', (subject) => {
   it('is a standalone SVG', async () => {
     const svg = renderRunSvg(await createPartitionedSession(), { ...DEFAULT_OPTIONS, subject });
     expect(svg).toContain('font-family:&apos;Atkinson Hyperlegible Next&apos;');

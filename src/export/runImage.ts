@@ -8,19 +8,19 @@ import type { RunView } from '../session/types';
 import { buildImageCaption } from './caption';
 import type { ComparedRun } from './comparisonImage';
 import { drawComparison } from './comparisonImage';
-import type { SvgDrawing, ImageStyle } from './svgDocument';
-import { centerDrawing, renderSvgDocument } from './svgDocument';
-import { createExportFormatter } from './formatter';
+import type { SvgDrawing, ImageExportStyle } from './svgDocument';
+import { centerSvgDrawing, renderSvgDocument } from './svgDocument';
+import { createExportTextFormatter } from './formatter';
 import type { StageExportOptions } from './stageImage';
-import { paintStage, getStageHeight, drawStageWithCaption, createStaticView } from './stageImage';
+import { paintStageToSvg, getExportedStageHeight, drawStageWithCaption, createStaticSceneOptions } from './stageImage';
 import { drawLeaderBarWithLegend } from './leaderBarImage';
 import { drawTimeline } from './timelineImage';
 
-export const IMAGE_VIEWS = ['stage', 'strip', 'timeline'] as const;
-export type ImageView = (typeof IMAGE_VIEWS)[number];
+export const EXPORTABLE_VIEWS = ['stage', 'strip', 'timeline'] as const;
+export type ExportableView = (typeof EXPORTABLE_VIEWS)[number];
 
-export interface ImageOptions extends ImageStyle {
-  readonly subject: ImageView;
+export interface ImageExportOptions extends ImageExportStyle {
+  readonly subject: ExportableView;
   /** Use a 16:9 layout for slides. */
   readonly wide: boolean;
   /**
@@ -44,16 +44,16 @@ const LEADER_BAR_SLIDE_SIZE = { width: 720, height: 405 } as const;
 const DEFAULT_SIZE = { width: 800, height: 480 } as const;
 const DEFAULT_STAGE_OPTIONS: StageExportOptions = { messages: 'focus', positions: {} };
 
-function drawView(run: RunView, options: ImageOptions): SvgDrawing {
+function drawView(run: RunView, options: ImageExportOptions): SvgDrawing {
   const { subject, wide, look, size = DEFAULT_SIZE } = options;
-  const formatter = createExportFormatter(run.algorithm);
+  const formatter = createExportTextFormatter(run.algorithm);
   switch (subject) {
     case 'stage': {
       const { width, height } = SLIDE_VIEWBOX_SIZE;
-      const stageSize = wide ? { width, height: getStageHeight(height) } : size;
-      const stage = paintStage(
+      const stageSize = wide ? { width, height: getExportedStageHeight(height) } : size;
+      const stage = paintStageToSvg(
         run,
-        createStaticView(formatter, stageSize, options.stage ?? DEFAULT_STAGE_OPTIONS),
+        createStaticSceneOptions(formatter, stageSize, options.stage ?? DEFAULT_STAGE_OPTIONS),
       );
       return drawStageWithCaption(
         run,
@@ -69,7 +69,7 @@ function drawView(run: RunView, options: ImageOptions): SvgDrawing {
         formatter,
         wide ? LEADER_BAR_SLIDE_SIZE.width : size.width,
       );
-      return wide ? centerDrawing(drawing, drawing.width, LEADER_BAR_SLIDE_SIZE.height) : drawing;
+      return wide ? centerSvgDrawing(drawing, drawing.width, LEADER_BAR_SLIDE_SIZE.height) : drawing;
     }
     case 'timeline': {
       const window = options.window ?? getPresetTimeWindow('election', run, run.frontier.us);
@@ -79,7 +79,7 @@ function drawView(run: RunView, options: ImageOptions): SvgDrawing {
 }
 
 /** Returns a standalone SVG document. */
-export function renderRunSvg(run: RunView, options: ImageOptions): string {
+export function renderRunSvg(run: RunView, options: ImageExportOptions): string {
   const drawing = drawView(run, options);
   return renderSvgDocument(
     drawing,
@@ -89,6 +89,6 @@ export function renderRunSvg(run: RunView, options: ImageOptions): string {
 }
 
 /** Draws the clusters side by side, always in the 16:9 slide layout. */
-export function renderComparisonSvg(runs: readonly ComparedRun[], style: ImageStyle): string {
+export function renderComparisonSvg(runs: readonly ComparedRun[], style: ImageExportStyle): string {
   return renderSvgDocument(drawComparison(runs, SLIDE_SIZE_PX), style);
 }

@@ -5,7 +5,7 @@
 import { describeEvent } from '../narration/stepSentence';
 import type { CommandRecord, RunView } from '../session/types';
 import type { EventIndexRange } from './mermaid';
-import type { ExportFormatter } from './formatter';
+import type { ExportTextFormatter } from './formatter';
 
 const PARSER_REGEX = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
 
@@ -24,7 +24,7 @@ const findOriginal = (name: string): string => name.replace(/b$/, '');
 
 export function formatShivizLog(
   run: RunView,
-  { say, instant }: ExportFormatter,
+  { say, instant }: ExportTextFormatter,
   { from, to }: EventIndexRange,
 ): readonly string[] {
   const { trace, world, commands } = run;

@@ -1,20 +1,20 @@
 /** Exports the cluster view as an image, with its legend and caption. */
 import { LegendIcon as Mark, getLegendIconWidth } from '../render/LegendIcon';
 import { SceneSvgPainter } from '../render/sceneSvgPainter';
-import { buildScene } from '../scene/buildScene';
+import { buildStageScene } from '../scene/buildScene';
 import { getWorkloadMetricLabels } from '../scene/workloadMetrics';
 import { estimateTextWidth } from '../scene/fontMetrics';
 import type { LegendEntry } from '../scene/legend';
 import { getMainLegendEntries, buildLegend } from '../scene/legend';
 import { layoutLegendEntries } from '../scene/legendLayout';
 import { formatLegendEntry } from '../scene/legendText';
-import type { Scene, SceneViewOptions } from '../scene/types';
+import type { StageScene, SceneViewOptions } from '../scene/types';
 import type { RunView } from '../session/types';
 import type { ImageCaption } from './caption';
 import { wrapBalancedLines } from './caption';
-import { renderReactInto } from './reactToSvg';
+import { renderReactToSvgTree } from './reactToSvg';
 import type { SvgDrawing } from './svgDocument';
-import type { ExportFormatter } from './formatter';
+import type { ExportTextFormatter } from './formatter';
 import { SvgNode, appendSvgNode, asSvgElement, createSvgElement } from './svgTree';
 
 const MARGIN = 24;
@@ -42,8 +42,8 @@ const NO_INTERACTION = {
   present: false,
 } as const;
 
-export interface PaintedStage {
-  readonly scene: Scene;
+export interface PaintedStageSvg {
+  readonly scene: StageScene;
   readonly shape: SvgNode;
 }
 
@@ -61,10 +61,10 @@ const MUTED_TEXT = { fill: 'var(--muted)' };
 
 /** Lays out the workload's metrics and as many legend symbols as fit. */
 function layoutLegend(
-  scene: Scene,
+  scene: StageScene,
   legend: readonly LegendEntry[],
   run: RunView,
-  { t, words }: ExportFormatter,
+  { t, words }: ExportTextFormatter,
   width: number,
 ): readonly PlacedLegendEntry[] {
   const dots = scene.messages.some(({ form }) => form === 'dot');
@@ -77,7 +77,7 @@ function layoutLegend(
   const marks = legend.map(({ key, of }) => {
     const initial = of.legendInitials[key] ?? '';
     const mark = new SvgNode('g');
-    renderReactInto(mark, Mark({ of: key, initial, dots }));
+    renderReactToSvgTree(mark, Mark({ of: key, initial, dots }));
     const label = formatLegendEntry(key, of, run.algorithm, t, words, 'short');
     return { mark, wide: getLegendIconWidth(key, initial) + 4, words: label, look: MUTED_TEXT };
   });
@@ -147,11 +147,11 @@ function addCaption(
 const FOOTER_PX = LEGEND_LINES * LEGEND_LINE + GAP + 2 * CAPTION_LINE + MARGIN;
 
 /** Returns the height left for the cluster view in an image of the given height. */
-export const getStageHeight = (height: number): number => height - FOOTER_PX;
+export const getExportedStageHeight = (height: number): number => height - FOOTER_PX;
 
 /** Creates a view with no selection, gesture or animation. */
-export function createStaticView(
-  { words }: ExportFormatter,
+export function createStaticSceneOptions(
+  { words }: ExportTextFormatter,
   size: { readonly width: number; readonly height: number },
   look: StageExportOptions,
 ): SceneViewOptions {
@@ -159,9 +159,9 @@ export function createStaticView(
 }
 
 /** Paints the cluster view at the playhead with the app's own SVG painter. */
-export function paintStage(run: RunView, view: SceneViewOptions): PaintedStage {
+export function paintStageToSvg(run: RunView, view: SceneViewOptions): PaintedStageSvg {
   const shape = new SvgNode('g');
-  const scene = buildScene(run, view);
+  const scene = buildStageScene(run, view);
   new SceneSvgPainter(asSvgElement(shape), createSvgElement, ({ id }) => id).paint(scene);
   return { scene, shape };
 }
@@ -172,9 +172,9 @@ export function paintStage(run: RunView, view: SceneViewOptions): PaintedStage {
  */
 export function drawStageWithCaption(
   run: RunView,
-  formatter: ExportFormatter,
+  formatter: ExportTextFormatter,
   caption: ImageCaption,
-  { scene, shape: stage }: PaintedStage,
+  { scene, shape: stage }: PaintedStageSvg,
   height: number | null,
   legend: readonly LegendEntry[] = getMainLegendEntries(buildLegend(scene)),
 ): SvgDrawing {

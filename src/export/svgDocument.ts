@@ -5,10 +5,10 @@
 import font from '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?inline';
 import { prepend } from 'domutils';
 import type { ExportTheme } from './inlineStyles';
-import { inlineStyles, getThemeTokens } from './inlineStyles';
+import { inlineSvgStyles, getThemeCssVariables } from './inlineStyles';
 import { SvgNode, appendSvgNode, serializeSvg } from './svgTree';
 
-export interface ImageStyle {
+export interface ImageExportStyle {
   readonly look: ExportTheme;
   /** Omit the background. */
   readonly transparent: boolean;
@@ -36,7 +36,7 @@ const FONT_CSS = [
 ].join('');
 
 /** Centers a drawing on a larger canvas. */
-export function centerDrawing(drawing: SvgDrawing, width: number, height: number): SvgDrawing {
+export function centerSvgDrawing(drawing: SvgDrawing, width: number, height: number): SvgDrawing {
   const shape = new SvgNode('g');
   const x = Math.max(0, Math.round((width - drawing.width) / 2));
   const y = Math.max(0, Math.round((height - drawing.height) / 2));
@@ -53,7 +53,7 @@ export function centerDrawing(drawing: SvgDrawing, width: number, height: number
 /** `scale` is the number of image pixels per unit of the drawing. */
 export function renderSvgDocument(
   { shape, width, height, title, text }: SvgDrawing,
-  style: ImageStyle,
+  style: ImageExportStyle,
   scale = 1,
 ): string {
   const svg = new SvgNode('svg', {
@@ -66,7 +66,7 @@ export function renderSvgDocument(
     'font-size': 15,
   });
   svg.appendChild(shape);
-  inlineStyles(shape, style.look);
+  inlineSvgStyles(shape, style.look);
   const before: SvgNode[] = [];
   if (title !== '') before.push(appendSvgNode(new SvgNode('g'), 'title', {}, title));
   if (text !== '') before.push(appendSvgNode(new SvgNode('g'), 'desc', {}, text));
@@ -76,7 +76,7 @@ export function renderSvgDocument(
       new SvgNode('rect', {
         width,
         height,
-        fill: getThemeTokens(style.look)['--ground'] ?? 'none',
+        fill: getThemeCssVariables(style.look)['--ground'] ?? 'none',
       }),
     );
   }

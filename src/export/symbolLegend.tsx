@@ -4,7 +4,7 @@ import type { EventSymbol } from '../narration/keyEvent';
 import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../narration/keyEvent';
 import { KeyEventIcon } from '../render/leader-bar/KeyEventIcon';
 import { estimateTextWidth } from '../scene/fontMetrics';
-import type { ExportFormatter } from './formatter';
+import type { ExportTextFormatter } from './formatter';
 
 const TEXT_PX = 14;
 const LINE_PX = 24;
@@ -25,7 +25,7 @@ interface Entry {
 /** `extraEntries` are listed before the symbols. */
 export function drawSymbolLegend(
   seen: ReadonlySet<EventSymbol>,
-  { t }: ExportFormatter,
+  { t }: ExportTextFormatter,
   width: number,
   extraEntries: readonly Entry[] = [],
 ): SymbolLegend {

@@ -2,7 +2,7 @@
  * Exports the timeline as an image by running the app's canvas painter on a context that produces
  * SVG.
  */
-import { getCaptionAttemptLabelKey } from '../narration/attemptPhrase';
+import { getCaptionTermLabelKey } from '../narration/attemptPhrase';
 import { KEY_EVENT_KINDS } from '../narration/keyEvent';
 import { getKeyEvents } from '../narration/keyEventList';
 import { TimelinePainter } from '../render/timeline/timelinePainter';
@@ -14,13 +14,13 @@ import { NodeStatusHistory } from '../scene/timeline/nodeStatusHistory';
 import type { TimelineScene, TimelineView } from '../scene/timeline/types';
 import type { TimeWindow } from '../scene/timeline/timeWindow';
 import type { RunView } from '../session/types';
-import { renderReactInto } from './reactToSvg';
+import { renderReactToSvgTree } from './reactToSvg';
 import type { ExportTheme } from './inlineStyles';
-import { getThemeTokens } from './inlineStyles';
+import { getThemeCssVariables } from './inlineStyles';
 import { SvgPath2D, SvgCanvasContext } from './svgCanvas';
 import type { SvgDrawing } from './svgDocument';
 import { drawSymbolLegend } from './symbolLegend';
-import type { ExportFormatter } from './formatter';
+import type { ExportTextFormatter } from './formatter';
 import { SvgNode, appendSvgNode } from './svgTree';
 
 const ID = 'timeline';
@@ -49,7 +49,7 @@ const TOP = 8;
 
 export function drawTimeline(
   run: RunView,
-  formatter: ExportFormatter,
+  formatter: ExportTextFormatter,
   theme: ExportTheme,
   { width, height }: { readonly width: number; readonly height: number },
   window: TimeWindow,
@@ -59,7 +59,7 @@ export function drawTimeline(
     (keyEvent) => keyEvent.us >= window.fromUs && keyEvent.us <= window.fromUs + window.spanUs,
   );
   const legend = drawSymbolLegend(
-    new Set(visibleKeyEvents.map(({ kind }) => KEY_EVENT_KINDS[kind].sign)),
+    new Set(visibleKeyEvents.map(({ kind }) => KEY_EVENT_KINDS[kind].symbol)),
     formatter,
     width - 2 * MARGIN,
   );
@@ -75,13 +75,13 @@ export function drawTimeline(
     hiddenKey: '',
     axis: formatter.fineAxis,
     attempt: (attempt) => {
-      const badge = getCaptionAttemptLabelKey(run);
+      const badge = getCaptionTermLabelKey(run);
       return badge === null ? '' : t('timeline.attempt', { word: words(badge), attempt });
     },
     initials: false,
     loop: { fromUs: null, toUs: null },
   });
-  const colors = getThemeTokens(theme);
+  const colors = getThemeCssVariables(theme);
   const token = (name: string): string => colors[`--${name}`] ?? '';
   const shape = new SvgNode('g');
   const context = new SvgCanvasContext(
@@ -113,7 +113,7 @@ export function drawTimeline(
   const below = appendSvgNode(shape, 'g', {
     transform: `translate(${MARGIN} ${TOP + plotHeight + LEGEND_GAP})`,
   });
-  renderReactInto(below, legend.drawn);
+  renderReactToSvgTree(below, legend.drawn);
   return {
     shape,
     width,

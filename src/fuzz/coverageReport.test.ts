@@ -8,7 +8,7 @@ import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
 import type { Property } from '../properties/types';
-import type { FaultExperiment, CoverageRow } from './coverage/types';
+import type { FaultExperiment, CoverageReportRow } from './coverage/types';
 import { measureCoverage } from './measureCoverage';
 import { MIN_COVERAGE_SEEDS, buildCoverageReport } from './coverageReport';
 import { getFaultExperiments, runFaultExperiment } from './runFaultExperiment';
@@ -23,7 +23,7 @@ function getLoaded(id: string): { algorithm: Algorithm; properties: readonly Pro
   return found;
 }
 
-function formatRow({ id, with: seen, without, seeds, verdict, why }: CoverageRow): string {
+function formatRow({ id, with: seen, without, seeds, verdict, why }: CoverageReportRow): string {
   const sides = without === null ? `${seen}` : `${seen} with, ${without} without`;
   return `${verdict} ${id}: ${sides}, of ${seeds}${why && ` (${why})`}`;
 }
@@ -44,7 +44,7 @@ describe('coverage report', () => {
     'passes every coverage goal and fault experiment of %s',
     (id) => {
       const { algorithm, properties } = getLoaded(id);
-      const streamed: CoverageRow[] = [];
+      const streamed: CoverageReportRow[] = [];
       const report = buildCoverageReport(
         algorithm,
         properties,
@@ -69,7 +69,7 @@ describe('coverage report', () => {
     if (experiment === undefined) throw new Error(`${id} has no fault experiments`);
     return experiment;
   };
-  const runExperiment = (experiment: FaultExperiment): CoverageRow => {
+  const runExperiment = (experiment: FaultExperiment): CoverageReportRow => {
     const { algorithm, properties } = getLoaded(experiment.algorithm);
     return runFaultExperiment(experiment, 10, algorithm, properties);
   };
@@ -96,7 +96,7 @@ describe('coverage report', () => {
 
   it('reports leaks if an unexpected property is violated', () => {
     const experiment = getFaultExperiments('raft').find(({ id }) => id === 'raft/disk-lost');
-    const row = runExperiment({ ...(experiment ?? getFirstExperiment('raft')), unbroken: ['R4'] });
+    const row = runExperiment({ ...(experiment ?? getFirstExperiment('raft')), mustHold: ['R4'] });
     expect(row.verdict).toBe('leaks');
     expect(row.why).toMatch(/^Unexpected violations: R4 with seed 1/);
   });

@@ -1,7 +1,7 @@
 /** Combines an algorithm's coverage goals and fault experiments into one report. */
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
-import type { CoverageRow } from './coverage/types';
+import type { CoverageReportRow } from './coverage/types';
 import { measureCoverage } from './measureCoverage';
 import { getFaultExperiments, runFaultExperiment } from './runFaultExperiment';
 
@@ -13,7 +13,7 @@ export interface CoverageReport {
   readonly seedsASide: number;
   /** True if every row is ok. With few seeds, a rare coverage goal can be missed by chance. */
   readonly ok: boolean;
-  readonly rows: readonly CoverageRow[];
+  readonly rows: readonly CoverageReportRow[];
 }
 
 /**
@@ -24,11 +24,11 @@ export function buildCoverageReport(
   algorithm: Algorithm,
   properties: readonly Property[],
   seedsASide: number,
-  onRow: (row: CoverageRow) => void = () => undefined,
+  onRow: (row: CoverageReportRow) => void = () => undefined,
 ): CoverageReport {
   const { id, workload } = algorithm;
   // Coverage goals belong to the algorithm, so they are measured only without a workload.
-  const rows: CoverageRow[] =
+  const rows: CoverageReportRow[] =
     workload === undefined ? [...measureCoverage(algorithm, seedsASide)] : [];
   rows.forEach(onRow);
   for (const experiment of getFaultExperiments(workload?.id ?? id)) {

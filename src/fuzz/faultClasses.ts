@@ -2,14 +2,14 @@
  * The classes of faults and commands in a fuzz trial. Each class is enabled or disabled for the
  * whole trial.
  */
-import { listVariants } from '../engine/variants';
+import { listAlgorithmVariants } from '../engine/variants';
 import type { Algorithm } from '../engine/protocol';
 import {
   getActionNames,
   supportsClientRequests,
-  getLiveParams,
+  getParamsChangeableDuringRun,
 } from '../scenario/algorithmCompatibility';
-import type { TrialRandom } from './trialRandom';
+import type { FuzzTrialRandom } from './trialRandom';
 
 export const FAULT_CLASSES = [
   'crash',
@@ -44,12 +44,12 @@ export function listFaultClasses(
   algorithm: Algorithm,
   allowsDiskLoss: boolean,
 ): readonly FaultClass[] {
-  const variants = listVariants(algorithm);
+  const variants = listAlgorithmVariants(algorithm);
   return FAULT_CLASSES.filter((one) => {
     if (one === 'wipe') return allowsDiskLoss;
     if (one === 'request') return variants.some(supportsClientRequests);
     if (one === 'act') return variants.some((variant) => getActionNames(variant).length > 0);
-    if (one === 'params') return variants.some((variant) => getLiveParams(variant).length > 0);
+    if (one === 'params') return variants.some((variant) => getParamsChangeableDuringRun(variant).length > 0);
     return true;
   });
 }
@@ -60,7 +60,7 @@ export function listFaultClasses(
  */
 export function pickFaultClasses(
   classes: readonly FaultClass[],
-  random: TrialRandom,
+  random: FuzzTrialRandom,
 ): ReadonlySet<FaultClass> {
   const isGentle = random.chance(1, 4);
   const tossed = classes.filter(() => random.chance(1, 2));

@@ -7,14 +7,14 @@ import { bullyLayer } from '../algorithms/bully/protocol/layer';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties, getLoadedProperties } from '../properties/registry';
-import { encodeLink } from '../scenario/shareLink';
+import { encodeShareLink } from '../scenario/shareLink';
 import { getCurrentVersions } from '../scenario/versions';
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
 import { FAULT_CLASSES, listFaultClasses } from './faultClasses';
 import type { FaultClass } from './faultClasses';
-import { generateTrial, isDiskless } from './generateTrial';
-import { runTrial } from './runTrial';
+import { generateFuzzTrial, isDisklessAlgorithm } from './generateTrial';
+import { runFuzzTrial } from './runTrial';
 
 const IDS = ['raft', 'bully', 'ring'] as const;
 const algorithms = new Map<string, Algorithm>();
@@ -35,25 +35,25 @@ describe.each(IDS)('trials of %s', (id) => {
   it('are valid scenarios that fit into a link', () => {
     const algorithm = getAlgorithm(id);
     for (const seed of SEEDS) {
-      const { scenario } = generateTrial(algorithm, seed);
+      const { scenario } = generateFuzzTrial(algorithm, seed);
       const checked = validateScenario(scenario, algorithm, 'link');
       expect(checked.ok ? [] : checked.problems, seed).toEqual([]);
-      expect(encodeLink({ scenario, made: getCurrentVersions(algorithm) }).ok, seed).toBe(true);
+      expect(encodeShareLink({ scenario, made: getCurrentVersions(algorithm) }).ok, seed).toBe(true);
     }
   });
 
   it('are the same for the same seed and differ between seeds', () => {
     const algorithm = getAlgorithm(id);
-    const documents = SEEDS.map((seed) => JSON.stringify(generateTrial(algorithm, seed)));
-    expect(SEEDS.map((seed) => JSON.stringify(generateTrial(algorithm, seed)))).toEqual(documents);
+    const documents = SEEDS.map((seed) => JSON.stringify(generateFuzzTrial(algorithm, seed)));
+    expect(SEEDS.map((seed) => JSON.stringify(generateFuzzTrial(algorithm, seed)))).toEqual(documents);
     expect(new Set(documents).size).toBe(SEEDS.length);
   });
 
   it('replay identically in a session', () => {
     const algorithm = getAlgorithm(id);
     for (const seed of SEEDS.slice(0, 8)) {
-      const trial = generateTrial(algorithm, seed);
-      const { events, hash } = runTrial(trial, algorithm, []);
+      const trial = generateFuzzTrial(algorithm, seed);
+      const { events, hash } = runFuzzTrial(trial, algorithm, []);
       const session = runToEnd(trial.scenario, algorithm, getLoadedProperties);
       expect(session.hashAt(events), seed).toBe(hash);
     }
@@ -62,7 +62,7 @@ describe.each(IDS)('trials of %s', (id) => {
   it('end with a healthy core, which is a majority if the algorithm needs one', () => {
     const algorithm = getAlgorithm(id);
     for (const seed of SEEDS) {
-      const { core, scenario, calmUs, demandUs, deadlineUs, endUs } = generateTrial(
+      const { core, scenario, faultsEndUs, progressRequiredUs, deadlineUs, endUs } = generateFuzzTrial(
         algorithm,
         seed,
       );
@@ -70,8 +70,8 @@ describe.each(IDS)('trials of %s', (id) => {
       const size = typeof nodes === 'number' ? nodes : nodes.length;
       if (algorithm.leadershipRule === 'majority') expect(core.length * 2).toBeGreaterThan(size);
       expect(core.length).toBeGreaterThan(0);
-      expect([calmUs, demandUs, deadlineUs, endUs]).toEqual(
-        [calmUs, demandUs, deadlineUs, endUs].sort((a, b) => a - b),
+      expect([faultsEndUs, progressRequiredUs, deadlineUs, endUs]).toEqual(
+        [faultsEndUs, progressRequiredUs, deadlineUs, endUs].sort((a, b) => a - b),
       );
     }
   });
@@ -80,14 +80,14 @@ describe.each(IDS)('trials of %s', (id) => {
 it('restarts the core before requiring a leader if nodes rejoin only by restarting', () => {
   const raft = getAlgorithm('raft');
   for (const seed of SEEDS) {
-    const { scenario, core, calmUs, demandUs } = generateTrial(
+    const { scenario, core, faultsEndUs, progressRequiredUs } = generateFuzzTrial(
       { ...raft, rejoinsBy: ({ preVote }) => (preVote === true ? 'restart' : null) },
       seed,
     );
     const restarts = (scenario.commands ?? []).filter(
       ({ atMs, ...fields }) =>
-        Number(atMs) * 1000 > calmUs &&
-        Number(atMs) * 1000 < demandUs &&
+        Number(atMs) * 1000 > faultsEndUs &&
+        Number(atMs) * 1000 < progressRequiredUs &&
         (fields.do === 'crash' || fields.do === 'restart') &&
         JSON.stringify(fields.node) === JSON.stringify(core),
     );
@@ -119,8 +119,8 @@ describe('fault classes', () => {
     const algorithm = getAlgorithm('raft');
     const done = new Map<string, number>();
     for (const seed of SEEDS) {
-      const { scenario, classes, calmUs } = generateTrial(algorithm, seed);
-      const faults = (scenario.commands ?? []).filter(({ atMs }) => Number(atMs) * 1000 < calmUs);
+      const { scenario, classes, faultsEndUs } = generateFuzzTrial(algorithm, seed);
+      const faults = (scenario.commands ?? []).filter(({ atMs }) => Number(atMs) * 1000 < faultsEndUs);
       for (const [name, commandNames] of COMMANDS_BY_CLASS) {
         const count = faults.filter((command) => commandNames.includes(command.do)).length;
         if (!classes.includes(name)) expect(count, `${name} in ${seed}`).toBe(0);
@@ -138,7 +138,7 @@ describe('fault classes', () => {
     const counts = new Map<FaultClass, number>();
     const seeds = Array.from({ length: 400 }, (_, index) => `half ${index}`);
     for (const seed of seeds) {
-      for (const one of generateTrial(algorithm, seed).classes) {
+      for (const one of generateFuzzTrial(algorithm, seed).classes) {
         counts.set(one, (counts.get(one) ?? 0) + 1);
       }
     }
@@ -151,15 +151,15 @@ describe('fault classes', () => {
 
   it('can be chosen explicitly', () => {
     const algorithm = getAlgorithm('raft');
-    const trial = generateTrial(algorithm, 'x', { exactly: ['crash', 'loss'], nodes: 5 });
+    const trial = generateFuzzTrial(algorithm, 'x', { exactly: ['crash', 'loss'], nodes: 5 });
     expect(trial.classes).toEqual(['crash', 'loss']);
     const { nodes } = trial.scenario;
     expect(typeof nodes === 'number' ? nodes : nodes.length).toBe(5);
   });
 
   it('exclude disk loss for algorithms that use a disk', () => {
-    expect(isDiskless(getAlgorithm('raft'))).toBe(false);
-    expect(isDiskless(getAlgorithm('bully'))).toBe(true);
+    expect(isDisklessAlgorithm(getAlgorithm('raft'))).toBe(false);
+    expect(isDisklessAlgorithm(getAlgorithm('bully'))).toBe(true);
     expect(listFaultClasses(getAlgorithm('raft'), false)).not.toContain('wipe');
     expect(listFaultClasses(getAlgorithm('bully'), true)).toContain('wipe');
     expect(Object.keys(bullyLayer.actions ?? {})).toEqual([]);

@@ -3,21 +3,21 @@
  * result is an ordinary scenario, so a share link or one command replays it. Start at
  * `generateTrial`.
  */
-import { selectVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/variants';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, NodeId, Micros } from '../engine/protocol';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Command, Scenario } from '../scenario/types';
-import { buildRecoveryCommands, pickCoreNodes, getMinCoreSize } from './recoveryPhase';
+import { buildRecoveryCommands, pickNodesToRepair, getMinNodesToRepair } from './recoveryPhase';
 import type { RecoveryPlan } from './recoveryPhase';
-import { TrialRandom } from './trialRandom';
+import { FuzzTrialRandom } from './trialRandom';
 import type { FaultClass } from './faultClasses';
 import { listFaultClasses, pickFaultClasses } from './faultClasses';
 import { MAX_TIMEOUT_SCALE, generateDiskFaults, generateRandomFaults } from './randomFaults';
-import type { FaultContext } from './randomFaults';
-import { addManualCommands } from './messageFaults';
+import type { FaultGenerationContext } from './randomFaults';
+import { addSimulatedUserCommands } from './messageFaults';
 import { generateClusterSetup } from './randomCluster';
-import type { ClusterSetup } from './randomCluster';
+import type { RandomClusterSetup } from './randomCluster';
 
 export interface FuzzTrial {
   readonly seed: string;
@@ -28,26 +28,26 @@ export interface FuzzTrial {
   /** The "core": the nodes that are repaired after the fault phase and must then elect a leader. */
   readonly core: readonly NodeId[];
   /** The time at which the faults stop and the nodes that must recover are repaired. */
-  readonly calmUs: Micros;
+  readonly faultsEndUs: Micros;
   /** The time from which progress is required, after the effects of the faults have drained. */
-  readonly demandUs: Micros;
+  readonly progressRequiredUs: Micros;
   /**
    * The time at which the leader elected after recovery is crashed, or null if it is left running.
    */
-  readonly blowUs: Micros | null;
+  readonly leaderCrashUs: Micros | null;
   /**
    * The deadline for the repaired nodes to have a leader. If their first leader is crashed, it
    * applies to the replacement.
    */
   readonly deadlineUs: Micros;
   /** How long the repaired nodes must keep the same leader. */
-  readonly stayUs: Micros;
+  readonly stableLeaderUs: Micros;
   /** The longest timeout among the parameters. Deadlines are multiples of it. */
   readonly longestUs: Micros;
   readonly endUs: Micros;
 }
 
-export interface TrialOptions {
+export interface FuzzTrialOptions {
   /** The classes to choose from at random. Defaults to all that apply to the algorithm. */
   readonly classes?: readonly FaultClass[];
   /** Enables exactly these classes instead of a random subset. */
@@ -73,7 +73,7 @@ const disklessCache = new WeakMap<Algorithm, boolean>();
  * True if the algorithm never writes to disk, so that disk loss cannot harm it. Determined from a
  * short run, to avoid special cases per algorithm.
  */
-export function isDiskless(algorithm: Algorithm): boolean {
+export function isDisklessAlgorithm(algorithm: Algorithm): boolean {
   const known = disklessCache.get(algorithm);
   if (known !== undefined) return known;
   const kernel = new Kernel(buildRunSpec({ v: 2, algorithm: algorithm.id, nodes: 3 }, algorithm));
@@ -93,8 +93,8 @@ export function isDiskless(algorithm: Algorithm): boolean {
 /** Picks the nodes to repair and the times of the recovery phase. */
 function generateRecoveryPlan(
   algorithm: Algorithm,
-  setting: ClusterSetup,
-  draws: TrialRandom,
+  setting: RandomClusterSetup,
+  draws: FuzzTrialRandom,
 ): RecoveryPlan {
   const { ids, shortestMs, longestMs } = setting;
   const calmMs = roundToMicrosecond(longestMs * draws.integer(3, 12) + 200);
@@ -104,13 +104,13 @@ function generateRecoveryPlan(
   const demandMs = roundToMicrosecond(
     calmMs + drainMs + MAX_TIMEOUT_SCALE * longestMs + shortestMs,
   );
-  const core = pickCoreNodes(algorithm, ids, draws);
-  const canLose = algorithm.recovers !== false && core.length > getMinCoreSize(algorithm, ids);
+  const core = pickNodesToRepair(algorithm, ids, draws);
+  const canLose = algorithm.recovers !== false && core.length > getMinNodesToRepair(algorithm, ids);
   const blowMs =
     canLose && draws.chance(1, 2)
       ? roundToMicrosecond(demandMs + LEADER_CRASH_UNITS * longestMs)
       : null;
-  return { core, calmMs, drainMs, demandMs, blowMs };
+  return { core, calmMs, drainMs, demandMs, leaderCrashMs: blowMs };
 }
 
 /** Picks the times in the fault phase at which the simulated user acts. */
@@ -119,7 +119,7 @@ function pickCommandTimes(
   maxCount: number,
   fromMs: number,
   plan: RecoveryPlan,
-  draws: TrialRandom,
+  draws: FuzzTrialRandom,
 ): Micros[] {
   if (!isOn) return [];
   return Array.from({ length: draws.integer(1, maxCount) }, () =>
@@ -132,26 +132,26 @@ function pickCommandTimes(
  * trial is unaffected.
  */
 function maybeGenerateDiskFaults(
-  context: FaultContext,
+  context: FaultGenerationContext,
   seed: string,
-  { disks = false }: TrialOptions,
+  { disks = false }: FuzzTrialOptions,
 ): readonly Command[] {
-  const draws = new TrialRandom(`disks/${context.algorithm.id}/${seed}`);
+  const draws = new FuzzTrialRandom(`disks/${context.algorithm.id}/${seed}`);
   return disks && draws.chance(1, 3) ? generateDiskFaults({ ...context, draws }) : [];
 }
 
 /** A seed always gives the same trial, as long as the generator and the algorithm are unchanged. */
-export function generateTrial(
+export function generateFuzzTrial(
   baseAlgorithm: Algorithm,
   seed: string,
-  options: TrialOptions = {},
+  options: FuzzTrialOptions = {},
 ): FuzzTrial {
-  const draws = new TrialRandom(`trial/${baseAlgorithm.id}/${seed}`);
-  const classes = options.classes ?? listFaultClasses(baseAlgorithm, isDiskless(baseAlgorithm));
+  const draws = new FuzzTrialRandom(`trial/${baseAlgorithm.id}/${seed}`);
+  const classes = options.classes ?? listFaultClasses(baseAlgorithm, isDisklessAlgorithm(baseAlgorithm));
   const picked = pickFaultClasses(classes, draws);
   const on = options.exactly === undefined ? picked : new Set(options.exactly);
   const setting = generateClusterSetup(baseAlgorithm, seed, on, draws, options.nodes);
-  const algorithm = selectVariant(baseAlgorithm, setting.scenario.params);
+  const algorithm = selectAlgorithmVariant(baseAlgorithm, setting.scenario.params);
   const plan = generateRecoveryPlan(algorithm, setting, draws);
   const { shortestMs, longestMs, scenario } = setting;
   // The initial state must be persisted before the first fault.
@@ -167,7 +167,7 @@ export function generateTrial(
   const recovery = buildRecoveryCommands(algorithm, setting, plan, faults, draws);
   const stayMs = STABLE_LEADER_UNITS * longestMs;
   const deadlineMs = roundToMicrosecond(
-    (plan.blowMs ?? plan.demandMs) + RECOVERY_DEADLINE_UNITS * longestMs,
+    (plan.leaderCrashMs ?? plan.demandMs) + RECOVERY_DEADLINE_UNITS * longestMs,
   );
   const endMs = roundToMicrosecond(deadlineMs + stayMs);
   const script: Scenario = {
@@ -183,14 +183,14 @@ export function generateTrial(
   };
   return {
     seed,
-    scenario: { ...script, commands: addManualCommands(script, algorithm, manualPlan, draws) },
+    scenario: { ...script, commands: addSimulatedUserCommands(script, algorithm, manualPlan, draws) },
     classes: [...on].filter((one) => possible.has(one)),
     core: plan.core,
-    calmUs: msToUs(plan.calmMs),
-    demandUs: msToUs(plan.demandMs),
-    blowUs: plan.blowMs === null ? null : msToUs(plan.blowMs),
+    faultsEndUs: msToUs(plan.calmMs),
+    progressRequiredUs: msToUs(plan.demandMs),
+    leaderCrashUs: plan.leaderCrashMs === null ? null : msToUs(plan.leaderCrashMs),
     deadlineUs: msToUs(deadlineMs),
-    stayUs: msToUs(stayMs),
+    stableLeaderUs: msToUs(stayMs),
     longestUs: msToUs(longestMs),
     endUs: msToUs(endMs),
   };

@@ -5,11 +5,11 @@
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
 import { listCoverageObservers, listCoverageGoals } from './coverage/coverageGoals';
-import type { CoverageRow, CoverageGoal } from './coverage/types';
-import { generateTrial } from './generateTrial';
-import type { TrialOptions } from './generateTrial';
-import { runObservedToEnd } from './runFaultExperiment';
-import { runTrial } from './runTrial';
+import type { CoverageReportRow, CoverageGoal } from './coverage/types';
+import { generateFuzzTrial } from './generateTrial';
+import type { FuzzTrialOptions } from './generateTrial';
+import { runToEndCheckingProperties } from './runFaultExperiment';
+import { runFuzzTrial } from './runTrial';
 
 /** A pseudo-property that never fails and only reports the goals that the run reaches. */
 function createCoverageProbe(algorithm: Algorithm, markReached: (id: string) => void): Property {
@@ -36,7 +36,7 @@ function createCoverageProbe(algorithm: Algorithm, markReached: (id: string) => 
   };
 }
 
-const TRIAL_OPTIONS: { readonly [kind in 'swarm' | 'crashes']: TrialOptions } = {
+const TRIAL_OPTIONS: { readonly [kind in 'swarm' | 'crashes']: FuzzTrialOptions } = {
   swarm: {},
   crashes: { exactly: ['crash', 'timeout'], nodes: 5 },
 };
@@ -52,14 +52,14 @@ function countGoalHits(
     const seed = String(number);
     const seen = new Set<string>();
     const probe = createCoverageProbe(algorithm, (id) => void seen.add(id));
-    if (typeof where === 'function') runObservedToEnd(where(seed), algorithm, [probe]);
-    else runTrial(generateTrial(algorithm, seed, TRIAL_OPTIONS[where]), algorithm, [probe]);
+    if (typeof where === 'function') runToEndCheckingProperties(where(seed), algorithm, [probe]);
+    else runFuzzTrial(generateFuzzTrial(algorithm, seed, TRIAL_OPTIONS[where]), algorithm, [probe]);
     for (const id of seen) counts.set(id, (counts.get(id) ?? 0) + 1);
   }
   return counts;
 }
 
-function createGoalRow(goal: CoverageGoal, seen: number, seeds: number): CoverageRow {
+function createGoalRow(goal: CoverageGoal, seen: number, seeds: number): CoverageReportRow {
   const required = Math.max(1, Math.ceil(goal.share * seeds));
   const why =
     seen >= required
@@ -75,7 +75,7 @@ function createGoalRow(goal: CoverageGoal, seen: number, seeds: number): Coverag
 const SOURCE_LABELS = { swarm: 'random faults', crashes: 'random crashes and timeouts' } as const;
 
 /** Returns one row for each of the algorithm's coverage goals. */
-export function measureCoverage(algorithm: Algorithm, seeds: number): readonly CoverageRow[] {
+export function measureCoverage(algorithm: Algorithm, seeds: number): readonly CoverageReportRow[] {
   const counted = new Map<CoverageGoal['where'], ReadonlyMap<string, number>>();
   return listCoverageGoals(algorithm).map((goal) => {
     const counts = counted.get(goal.where) ?? countGoalHits(algorithm, seeds, goal.where);

@@ -7,10 +7,10 @@ import { Kernel } from '../engine/kernel';
 import type { Algorithm, InFlightMessage, PendingEvent, Micros } from '../engine/protocol';
 import { buildRunSpec, buildCommandSpec } from '../scenario/buildRunSpec';
 import type { Command, CommandAction, Scenario } from '../scenario/types';
-import type { TrialRandom } from './trialRandom';
+import type { FuzzTrialRandom } from './trialRandom';
 
 /** The times at which the simulated user acts, and the longest delay it may add to a message. */
-export interface ManualCommandPlan {
+export interface SimulatedUserPlan {
   readonly messageUs: readonly Micros[];
   readonly chooseUs: readonly Micros[];
   readonly delayMsMax: number;
@@ -27,8 +27,8 @@ const MAX_EVENTS_TO_WAIT = 60;
  */
 function pickMessageFault(
   flights: readonly InFlightMessage[],
-  plan: ManualCommandPlan,
-  random: TrialRandom,
+  plan: SimulatedUserPlan,
+  random: FuzzTrialRandom,
 ): CommandAction | null {
   if (flights.length === 0) return null;
   const { name, message } = random.pick(flights);
@@ -50,7 +50,7 @@ function pickMessageFault(
  */
 function pickHeldEvent(
   pending: readonly PendingEvent[],
-  random: TrialRandom,
+  random: FuzzTrialRandom,
 ): CommandAction | null {
   const held = pending.filter((one) => one.held);
   if (held.length === 0) return null;
@@ -86,11 +86,11 @@ function advanceTo(kernel: Kernel, us: Micros, untilUs: Micros, waitsForMessage:
 }
 
 /** Returns the scenario's commands followed by those of the simulated user. */
-export function addManualCommands(
+export function addSimulatedUserCommands(
   scenario: Scenario,
   algorithm: Algorithm,
-  plan: ManualCommandPlan,
-  random: TrialRandom,
+  plan: SimulatedUserPlan,
+  random: FuzzTrialRandom,
 ): readonly Command[] {
   const commands: Command[] = [...(scenario.commands ?? [])];
   const steps = [

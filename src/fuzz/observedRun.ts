@@ -8,9 +8,9 @@ import type { RunSpec } from '../engine/runSpec';
 import { Trace } from '../engine/trace';
 import { PropertyMonitor } from '../properties/propertyMonitor';
 import type { PropertyResult, Property } from '../properties/types';
-import { createRunMonitor, buildRunFacts } from '../session/runRecorder';
+import { createPropertyMonitorForRun, buildCheckerRunInfo } from '../session/runRecorder';
 
-export class ObservedRun {
+export class PropertyCheckedRun {
   readonly kernel: Kernel;
   readonly trace: Trace;
   readonly facts: Fact[] = [];
@@ -28,7 +28,7 @@ export class ObservedRun {
   ) {
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map((actor) => actor.id));
-    this.monitor = createRunMonitor(spec, properties, this.trace);
+    this.monitor = createPropertyMonitorForRun(spec, properties, this.trace);
     this.kernel.observe({
       trace: this.trace,
       facts: this.facts,
@@ -53,7 +53,7 @@ export class ObservedRun {
    */
   startLateMonitor(candidates: readonly string[], properties: readonly Property[]): void {
     const monitor = new PropertyMonitor(
-      { ...buildRunFacts(this.spec), candidates },
+      { ...buildCheckerRunInfo(this.spec), candidates },
       [],
       properties,
       this.trace,

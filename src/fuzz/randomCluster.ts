@@ -4,29 +4,29 @@
  */
 import type { Algorithm, Json, NodeId, ParamSpec } from '../engine/protocol';
 import { getNonCandidateIds } from '../engine/nonCandidateNodes';
-import { applyVariant } from '../engine/variants';
+import { applyAlgorithmVariant } from '../engine/variants';
 import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
 import { getCandidateIds, getCandidatePriorities } from '../scenario/nodeList';
 import type {
   NetworkDelay,
-  InitialConfig,
-  LinkRules,
+  InitialStateConfig,
+  NetworkLinkSettings,
   NetworkConfig,
   Scenario,
   WorkloadConfig,
 } from '../scenario/types';
-import { TrialRandom } from './trialRandom';
+import { FuzzTrialRandom } from './trialRandom';
 import type { FaultClass } from './faultClasses';
 
 /** A generated cluster and its fault-free network settings. */
-export interface ClusterSetup {
+export interface RandomClusterSetup {
   /** The scenario without any commands. */
   readonly scenario: Scenario;
   readonly ids: readonly NodeId[];
   /** The candidates in `ids` plus the algorithm's other nodes. A fault may target any of them. */
-  readonly everyone: readonly NodeId[];
+  readonly allNodes: readonly NodeId[];
   /** The link rules after the faults stop: short delays and no loss. */
-  readonly calmRules: LinkRules;
+  readonly recoveryLinkRules: NetworkLinkSettings;
   /** The values of the parameters that a command may change during the run. */
   readonly liveParams: { readonly [name: string]: Json };
   /** The shortest and longest durations among the parameters. */
@@ -42,12 +42,12 @@ type Params = { readonly [name: string]: Json };
 const USE_DEFAULT_ONE_IN = 50;
 
 /** Returns the parameter's shorter fuzzing value (`trial`) or, occasionally, its default. */
-function pickBaseValue({ trial, default: baseValue }: ParamSpec, random: TrialRandom): Json {
+function pickBaseValue({ trial, default: baseValue }: ParamSpec, random: FuzzTrialRandom): Json {
   return trial === undefined || random.chance(1, USE_DEFAULT_ONE_IN) ? baseValue : trial;
 }
 
 /** Picks a value near the parameter's default. The shared `scale` keeps durations in proportion. */
-function generateParam(spec: ParamSpec, scale: number, random: TrialRandom): Json {
+function generateParam(spec: ParamSpec, scale: number, random: FuzzTrialRandom): Json {
   const near = (ms: number): number => Math.round(ms * scale * random.integer(88, 112) * 10) / 1000;
   const baseValue = pickBaseValue(spec, random);
   if (spec.shape === 'flag') return random.chance(1, 2);
@@ -68,7 +68,7 @@ function generateParam(spec: ParamSpec, scale: number, random: TrialRandom): Jso
 function generateParams(
   { params, variantNames }: Algorithm,
   variant: string | null,
-  random: TrialRandom,
+  random: FuzzTrialRandom,
 ): Params {
   const given: { [name: string]: Json } = {};
   const scale = random.pick([0.5, 1, 1, 1, 1, 2]);
@@ -100,7 +100,7 @@ function listDurationsMs(
 }
 
 /** Picks a delay distribution of any kind, bounded by `maxMs`. */
-export function generateDelay(maxMs: number, random: TrialRandom): NetworkDelay {
+export function generateDelayDistribution(maxMs: number, random: FuzzTrialRandom): NetworkDelay {
   const top = random.ms(maxMs / 10, maxMs);
   const low = random.ms(top / 20, top);
   switch (random.integer(0, 3)) {
@@ -119,7 +119,7 @@ export function generateDelay(maxMs: number, random: TrialRandom): NetworkDelay 
   }
 }
 
-function generateNodes(random: TrialRandom, nodes: number | undefined): Scenario['nodes'] {
+function generateNodes(random: FuzzTrialRandom, nodes: number | undefined): Scenario['nodes'] {
   const count = nodes ?? (random.chance(1, 12) ? random.integer(8, 12) : random.integer(1, 7));
   if (random.chance(2, 3)) return count;
   const ranks = random.shuffled(Array.from({ length: count }, (_, index) => 10 * (index + 1)));
@@ -131,7 +131,7 @@ function generateNodes(random: TrialRandom, nodes: number | undefined): Scenario
  * earlier log, and each node holds a prefix of one of those logs. The first node has the most
  * up-to-date log.
  */
-function generateLogs(ids: readonly NodeId[], random: TrialRandom): Map<NodeId, readonly number[]> {
+function generateLogs(ids: readonly NodeId[], random: FuzzTrialRandom): Map<NodeId, readonly number[]> {
   const histories: (readonly number[])[] = [[]];
   const terms = random.integer(1, 4);
   for (let term = 1; term <= terms; term++) {
@@ -151,8 +151,8 @@ function generateLogs(ids: readonly NodeId[], random: TrialRandom): Map<NodeId, 
 function generateInitialState(
   algorithm: Algorithm,
   nodes: Scenario['nodes'],
-  random: TrialRandom,
-): InitialConfig {
+  random: FuzzTrialRandom,
+): InitialStateConfig {
   const timers = random.pick(['fresh', 'random'] as const);
   if (!supportsInitialState(algorithm) || random.chance(3, 4)) return { timers };
   const ids = getCandidateIds(nodes);
@@ -174,25 +174,25 @@ function generateInitialState(
 
 function generateNetwork(
   ids: readonly NodeId[],
-  calmRules: LinkRules,
+  calmRules: NetworkLinkSettings,
   maxDelayMs: number,
   on: ReadonlySet<FaultClass>,
-  random: TrialRandom,
+  random: FuzzTrialRandom,
 ): NetworkConfig {
   const hasLongDelays = on.has('delay') && random.chance(1, 3);
-  const links: { [link: string]: LinkRules } = {};
+  const links: { [link: string]: NetworkLinkSettings } = {};
   if (on.has('links') && ids.length > 1) {
     for (let count = random.integer(1, 3); count > 0; count--) {
       const [from = '', to = ''] = random.shuffled(ids);
       links[`${from}>${to}`] = {
-        delayMs: generateDelay(maxDelayMs, random),
+        delayMs: generateDelayDistribution(maxDelayMs, random),
         fifo: random.chance(1, 3),
       };
     }
   }
   return {
     ...calmRules,
-    ...(hasLongDelays && { delayMs: generateDelay(maxDelayMs, random) }),
+    ...(hasLongDelays && { delayMs: generateDelayDistribution(maxDelayMs, random) }),
     ...(on.has('loss') && { loss: random.integer(0, 30) / 100 }),
     ...(on.has('duplicate') && { duplicate: random.integer(0, 30) / 100 }),
     links,
@@ -203,7 +203,7 @@ function generateNetwork(
 function generateClocks(
   ids: readonly NodeId[],
   on: ReadonlySet<FaultClass>,
-  random: TrialRandom,
+  random: FuzzTrialRandom,
 ): NonNullable<Scenario['clocks']> {
   const clocks: { [node: NodeId]: { ppm?: number; offsetMs?: number } } = {};
   for (const id of ids) {
@@ -228,7 +228,7 @@ function generateWorkload(
   seed: string,
 ): WorkloadConfig | null {
   if (workload === undefined) return null;
-  const random = new TrialRandom(`workload/${workload.id}/${id}/${seed}`);
+  const random = new FuzzTrialRandom(`workload/${workload.id}/${id}/${seed}`);
   const chosen: { [name: string]: Json } = {};
   const scale = Math.max(1, longestMs / WORKLOAD_REFERENCE_MS);
   for (const spec of workload.params) chosen[spec.name] = generateParam(spec, scale, random);
@@ -240,12 +240,12 @@ export function generateClusterSetup(
   baseAlgorithm: Algorithm,
   seed: string,
   on: ReadonlySet<FaultClass>,
-  random: TrialRandom,
+  random: FuzzTrialRandom,
   nodes?: number,
-): ClusterSetup {
+): RandomClusterSetup {
   const variant =
     baseAlgorithm.variants === undefined ? null : random.pick(baseAlgorithm.variantNames);
-  const algorithm = applyVariant(baseAlgorithm, variant);
+  const algorithm = applyAlgorithmVariant(baseAlgorithm, variant);
   const list = generateNodes(random, nodes);
   const ids = getCandidateIds(list);
   const params = generateParams(algorithm, variant, random);
@@ -255,7 +255,7 @@ export function generateClusterSetup(
   const workload = generateWorkload(algorithm, longestMs, seed);
   const given = workload === null ? params : { ...params, workload };
   const everyone = [...ids, ...getNonCandidateIds(algorithm, given)];
-  const delayMs = generateDelay(shortestMs / 5, random);
+  const delayMs = generateDelayDistribution(shortestMs / 5, random);
   const calmRules = { delayMs, loss: 0, duplicate: 0, fifo: random.chance(1, 3) };
   const live = algorithm.params.filter((spec) => spec.live === true).map(({ name }) => name);
   // A server writes for all its clients. If its disk cannot keep up, their retries keep it
@@ -276,8 +276,8 @@ export function generateClusterSetup(
       initial: generateInitialState(algorithm, list, random),
     },
     ids,
-    everyone,
-    calmRules,
+    allNodes: everyone,
+    recoveryLinkRules: calmRules,
     liveParams: Object.fromEntries(live.map((name) => [name, params[name] ?? null])),
     shortestMs,
     longestMs,

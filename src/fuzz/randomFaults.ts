@@ -7,29 +7,29 @@ import type { Algorithm, Json } from '../engine/protocol';
 import {
   getActionNames,
   getTimerNames,
-  getMessageWireNames,
+  listMessageTypeNames,
 } from '../scenario/algorithmCompatibility';
-import { usesConnections } from '../scenario/algorithmTraits';
+import { usesNetworkConnections } from '../scenario/algorithmTraits';
 import { HOLDABLE_EVENT_KINDS } from '../scenario/commandSchema';
 import type {
   Command,
   CommandAction,
-  LinkRules,
+  NetworkLinkSettings,
   CommandTarget,
   CommandTargets,
 } from '../scenario/types';
-import type { TrialRandom } from './trialRandom';
+import type { FuzzTrialRandom } from './trialRandom';
 import type { FaultClass } from './faultClasses';
-import type { ClusterSetup } from './randomCluster';
-import { generateDelay } from './randomCluster';
+import type { RandomClusterSetup } from './randomCluster';
+import { generateDelayDistribution } from './randomCluster';
 
 /** The largest factor by which a fault may lengthen a timeout. */
 export const MAX_TIMEOUT_SCALE = 3;
 
-export interface FaultContext {
+export interface FaultGenerationContext {
   readonly algorithm: Algorithm;
-  readonly setting: ClusterSetup;
-  readonly draws: TrialRandom;
+  readonly setting: RandomClusterSetup;
+  readonly draws: FuzzTrialRandom;
   /** All faults begin and end between `fromMs` and `untilMs`. */
   readonly fromMs: number;
   readonly untilMs: number;
@@ -38,24 +38,24 @@ export interface FaultContext {
 }
 
 type FaultCommands = readonly Command[];
-type FaultGenerator = (context: FaultContext, atMs: number) => FaultCommands;
+type FaultGenerator = (context: FaultGenerationContext, atMs: number) => FaultCommands;
 
 /** Picks a node by ID or by role. */
-function pickTarget({ setting, draws }: FaultContext): CommandTarget {
+function pickTarget({ setting, draws }: FaultGenerationContext): CommandTarget {
   return draws.chance(1, 3)
     ? draws.pick(['leader', 'leader', 'follower', 'any'] as const)
-    : draws.pick(setting.everyone);
+    : draws.pick(setting.allNodes);
 }
 
 /** Picks a time after `atMs`, within the fault phase. */
-function pickLaterTime({ draws, untilMs, setting }: FaultContext, atMs: number): number {
+function pickLaterTime({ draws, untilMs, setting }: FaultGenerationContext, atMs: number): number {
   const span = draws.pick([setting.shortestMs, setting.longestMs, 3 * setting.longestMs]);
   return Math.min(draws.ms(atMs, atMs + span), untilMs);
 }
 
 /** Returns the fault and, three times out of four, the command that ends it. */
 function withRecovery(
-  context: FaultContext,
+  context: FaultGenerationContext,
   atMs: number,
   fault: CommandAction,
   end: CommandAction,
@@ -66,13 +66,13 @@ function withRecovery(
 }
 
 /** Returns the scenario's default link rules. */
-function getBaselineRules({ setting }: FaultContext): LinkRules {
+function getBaselineRules({ setting }: FaultGenerationContext): NetworkLinkSettings {
   const { links: _links, crashedInbox: _inbox, ...rules } = setting.scenario.network ?? {};
   return rules;
 }
 
 /** Applies the link rules and usually restores the defaults later. */
-function withTemporaryRules(context: FaultContext, atMs: number, rules: LinkRules): FaultCommands {
+function withTemporaryRules(context: FaultGenerationContext, atMs: number, rules: NetworkLinkSettings): FaultCommands {
   const baseline = getBaselineRules(context);
   return withRecovery(
     context,
@@ -83,19 +83,19 @@ function withTemporaryRules(context: FaultContext, atMs: number, rules: LinkRule
 }
 
 /** Half of the time, the delay is so short that a disk write may still be in progress. */
-function pickTimeSoonAfter({ draws, setting, untilMs }: FaultContext, atMs: number): number {
+function pickTimeSoonAfter({ draws, setting, untilMs }: FaultGenerationContext, atMs: number): number {
   const spanMs = setting.shortestMs / draws.pick([1, 80]);
   return Math.min(draws.ms(atMs, atMs + spanMs), untilMs);
 }
 
 /** Crashes the process. For algorithms with connections, half of the crashes are power failures. */
-function createCrash({ algorithm, draws }: FaultContext, node: CommandTargets): CommandAction {
-  const isPower = usesConnections(algorithm) && draws.chance(1, 2);
+function createCrash({ algorithm, draws }: FaultGenerationContext, node: CommandTargets): CommandAction {
+  const isPower = usesNetworkConnections(algorithm) && draws.chance(1, 2);
   return { do: 'crash', node, ...(isPower && { how: 'power' }) };
 }
 
 /** Makes a node suspect its leader, and crashes it before its election finishes. */
-function crashDuringElection(context: FaultContext, atMs: number): FaultCommands {
+function crashDuringElection(context: FaultGenerationContext, atMs: number): FaultCommands {
   const node = context.draws.pick(context.setting.ids);
   const crashMs = pickTimeSoonAfter(context, atMs);
   const end: CommandAction = { do: 'restart', node };
@@ -106,7 +106,7 @@ function crashDuringElection(context: FaultContext, atMs: number): FaultCommands
 }
 
 /** Sends the leader a request, and crashes it before the request completes. */
-function crashDuringRequest(context: FaultContext, atMs: number): FaultCommands {
+function crashDuringRequest(context: FaultGenerationContext, atMs: number): FaultCommands {
   const crashMs = pickTimeSoonAfter(context, atMs);
   const end: CommandAction = { do: 'restart', node: 'crashed' };
   return [
@@ -122,7 +122,7 @@ const crash: FaultGenerator = (context, atMs) => {
   if (context.on.has('request') && context.draws.chance(1, 3))
     return crashDuringRequest(context, atMs);
   const node = pickTarget(context);
-  const isId = context.setting.everyone.some((id) => id === node);
+  const isId = context.setting.allNodes.some((id) => id === node);
   return withRecovery(context, atMs, createCrash(context, node), {
     do: 'restart',
     node: isId && context.draws.chance(2, 3) ? node : 'crashed',
@@ -147,16 +147,16 @@ const pause: FaultGenerator = (context, atMs) => {
   }
   const end: CommandAction = {
     do: 'resume',
-    node: draws.chance(1, 2) ? node : [...setting.everyone],
+    node: draws.chance(1, 2) ? node : [...setting.allNodes],
   };
   return withRecovery(context, atMs, { do: 'pause', node, resumeFirst }, end);
 };
 
 const partition: FaultGenerator = (context, atMs) => {
   const { draws, setting } = context;
-  const { ids, everyone } = setting;
+  const { ids, allNodes } = setting;
   // Separates the candidates from each other, while servers and clients can reach both sides.
-  if (everyone.length > ids.length && draws.chance(1, 3)) {
+  if (allNodes.length > ids.length && draws.chance(1, 3)) {
     return withRecovery(
       context,
       atMs,
@@ -164,7 +164,7 @@ const partition: FaultGenerator = (context, atMs) => {
       { do: 'heal' },
     );
   }
-  const [one, ...rest] = draws.shuffled(setting.everyone);
+  const [one, ...rest] = draws.shuffled(setting.allNodes);
   if (one === undefined || rest.length === 0) return [];
   const first: CommandTarget[] = draws.chance(1, 3) ? ['leader'] : [one];
   if (first[0] === one) first.push(...rest.slice(0, draws.integer(0, rest.length - 1)));
@@ -178,7 +178,7 @@ const partition: FaultGenerator = (context, atMs) => {
 
 const cut: FaultGenerator = (context, atMs) => {
   const { draws, setting } = context;
-  const [one, ...rest] = draws.shuffled(setting.everyone);
+  const [one, ...rest] = draws.shuffled(setting.allNodes);
   if (one === undefined || rest.length === 0) return [];
   const from: CommandTargets = draws.chance(1, 3) ? 'leader' : one;
   const to: CommandTargets = draws.chance(1, 3) ? 'rest' : [...draws.some(rest)];
@@ -198,11 +198,11 @@ const cut: FaultGenerator = (context, atMs) => {
  */
 const block: FaultGenerator = (context, atMs) => {
   const { draws, setting, algorithm } = context;
-  const types = draws.some(getMessageWireNames(algorithm));
+  const types = draws.some(listMessageTypeNames(algorithm));
   const ends = {
     types,
-    ...(draws.chance(1, 2) && { from: [...draws.some(setting.everyone, 3)] }),
-    ...(draws.chance(1, 2) && { to: [...draws.some(setting.everyone, 3)] }),
+    ...(draws.chance(1, 2) && { from: [...draws.some(setting.allNodes, 3)] }),
+    ...(draws.chance(1, 2) && { to: [...draws.some(setting.allNodes, 3)] }),
   };
   return withRecovery(context, atMs, { do: 'block', ...ends }, { do: 'unblock', ...ends });
 };
@@ -215,17 +215,17 @@ const duplicate: FaultGenerator = (context, atMs) =>
 
 const delay: FaultGenerator = (context, atMs) => {
   const { draws, setting } = context;
-  const delayMs = generateDelay(setting.shortestMs * draws.pick([1, 3, 6]), draws);
+  const delayMs = generateDelayDistribution(setting.shortestMs * draws.pick([1, 3, 6]), draws);
   return withTemporaryRules(context, atMs, { delayMs, fifo: draws.chance(1, 4) });
 };
 
 const links: FaultGenerator = (context, atMs) => {
   const { draws, setting, on } = context;
-  const [from, ...rest] = draws.shuffled(setting.everyone);
+  const [from, ...rest] = draws.shuffled(setting.allNodes);
   if (from === undefined || rest.length === 0) return [];
   const ends = { from, to: [...draws.some(rest)], oneWay: draws.chance(1, 2) };
-  const rules: LinkRules = {
-    delayMs: generateDelay(setting.shortestMs * 4, draws),
+  const rules: NetworkLinkSettings = {
+    delayMs: generateDelayDistribution(setting.shortestMs * 4, draws),
     ...(on.has('loss') && { loss: draws.pick([0, 0.3, 1]) }),
     ...(on.has('duplicate') && { duplicate: draws.pick([0, 0.5]) }),
     fifo: draws.chance(1, 2),
@@ -240,10 +240,10 @@ const links: FaultGenerator = (context, atMs) => {
 };
 
 /** Makes a disk slow or stuck for a while. */
-function generateDiskFault(context: FaultContext, atMs: number): FaultCommands {
+function generateDiskFault(context: FaultGenerationContext, atMs: number): FaultCommands {
   const { draws, setting } = context;
   const node = pickTarget(context);
-  const baseline = { node: [...setting.everyone], writeMs: setting.scenario.disk?.writeMs ?? 0 };
+  const baseline = { node: [...setting.allNodes], writeMs: setting.scenario.disk?.writeMs ?? 0 };
   const change = draws.chance(1, 2)
     ? { node, stuck: true }
     : { node, writeMs: draws.ms(0.001, setting.shortestMs * draws.pick([1, 4])) };
@@ -256,7 +256,7 @@ function generateDiskFault(context: FaultContext, atMs: number): FaultCommands {
 }
 
 /** Generates one to four disk faults within the fault phase. */
-export function generateDiskFaults(context: FaultContext): FaultCommands {
+export function generateDiskFaults(context: FaultGenerationContext): FaultCommands {
   const { draws, fromMs, untilMs } = context;
   return Array.from({ length: draws.integer(1, 4) }).flatMap(() =>
     generateDiskFault(context, draws.ms(fromMs, untilMs)),
@@ -350,7 +350,7 @@ const hold: FaultGenerator = (context, atMs) => {
   const faultCommand: CommandAction = {
     do: 'hold',
     ...(draws.chance(2, 3) && { kinds: [...draws.some(HOLDABLE_EVENT_KINDS)] }),
-    ...(draws.chance(1, 2) && { nodes: [...draws.some(setting.everyone, 3)] }),
+    ...(draws.chance(1, 2) && { nodes: [...draws.some(setting.allNodes, 3)] }),
   };
   return withRecovery(context, atMs, faultCommand, { do: 'unhold' });
 };
@@ -380,7 +380,7 @@ const FAULT_GENERATORS: { readonly [one in FaultClass]?: FaultGenerator } = {
 };
 
 /** Generates the commands of the fault phase. Each enabled class gets a random weight. */
-export function generateRandomFaults(context: FaultContext): readonly Command[] {
+export function generateRandomFaults(context: FaultGenerationContext): readonly Command[] {
   const { draws, on, fromMs, untilMs } = context;
   const classes = [...on].filter((one) => FAULT_GENERATORS[one] !== undefined);
   if (classes.length === 0) return [];

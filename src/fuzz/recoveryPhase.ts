@@ -7,8 +7,8 @@
 import type { Algorithm, NodeId } from '../engine/protocol';
 import { supportsClientRequests } from '../scenario/algorithmCompatibility';
 import type { Command } from '../scenario/types';
-import type { TrialRandom } from './trialRandom';
-import type { ClusterSetup } from './randomCluster';
+import type { FuzzTrialRandom } from './trialRandom';
+import type { RandomClusterSetup } from './randomCluster';
 
 /** The ID of the command that marks the time from which progress is required. */
 export const LIVENESS_START_COMMAND_ID = 'demand';
@@ -22,7 +22,7 @@ const REQUEST_OFFSETS: readonly number[] = [0.5, 1.5, 3, 6, 12, 25, 45];
 export interface RecoveryPlan {
   readonly core: readonly NodeId[];
   /** When the leader elected after recovery is crashed, or null if it is left running. */
-  readonly blowMs: number | null;
+  readonly leaderCrashMs: number | null;
   readonly calmMs: number;
   readonly demandMs: number;
   /** The longest time that a message from the fault phase can remain in flight. */
@@ -30,7 +30,7 @@ export interface RecoveryPlan {
 }
 
 /** Returns the smallest number of repaired nodes that can be expected to elect a leader. */
-export function getMinCoreSize(
+export function getMinNodesToRepair(
   { leadershipRule, quorum }: Algorithm,
   ids: readonly NodeId[],
 ): number {
@@ -38,12 +38,12 @@ export function getMinCoreSize(
 }
 
 /** Picks the nodes to repair: at least as many as the leadership rule requires. */
-export function pickCoreNodes(
+export function pickNodesToRepair(
   algorithm: Algorithm,
   ids: readonly NodeId[],
-  random: TrialRandom,
+  random: FuzzTrialRandom,
 ): readonly NodeId[] {
-  const minSize = getMinCoreSize(algorithm, ids);
+  const minSize = getMinNodesToRepair(algorithm, ids);
   // An algorithm that does not tolerate faults makes progress only with all nodes present.
   if (algorithm.recovers === false && random.chance(2, 3)) return ids;
   return random.subset(ids, random.chance(1, 3) ? ids.length : random.integer(minSize, ids.length));
@@ -60,7 +60,7 @@ function buildUnblockCommands(commands: readonly Command[], atMs: number): reado
 }
 
 /** Returns the nodes of the coordination service, without which no candidate can become leader. */
-function getServiceNodes(algorithm: Algorithm, { scenario }: ClusterSetup): readonly NodeId[] {
+function getServiceNodes(algorithm: Algorithm, { scenario }: RandomClusterSetup): readonly NodeId[] {
   const { kinds = {} } = algorithm.presentation;
   const otherNodes = algorithm.otherNodes?.(scenario.params ?? {}) ?? [];
   return otherNodes.filter(({ kind }) => kinds[kind]?.place === 'service').map(({ id }) => id);
@@ -71,7 +71,7 @@ function excludeNonCoreNodes(
   { core, calmMs: atMs }: RecoveryPlan,
   ids: readonly NodeId[],
   service: readonly NodeId[],
-  random: TrialRandom,
+  random: FuzzTrialRandom,
 ): readonly Command[] {
   const others = ids.filter((id) => !core.includes(id));
   if (others.length === 0) return [];
@@ -86,9 +86,9 @@ function excludeNonCoreNodes(
  */
 function forceLeaderDiscovery(
   { leadershipRule, rejoinsBy }: Algorithm,
-  { scenario: { params = {} } }: ClusterSetup,
+  { scenario: { params = {} } }: RandomClusterSetup,
   { core, calmMs, drainMs }: RecoveryPlan,
-  random: TrialRandom,
+  random: FuzzTrialRandom,
 ): readonly Command[] {
   const node = [...core];
   const atMs = calmMs + drainMs;
@@ -112,7 +112,7 @@ function triggerFaultFreeElections(
   { recovers }: Algorithm,
   { core, demandMs }: RecoveryPlan,
   longestMs: number,
-  random: TrialRandom,
+  random: FuzzTrialRandom,
 ): readonly Command[] {
   if (recovers !== false) return [];
   return [0.5, 1.5, 2.5].map((units) => ({
@@ -128,15 +128,15 @@ function triggerFaultFreeElections(
  */
 export function buildRecoveryCommands(
   algorithm: Algorithm,
-  setup: ClusterSetup,
+  setup: RandomClusterSetup,
   plan: RecoveryPlan,
   faults: readonly Command[],
-  random: TrialRandom,
+  random: FuzzTrialRandom,
 ): readonly Command[] {
-  const { core, calmMs: atMs, demandMs, blowMs } = plan;
-  const { ids, everyone, calmRules, liveParams, longestMs } = setup;
+  const { core, calmMs: atMs, demandMs, leaderCrashMs } = plan;
+  const { ids, allNodes, recoveryLinkRules, liveParams, longestMs } = setup;
   // Non-candidate nodes are always repaired, whichever candidates were picked for repair.
-  const node = [...core, ...everyone.filter((id) => !ids.includes(id))];
+  const node = [...core, ...allNodes.filter((id) => !ids.includes(id))];
   const has = (commandName: Command['do']): boolean =>
     faults.some((command) => command.do === commandName);
   const hasParams = faults.some((command) => command.do === 'set' && 'params' in command);
@@ -154,18 +154,18 @@ export function buildRecoveryCommands(
     ...(has('hold') ? [{ atMs, do: 'unhold' as const }] : []),
     { atMs, do: 'heal' },
     ...buildUnblockCommands(faults, atMs),
-    { atMs, do: 'set', network: calmRules },
+    { atMs, do: 'set', network: recoveryLinkRules },
     ...(hasParams ? [{ atMs, do: 'set' as const, params: liveParams }] : []),
     ...(hasDisks
-      ? [{ atMs, do: 'set' as const, disk: { node: [...everyone], writeMs, stuck: false } }]
+      ? [{ atMs, do: 'set' as const, disk: { node: [...allNodes], writeMs, stuck: false } }]
       : []),
-    { atMs, do: 'clock', node: [...everyone], ppm: 0 },
+    { atMs, do: 'clock', node: [...allNodes], ppm: 0 },
     { atMs, do: 'resume', node },
     { atMs, do: 'restart', node },
     ...excludeNonCoreNodes(plan, ids, getServiceNodes(algorithm, setup), random),
     ...forceLeaderDiscovery(algorithm, setup, plan, random),
-    { atMs: demandMs, do: 'set', network: calmRules, id: LIVENESS_START_COMMAND_ID },
-    ...(blowMs === null ? [] : [{ atMs: blowMs, do: 'crash' as const, node: 'leader' }]),
+    { atMs: demandMs, do: 'set', network: recoveryLinkRules, id: LIVENESS_START_COMMAND_ID },
+    ...(leaderCrashMs === null ? [] : [{ atMs: leaderCrashMs, do: 'crash' as const, node: 'leader' }]),
     ...requests,
     ...triggerFaultFreeElections(algorithm, plan, longestMs, random),
   ];

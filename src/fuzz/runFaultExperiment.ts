@@ -2,13 +2,13 @@
  * Runs fault experiments (`TEACH` rows in reports). The expected effect must appear in at least a
  * fifth of the runs with the fault, and in none without it.
  */
-import { findInFolder } from '../lib/findInFolder';
+import { findModuleByFolderId } from '../lib/findInFolder';
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
-import type { FaultExperiment, CoverageRow, CoverageVerdict } from './coverage/types';
-import { ObservedRun } from './observedRun';
+import type { FaultExperiment, CoverageReportRow, CoverageVerdict } from './coverage/types';
+import { PropertyCheckedRun } from './observedRun';
 
 /** The effect must appear in at least one faulty run in this many. */
 const MIN_EFFECT_ONE_IN = 5;
@@ -22,16 +22,16 @@ const files = import.meta.glob<{ readonly faultExperiments: readonly FaultExperi
 
 /** `id` is the ID of an algorithm or a workload. */
 export function getFaultExperiments(id: string): readonly FaultExperiment[] {
-  return findInFolder(files, id)?.faultExperiments ?? [];
+  return findModuleByFolderId(files, id)?.faultExperiments ?? [];
 }
 
 /** Runs a scenario to its end while checking the given properties. */
-export function runObservedToEnd(
+export function runToEndCheckingProperties(
   scenario: Scenario,
   algorithm: Algorithm,
   properties: readonly Property[],
-): ObservedRun {
-  const run = new ObservedRun(buildRunSpec(scenario, algorithm), properties);
+): PropertyCheckedRun {
+  const run = new PropertyCheckedRun(buildRunSpec(scenario, algorithm), properties);
   while (run.kernel.step());
   return run;
 }
@@ -58,11 +58,11 @@ function runSide(
   const broken: string[] = [];
   for (let number = 1; number <= seeds; number++) {
     const seed = String(number);
-    const run = runObservedToEnd(experiment.scenario(seed, isFaulty), algorithm, checked);
-    if (experiment.isSeen(run)) seen.push(seed);
+    const run = runToEndCheckingProperties(experiment.scenario(seed, isFaulty), algorithm, checked);
+    if (experiment.showsEffect(run)) seen.push(seed);
     for (const { id, verdict } of run.findings(run.kernel.us)) {
       const isBug = verdict === 'bug' || verdict === 'stalled';
-      const isKept = verdict === 'holds' || !experiment.unbroken.includes(id);
+      const isKept = verdict === 'holds' || !experiment.mustHold.includes(id);
       if (isBug || !isKept) broken.push(`${id} with seed ${seed}`);
     }
   }
@@ -96,7 +96,7 @@ export function runFaultExperiment(
   seeds: number,
   algorithm: Algorithm,
   properties: readonly Property[],
-): CoverageRow {
+): CoverageReportRow {
   const faulty = runSide(experiment, true, seeds, algorithm, properties);
   const control = runSide(experiment, false, seeds, algorithm, properties);
   const [verdict, why] = evaluateSides(faulty, control, seeds);

@@ -8,9 +8,9 @@ import type { Algorithm, AnyMessage, ProtocolLayer } from '../engine/protocol';
 import { loadProperties, getLoadedProperties } from '../properties/registry';
 import type { Property } from '../properties/types';
 import type { FuzzTrial } from './generateTrial';
-import { generateTrial } from './generateTrial';
-import type { TrialOutcome } from './runTrial';
-import { runTrial } from './runTrial';
+import { generateFuzzTrial } from './generateTrial';
+import type { FuzzTrialOutcome } from './runTrial';
+import { runFuzzTrial } from './runTrial';
 
 let raft: Algorithm;
 let properties: readonly Property[];
@@ -20,7 +20,7 @@ beforeAll(async () => {
   raft = (await loadAlgorithm('raft')) as Algorithm;
   await loadProperties('raft');
   properties = getLoadedProperties('raft');
-  trial = generateTrial(raft, 'sound 3', { exactly: ['request'], nodes: 3 });
+  trial = generateFuzzTrial(raft, 'sound 3', { exactly: ['request'], nodes: 3 });
 });
 
 /** Returns Raft with its protocol layer replaced. */
@@ -47,8 +47,8 @@ function mutateElectionTimeout(
   }));
 }
 
-function evaluate(algorithm: Algorithm): TrialOutcome {
-  return runTrial(trial, algorithm, properties, { twice: true });
+function evaluate(algorithm: Algorithm): FuzzTrialOutcome {
+  return runFuzzTrial(trial, algorithm, properties, { twice: true });
 }
 
 describe('runTrial', () => {
@@ -93,7 +93,7 @@ describe('runTrial', () => {
 
   it('detects a core without a leader even if no properties are checked', () => {
     const idle = mutateElectionTimeout((_original, ctx) => ctx.setTimer('election', 100_000));
-    const outcome = runTrial(trial, idle, []);
+    const outcome = runFuzzTrial(trial, idle, []);
     expect(outcome.verdict).toBe('liveness');
     expect(outcome.why).toContain('n1 has no leader');
     expect(outcome.why).toMatch(/^The healthy nodes .*: n1 has no leader, n2 has no leader\.$/);

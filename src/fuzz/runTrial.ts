@@ -7,11 +7,11 @@ import { RUN_LIMIT_TEXT, isRunLimitReason } from '../engine/runLimits';
 import { Kernel } from '../engine/kernel';
 import type { PropertyResult, Property } from '../properties/types';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import { ObservedRun } from './observedRun';
+import { PropertyCheckedRun } from './observedRun';
 import type { FuzzTrial } from './generateTrial';
 
 /** The verdict of a trial is the first of these that applies. */
-export type TrialVerdict = 'crash' | 'budget' | 'nondeterminism' | 'safety' | 'liveness' | 'fine';
+export type FuzzTrialVerdict = 'crash' | 'budget' | 'nondeterminism' | 'safety' | 'liveness' | 'fine';
 
 /**
  * A run that reaches a resource limit is blamed on message duplication only if it has at least this
@@ -19,9 +19,9 @@ export type TrialVerdict = 'crash' | 'budget' | 'nondeterminism' | 'safety' | 'l
  */
 const MIN_STORM_DUPLICATES = 1000;
 
-export interface TrialOutcome {
+export interface FuzzTrialOutcome {
   readonly seed: string;
-  readonly verdict: TrialVerdict;
+  readonly verdict: FuzzTrialVerdict;
   /** The property results that are bugs or stalls, earliest first. */
   readonly broken: readonly PropertyResult[];
   /** The IDs of properties with an expected violation, because their assumptions did not hold. */
@@ -42,7 +42,7 @@ export interface TrialOutcome {
   readonly seen: readonly string[];
 }
 
-export interface RunTrialOptions {
+export interface RunFuzzTrialOptions {
   /** Repeat the run without observers and compare the trace hashes. */
   readonly twice?: boolean;
 }
@@ -52,7 +52,7 @@ export interface RunTrialOptions {
  * most `maxDown` of them may be down.
  */
 function findAgreedLeader(
-  { kernel }: ObservedRun,
+  { kernel }: PropertyCheckedRun,
   core: readonly NodeId[],
   maxDown: number,
 ): NodeId | null {
@@ -80,7 +80,7 @@ class LeaderAgreementTracker {
   private hasLeaderCrashed = false;
 
   constructor(
-    private readonly run: ObservedRun,
+    private readonly run: PropertyCheckedRun,
     private readonly trial: FuzzTrial,
   ) {}
 
@@ -88,16 +88,16 @@ class LeaderAgreementTracker {
   noteLeaderCrash(us: Micros): void {
     if (this.hasLeaderCrashed) return;
     this.hasLeaderCrashed = true;
-    this.firstUs = (this.hasLeader ? this.sinceUs : us) - this.trial.calmUs;
+    this.firstUs = (this.hasLeader ? this.sinceUs : us) - this.trial.faultsEndUs;
   }
 
   /** The longer of the recovery times after the faults and after the leader crash. */
   get waitedUs(): Micros {
-    const { calmUs, blowUs } = this.trial;
+    const { faultsEndUs, leaderCrashUs } = this.trial;
     return Math.max(
       0,
       this.firstUs,
-      this.sinceUs - (this.hasLeaderCrashed ? (blowUs ?? 0) : calmUs),
+      this.sinceUs - (this.hasLeaderCrashed ? (leaderCrashUs ?? 0) : faultsEndUs),
     );
   }
 
@@ -118,7 +118,7 @@ class LeaderAgreementTracker {
 }
 
 interface VerdictWithReason {
-  readonly verdict: TrialVerdict;
+  readonly verdict: FuzzTrialVerdict;
   readonly why: string;
 }
 
@@ -127,16 +127,16 @@ interface VerdictWithReason {
  * required, conditional properties are also checked as if the run began there.
  */
 function runUntilStable(
-  run: ObservedRun,
+  run: PropertyCheckedRun,
   trial: FuzzTrial,
   properties: readonly Property[],
   agreement: LeaderAgreementTracker,
 ): void {
   const { kernel } = run;
-  const { core, demandUs, blowUs, stayUs, endUs } = trial;
-  const lastUs = blowUs ?? demandUs;
+  const { core, progressRequiredUs, leaderCrashUs, stableLeaderUs, endUs } = trial;
+  const lastUs = leaderCrashUs ?? progressRequiredUs;
   const requestsUs = run.spec.commands
-    .filter(({ command, atLoUs }) => command.do === 'request' && atLoUs > demandUs)
+    .filter(({ command, atLoUs }) => command.do === 'request' && atLoUs > progressRequiredUs)
     .map(({ atLoUs }) => atLoUs);
   const limitUs = Math.max(0, ...properties.map((one) => one.timeLimitUs?.(run.spec.params) ?? 0));
   let isDemanded = false;
@@ -145,31 +145,31 @@ function runUntilStable(
     const fromUs = Math.max(agreement.sinceUs, lastUs + limitUs);
     // The leader needs time to complete the next client request.
     const requestUs = requestsUs.find((at) => at > fromUs) ?? fromUs;
-    return us > requestUs + stayUs;
+    return us > requestUs + stableLeaderUs;
   };
   for (let us = kernel.nextUs(); us !== null && us <= endUs; us = kernel.nextUs()) {
     if (isDone(us)) break;
-    if (!isDemanded && us >= demandUs) {
+    if (!isDemanded && us >= progressRequiredUs) {
       run.startLateMonitor(
         core,
         properties.filter(({ kind }) => kind === 'IF'),
       );
       isDemanded = true;
     }
-    if (blowUs !== null && us >= blowUs) agreement.noteLeaderCrash(us);
+    if (leaderCrashUs !== null && us >= leaderCrashUs) agreement.noteLeaderCrash(us);
     kernel.step();
     agreement.update();
   }
 }
 
 /** The algorithm assumes that no message is duplicated, and the network has multiplied its messages. */
-function isDuplicateStorm(run: ObservedRun): boolean {
+function isDuplicateStorm(run: PropertyCheckedRun): boolean {
   return run.spec.algorithm.forwardsDuplicates === true && run.duplicated >= MIN_STORM_DUPLICATES;
 }
 
 /** Returns the reason if an error or a resource limit ended the trial early, and otherwise null. */
 function runCatchingErrors(
-  run: ObservedRun,
+  run: PropertyCheckedRun,
   trial: FuzzTrial,
   properties: readonly Property[],
   agreement: LeaderAgreementTracker,
@@ -185,7 +185,7 @@ function runCatchingErrors(
 }
 
 /** Repeats the run without observers and returns its trace hash. */
-function computeReplayHash(run: ObservedRun): string {
+function computeReplayHash(run: PropertyCheckedRun): string {
   const kernel = new Kernel(run.spec);
   while (kernel.events < run.kernel.events && kernel.step());
   return kernel.hash();
@@ -195,7 +195,7 @@ function computeReplayHash(run: ObservedRun): string {
  * After a membership change, the repaired nodes are no longer required to elect a leader, and only
  * the properties are checked.
  */
-function hasMembershipChanged({ spec, kernel }: ObservedRun): boolean {
+function hasMembershipChanged({ spec, kernel }: PropertyCheckedRun): boolean {
   return (spec.algorithm.voters?.(kernel.view, null) ?? null) !== null;
 }
 
@@ -204,11 +204,11 @@ function hasMembershipChanged({ spec, kernel }: ObservedRun): boolean {
  * required.
  */
 function describeStall(
-  run: ObservedRun,
+  run: PropertyCheckedRun,
   trial: FuzzTrial,
   agreement: LeaderAgreementTracker,
 ): string {
-  const { core, demandUs, blowUs, deadlineUs } = trial;
+  const { core, progressRequiredUs, leaderCrashUs, deadlineUs } = trial;
   if (agreement.hasLeader && agreement.sinceUs <= deadlineUs) return '';
   const { algorithm, params } = run.spec;
   const mayHaveNoLeader = algorithm.getParamWarnings?.(params).includes('doubt.noLeader') === true;
@@ -218,7 +218,7 @@ function describeStall(
     const { up, belief } = view.node(id);
     return `${id} ${up ? (belief.leader === null ? 'has no leader' : `follows ${belief.leader}`) : 'is down'}`;
   });
-  const ms = (deadlineUs - (blowUs ?? demandUs)) / 1000;
+  const ms = (deadlineUs - (leaderCrashUs ?? progressRequiredUs)) / 1000;
   return `The healthy nodes did not agree on a stable leader within ${ms} ms of the last fault: ${beliefs.join(', ')}.`;
 }
 
@@ -226,7 +226,7 @@ const isUnexpectedViolation = ({ verdict }: PropertyResult): boolean =>
   verdict === 'bug' || verdict === 'stalled';
 
 function decideVerdict(
-  run: ObservedRun,
+  run: PropertyCheckedRun,
   stop: VerdictWithReason | null,
   broken: readonly PropertyResult[],
   stall: string,
@@ -252,7 +252,7 @@ function decideVerdict(
 /**
  * Lists the coverage items that the run reached. `asked:` marks a property whose assumptions held.
  */
-function collectCoverage(run: ObservedRun, findings: readonly PropertyResult[]): readonly string[] {
+function collectCoverage(run: PropertyCheckedRun, findings: readonly PropertyResult[]): readonly string[] {
   const seen = new Set<string>();
   for (const { id, assumed } of findings) if (assumed) seen.add(`asked:${id}`);
   for (const rule of run.rules) seen.add(`rule:${rule}`);
@@ -270,19 +270,19 @@ function collectCoverage(run: ObservedRun, findings: readonly PropertyResult[]):
  * True if a workload restarted a node that the trial left down, which invalidates checks of the
  * repaired nodes alone.
  */
-function hasNonCoreNodeUp({ kernel: { spec, view } }: ObservedRun, { core }: FuzzTrial): boolean {
+function hasNonCoreNodeUp({ kernel: { spec, view } }: PropertyCheckedRun, { core }: FuzzTrial): boolean {
   if (spec.algorithm.workload === undefined) return false;
   return view.candidates.some((id) => view.node(id).up && !core.includes(id));
 }
 
 /** Errors thrown during the run are reported as a `crash` verdict instead of being rethrown. */
-export function runTrial(
+export function runFuzzTrial(
   trial: FuzzTrial,
   algorithm: Algorithm,
   properties: readonly Property[],
-  { twice = false }: RunTrialOptions = {},
-): TrialOutcome {
-  const run = new ObservedRun(buildRunSpec(trial.scenario, algorithm), properties);
+  { twice = false }: RunFuzzTrialOptions = {},
+): FuzzTrialOutcome {
+  const run = new PropertyCheckedRun(buildRunSpec(trial.scenario, algorithm), properties);
   const agreement = new LeaderAgreementTracker(run, trial);
   const stop = runCatchingErrors(run, trial, properties, agreement);
   const { kernel } = run;

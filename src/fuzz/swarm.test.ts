@@ -10,11 +10,11 @@ import { loadProperties } from '../properties/registry';
 import { loadScenarioLink } from '../scenario/loadScenario';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 import { runToEnd } from '../session/runToEnd';
-import { generateTrial } from './generateTrial';
-import { MAX_P99_RECOVERY_TIMEOUTS, runSwarmJob, createSwarmJobs, buildSwarmReport } from './swarm';
-import { alignTrialToGrid } from './testing/timeGrid';
+import { generateFuzzTrial } from './generateTrial';
+import { MAX_P99_RECOVERY_TIMEOUTS, runSwarmFuzzJob, createSwarmFuzzJobs, buildSwarmFuzzReport } from './swarm';
+import { alignTrialToTimeGrid } from './testing/timeGrid';
 import { FAILED_SEEDS, REGRESSION_LINKS } from './testing/regressions';
-import { runTrial } from './runTrial';
+import { runFuzzTrial } from './runTrial';
 import { sampleTestCases } from '../lib/testing/testDepth';
 
 const RUNS = 3;
@@ -27,8 +27,8 @@ describe.each(algorithmRegistry.map(({ id }) => id))('fuzzing %s', (id) => {
   it(`satisfies every property in ${RUNS} random trials`, { timeout: 120_000 }, async () => {
     const algorithm = await requireAlgorithm(id);
     const properties = await loadProperties(id);
-    const report = buildSwarmReport(algorithm, properties, 1, [
-      runSwarmJob({ firstSeed: 1, runs: RUNS }, algorithm, properties),
+    const report = buildSwarmFuzzReport(algorithm, properties, 1, [
+      runSwarmFuzzJob({ firstSeed: 1, runs: RUNS }, algorithm, properties),
     ]);
     expect(report.failures.map(({ seed, verdict, why }) => `${seed} ${verdict} ${why}`)).toEqual(
       [],
@@ -50,8 +50,8 @@ describe.each(algorithmRegistry.map(({ id }) => id))(
         const properties = await loadProperties(id);
         const found: string[] = [];
         for (let seed = 1; seed <= GRID_RUNS; seed++) {
-          const trial = alignTrialToGrid(generateTrial(algorithm, `grid ${seed}`), gridMs);
-          const { verdict, why } = runTrial(trial, algorithm, properties);
+          const trial = alignTrialToTimeGrid(generateFuzzTrial(algorithm, `grid ${seed}`), gridMs);
+          const { verdict, why } = runFuzzTrial(trial, algorithm, properties);
           if (verdict !== 'fine') found.push(`${seed} ${verdict} ${why}`);
         }
         expect(found).toEqual([]);
@@ -65,7 +65,7 @@ describe('regressions', () => {
     '$algorithm passes seed $seed ($was)',
     async ({ algorithm: id, workload, seed }) => {
       const algorithm = (await loadAlgorithmWithWorkload(id, workload)) as Algorithm;
-      const { failures } = runSwarmJob(
+      const { failures } = runSwarmFuzzJob(
         { firstSeed: seed, runs: 1 },
         algorithm,
         await loadProperties(id, workload),
@@ -90,11 +90,11 @@ describe('swarm report', () => {
     const algorithm = await requireAlgorithm('bully');
     const properties = await loadProperties('bully');
     const inJobsOf = (size: number) =>
-      buildSwarmReport(
+      buildSwarmFuzzReport(
         algorithm,
         properties,
         5,
-        createSwarmJobs('bully', 5, 30, size).map((job) => runSwarmJob(job, algorithm, properties)),
+        createSwarmFuzzJobs('bully', 5, 30, size).map((job) => runSwarmFuzzJob(job, algorithm, properties)),
       );
     expect(inJobsOf(7)).toEqual(inJobsOf(30));
     expect(inJobsOf(30)).toMatchObject({ runs: 30, firstSeed: 5, failures: [] });
@@ -104,7 +104,7 @@ describe('swarm report', () => {
     const original = await requireAlgorithm('bully');
     const broken: Algorithm = { ...original, version: 7, leadershipRule: 'majority' };
     const properties = await loadProperties('bully');
-    const batch = runSwarmJob({ firstSeed: 1, runs: 40 }, broken, properties);
+    const batch = runSwarmFuzzJob({ firstSeed: 1, runs: 40 }, broken, properties);
     const failure = batch.failures.find(({ verdict }) => verdict === 'liveness');
     expect(failure).toBeDefined();
     expect(failure?.made).toEqual({ engine: expect.any(Number) as number, algorithm: 7 });

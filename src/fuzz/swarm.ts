@@ -3,22 +3,22 @@
  * plain data, and `buildSwarmReport` combines the jobs regardless of how they were scheduled.
  */
 import type { Algorithm } from '../engine/protocol';
-import { listVariants } from '../engine/variants';
+import { listAlgorithmVariants } from '../engine/variants';
 import { RollingHash, hashText } from '../lib/hash';
 import type { Property } from '../properties/types';
-import { getMessageWireNames } from '../scenario/algorithmCompatibility';
-import { encodeLink } from '../scenario/shareLink';
+import { listMessageTypeNames } from '../scenario/algorithmCompatibility';
+import { encodeShareLink } from '../scenario/shareLink';
 import { getCurrentVersions } from '../scenario/versions';
-import type { Versions } from '../scenario/types';
+import type { SimulatorVersions } from '../scenario/types';
 import { listCoverageGoals } from './coverage/coverageGoals';
 import { listFaultClasses } from './faultClasses';
-import { generateTrial, isDiskless } from './generateTrial';
+import { generateFuzzTrial, isDisklessAlgorithm } from './generateTrial';
 import type { FuzzTrial } from './generateTrial';
-import { runTrial } from './runTrial';
-import type { TrialOutcome, TrialVerdict } from './runTrial';
+import { runFuzzTrial } from './runTrial';
+import type { FuzzTrialOutcome, FuzzTrialVerdict } from './runTrial';
 
 /** A range of consecutive seeds for one algorithm. Must be serializable. */
-export interface SwarmJob {
+export interface SwarmFuzzJob {
   readonly algorithm: string;
   /** The workload to run on top of the algorithm, if any. */
   readonly workload?: string;
@@ -27,38 +27,38 @@ export interface SwarmJob {
 }
 
 /** A failed trial, with everything needed to reproduce it. */
-export interface SwarmFailure {
+export interface SwarmFuzzFailure {
   readonly seed: string;
-  readonly verdict: TrialVerdict;
+  readonly verdict: FuzzTrialVerdict;
   /** Describes the first failing event. */
   readonly why: string;
-  readonly made: Versions;
+  readonly made: SimulatorVersions;
   /** The command line that reruns and rechecks this trial. */
   readonly command: string;
   /** A share link to the run, or null if the scenario is too large for one. */
   readonly link: string | null;
 }
 
-export type NamedCounts = { readonly [name: string]: number };
+export type CountsByName = { readonly [name: string]: number };
 
-export interface SwarmBatch {
+export interface SwarmFuzzJobResult {
   /** The trace hash of each run, in seed order. */
   readonly hashes: readonly string[];
   readonly events: number;
-  readonly verdicts: NamedCounts;
+  readonly verdicts: CountsByName;
   /** The number of runs with an expected violation, by property ID. */
-  readonly lessons: NamedCounts;
+  readonly lessons: CountsByName;
   /** The number of runs that reached each coverage item. */
-  readonly seen: NamedCounts;
+  readonly seen: CountsByName;
   /**
    * Each run's recovery time in multiples of the longest timeout, or -1 if no leader was elected.
    */
   readonly settled: readonly number[];
-  readonly failures: readonly SwarmFailure[];
+  readonly failures: readonly SwarmFuzzFailure[];
 }
 
 /** The combined results of all swarm jobs for one algorithm. */
-export interface SwarmReport {
+export interface SwarmFuzzReport {
   readonly algorithm: string;
   readonly engine: number;
   readonly version: number;
@@ -67,17 +67,17 @@ export interface SwarmReport {
   readonly events: number;
   /** A hash of all trace hashes. It is the same wherever the same seeds are run. */
   readonly hash: string;
-  readonly verdicts: NamedCounts;
-  readonly lessons: NamedCounts;
+  readonly verdicts: CountsByName;
+  readonly lessons: CountsByName;
   /**
    * Percentiles of the time from the end of the faults until a leader was elected, in multiples of
    * the longest timeout.
    */
   readonly settled: { readonly p50: number; readonly p99: number; readonly max: number };
-  readonly seen: NamedCounts;
+  readonly seen: CountsByName;
   /** The required coverage items that no run reached. Empty if there were too few runs to judge. */
   readonly unseen: readonly string[];
-  readonly failures: readonly SwarmFailure[];
+  readonly failures: readonly SwarmFuzzFailure[];
 }
 
 /** One seed in this many is run twice to check determinism. */
@@ -93,40 +93,40 @@ function incrementCounts(tally: Map<string, number>, names: readonly string[]): 
   for (const name of names) tally.set(name, (tally.get(name) ?? 0) + 1);
 }
 
-function toSortedCounts(counts: ReadonlyMap<string, number>): NamedCounts {
+function toSortedCounts(counts: ReadonlyMap<string, number>): CountsByName {
   return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 function createFailure(
   trial: FuzzTrial,
-  outcome: TrialOutcome,
+  outcome: FuzzTrialOutcome,
   algorithm: Algorithm,
-): SwarmFailure {
+): SwarmFuzzFailure {
   const { seed, verdict, why } = outcome;
   const made = getCurrentVersions(algorithm);
-  const link = encodeLink({ scenario: trial.scenario, made });
+  const link = encodeShareLink({ scenario: trial.scenario, made });
   const on = algorithm.workload === undefined ? '' : ` --workload ${algorithm.workload.id}`;
   const command = `npm run -s sim -- check --algorithm ${algorithm.id}${on} --first-seed ${seed} --runs 1`;
   return { seed, verdict, why, made, command, link: link.ok ? link.value : null };
 }
 
 /** Runs one independent trial for each seed of the job. */
-export function runSwarmJob(
-  { firstSeed, runs }: Pick<SwarmJob, 'firstSeed' | 'runs'>,
+export function runSwarmFuzzJob(
+  { firstSeed, runs }: Pick<SwarmFuzzJob, 'firstSeed' | 'runs'>,
   algorithm: Algorithm,
   properties: readonly Property[],
-): SwarmBatch {
+): SwarmFuzzJobResult {
   const verdicts = new Map<string, number>();
   const lessons = new Map<string, number>();
   const seen = new Map<string, number>();
   const hashes: string[] = [];
   const settled: number[] = [];
-  const failures: SwarmFailure[] = [];
+  const failures: SwarmFuzzFailure[] = [];
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
-    const trial = generateTrial(algorithm, String(seed), { disks: true });
+    const trial = generateFuzzTrial(algorithm, String(seed), { disks: true });
     const twice = runs === 1 || seed % DETERMINISM_CHECK_INTERVAL === 0;
-    const outcome = runTrial(trial, algorithm, properties, { twice });
+    const outcome = runFuzzTrial(trial, algorithm, properties, { twice });
     hashes.push(outcome.hash);
     events += outcome.events;
     incrementCounts(verdicts, [outcome.verdict]);
@@ -157,7 +157,7 @@ function listRequiredCoverage(
   const isRequired = ({ kind }: Property): boolean =>
     kind === 'MUST' || (kind === 'IF' && algorithm.workload === undefined);
   const requiredProperties = properties.filter(isRequired);
-  const classes = listFaultClasses(algorithm, isDiskless(algorithm));
+  const classes = listFaultClasses(algorithm, isDisklessAlgorithm(algorithm));
   const faultCommands = [
     'crash',
     'restart',
@@ -193,7 +193,7 @@ function listRequiredCoverage(
       (commandName) => `do:${commandName}`,
     ),
     ...fates.map((fate) => `fate:${fate}`),
-    ...new Set(listVariants(algorithm).flatMap(listVariantGoals)),
+    ...new Set(listAlgorithmVariants(algorithm).flatMap(listVariantGoals)),
     ...requiredProperties.map(({ id }) => `asked:${id}`),
   ].filter((name) => !isRare(name));
 }
@@ -206,12 +206,12 @@ function listRequiredCoverage(
 function listVariantGoals({ workload, ...variant }: Algorithm): readonly string[] {
   const rules = workload === undefined ? variant.rules : [];
   return [
-    ...getMessageWireNames(variant).map((type) => `handled:${type}`),
+    ...listMessageTypeNames(variant).map((type) => `handled:${type}`),
     ...rules.map(({ id }) => `rule:${id}`),
   ];
 }
 
-function sumCounts(tallies: readonly NamedCounts[]): NamedCounts {
+function sumCounts(tallies: readonly CountsByName[]): CountsByName {
   const counts = new Map<string, number>();
   for (const tally of tallies) {
     for (const [name, count] of Object.entries(tally)) {
@@ -228,12 +228,12 @@ function quantile(sorted: readonly number[], percent: number): number {
 }
 
 /** Combines the results of all fuzzing jobs into one report. The results must be in seed order. */
-export function buildSwarmReport(
+export function buildSwarmFuzzReport(
   algorithm: Algorithm,
   properties: readonly Property[],
   firstSeed: number,
-  batches: readonly SwarmBatch[],
-): SwarmReport {
+  batches: readonly SwarmFuzzJobResult[],
+): SwarmFuzzReport {
   const hashes = batches.flatMap((batch) => batch.hashes);
   const sink = new RollingHash();
   for (const hash of hashes) sink.word(hashText(hash));
@@ -265,14 +265,14 @@ export function buildSwarmReport(
 }
 
 /** Splits a range of seeds into jobs of at most `size` runs. */
-export function createSwarmJobs(
+export function createSwarmFuzzJobs(
   algorithm: string,
   firstSeed: number,
   runs: number,
   size: number,
   workload?: string,
-): readonly SwarmJob[] {
-  const jobs: SwarmJob[] = [];
+): readonly SwarmFuzzJob[] {
+  const jobs: SwarmFuzzJob[] = [];
   for (let done = 0; done < runs; done += size) {
     const job = { algorithm, firstSeed: firstSeed + done, runs: Math.min(size, runs - done) };
     jobs.push(workload === undefined ? job : { ...job, workload });

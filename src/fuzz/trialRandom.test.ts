@@ -3,14 +3,14 @@
  * weighted.
  */
 import { describe, expect, it } from 'vitest';
-import { TrialRandom } from './trialRandom';
+import { FuzzTrialRandom } from './trialRandom';
 
 const LIST = ['a', 'b', 'c', 'd', 'e'] as const;
 
 describe('random choices', () => {
   it('are the same for the same seed', () => {
     const all = (seed: string): unknown[] => {
-      const random = new TrialRandom(seed);
+      const random = new FuzzTrialRandom(seed);
       return [random.integer(1, 9), random.ms(0, 5), random.pick(LIST), random.some(LIST)];
     };
     expect(all('x')).toEqual(all('x'));
@@ -18,7 +18,7 @@ describe('random choices', () => {
   });
 
   it('stay within their bounds and round times to microseconds', () => {
-    const random = new TrialRandom('bounds');
+    const random = new FuzzTrialRandom('bounds');
     for (let round = 0; round < 500; round++) {
       const ms = random.ms(0.5, 2);
       expect(ms).toBeGreaterThanOrEqual(0.5);
@@ -32,7 +32,7 @@ describe('random choices', () => {
   });
 
   it('preserve order in subsets and keep all items in a shuffle', () => {
-    const random = new TrialRandom('order');
+    const random = new FuzzTrialRandom('order');
     for (let round = 0; round < 100; round++) {
       const some = random.subset(LIST, 3);
       expect(some).toEqual(LIST.filter((one) => some.includes(one)));
@@ -42,7 +42,7 @@ describe('random choices', () => {
   });
 
   it('follow their weights', () => {
-    const random = new TrialRandom('weights');
+    const random = new FuzzTrialRandom('weights');
     const counts = { rare: 0, never: 0, often: 0 };
     const weights = { rare: 1, never: 0, often: 9 };
     for (let round = 0; round < 2000; round++) {

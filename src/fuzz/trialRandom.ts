@@ -5,7 +5,7 @@
  */
 import { RandomStream } from '../lib/random';
 
-export class TrialRandom {
+export class FuzzTrialRandom {
   private readonly stream: RandomStream;
 
   constructor(seed: string) {

@@ -1,6 +1,6 @@
 /** Tests the units of long times, and that the fast formatting path gives the same results as `Intl.NumberFormat`. */
 import { expect, it } from 'vitest';
-import { formatAxisTick, formatClock, formatTime, formatNumber } from './format';
+import { formatAxisTick, formatClockTime, formatTime, formatNumber } from './format';
 
 const createEnglishFormat = (minDecimals: number, maxDecimals: number): Intl.NumberFormat =>
   new Intl.NumberFormat('en', {
@@ -12,7 +12,7 @@ it('formats times in the first two seconds like Intl.NumberFormat', () => {
   const [timeFormat, clockFormat] = [createEnglishFormat(0, 1), createEnglishFormat(1, 1)];
   const mismatches: string[] = [];
   for (let us = 0; us < 2_000_000; us += 50) {
-    const actual = `${formatTime(us, 'en')}, ${formatClock(us, 'en')}`;
+    const actual = `${formatTime(us, 'en')}, ${formatClockTime(us, 'en')}`;
     const expected = `${timeFormat.format(us / 1000)} ms, ${clockFormat.format(us / 1000)} ms`;
     if (actual !== expected) mismatches.push(`${actual}, not ${expected}`);
   }
@@ -36,7 +36,7 @@ it.each([
   [1_131_872_500, '18:51.8725 min', '18:51.8725'],
   [3_605_500_000, '60:05.5 min', '60:05.5000'],
 ])('formats %i us as %s, and as %s on the clock', (us, time, clock) => {
-  expect([formatTime(us, 'en'), formatClock(us, 'en')]).toEqual([time, clock]);
+  expect([formatTime(us, 'en'), formatClockTime(us, 'en')]).toEqual([time, clock]);
 });
 
 it('gives all ticks of an axis the same unit', () => {

@@ -72,7 +72,7 @@ export function formatTime(us: Micros, language: string): string {
 }
 
 /** Always shows every decimal, so that the clock's width does not jitter. `m:ss` needs no unit here. */
-export function formatClock(us: Micros, language: string): string {
+export function formatClockTime(us: Micros, language: string): string {
   const long = formatLongTime(us, 4, language);
   if (long !== null) return long.replace(' min', '');
   const ms = us / 1000;

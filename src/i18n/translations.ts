@@ -11,13 +11,13 @@ import type { Algorithm } from '../engine/protocol';
 const PAGE_NAMESPACE = 'page';
 const NARRATION_NAMESPACE = 'narration';
 
-export type Texts = { readonly [key: string]: string };
+export type TranslationTable = { readonly [key: string]: string };
 
 /** Texts added by lazily loaded modules, which may load before or after `initTranslations` runs. */
-let lazyTexts: Texts = {};
+let lazyTexts: TranslationTable = {};
 
 /** Initializes i18next synchronously, so `t` works as soon as this returns. */
-export function initTranslations(page: Texts, narration: Texts): void {
+export function initTranslations(page: TranslationTable, narration: TranslationTable): void {
   void i18next.use(initReactI18next).init({
     lng: 'en',
     fallbackLng: 'en',
@@ -36,19 +36,19 @@ export function initTranslations(page: Texts, narration: Texts): void {
 }
 
 /** Registers the texts of a lazily loaded module. */
-export function addPageTexts(texts: Texts): void {
+export function registerUiTranslations(texts: TranslationTable): void {
   lazyTexts = { ...lazyTexts, ...texts };
   if (i18next.isInitialized) i18next.addResourceBundle('en', PAGE_NAMESPACE, texts, true, true);
 }
 
-const namespaces = new WeakMap<Texts, string>();
+const namespaces = new WeakMap<TranslationTable, string>();
 let variantCount = 0;
 
 /**
  * Returns the i18next namespace of an algorithm or variant, and registers its texts on first use.
  * Variants get separate namespaces because they may define different texts for the same key.
  */
-export function getAlgorithmNamespace({
+export function getAlgorithmI18nNamespace({
   id,
   presentation,
 }: Pick<Algorithm, 'id' | 'presentation'>): string {

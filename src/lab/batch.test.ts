@@ -9,9 +9,9 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import type { Scenario } from '../scenario/types';
 import { runToEnd } from '../session/runToEnd';
 import { buildRunSummary } from '../session/summary';
-import type { LabRow } from './batch';
-import { BatchRunner, runBatch } from './batch';
-import type { ElectionSelection } from './electionSelection';
+import type { ElectionResultRow } from './batch';
+import { BatchRunner, runScenarioBatch } from './batch';
+import type { ElectionToMeasure } from './electionSelection';
 
 const CRASH: Scenario = {
   v: 2,
@@ -80,9 +80,9 @@ function getSessionRows(scenario: Scenario, algorithm: Algorithm, seed: string):
 function rows(
   scenario: Scenario,
   algorithm: Algorithm,
-  election: ElectionSelection,
-): readonly LabRow[] {
-  return runBatch({ scenario, firstSeed: 11, runs: 8, election }, algorithm).rows;
+  election: ElectionToMeasure,
+): readonly ElectionResultRow[] {
+  return runScenarioBatch({ scenario, firstSeed: 11, runs: 8, election }, algorithm).rows;
 }
 
 const SEEDS = Array.from({ length: 8 }, (_, n) => String(11 + n));

@@ -22,20 +22,20 @@ import { computeSplitBrainUs } from '../session/summary';
 import type { MessageCounts } from '../session/summary';
 import type { LeadershipClaim } from '../session/types';
 import type { ElectionOutcome } from './censoring';
-import { findEndState, findElectionOutcome, listCensoredMetrics } from './censoring';
+import { findClusterEndState, findElectionOutcome, listMetricsCutOffByRunEnd } from './censoring';
 import { PropertyEvaluator } from './propertyChecks';
-import type { SeedViolation } from './propertyChecks';
-import { selectElections } from './electionSelection';
-import type { ElectionSelection } from './electionSelection';
-import { SendLog } from './sendLog';
+import type { PropertyViolationWithSeed } from './propertyChecks';
+import { selectElectionsToMeasure } from './electionSelection';
+import type { ElectionToMeasure } from './electionSelection';
+import { MessageCountLog } from './sendLog';
 
 /** A range of consecutive seeds for one worker. Must be serializable. */
-export interface LabJob {
+export interface BatchRunJob {
   readonly scenario: Scenario;
   /** The seeds are `firstSeed`, `firstSeed + 1` and so on, as strings. */
   readonly firstSeed: number;
   readonly runs: number;
-  readonly election: ElectionSelection;
+  readonly election: ElectionToMeasure;
   /** Check the properties in every run, which takes several times as long. */
   readonly claims?: boolean;
 }
@@ -54,17 +54,17 @@ interface RunMetrics {
    * Leaderless and split-brain time since the start of the comparison. Present only when clusters
    * are compared.
    */
-  readonly compared?: ComparedMetrics;
+  readonly compared?: ClusterComparisonMetrics;
 }
 
 /** Metrics measured over the same time range in each of the compared clusters. */
-export interface ComparedMetrics {
+export interface ClusterComparisonMetrics {
   readonly leaderlessMs: number;
   readonly splitBrainMs: number;
 }
 
 /** Scenario settings that differ from seed to seed in a comparison. */
-export interface RunOverrides {
+export interface PerSeedOverrides {
   readonly shiftMs: number;
   readonly untilMs: number;
   readonly commands: readonly Command[];
@@ -73,7 +73,7 @@ export interface RunOverrides {
 }
 
 /** One election of one run. Times are in milliseconds, or null if the run ended without a value. */
-export interface LabRow extends RunMetrics, Omit<ElectionFigures, 'startMs'> {
+export interface ElectionResultRow extends RunMetrics, Omit<ElectionFigures, 'startMs'> {
   readonly startMs: number | null;
   /** The number of messages sent during the election, by wire name. */
   readonly messages: MessageCounts;
@@ -83,19 +83,19 @@ export interface LabRow extends RunMetrics, Omit<ElectionFigures, 'startMs'> {
 }
 
 /** A run that reached a resource limit before its end. */
-export interface StoppedRun {
+export interface RunStoppedAtLimit {
   readonly seed: string;
   readonly reason: RunLimitReason;
 }
 
 export interface BatchResult {
-  readonly rows: readonly LabRow[];
-  readonly stopped: readonly StoppedRun[];
+  readonly rows: readonly ElectionResultRow[];
+  readonly stopped: readonly RunStoppedAtLimit[];
   /** The violated properties. Empty unless properties were checked. */
-  readonly broken: readonly SeedViolation[];
+  readonly broken: readonly PropertyViolationWithSeed[];
 }
 
-type ElectionMetrics = Omit<LabRow, keyof RunMetrics | 'messages' | 'outcome' | 'neverRecovered'>;
+type ElectionMetrics = Omit<ElectionResultRow, keyof RunMetrics | 'messages' | 'outcome' | 'neverRecovered'>;
 
 /** Placeholder metrics for a run without the requested election. */
 const NO_ELECTION: ElectionMetrics = {
@@ -118,12 +118,12 @@ function createRow(
   messages: MessageCounts,
   outcome: ElectionOutcome,
   censored: readonly string[],
-): LabRow {
+): ElectionResultRow {
   const { seed, traceHash, leaderlessMs, splitBrainMs, workload, compared } = run;
   const { startMs, electedMs, endMs, downtimeMs, doubtMs, rounds, winner } = election;
   // Assigned field by field, because a spread gives each row its own hidden class and slows down
   // all code that reads rows.
-  const row: { -readonly [Key in keyof LabRow]: LabRow[Key] } = {
+  const row: { -readonly [Key in keyof ElectionResultRow]: ElectionResultRow[Key] } = {
     seed,
     traceHash,
     startMs,
@@ -159,7 +159,7 @@ export class BatchRunner {
   private readonly complete: Scenario;
   /** The spec of the first run, which later runs reuse with a new seed. */
   private first: RunSpec | null = null;
-  private readonly log = new SendLog();
+  private readonly log = new MessageCountLog();
 
   /**
    * The scenario must already be validated against the algorithm. `untilMs` defaults to 10 s, as
@@ -181,7 +181,7 @@ export class BatchRunner {
    * Runs one seed to the end. An error from a handler is rethrown with the seed and time in its
    * message.
    */
-  run(seed: string, selection: ElectionSelection, overrides?: RunOverrides): BatchResult {
+  run(seed: string, selection: ElectionToMeasure, overrides?: PerSeedOverrides): BatchResult {
     const facts: Fact[] = [];
     this.log.clear();
     const spec = this.createSpec(seed, overrides);
@@ -203,7 +203,7 @@ export class BatchRunner {
     return this.report(kernel, facts, seed, selection, evaluator, overrides?.fromUs);
   }
 
-  private createSpec(seed: string, overrides?: RunOverrides): RunSpec {
+  private createSpec(seed: string, overrides?: PerSeedOverrides): RunSpec {
     const { complete, algorithm } = this;
     if (overrides !== undefined) {
       const { shiftMs, untilMs: endMs, commands } = overrides;
@@ -218,7 +218,7 @@ export class BatchRunner {
     kernel: Kernel,
     facts: readonly Fact[],
     seed: string,
-    selection: ElectionSelection,
+    selection: ElectionToMeasure,
     evaluator: PropertyEvaluator | null,
     fromUs?: Micros,
   ): BatchResult {
@@ -242,18 +242,18 @@ export class BatchRunner {
         },
       }),
     };
-    const end = findEndState(history);
+    const end = findClusterEndState(history);
     const ongoing = spec.algorithm.workload?.ongoing?.(kernel.view) ?? [];
     const buildRow = (
       election: ElectionRecord | null,
       metrics: ElectionMetrics,
       sends: MessageCounts,
-    ): LabRow =>
+    ): ElectionResultRow =>
       createRow(run, metrics, sends, findElectionOutcome(election, history, end, selection), [
-        ...listCensoredMetrics(election, end),
+        ...listMetricsCutOffByRunEnd(election, end),
         ...ongoing.map((name) => `workload.${name}`),
       ]);
-    const rows = selectElections(history.elections, facts, selection).map((one) => {
+    const rows = selectElectionsToMeasure(history.elections, facts, selection).map((one) => {
       let metrics = computeElectionMetrics(one, leaderless);
       // The election is still open, but the outage is over, so its length is known.
       if (one.endUs === null && end.hasLeader) {
@@ -276,15 +276,15 @@ export class BatchRunner {
 }
 
 /** Runs all seeds of a job in order, and checks the given properties in each run. */
-export function runBatch(
-  { scenario, firstSeed, runs, election }: Omit<LabJob, 'claims'>,
+export function runScenarioBatch(
+  { scenario, firstSeed, runs, election }: Omit<BatchRunJob, 'claims'>,
   algorithm: Algorithm,
   properties: readonly Property[] = [],
 ): BatchResult {
   const batch = new BatchRunner(scenario, algorithm, properties);
-  const rows: LabRow[] = [];
-  const stopped: StoppedRun[] = [];
-  const broken: SeedViolation[] = [];
+  const rows: ElectionResultRow[] = [];
+  const stopped: RunStoppedAtLimit[] = [];
+  const broken: PropertyViolationWithSeed[] = [];
   for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
     const one = batch.run(String(seed), election);
     rows.push(...one.rows);

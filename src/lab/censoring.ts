@@ -3,7 +3,7 @@
  * such a run "never recovered" for that metric.
  */
 import type { ElectionRecord, LeadershipHistory } from '../properties/leadershipHistory';
-import type { ElectionSelection } from './electionSelection';
+import type { ElectionToMeasure } from './electionSelection';
 
 export const ELECTION_OUTCOMES = [
   'elected',
@@ -29,15 +29,15 @@ export type ElectionOutcome = (typeof ELECTION_OUTCOMES)[number];
 /** The metrics of an election that grow for as long as it is open, with or without a leader. */
 const OPEN_ELECTION_METRICS = ['doubtMs', 'electedMs', 'rounds', 'messages'];
 
-export const ELECTION_METRICS: readonly string[] = ['downtimeMs', ...OPEN_ELECTION_METRICS];
+export const ELECTION_METRIC_NAMES: readonly string[] = ['downtimeMs', ...OPEN_ELECTION_METRICS];
 
 /** The state of a cluster when its run ends. */
-export interface EndState {
+export interface ClusterEndState {
   readonly hasLeader: boolean;
   readonly hasSplitBrain: boolean;
 }
 
-export function findEndState({ reigns, selfBeliefs }: LeadershipHistory): EndState {
+export function findClusterEndState({ reigns, selfBeliefs }: LeadershipHistory): ClusterEndState {
   return {
     hasLeader: reigns.some(({ toUs }) => toUs === null),
     hasSplitBrain: selfBeliefs.filter(({ toUs }) => toUs === null).length > 1,
@@ -48,8 +48,8 @@ export function findEndState({ reigns, selfBeliefs }: LeadershipHistory): EndSta
 export function findElectionOutcome(
   election: ElectionRecord | null,
   { reigns, elections }: LeadershipHistory,
-  { hasLeader, hasSplitBrain }: EndState,
-  selection: ElectionSelection,
+  { hasLeader, hasSplitBrain }: ClusterEndState,
+  selection: ElectionToMeasure,
 ): ElectionOutcome {
   if (election !== null && election.endUs !== null) return 'elected';
   if (!hasLeader) return 'noLeader';
@@ -63,13 +63,13 @@ export function findElectionOutcome(
 }
 
 /** The names of the cluster's metrics that the end of the run cut off. */
-export function listCensoredMetrics(
+export function listMetricsCutOffByRunEnd(
   election: ElectionRecord | null,
-  end: EndState,
+  end: ClusterEndState,
 ): readonly string[] {
   const names: string[] = [];
   const hasEnded = election !== null && election.endUs !== null;
-  if (!hasEnded && !end.hasLeader) names.push(...ELECTION_METRICS);
+  if (!hasEnded && !end.hasLeader) names.push(...ELECTION_METRIC_NAMES);
   else if (!hasEnded && election !== null) names.push(...OPEN_ELECTION_METRICS);
   if (!end.hasLeader) names.push('leaderlessMs');
   if (end.hasSplitBrain) names.push('splitBrainMs');
@@ -80,7 +80,7 @@ export function listCensoredMetrics(
  * True if the metric was still growing when the run ended. A workload's metric is named with its
  * prefix, as in `workload.unavailableMs`.
  */
-export function isCensored(
+export function isMetricCutOffByRunEnd(
   { neverRecovered }: { readonly neverRecovered?: readonly string[] },
   metric: string,
 ): boolean {

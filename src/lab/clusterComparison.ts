@@ -10,26 +10,26 @@ import type { Algorithm, Fact, Micros } from '../engine/protocol';
 import { LeadershipHistory } from '../properties/leadershipHistory';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { MAX_TIME_MS } from '../scenario/limits';
-import { getScenarioShiftUs } from '../scenario/commandTimeShift';
+import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import type { NodeSwap } from '../scenario/swapNodes';
 import { swapNodesInCommands } from '../scenario/swapNodes';
 import type { Command, Scenario } from '../scenario/types';
-import { findLeaderSwap } from '../session/comparisonSetup';
+import { findLeaderSwapBetweenClusters } from '../session/comparisonSetup';
 import type { Property } from '../properties/types';
-import type { LabRow, StoppedRun } from './batch';
+import type { ElectionResultRow, RunStoppedAtLimit } from './batch';
 import { BatchRunner } from './batch';
 import { buildPropertyReports } from './propertyChecks';
-import type { SeedViolation } from './propertyChecks';
+import type { PropertyViolationWithSeed } from './propertyChecks';
 import type { JobRunner } from './runLab';
 import { splitSeedRange } from './runLab';
-import type { LabReport } from './statistics';
-import { buildLabReport } from './statistics';
-import type { ElectionSelection } from './electionSelection';
-import { getDefaultElectionSelection } from './electionSelection';
-import { getTimingPeriodsMs, withRandomFaultOffset } from './faultOffset';
+import type { BatchStatisticsReport } from './statistics';
+import { buildBatchStatisticsReport } from './statistics';
+import type { ElectionToMeasure } from './electionSelection';
+import { getDefaultElectionToMeasure } from './electionSelection';
+import { getHeartbeatAndDetectionMs, withRandomFaultOffset } from './faultOffset';
 
 /** A range of consecutive seeds for the compared clusters. Must be serializable. */
-export interface CompareJob {
+export interface ClusterComparisonJob {
   /** Every scenario has the commands and `shiftMs` of the first. */
   readonly scenarios: readonly Scenario[];
   readonly firstSeed: number;
@@ -39,7 +39,7 @@ export interface CompareJob {
 }
 
 /** A row with the per-seed settings needed to replay its run. */
-export interface CompareRow extends LabRow {
+export interface ClusterComparisonRow extends ElectionResultRow {
   readonly shiftMs: number;
   readonly untilMs: number;
   /** False if the run ended without a leader, in split brain, or with an election still open. */
@@ -49,22 +49,22 @@ export interface CompareRow extends LabRow {
 }
 
 interface ClusterResult {
-  readonly rows: readonly CompareRow[];
-  readonly stopped: readonly StoppedRun[];
-  readonly broken: readonly SeedViolation[];
+  readonly rows: readonly ClusterComparisonRow[];
+  readonly stopped: readonly RunStoppedAtLimit[];
+  readonly broken: readonly PropertyViolationWithSeed[];
 }
 
-export interface ClusterReport extends Omit<LabReport, 'perRun'> {
+export interface ClusterReport extends Omit<BatchStatisticsReport, 'perRun'> {
   readonly scenario: Scenario;
   /** The number of runs that ended before the cluster recovered. */
   readonly neverRecovered: number;
-  readonly perRun: readonly CompareRow[];
+  readonly perRun: readonly ClusterComparisonRow[];
 }
 
-export interface Comparison {
-  readonly election: ElectionSelection;
+export interface ClusterComparisonReport {
+  readonly election: ElectionToMeasure;
   readonly clusters: readonly ClusterReport[];
-  readonly stopped: readonly StoppedRun[];
+  readonly stopped: readonly RunStoppedAtLimit[];
 }
 
 /** The other clusters stop waiting for a cluster that has no leader by this time. */
@@ -115,7 +115,7 @@ class ProbeRun {
 }
 
 /** Returns the first time at which all the clusters have a leader when run without commands. */
-export function findAllHaveLeaderUs(
+export function findTimeWhenAllClustersHaveLeader(
   scenarios: readonly Scenario[],
   algorithms: readonly Algorithm[],
 ): Micros {
@@ -139,7 +139,7 @@ function findLastCommandEndUs(scenario: Scenario, algorithm: Algorithm): Micros 
   const times = new Kernel(spec).commandTimes();
   return spec.commands.reduce(
     (last, command, index) => Math.max(last, (times[index] ?? 0) + 1000 * pauseMs(command)),
-    getScenarioShiftUs(scenario),
+    getScenarioTimeShiftUs(scenario),
   );
 }
 
@@ -162,20 +162,20 @@ function computeSeedTiming(
   given: readonly Scenario[],
   algorithms: readonly Algorithm[],
 ): SeedTiming {
-  const fromUs = findAllHaveLeaderUs(given, algorithms);
-  const shiftUs = fromUs + getScenarioShiftUs(given[0] as Scenario);
+  const fromUs = findTimeWhenAllClustersHaveLeader(given, algorithms);
+  const shiftUs = fromUs + getScenarioTimeShiftUs(given[0] as Scenario);
   const getAlgorithm = (index: number): Algorithm => algorithms[index] as Algorithm;
   const clusters = given.map((one, index) => ({
     scenario: { ...one, shiftMs: shiftUs / 1000 },
     algorithm: getAlgorithm(index),
   }));
   const swaps = clusters.map((one, index) =>
-    index === 0 ? null : findLeaderSwap(one, clusters[0] ?? one),
+    index === 0 ? null : findLeaderSwapBetweenClusters(one, clusters[0] ?? one),
   );
   const scenarios = clusters.map(({ scenario }, index) => applySwap(scenario, swaps[index]));
   const detectionUs = Math.max(
     ...scenarios.map(
-      (one, index) => 1000 * getTimingPeriodsMs(one, getAlgorithm(index)).detectionMs,
+      (one, index) => 1000 * getHeartbeatAndDetectionMs(one, getAlgorithm(index)).detectionMs,
     ),
   );
   const lastUs = Math.max(
@@ -202,18 +202,18 @@ function computeSeedTiming(
 
 /** Runs all seeds of a job and returns one result per cluster. */
 export function runComparisonBatch(
-  { scenarios, firstSeed, runs }: CompareJob,
+  { scenarios, firstSeed, runs }: ClusterComparisonJob,
   algorithms: readonly Algorithm[],
   properties: readonly (readonly Property[])[] = [],
 ): readonly ClusterResult[] {
   const batches = scenarios.map(
     (one, index) => new BatchRunner(one, algorithms[index] as Algorithm, properties[index]),
   );
-  const election = getDefaultElectionSelection(scenarios[0] as Scenario);
+  const election = getDefaultElectionToMeasure(scenarios[0] as Scenario);
   const results = scenarios.map(() => ({
-    rows: [] as CompareRow[],
-    stopped: [] as StoppedRun[],
-    broken: [] as SeedViolation[],
+    rows: [] as ClusterComparisonRow[],
+    stopped: [] as RunStoppedAtLimit[],
+    broken: [] as PropertyViolationWithSeed[],
   }));
   for (let number = firstSeed; number < firstSeed + runs; number++) {
     const seed = String(number);
@@ -236,7 +236,7 @@ export function runComparisonBatch(
 }
 
 /** Returns a standalone scenario that reproduces the row's trace hash. */
-export function buildScenarioForRow(scenario: Scenario, row: CompareRow): Scenario {
+export function buildScenarioForResultRow(scenario: Scenario, row: ClusterComparisonRow): Scenario {
   const { seed, shiftMs, untilMs, swapped } = row;
   return { ...applySwap(scenario, swapped), seed, shiftMs, untilMs };
 }
@@ -253,7 +253,7 @@ export function applySharedFaults(
   const [first] = scenarios;
   if (first === undefined) return [];
   const periods = scenarios.map(
-    (one, index) => getTimingPeriodsMs(one, algorithms[index] as Algorithm).routineMs,
+    (one, index) => getHeartbeatAndDetectionMs(one, algorithms[index] as Algorithm).routineMs,
   );
   const { commands = [], shiftMs = 0 } = vary
     ? withRandomFaultOffset(first, Math.max(...periods))
@@ -261,7 +261,7 @@ export function applySharedFaults(
   return scenarios.map(({ untilMs: _, ...one }) => ({ ...one, commands, shiftMs }));
 }
 
-export interface ComparisonRequest extends Omit<CompareJob, 'claims'> {
+export interface ClusterComparisonRequest extends Omit<ClusterComparisonJob, 'claims'> {
   /** The properties to check, indexed by cluster. If absent, none are checked. */
   readonly properties?: readonly (readonly Property[])[];
 }
@@ -270,10 +270,10 @@ export interface ComparisonRequest extends Omit<CompareJob, 'claims'> {
  * Runs all seeds of all clusters. The scenarios must come from `applySharedFaults` and be
  * validated.
  */
-export async function runComparison(
-  request: ComparisonRequest,
+export async function runClusterComparison(
+  request: ClusterComparisonRequest,
   runJobs: JobRunner,
-): Promise<Comparison> {
+): Promise<ClusterComparisonReport> {
   const { scenarios, runs, properties } = request;
   const claims = properties !== undefined && { claims: true };
   const jobs = splitSeedRange(request).map((range) => ({ scenarios, ...range, ...claims }));
@@ -286,13 +286,13 @@ export async function runComparison(
     return {
       scenario,
       neverRecovered,
-      ...buildLabReport(perRun, runs),
+      ...buildBatchStatisticsReport(perRun, runs),
       perRun,
       ...(checkedProperties && { claims: buildPropertyReports(checkedProperties, broken) }),
     };
   });
   return {
-    election: getDefaultElectionSelection(scenarios[0] as Scenario),
+    election: getDefaultElectionToMeasure(scenarios[0] as Scenario),
     clusters,
     stopped: results.flatMap((one) => one.flatMap(({ stopped }) => stopped)),
   };

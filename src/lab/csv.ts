@@ -3,12 +3,12 @@
  * workload metric. Add new columns at the end, so that scripts that read by position keep working.
  */
 import { formatCsvRow } from '../lib/csv';
-import type { LabRow } from './batch';
-import { isCensored } from './censoring';
+import type { ElectionResultRow } from './batch';
+import { isMetricCutOffByRunEnd } from './censoring';
 import { countElectionMessages, listWorkloadMetrics } from './statistics';
 
 /** Returns the message types that occur in any row, in alphabetical order. */
-function listMessageTypes(rows: readonly LabRow[]): readonly string[] {
+function listMessageTypes(rows: readonly ElectionResultRow[]): readonly string[] {
   const types = new Set<string>();
   // Key order does not matter here, because the result is sorted.
 
@@ -19,13 +19,13 @@ function listMessageTypes(rows: readonly LabRow[]): readonly string[] {
 /** Each duration has a status column, because its number is only a lower bound if the run never recovered. */
 const DURATIONS = ['downtimeMs', 'doubtMs', 'leaderlessMs', 'splitBrainMs'] as const;
 
-function formatStatus(row: LabRow, metric: string, value: number | null): string | null {
-  if (isCensored(row, metric)) return 'never recovered';
+function formatStatus(row: ElectionResultRow, metric: string, value: number | null): string | null {
+  if (isMetricCutOffByRunEnd(row, metric)) return 'never recovered';
   return value === null ? null : 'complete';
 }
 
 /** Returns the CSV lines, starting with the header. */
-export function formatLabCsv(rows: readonly LabRow[]): readonly string[] {
+export function formatBatchResultsCsv(rows: readonly ElectionResultRow[]): readonly string[] {
   const types = listMessageTypes(rows);
   const workloadMetrics = listWorkloadMetrics(rows);
   const durations = workloadMetrics.filter((name) => name.endsWith('Ms'));

@@ -4,11 +4,11 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { KEY_EVENT_KINDS } from '../narration/keyEvent';
 import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
 import type { Command, Scenario } from '../scenario/types';
-import { runBatch } from './batch';
-import type { LabRow } from './batch';
-import { buildLabReport } from './statistics';
-import { FAULT_COMMANDS, getDefaultElectionSelection } from './electionSelection';
-import type { ElectionSelection } from './electionSelection';
+import { runScenarioBatch } from './batch';
+import type { ElectionResultRow } from './batch';
+import { buildBatchStatisticsReport } from './statistics';
+import { FAULT_COMMANDS, getDefaultElectionToMeasure } from './electionSelection';
+import type { ElectionToMeasure } from './electionSelection';
 
 const withCommands = (...commands: readonly Command[]): Scenario => ({
   v: 2,
@@ -18,11 +18,11 @@ const withCommands = (...commands: readonly Command[]): Scenario => ({
   untilMs: 4000,
 });
 
-function rows(scenario: Scenario, election: ElectionSelection, runs = 20): readonly LabRow[] {
-  return runBatch({ scenario, firstSeed: 1, runs, election }, raft).rows;
+function rows(scenario: Scenario, election: ElectionToMeasure, runs = 20): readonly ElectionResultRow[] {
+  return runScenarioBatch({ scenario, firstSeed: 1, runs, election }, raft).rows;
 }
 
-const starts = (scenario: Scenario, election: ElectionSelection): readonly (number | null)[] => [
+const starts = (scenario: Scenario, election: ElectionToMeasure): readonly (number | null)[] => [
   ...new Set(rows(scenario, election).map(({ startMs }) => startMs)),
 ];
 
@@ -62,27 +62,27 @@ describe('the election after the first fault', () => {
     if (opened?.ok !== true) throw new Error('The library has no such scenario');
     const { scenario } = opened.value;
     const wider = { ...scenario, params: { ...scenario.params, electionTimeoutMs: [150, 200] } };
-    expect(getDefaultElectionSelection(wider)).toBe('fault');
-    const crashes = rows(wider, getDefaultElectionSelection(wider), 200);
+    expect(getDefaultElectionToMeasure(wider)).toBe('fault');
+    const crashes = rows(wider, getDefaultElectionToMeasure(wider), 200);
     expect(crashes).toEqual(rows(wider, 'first', 200));
-    expect(buildLabReport(crashes, 200).measures.downtimeMs.min).toBeGreaterThan(75);
+    expect(buildBatchStatisticsReport(crashes, 200).measures.downtimeMs.min).toBeGreaterThan(75);
   });
 });
 
 describe('the default election selection', () => {
   it('is `fault` if the scenario has a fault, and otherwise `last`', () => {
-    expect(getDefaultElectionSelection(withCommands({ atMs: 1, do: 'pause', node: 'n1' }))).toBe(
+    expect(getDefaultElectionToMeasure(withCommands({ atMs: 1, do: 'pause', node: 'n1' }))).toBe(
       'fault',
     );
-    expect(getDefaultElectionSelection(withCommands({ atMs: 1, do: 'timeout', node: 'n1' }))).toBe(
+    expect(getDefaultElectionToMeasure(withCommands({ atMs: 1, do: 'timeout', node: 'n1' }))).toBe(
       'last',
     );
-    expect(getDefaultElectionSelection({ v: 2, algorithm: 'raft', nodes: 5 })).toBe('last');
+    expect(getDefaultElectionToMeasure({ v: 2, algorithm: 'raft', nodes: 5 })).toBe('last');
   });
 
   it('counts the same commands as faults as the UI does', () => {
     const marked = Object.entries(KEY_EVENT_KINDS)
-      .filter(([, { sign }]) => ['crash', 'tear', 'fault'].includes(sign))
+      .filter(([, { symbol }]) => ['crash', 'tear', 'fault'].includes(symbol))
       .map(([kind]) => kind);
     expect([...FAULT_COMMANDS].sort()).toEqual(marked.sort());
   });

@@ -7,7 +7,7 @@ import type { CommandAction, Scenario } from '../scenario/types';
  * Which elections of a run to measure: the first, the last, all, the first after the first fault,
  * or the Nth (counting from 1).
  */
-export type ElectionSelection = 'first' | 'last' | 'all' | 'fault' | number;
+export type ElectionToMeasure = 'first' | 'last' | 'all' | 'fault' | number;
 
 /** The commands that count as faults. The UI's timelines mark the same commands. */
 export const FAULT_COMMANDS: ReadonlySet<CommandAction['do']> = new Set<CommandAction['do']>([
@@ -15,7 +15,7 @@ export const FAULT_COMMANDS: ReadonlySet<CommandAction['do']> = new Set<CommandA
   ...(['drop', 'duplicate', 'delay', 'deliver'] as const),
 ]);
 
-export function getDefaultElectionSelection({ commands = [] }: Scenario): ElectionSelection {
+export function getDefaultElectionToMeasure({ commands = [] }: Scenario): ElectionToMeasure {
   return commands.some((command) => FAULT_COMMANDS.has(command.do)) ? 'fault' : 'last';
 }
 
@@ -45,10 +45,10 @@ function findElectionAfterFault(
 }
 
 /** Returns the elections to measure, or an empty list if the run has no such election. */
-export function selectElections(
+export function selectElectionsToMeasure(
   elections: readonly ElectionRecord[],
   facts: readonly Fact[],
-  selection: ElectionSelection,
+  selection: ElectionToMeasure,
 ): readonly ElectionRecord[] {
   if (selection === 'all') return elections;
   if (selection === 'fault')

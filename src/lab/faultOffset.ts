@@ -6,17 +6,17 @@
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 import { getParamsWithDefaults } from '../scenario/buildRunSpec';
-import { selectVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/variants';
 
 /**
  * Returns the heartbeat or ping interval, and the longest time that a leader crash can go
  * undetected.
  */
-export function getTimingPeriodsMs(
+export function getHeartbeatAndDetectionMs(
   scenario: Scenario,
   baseAlgorithm: Algorithm,
 ): { readonly routineMs: number; readonly detectionMs: number } {
-  const algorithm = selectVariant(baseAlgorithm, scenario.params);
+  const algorithm = selectAlgorithmVariant(baseAlgorithm, scenario.params);
   const params = algorithm.resolveParams(getParamsWithDefaults(scenario, algorithm));
   const { routineUs, detectionUs } = algorithm.presentation.periods(params);
   return { routineMs: routineUs / 1000, detectionMs: detectionUs / 1000 };

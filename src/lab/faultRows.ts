@@ -6,7 +6,7 @@ import type { NodeId } from '../engine/protocol';
 import type { Command, NetworkConfig, Scenario } from '../scenario/types';
 
 /** The state of the stable cluster that a fault is injected into. */
-export interface StableCluster {
+export interface ClusterBeforeFault {
   /** The current leader. `others` are the remaining four nodes, in list order. */
   readonly leader: NodeId;
   readonly others: readonly NodeId[];
@@ -28,7 +28,7 @@ export interface FaultTableRow {
   /** The row's label in the table. */
   readonly name: string;
   readonly description: string;
-  readonly createCommands: (cluster: StableCluster) => readonly Command[];
+  readonly createCommands: (cluster: ClusterBeforeFault) => readonly Command[];
   /** Invalid scenario fields that validation must reject. Absent if the scenario is valid. */
   readonly refused?: Partial<Scenario>;
 }
@@ -48,7 +48,7 @@ function roundToMicrosecond(ms: number): number {
 }
 
 /** Makes two followers time out, so that elections happen during the fault. */
-function triggerElections({ others, atMs, unitMs }: StableCluster): readonly Command[] {
+function triggerElections({ others, atMs, unitMs }: ClusterBeforeFault): readonly Command[] {
   return [0.7, 1.9].map((units, index) => ({
     atMs: roundToMicrosecond(atMs + units * unitMs),
     do: 'timeout',
@@ -58,7 +58,7 @@ function triggerElections({ others, atMs, unitMs }: StableCluster): readonly Com
 
 /** Changes the network settings and then triggers three elections. */
 function createNetworkFault(
-  rules: (cluster: StableCluster) => NetworkConfig,
+  rules: (cluster: ClusterBeforeFault) => NetworkConfig,
 ): FaultTableRow['createCommands'] {
   return (cluster) => [
     { atMs: cluster.atMs, do: 'set', network: rules(cluster) },
@@ -76,7 +76,7 @@ function createNetworkFault(
  * majority or a grant, the leader is then isolated, so that only its clock can make it step down.
  */
 function createClockFault(
-  set: (cluster: StableCluster) => readonly Command[],
+  set: (cluster: ClusterBeforeFault) => readonly Command[],
 ): FaultTableRow['createCommands'] {
   return (cluster) => [
     { atMs: cluster.atMs, do: 'set', network: { delayMs: [14, 22] } },
@@ -114,7 +114,7 @@ function createDiskLossCommands({
   unitMs,
   serves,
   isBacked,
-}: StableCluster): readonly Command[] {
+}: ClusterBeforeFault): readonly Command[] {
   const [a = '', b = '', c = '', d = ''] = others;
   const at = (units: number): number => roundToMicrosecond(atMs + units * unitMs);
   const partition: Command = {

@@ -4,7 +4,7 @@ import { FAULT_TABLE_ROWS } from './faultRows';
 /** Result codes, keyed by `getCellKey`. */
 export type FaultTableCells = ReadonlyMap<string, string>;
 
-export function getCellKey(column: string, row: string): string {
+export function getFaultTableCellKey(column: string, row: string): string {
   return `${column} | ${row}`;
 }
 
@@ -22,7 +22,7 @@ export function parseFaultTable(text: string): FaultTableCells {
   for (const [name, ...letters] of body) {
     const row = FAULT_TABLE_ROWS.find((one) => one.name === name);
     letters.forEach((shown, index) => {
-      cells.set(getCellKey(head[index + 1] ?? '', row?.id ?? ''), shown.replace(' ≠', ''));
+      cells.set(getFaultTableCellKey(head[index + 1] ?? '', row?.id ?? ''), shown.replace(' ≠', ''));
     });
   }
   return cells;

@@ -6,9 +6,9 @@ import { loadProperties } from '../properties/registry';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
-import type { LabJob } from './batch';
-import { runBatch } from './batch';
-import type { CompareJob } from './clusterComparison';
+import type { BatchRunJob } from './batch';
+import { runScenarioBatch } from './batch';
+import type { ClusterComparisonJob } from './clusterComparison';
 import { runComparisonBatch } from './clusterComparison';
 
 async function loadScenarioAlgorithm({ algorithm: id, workload }: Scenario): Promise<Algorithm> {
@@ -17,13 +17,13 @@ async function loadScenarioAlgorithm({ algorithm: id, workload }: Scenario): Pro
   return algorithm;
 }
 
-async function lab(job: LabJob): Promise<unknown> {
+async function lab(job: BatchRunJob): Promise<unknown> {
   const { algorithm: id, workload } = job.scenario;
   const algorithm = await loadScenarioAlgorithm(job.scenario);
-  return runBatch(job, algorithm, job.claims ? await loadProperties(id, workload?.kind) : []);
+  return runScenarioBatch(job, algorithm, job.claims ? await loadProperties(id, workload?.kind) : []);
 }
 
-async function compare(job: CompareJob): Promise<unknown> {
+async function compare(job: ClusterComparisonJob): Promise<unknown> {
   const algorithms = await Promise.all(job.scenarios.map(loadScenarioAlgorithm));
   const checkedScenarios = job.claims ? job.scenarios : [];
   const properties = checkedScenarios.map(({ algorithm, workload }) =>
@@ -33,6 +33,6 @@ async function compare(job: CompareJob): Promise<unknown> {
 }
 
 /** Jobs and results are plain data, and a result depends only on its job. */
-export type JobHandler = (job: never) => Promise<unknown>;
+export type BatchJobHandler = (job: never) => Promise<unknown>;
 
-export const LAB_JOB_HANDLERS = { lab, compare } satisfies { readonly [kind: string]: JobHandler };
+export const BATCH_JOB_HANDLERS = { lab, compare } satisfies { readonly [kind: string]: BatchJobHandler };

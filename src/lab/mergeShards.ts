@@ -2,28 +2,28 @@
  * Merges the reports of consecutive seed ranges. The statistics are recomputed from the rows, so
  * the result equals the report of an unsharded run.
  */
-import type { Scenario, Versions } from '../scenario/types';
-import type { LabRow } from './batch';
-import { ELECTION_METRICS } from './censoring';
+import type { Scenario, SimulatorVersions } from '../scenario/types';
+import type { ElectionResultRow } from './batch';
+import { ELECTION_METRIC_NAMES } from './censoring';
 import type { PropertyReport } from './propertyChecks';
-import type { LabReport } from './statistics';
-import { buildLabReport } from './statistics';
-import type { ElectionSelection } from './electionSelection';
+import type { BatchStatisticsReport } from './statistics';
+import { buildBatchStatisticsReport } from './statistics';
+import type { ElectionToMeasure } from './electionSelection';
 
 /** A lab report as saved to a file, with the settings that produced it. */
-export interface LabReportFile extends LabReport {
+export interface BatchReportFile extends BatchStatisticsReport {
   /** The election that is measured in each run. */
-  readonly election: ElectionSelection;
+  readonly election: ElectionToMeasure;
   /** Each row is a run of this scenario with the row's seed. */
   readonly scenario: Scenario;
   /** The simulator versions that produced the report. Absent in older reports. */
-  readonly made?: Versions;
+  readonly made?: SimulatorVersions;
 }
 
 /** A shard's report, with the name to use in error messages. */
 export interface ReportShard {
   readonly name: string;
-  readonly file: LabReportFile;
+  readonly file: BatchReportFile;
 }
 
 const firstSeed = ({ file }: ReportShard): number => Number(file.perRun[0]?.seed);
@@ -31,7 +31,7 @@ const lastSeed = ({ file }: ReportShard): number => Number(file.perRun.at(-1)?.s
 
 /** Explains why two adjacent shards cannot be merged, or returns null if they can. */
 function findShardMismatch(before: ReportShard, after: ReportShard): string | null {
-  const same = (select: (file: LabReportFile) => unknown): boolean =>
+  const same = (select: (file: BatchReportFile) => unknown): boolean =>
     JSON.stringify(select(before.file)) === JSON.stringify(select(after.file));
   const both = `${before.name} and ${after.name}`;
   if (!same(({ scenario }) => scenario)) return `${both} come from different scenarios.`;
@@ -52,7 +52,7 @@ function findShardMismatch(before: ReportShard, after: ReportShard): string | nu
 
 /** Sums each property's counts across all shards. */
 function mergePropertyReports(
-  files: readonly LabReportFile[],
+  files: readonly BatchReportFile[],
 ): readonly PropertyReport[] | undefined {
   return files[0]?.claims?.map((first, index) => {
     const same = files.flatMap(({ claims = [] }) => claims[index] ?? []);
@@ -70,14 +70,14 @@ function mergePropertyReports(
 }
 
 /** Rows from older versions have no outcome. They show an open election, but not how the run ended. */
-function upgradeRow(row: Omit<LabRow, 'outcome'> & Partial<LabRow>): LabRow {
+function upgradeRow(row: Omit<ElectionResultRow, 'outcome'> & Partial<ElectionResultRow>): ElectionResultRow {
   if (row.outcome !== undefined) return { ...row, outcome: row.outcome };
   const isOpen = row.startMs !== null && row.endMs === null;
-  return { ...row, outcome: 'unknown', ...(isOpen && { neverRecovered: ELECTION_METRICS }) };
+  return { ...row, outcome: 'unknown', ...(isOpen && { neverRecovered: ELECTION_METRIC_NAMES }) };
 }
 
 /** Merges the shards, given in any order. Returns an error message if they do not fit together. */
-export function mergeShards(shards: readonly ReportShard[]): LabReportFile | string {
+export function mergeReportShards(shards: readonly ReportShard[]): BatchReportFile | string {
   const inOrder = [...shards].sort((a, b) => firstSeed(a) - firstSeed(b));
   const [first] = inOrder;
   if (first === undefined) return 'There are no reports to merge.';
@@ -92,7 +92,7 @@ export function mergeShards(shards: readonly ReportShard[]): LabReportFile | str
   const { election, scenario, made } = first.file;
   const rows = files.flatMap(({ perRun }) => perRun.map(upgradeRow));
   return {
-    ...buildLabReport(rows, runs),
+    ...buildBatchStatisticsReport(rows, runs),
     election,
     scenario,
     ...(made && { made }),

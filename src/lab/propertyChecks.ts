@@ -7,15 +7,15 @@ import type { Fact, Micros, Step } from '../engine/protocol';
 import type { Kernel } from '../engine/kernel';
 import type { RunSpec } from '../engine/runSpec';
 import type { PropertyMonitor } from '../properties/propertyMonitor';
-import { isCheckedPerRun } from '../properties/propertyMonitor';
-import type { Property, Verdict } from '../properties/types';
-import { createRunMonitor } from '../session/runRecorder';
+import { isPropertyCheckedPerRun } from '../properties/propertyMonitor';
+import type { Property, PropertyVerdict } from '../properties/types';
+import { createPropertyMonitorForRun } from '../session/runRecorder';
 
 /** A property that was violated in the run with this seed. Must be serializable. */
-export interface SeedViolation {
+export interface PropertyViolationWithSeed {
   readonly seed: string;
   readonly id: string;
-  readonly verdict: Verdict;
+  readonly verdict: PropertyVerdict;
 }
 
 /** The results of one property across all runs. */
@@ -45,13 +45,13 @@ export class PropertyEvaluator {
     private readonly facts: readonly Fact[],
   ) {
     this.trace = new Trace(spec.actors.map(({ id }) => id));
-    this.monitor = createRunMonitor(spec, properties, this.trace);
+    this.monitor = createPropertyMonitorForRun(spec, properties, this.trace);
   }
 
   readonly see = (step: Step): void => this.monitor.see(step, this.facts);
 
   /** Returns the properties violated up to time `us`, in declaration order. */
-  broken(kernel: Kernel, us: Micros, seed: string): readonly SeedViolation[] {
+  broken(kernel: Kernel, us: Micros, seed: string): readonly PropertyViolationWithSeed[] {
     return this.monitor
       .findings(kernel.view, us, kernel.oldestFlightUs())
       .filter(({ verdict }) => verdict !== 'holds')
@@ -65,11 +65,11 @@ export class PropertyEvaluator {
  */
 export function buildPropertyReports(
   properties: readonly Property[],
-  broken: readonly SeedViolation[],
+  broken: readonly PropertyViolationWithSeed[],
 ): readonly PropertyReport[] {
-  return properties.filter(isCheckedPerRun).map(({ id, claim }) => {
+  return properties.filter(isPropertyCheckedPerRun).map(({ id, claim }) => {
     const violations = broken.filter((one) => one.id === id);
-    const count = (verdict: Verdict): number =>
+    const count = (verdict: PropertyVerdict): number =>
       violations.filter((one) => one.verdict === verdict).length;
     return {
       id,

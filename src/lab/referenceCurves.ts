@@ -5,7 +5,7 @@
 import type { Json } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 
-export interface ReferenceCurve {
+export interface PublishedReferenceCurve {
   readonly id: 'raftFigure16' | 'bullyWorst' | 'changRoberts';
   readonly measure: 'downtimeMs' | 'messages';
   /** Returns the curve's value for a swept value, or null if the curve has none. */
@@ -50,10 +50,10 @@ const changRoberts = (value: Json): number | null => {
 };
 
 /** Returns the curves that apply to a sweep of this scenario over the parameter `over`. */
-export function findReferenceCurves(
+export function findPublishedReferenceCurves(
   { algorithm, params }: Scenario,
   over: string,
-): readonly ReferenceCurve[] {
+): readonly PublishedReferenceCurve[] {
   const variant = params?.['variant'];
   if (algorithm === 'raft' && over === 'electionTimeoutMs') {
     const at = (value: Json): number | null => FIGURE_16[JSON.stringify(value)] ?? null;

@@ -6,11 +6,11 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { RandomStream } from '../lib/random';
 import type { Scenario } from '../scenario/types';
-import type { LabJob } from './batch';
-import { runBatch } from './batch';
-import { formatLabCsv } from './csv';
-import { createLabJobs, runLab } from './runLab';
-import type { LabRequest, JobRunner } from './runLab';
+import type { BatchRunJob } from './batch';
+import { runScenarioBatch } from './batch';
+import { formatBatchResultsCsv } from './csv';
+import { createBatchJobs, runBatchExperiment } from './runLab';
+import type { BatchExperimentRequest, JobRunner } from './runLab';
 
 const SCENARIO: Scenario = {
   v: 2,
@@ -20,7 +20,7 @@ const SCENARIO: Scenario = {
   untilMs: 3000,
 };
 
-const createRequest = (runs: number): LabRequest => ({
+const createRequest = (runs: number): BatchExperimentRequest => ({
   scenario: SCENARIO,
   runs,
   firstSeed: 100,
@@ -36,8 +36,8 @@ const createShuffledRunner =
     const answers: T[] = [];
     while (left.length > 0) {
       const [index = 0] = left.splice(stream.between(0, left.length - 1), 1);
-      const job = structuredClone(jobs[index]) as LabJob;
-      answers[index] = structuredClone(runBatch(job, raft)) as T;
+      const job = structuredClone(jobs[index]) as BatchRunJob;
+      answers[index] = structuredClone(runScenarioBatch(job, raft)) as T;
     }
     return Promise.resolve(answers);
   };
@@ -45,7 +45,7 @@ const createShuffledRunner =
 describe('runLab', () => {
   it('splits the seeds into jobs without gaps or overlaps', () => {
     for (const runs of [1, 7, 40, 41, 999, 20_001]) {
-      const jobs = createLabJobs(createRequest(runs));
+      const jobs = createBatchJobs(createRequest(runs));
       let next = 100;
       for (const job of jobs) {
         expect(job.firstSeed).toBe(next);
@@ -57,22 +57,22 @@ describe('runLab', () => {
   });
 
   it('gives the same report for any job order and split', async () => {
-    const { report } = await runLab(createRequest(60), createShuffledRunner('one'));
+    const { report } = await runBatchExperiment(createRequest(60), createShuffledRunner('one'));
     expect(report.perRun.map(({ seed }) => seed)).toEqual(
       Array.from({ length: 60 }, (_, n) => String(100 + n)),
     );
     expect(report.unfinished).toBe(0);
-    expect(await runLab(createRequest(60), createShuffledRunner('another'))).toEqual({
+    expect(await runBatchExperiment(createRequest(60), createShuffledRunner('another'))).toEqual({
       report,
       stopped: [],
     });
-    const atOnce = runBatch({ ...createRequest(60), firstSeed: 100 }, raft);
+    const atOnce = runScenarioBatch({ ...createRequest(60), firstSeed: 100 }, raft);
     expect(atOnce.rows).toEqual(report.perRun);
   });
 
   it('exports CSV with a column for each message type', async () => {
-    const { report } = await runLab(createRequest(5), createShuffledRunner('one'));
-    const [head = '', ...lines] = formatLabCsv(report.perRun);
+    const { report } = await runBatchExperiment(createRequest(5), createShuffledRunner('one'));
+    const [head = '', ...lines] = formatBatchResultsCsv(report.perRun);
     const names = head.split(',');
     expect(names).toContain('RequestVoteReply');
     expect(lines).toHaveLength(5);
@@ -88,7 +88,7 @@ describe('runLab', () => {
   });
 
   it('quotes CSV cells that contain commas or quotes', () => {
-    const [, line = ''] = formatLabCsv([
+    const [, line = ''] = formatBatchResultsCsv([
       {
         seed: '1',
         traceHash: 'x',

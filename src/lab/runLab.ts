@@ -4,21 +4,21 @@
  */
 import type { Scenario } from '../scenario/types';
 import type { Property } from '../properties/types';
-import type { BatchResult, LabJob, LabRow, StoppedRun } from './batch';
+import type { BatchResult, BatchRunJob, ElectionResultRow, RunStoppedAtLimit } from './batch';
 import { buildPropertyReports } from './propertyChecks';
-import type { LabReport } from './statistics';
-import { buildLabReport } from './statistics';
-import type { ElectionSelection } from './electionSelection';
+import type { BatchStatisticsReport } from './statistics';
+import { buildBatchStatisticsReport } from './statistics';
+import type { ElectionToMeasure } from './electionSelection';
 
 /** Runs the jobs on any threads and in any order, and resolves to their results in job order. */
 export type JobRunner = <T>(kind: string, jobs: readonly object[]) => Promise<readonly T[]>;
 
-export interface LabRequest {
+export interface BatchExperimentRequest {
   /** Must already be validated against its algorithm. */
   readonly scenario: Scenario;
   readonly runs: number;
   readonly firstSeed: number;
-  readonly election: ElectionSelection;
+  readonly election: ElectionToMeasure;
   /** The properties to check in every run. If absent, none are checked. */
   readonly properties?: readonly Property[];
 }
@@ -49,29 +49,29 @@ export function splitSeedRange({ runs, firstSeed }: SeedRange): readonly SeedRan
   return ranges;
 }
 
-export function createLabJobs({
+export function createBatchJobs({
   scenario,
   election,
   properties,
   ...seeds
-}: LabRequest): readonly LabJob[] {
+}: BatchExperimentRequest): readonly BatchRunJob[] {
   const claims = properties !== undefined && { claims: true };
   return splitSeedRange(seeds).map((range) => ({ scenario, ...range, election, ...claims }));
 }
 
 /** `stopped` lists the runs that reached a resource limit. Their rows are in the report too. */
-export interface LabResult {
-  readonly report: LabReport;
-  readonly stopped: readonly StoppedRun[];
+export interface BatchExperimentResult {
+  readonly report: BatchStatisticsReport;
+  readonly stopped: readonly RunStoppedAtLimit[];
 }
 
 /**
  * Runs a scenario with many seeds and builds the statistics report. Rejects if the job runner
  * rejects.
  */
-export async function runLab(request: LabRequest, runJobs: JobRunner): Promise<LabResult> {
-  const results = await runJobs<BatchResult>('lab', createLabJobs(request));
-  const rows: LabRow[] = results.flatMap((one) => one.rows);
+export async function runBatchExperiment(request: BatchExperimentRequest, runJobs: JobRunner): Promise<BatchExperimentResult> {
+  const results = await runJobs<BatchResult>('lab', createBatchJobs(request));
+  const rows: ElectionResultRow[] = results.flatMap((one) => one.rows);
   const stopped = results.flatMap((one) => one.stopped);
   const { properties } = request;
   const claims =
@@ -80,5 +80,5 @@ export async function runLab(request: LabRequest, runJobs: JobRunner): Promise<L
       properties,
       results.flatMap((one) => one.broken),
     );
-  return { report: { ...buildLabReport(rows, request.runs), ...(claims && { claims }) }, stopped };
+  return { report: { ...buildBatchStatisticsReport(rows, request.runs), ...(claims && { claims }) }, stopped };
 }

@@ -12,7 +12,7 @@ import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 import { runToEnd } from '../session/runToEnd';
 import { buildRunSummary } from '../session/summary';
 import { workloadKinds } from '../workloads/registry';
-import { runBatch } from './batch';
+import { runScenarioBatch } from './batch';
 
 const SEEDS = ['1', '2', '3', '4', '5'];
 
@@ -67,7 +67,7 @@ describe('a lab row', () => {
         const { algorithm, drawn } = await findSeedDependentScenarios(id, kind);
         if (drawn.length > 0) found.push(id);
         for (const scenario of drawn) {
-          const { rows } = runBatch(
+          const { rows } = runScenarioBatch(
             { scenario, firstSeed: 1, runs: 5, election: 'first' },
             algorithm,
           );

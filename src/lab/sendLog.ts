@@ -7,7 +7,7 @@ import type { MessageCounts } from '../session/summary';
 const INITIAL_CAPACITY = 4096;
 
 /** The sends of one run, in order. Duplicates made by the network are not included. */
-export class SendLog {
+export class MessageCountLog {
   private count = 0;
   private events = new Int32Array(INITIAL_CAPACITY);
   private typeIds = new Uint8Array(INITIAL_CAPACITY);

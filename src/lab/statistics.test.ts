@@ -2,13 +2,13 @@
  * Tests percentiles against hand-computed values, and the handling of runs that never recovered.
  */
 import { describe, expect, it } from 'vitest';
-import type { LabRow } from './batch';
-import { ELECTION_METRICS } from './censoring';
-import { computeDistribution, computePercentile, buildLabReport } from './statistics';
+import type { ElectionResultRow } from './batch';
+import { ELECTION_METRIC_NAMES } from './censoring';
+import { computeDistribution, computePercentile, buildBatchStatisticsReport } from './statistics';
 
 const hundred = Array.from({ length: 100 }, (_, n) => n + 1);
 
-const row = (seed: string, downtimeMs: number | null, splitBrainMs = 0): LabRow => ({
+const row = (seed: string, downtimeMs: number | null, splitBrainMs = 0): ElectionResultRow => ({
   seed,
   traceHash: '0'.repeat(32),
   startMs: 1000,
@@ -22,7 +22,7 @@ const row = (seed: string, downtimeMs: number | null, splitBrainMs = 0): LabRow 
   leaderlessMs: 10,
   splitBrainMs,
   outcome: downtimeMs === null ? 'noLeader' : 'elected',
-  ...(downtimeMs === null && { neverRecovered: ELECTION_METRICS }),
+  ...(downtimeMs === null && { neverRecovered: ELECTION_METRIC_NAMES }),
 });
 
 describe('computeDistribution', () => {
@@ -51,7 +51,7 @@ describe('computeDistribution', () => {
 describe('buildLabReport', () => {
   it('ranks a run that never recovered above all others', () => {
     const rows = [row('1', 100), row('2', null), row('3', 300)];
-    const { runs, unfinished, measures, perRun } = buildLabReport(rows, 3);
+    const { runs, unfinished, measures, perRun } = buildBatchStatisticsReport(rows, 3);
     expect([runs, unfinished]).toEqual([3, 1]);
     // Dropping the second run would give a median of 100.
     expect(measures.downtimeMs).toMatchObject({
@@ -69,7 +69,7 @@ describe('buildLabReport', () => {
 
   it('counts split-brain time once per run, however many elections the run had', () => {
     const rows = [row('1', 1, 80), row('1', 2, 80), row('1', null, 80), row('2', 4, 0)];
-    expect(buildLabReport(rows, 2).measures.splitBrainMs).toMatchObject({
+    expect(buildBatchStatisticsReport(rows, 2).measures.splitBrainMs).toMatchObject({
       min: 0,
       max: 80,
       mean: 40,

@@ -2,9 +2,9 @@
  * Statistics over the rows of many runs. A run that never recovered ranks above every run that did, so it neither
  * counts as finished nor improves a percentile by being left out. Nothing is rounded.
  */
-import type { ComparedMetrics, LabRow } from './batch';
+import type { ClusterComparisonMetrics, ElectionResultRow } from './batch';
 import type { ElectionOutcome } from './censoring';
-import { isCensored, ELECTION_OUTCOMES } from './censoring';
+import { isMetricCutOffByRunEnd, ELECTION_OUTCOMES } from './censoring';
 import type { PropertyReport } from './propertyChecks';
 
 /** The distribution of a metric. A statistic is null if there is no data, or if it depends on a run that never recovered. */
@@ -23,7 +23,7 @@ export interface MetricDistribution {
 }
 
 /** The report that the `lab` subcommand prints. */
-export interface LabReport {
+export interface BatchStatisticsReport {
   readonly runs: number;
   /**
    * The number of elections still open at the end of their run, plus the runs without the requested
@@ -54,7 +54,7 @@ export interface LabReport {
   };
   /** The results of the property checks. Absent unless they were requested. */
   readonly claims?: readonly PropertyReport[];
-  readonly perRun: readonly LabRow[];
+  readonly perRun: readonly ElectionResultRow[];
 }
 
 /**
@@ -88,14 +88,14 @@ export function computeDistribution(values: readonly number[]): MetricDistributi
   };
 }
 
-export function countElectionMessages({ messages }: LabRow): number {
+export function countElectionMessages({ messages }: ElectionResultRow): number {
   // Key order does not affect a sum.
 
   return Object.values(messages).reduce((total, sends) => total + sends, 0);
 }
 
 /** Returns the names of the workload metrics in any row, in the order in which a run lists them. */
-export function listWorkloadMetrics(rows: readonly LabRow[]): readonly string[] {
+export function listWorkloadMetrics(rows: readonly ElectionResultRow[]): readonly string[] {
   const names = new Set<string>();
   // Key order is deterministic, because a workload always lists its metrics in the same order.
 
@@ -111,34 +111,34 @@ const METRICS = {
   messages: (row) => (row.endMs === null ? null : countElectionMessages(row)),
   leaderlessMs: (row) => row.leaderlessMs,
   splitBrainMs: (row) => row.splitBrainMs,
-} satisfies Record<string, (row: LabRow) => number | null>;
+} satisfies Record<string, (row: ElectionResultRow) => number | null>;
 
-export type LabMetric = keyof typeof METRICS;
+export type BatchMetricName = keyof typeof METRICS;
 
 /**
  * Returns a row's value for a metric: `Infinity` if the run never recovered, or null if there was
  * no election to measure.
  */
-export function readMetric(row: LabRow, metric: LabMetric): number | null {
-  return isCensored(row, metric) ? Infinity : METRICS[metric](row);
+export function readRowMetric(row: ElectionResultRow, metric: BatchMetricName): number | null {
+  return isMetricCutOffByRunEnd(row, metric) ? Infinity : METRICS[metric](row);
 }
 
 /** Like `readMetric`, for a metric of the workload. */
-export function readWorkloadMetric(row: LabRow, name: string): number {
-  return isCensored(row, `workload.${name}`) ? Infinity : (row.workload?.[name] ?? 0);
+export function readWorkloadMetric(row: ElectionResultRow, name: string): number {
+  return isMetricCutOffByRunEnd(row, `workload.${name}`) ? Infinity : (row.workload?.[name] ?? 0);
 }
 
 /** Computes the statistics over all rows, which must be in seed order. */
-export function buildLabReport(rows: readonly LabRow[], runs: number): LabReport {
-  const measureRows = (some: readonly LabRow[], metric: LabMetric): MetricDistribution =>
-    computeDistribution(some.map((row) => readMetric(row, metric)).filter((one) => one !== null));
+export function buildBatchStatisticsReport(rows: readonly ElectionResultRow[], runs: number): BatchStatisticsReport {
+  const measureRows = (some: readonly ElectionResultRow[], metric: BatchMetricName): MetricDistribution =>
+    computeDistribution(some.map((row) => readRowMetric(row, metric)).filter((one) => one !== null));
   // The rows of one run are adjacent and repeat its totals, so the totals are read from the first
   // row only.
   const firstOfRun = rows.filter((row, index) => row.seed !== rows[index - 1]?.seed);
-  const measureCompared = (metric: keyof ComparedMetrics): MetricDistribution =>
+  const measureCompared = (metric: keyof ClusterComparisonMetrics): MetricDistribution =>
     computeDistribution(
       firstOfRun.map((row) =>
-        isCensored(row, metric) ? Infinity : (row.compared?.[metric] ?? NaN),
+        isMetricCutOffByRunEnd(row, metric) ? Infinity : (row.compared?.[metric] ?? NaN),
       ),
     );
   const metricNames = listWorkloadMetrics(firstOfRun);
@@ -150,7 +150,7 @@ export function buildLabReport(rows: readonly LabRow[], runs: number): LabReport
   );
   const outcomes = Object.fromEntries(
     ELECTION_OUTCOMES.map((name) => [name, rows.filter(({ outcome }) => outcome === name).length]),
-  ) as LabReport['outcomes'];
+  ) as BatchStatisticsReport['outcomes'];
   return {
     runs,
     unfinished: rows.filter(({ endMs }) => endMs === null).length,

@@ -5,7 +5,7 @@ import type { Json } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 
 /** Returns the scenario with `name` set to `value`. The result still has to be validated. */
-export function withSweepValue(scenario: Scenario, name: string, value: Json): object {
+export function applySweepValueToScenario(scenario: Scenario, name: string, value: Json): object {
   if (name === 'nodes') return { ...scenario, nodes: value };
   if (name === 'loss') return { ...scenario, network: { ...scenario.network, loss: value } };
   const { workload } = scenario;

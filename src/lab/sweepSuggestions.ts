@@ -1,6 +1,6 @@
 /** The parameters that can be swept, with suggested values around the scenario's own. */
 import type { Algorithm, Json } from '../engine/protocol';
-import { selectVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/variants';
 import { getParamsWithDefaults } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
 
@@ -36,7 +36,7 @@ export function listSweepSuggestions(
   scenario: Scenario,
   baseAlgorithm: Algorithm,
 ): readonly SweepSuggestion[] {
-  const algorithm = selectVariant(baseAlgorithm, scenario.params);
+  const algorithm = selectAlgorithmVariant(baseAlgorithm, scenario.params);
   const params = getParamsWithDefaults(scenario, algorithm);
   const { workload } = scenario;
   const workloadParams = workload === undefined ? [] : (algorithm.workload?.params ?? []);

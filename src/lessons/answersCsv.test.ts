@@ -3,7 +3,7 @@
  * from untrusted text.
  */
 import { expect, it } from 'vitest';
-import { formatAnswersCsv } from './answersCsv';
+import { formatGradedAnswersCsv } from './answersCsv';
 
 it('writes one row per answer and escapes spreadsheet formulas', () => {
   const right = { task: 'Crash it', solved: true, event: 12, atMs: -1.5, acts: 1, link: '#s=a' };
@@ -18,7 +18,7 @@ it('writes one row per answer and escapes spreadsheet formulas', () => {
     why,
   };
   const names = ['Ada', '=HYPERLINK("x")', '+1', '-2', '@x', '\tx', '\rx', ' =1', 'a "b"\nc'];
-  const rows = formatAnswersCsv([
+  const rows = formatGradedAnswersCsv([
     ...names.map((by) => ({ ...right, by, note: '' })),
     { ...none, by: '', note: 'Bob, Cy' },
   ]);
@@ -44,7 +44,7 @@ it("appends the input's columns and renames duplicate column names", () => {
     acts: null,
     link: '',
   };
-  const csv = formatAnswersCsv([
+  const csv = formatGradedAnswersCsv([
     { ...answer, note: 'a;=1+1;b', columns: { '=ID': '007', note: 'late' } },
     { ...answer, note: 'Bob' },
   ]);

@@ -9,10 +9,10 @@ const COLUMNS = ['by', 'note', 'task', 'solved', 'event', 'atMs', 'acts', 'why',
 /**
  * Prefixes each answer's link fragment with `base`, the app's URL, so that the link is clickable.
  */
-export const prefixAnswerLinks = (answers: readonly GradedAnswer[], base: string): GradedAnswer[] =>
+export const makeAnswerLinksAbsolute = (answers: readonly GradedAnswer[], base: string): GradedAnswer[] =>
   answers.map((answer) => ({ ...answer, link: answer.link && base + answer.link }));
 
-export function formatAnswersCsv(answers: readonly GradedAnswer[]): string {
+export function formatGradedAnswersCsv(answers: readonly GradedAnswer[]): string {
   const inputColumns = [...new Set(answers.flatMap(({ columns = {} }) => Object.keys(columns)))];
   const header = [
     ...COLUMNS,
@@ -26,5 +26,5 @@ export function formatAnswersCsv(answers: readonly GradedAnswer[]): string {
 }
 
 /** Contents of the CSV file saved by both the web app and `grade --out`. */
-export const formatAnswersFile = (answers: readonly GradedAnswer[]): string =>
-  BYTE_ORDER_MARK + formatAnswersCsv(answers);
+export const formatGradedAnswersCsvFile = (answers: readonly GradedAnswer[]): string =>
+  BYTE_ORDER_MARK + formatGradedAnswersCsv(answers);

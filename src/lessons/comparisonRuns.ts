@@ -6,14 +6,14 @@ import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
 import { adaptScenarioToAlgorithm } from '../scenario/adaptToAlgorithm';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { createProblem, failWithProblems } from '../scenario/validationProblems';
+import { createValidationProblem, failWithProblems } from '../scenario/validationProblems';
 import type { ValidationMode } from '../scenario/validateScenario';
 import type { Problem, Result, Scenario } from '../scenario/types';
 import { findVersionWarning } from '../scenario/versionWarning';
-import { makeStartReachable, retargetFaults } from '../session/comparisonSetup';
+import { withElectableInitialLeader, retargetFaultsToClusterLeader } from '../session/comparisonSetup';
 
 /** A cluster that is shown next to the scene's main cluster for comparison. */
-export interface ComparisonRun {
+export interface SceneComparisonCluster {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
 }
@@ -22,21 +22,21 @@ export interface ComparisonRun {
  * Loads a scene's comparison clusters and applies the faults of the main run, `first`. The clusters
  * end when the main run does.
  */
-export async function loadComparisonRuns(
+export async function loadSceneComparisonClusters(
   documents: readonly Scenario[],
-  first: ComparisonRun,
+  first: SceneComparisonCluster,
   path: string,
   mode: ValidationMode,
-): Promise<Result<readonly ComparisonRun[]>> {
+): Promise<Result<readonly SceneComparisonCluster[]>> {
   const { commands = [], shiftMs = 0 } = first.scenario;
-  const runs: ComparisonRun[] = [];
+  const runs: SceneComparisonCluster[] = [];
   const notes: Problem[] = [];
   for (const [at, one] of documents.entries()) {
     const read = await loadScenarioDocument(one, mode);
     if (!read.ok) {
       return failWithProblems(
         read.problems.map(({ path: inner, problem, hint }) =>
-          createProblem(`${path}[${at}]${inner === '' ? '' : `.${inner}`}`, problem, hint),
+          createValidationProblem(`${path}[${at}]${inner === '' ? '' : `.${inner}`}`, problem, hint),
         ),
       );
     }
@@ -47,14 +47,14 @@ export async function loadComparisonRuns(
     await loadProperties(algorithm.id, algorithm.workload?.id);
     const inheritsCommands = scenario.commands === undefined;
     // A cluster with its own commands is a recorded run, which must replay exactly as it was saved.
-    const start = inheritsCommands ? makeStartReachable({ scenario, algorithm }, first) : scenario;
+    const start = inheritsCommands ? withElectableInitialLeader({ scenario, algorithm }, first) : scenario;
     const fit = adaptScenarioToAlgorithm(
       { ...start, ...(inheritsCommands && { commands, shiftMs }) },
       algorithm,
     );
     if (!fit.ok) return fit;
     const run = { scenario: fit.value.scenario, algorithm };
-    runs.push(inheritsCommands ? { scenario: retargetFaults(run, first), algorithm } : run);
+    runs.push(inheritsCommands ? { scenario: retargetFaultsToClusterLeader(run, first), algorithm } : run);
   }
   return { ok: true, value: runs, ...(notes.length > 0 && { notes }) };
 }

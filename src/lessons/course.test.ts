@@ -3,16 +3,16 @@
  * task is solvable but not without an action. Also checks that a broken condition is detected.
  */
 import { describe, expect, it } from 'vitest';
-import { decodeLink, encodeLink, validateDecodedLink } from '../scenario/shareLink';
+import { decodeShareLink, encodeShareLink, validateDecodedLink } from '../scenario/shareLink';
 import { getCurrentVersions } from '../scenario/versions';
 import { FORMER_LESSON_TITLES, findLessonByTitle } from './formerTitles';
 import { readLesson } from './readLesson';
-import type { LoadedLesson, LoadedScene } from './readLesson';
-import { createSceneReport } from './sceneReport';
+import type { LoadedLesson, LoadedLessonScene } from './readLesson';
+import { createSceneCheckReport } from './sceneReport';
 import { loadLessonCatalog } from './lessonCatalog';
-import { isRunOfScene } from './matchSceneRun';
+import { isRunOfLessonScene } from './matchSceneRun';
 import { loadBuiltInSolutions, LESSON_IDS_WITH_SOLUTIONS } from './testing/builtInSolutions';
-import type { AnswerOption, Scene } from './types';
+import type { AnswerOption, LessonScene } from './types';
 
 const lessons = await loadLessonCatalog();
 
@@ -22,7 +22,7 @@ describe.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s', (id, 
     const solutions = await loadBuiltInSolutions(id, lesson);
     for (const loaded of lesson.scenes) {
       const { title, task } = loaded.scene;
-      const { problems, task: taskReport } = createSceneReport(loaded, solutions.get(title));
+      const { problems, task: taskReport } = createSceneCheckReport(loaded, solutions.get(title));
       expect({ title, problems }).toEqual({ title, problems: [] });
       if (task) {
         expect({ title, solved: taskReport?.solution?.solved }).toEqual({ title, solved: true });
@@ -40,11 +40,11 @@ describe.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s', (id, 
 /**
  * True if the task's run is still recognized as that task after a round trip through a share link.
  */
-function isRecognizedFromLink({ scenario, algorithm }: LoadedScene): boolean {
-  const link = encodeLink({ scenario, made: getCurrentVersions(algorithm) });
-  const decoded = decodeLink(link.ok ? link.value : '');
+function isRecognizedFromLink({ scenario, algorithm }: LoadedLessonScene): boolean {
+  const link = encodeShareLink({ scenario, made: getCurrentVersions(algorithm) });
+  const decoded = decodeShareLink(link.ok ? link.value : '');
   const opened = decoded.ok ? validateDecodedLink(decoded.value, algorithm) : decoded;
-  return opened.ok && isRunOfScene(scenario, opened.value.scenario);
+  return opened.ok && isRunOfLessonScene(scenario, opened.value.scenario);
 }
 
 it('lists the course first and has no solutions for unknown lessons', () => {
@@ -100,14 +100,14 @@ describe('detection of broken conditions', () => {
     because: 'so',
   };
   const NO: AnswerOption = { text: 'no', right: { when: 'seated', node: 'n1' }, because: 'so' };
-  const SCENE: Scene = {
+  const SCENE: LessonScene = {
     title: 'One',
     scenario: 'raft/old-leader',
     from: { atMs: 350 },
     until: { when: 'seated' },
     ask: { text: 'Who?', options: [YES, NO] },
   };
-  const TASK: Scene = {
+  const TASK: LessonScene = {
     title: 'Two',
     scenario: { v: 2, algorithm: 'bully', nodes: 5 },
     from: { when: 'seated' },
@@ -115,16 +115,16 @@ describe('detection of broken conditions', () => {
   };
   const CRASH = [{ atMs: 500, do: 'crash', node: 'leader' }] as const;
 
-  async function loadLesson(scene: Scene): Promise<LoadedLesson> {
+  async function loadLesson(scene: LessonScene): Promise<LoadedLesson> {
     const read = await readLesson({ v: 1, title: 'Test', scenes: [scene] }, 'link');
     if (!read.ok) throw new Error(JSON.stringify(read.problems));
     return read.value;
   }
-  async function getProblems(scene: Scene): Promise<string> {
+  async function getProblems(scene: LessonScene): Promise<string> {
     const { scenes } = await loadLesson(scene);
-    return createSceneReport(scenes[0] as LoadedScene, scene.task && CRASH).problems.join(' ');
+    return createSceneCheckReport(scenes[0] as LoadedLessonScene, scene.task && CRASH).problems.join(' ');
   }
-  const answers = (yes: Partial<AnswerOption>, no: Partial<AnswerOption>): Scene => ({
+  const answers = (yes: Partial<AnswerOption>, no: Partial<AnswerOption>): LessonScene => ({
     ...SCENE,
     ask: {
       text: 'Who?',
@@ -155,8 +155,8 @@ describe('detection of broken conditions', () => {
   });
 
   it('reports an unmet goal, a goal met without any action, and too many actions', async () => {
-    const task = TASK.task as NonNullable<Scene['task']>;
-    const withGoal = (goal: typeof task.goal): Scene => ({ ...TASK, task: { ...task, goal } });
+    const task = TASK.task as NonNullable<LessonScene['task']>;
+    const withGoal = (goal: typeof task.goal): LessonScene => ({ ...TASK, task: { ...task, goal } });
     expect(await getProblems(withGoal(NEVER))).toBe(
       'The model solution does not complete the task.',
     );
@@ -165,7 +165,7 @@ describe('detection of broken conditions', () => {
     );
     const { scenes } = await loadLesson(TASK);
     const twice = [{ atMs: 400, do: 'crash', node: 'n1' } as const, ...CRASH];
-    expect(createSceneReport(scenes[0] as LoadedScene, twice).problems).toEqual([
+    expect(createSceneCheckReport(scenes[0] as LoadedLessonScene, twice).problems).toEqual([
       'The model solution does not complete the task.',
     ]);
   });

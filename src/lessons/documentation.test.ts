@@ -12,9 +12,9 @@ import { RUN_METRICS, listMetricNames } from '../session/runMetrics';
 import { workloadKinds } from '../workloads/registry';
 import { BUILT_IN_PLACEHOLDER_NAMES } from './placeholders';
 import { readLesson } from './readLesson';
-import { createSceneReport } from './sceneReport';
-import { readSolutions } from './solutions';
-import type { Lesson, Scene } from './types';
+import { createSceneCheckReport } from './sceneReport';
+import { readTaskSolutions } from './solutions';
+import type { Lesson, LessonScene } from './types';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/lessons.md'), 'utf8');
 const [LESSON, SOLUTIONS] = ['lesson', 'solutions'].map(
@@ -34,7 +34,7 @@ const LESSON_KEYS: Readonly<Record<keyof Lesson, true>> = {
 };
 
 /** All scene keys. The type makes a missing key a compile error. */
-const SCENE_KEYS: Readonly<Record<keyof Scene, true>> = {
+const SCENE_KEYS: Readonly<Record<keyof LessonScene, true>> = {
   title: true,
   part: true,
   scenario: true,
@@ -71,10 +71,10 @@ async function expectValid(scene: object): Promise<void> {
 it('the example lesson passes its checks, and its solution solves the task', async () => {
   const read = await readLesson(LESSON, 'link');
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const solutions = readSolutions(SOLUTIONS, read.value);
+  const solutions = readTaskSolutions(SOLUTIONS, read.value);
   if (!solutions.ok) throw new Error(JSON.stringify(solutions.problems));
   const reports = read.value.scenes.map((one) =>
-    createSceneReport(one, solutions.value.get(one.scene.title)),
+    createSceneCheckReport(one, solutions.value.get(one.scene.title)),
   );
   expect(reports.map(({ problems }) => problems)).toEqual([[], []]);
   expect(reports[1]?.task?.solution?.solved).toBe(true);

@@ -2,7 +2,7 @@
  * Finds lessons and tasks by their current or former titles. Answers and solutions files refer to
  * them by title, so files saved before a rename carry the old title.
  */
-import type { LoadedScene } from './readLesson';
+import type { LoadedLessonScene } from './readLesson';
 
 /**
  * Maps the former title of each renamed built-in lesson to its ID. Lessons without a task are
@@ -52,9 +52,9 @@ export function findLessonByTitle<T extends { readonly id: string; readonly titl
 
 /** Finds a task's scene by its current title, falling back to former titles. */
 export function findTaskByTitle(
-  scenes: readonly LoadedScene[],
+  scenes: readonly LoadedLessonScene[],
   title: string | undefined,
-): LoadedScene | undefined {
+): LoadedLessonScene | undefined {
   if (title === undefined) return undefined;
   const tasks = scenes.filter(({ scene }) => scene.task !== undefined);
   return (

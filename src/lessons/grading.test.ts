@@ -4,15 +4,15 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { packScenarioFragment, unpackScenarioFragment } from '../scenario/shareLink';
-import type { Command, LinkContent } from '../scenario/types';
-import { startGrading, findAnsweredLessonTitle } from './grading';
+import type { Command, ShareLinkContent } from '../scenario/types';
+import { startGrading, findLessonTitleInAnswers } from './grading';
 import type { GradedAnswer, GradingJob } from './grading';
 import { readLesson } from './readLesson';
-import type { LoadedLesson, LoadedScene } from './readLesson';
+import type { LoadedLesson, LoadedLessonScene } from './readLesson';
 import {
   GRADING_TEST_LESSON,
   createAnswerLink,
-  createClassSubmissions,
+  createSampleClassSubmissions,
 } from './testing/sampleAnswers';
 import type { Lesson } from './types';
 
@@ -32,12 +32,12 @@ async function read(document: Lesson): Promise<LoadedLesson> {
 }
 
 let lesson: LoadedLesson;
-let crashScene: LoadedScene;
-let splitBrainScene: LoadedScene;
+let crashScene: LoadedLessonScene;
+let splitBrainScene: LoadedLessonScene;
 
 beforeAll(async () => {
   lesson = await read(GRADING_TEST_LESSON);
-  [crashScene, splitBrainScene] = lesson.scenes as [LoadedScene, LoadedScene];
+  [crashScene, splitBrainScene] = lesson.scenes as [LoadedLessonScene, LoadedLessonScene];
 });
 
 function gradeSingleLink(link: string): GradedAnswer {
@@ -47,19 +47,19 @@ function gradeSingleLink(link: string): GradedAnswer {
 }
 
 /** Rewrites the contents of a link, as a cheating student could. */
-function tamperWithLink(link: string, change: (content: LinkContent) => unknown): string {
+function tamperWithLink(link: string, change: (content: ShareLinkContent) => unknown): string {
   const text = unpackScenarioFragment(link);
   if (!text.ok) throw new Error('Failed to encode the link');
-  return packScenarioFragment(JSON.stringify(change(JSON.parse(text.value) as LinkContent)));
+  return packScenarioFragment(JSON.stringify(change(JSON.parse(text.value) as ShareLinkContent)));
 }
 
 it('grades the submissions of an entire class', async () => {
-  const { text, expected } = await createClassSubmissions();
-  const { answers, skippedLines, found, isCut } = gradeAll(lesson, text);
+  const { text, expected } = await createSampleClassSubmissions();
+  const { answers, skippedLines, found, isTruncated } = gradeAll(lesson, text);
   const results = answers.map(({ by, task, solved, acts }) => ({ by, task, solved, acts }));
   expect(results).toEqual(expected);
-  expect(findAnsweredLessonTitle(text)).toBe(GRADING_TEST_LESSON.title);
-  expect({ found, isCut }).toEqual({ found: expected.length, isCut: false });
+  expect(findLessonTitleInAnswers(text)).toBe(GRADING_TEST_LESSON.title);
+  expect({ found, isCut: isTruncated }).toEqual({ found: expected.length, isCut: false });
   // Seven students submit no link, and eight sign off on the line below theirs.
   expect(skippedLines).toHaveLength(15);
   const damaged = answers.filter(({ why }) => why?.includes('corrupted'));

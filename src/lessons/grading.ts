@@ -4,18 +4,18 @@
  * whether they solve the task.
  */
 import { migrateBullyEventCounts } from '../scenario/migrateBullyV1';
-import { decodeLink, validateDecodedLink } from '../scenario/shareLink';
-import type { DecodedLink } from '../scenario/shareLink';
+import { decodeShareLink, validateDecodedLink } from '../scenario/shareLink';
+import type { DecodedShareLink } from '../scenario/shareLink';
 import type { Result } from '../scenario/types';
 import { hasDifferentVersions } from '../scenario/versions';
 import { parseWorkloadKind } from '../scenario/loadWorkload';
 import { findTaskByTitle } from './formerTitles';
-import type { TaskState } from './sceneProgress';
+import type { LessonTaskProgress } from './sceneProgress';
 import { MAX_GRADED_ANSWERS, MAX_EVENTS_PER_ANSWER } from './limits';
 import type { LoadedLesson } from './readLesson';
-import { isRunOfScene } from './matchSceneRun';
+import { isRunOfLessonScene } from './matchSceneRun';
 import { readSubmissions } from './submissions/readSubmissions';
-import type { Submission } from './submissions/types';
+import type { StudentSubmission } from './submissions/types';
 import { TaskReplayer } from './taskReplayer';
 import type { IncrementalWork } from './taskReplayer';
 
@@ -46,7 +46,7 @@ export interface GradedAnswer extends GradingResult {
   readonly note: string;
   /** The `#s=...` URL fragment. Empty if the student submitted no link. */
   readonly link: string;
-  readonly columns?: NonNullable<Submission['columns']>;
+  readonly columns?: NonNullable<StudentSubmission['columns']>;
 }
 
 /**
@@ -73,7 +73,7 @@ const createUngradedResult = (why: string): GradingResult => ({
 
 function createGradingResult(
   { scene, task }: TaskReplayer,
-  state: TaskState,
+  state: LessonTaskProgress,
   isOtherVersion: boolean,
 ): GradingResult {
   const { solved, met, at, acts } = state;
@@ -103,7 +103,7 @@ export class GradingJob {
   /** Input lines that could not be attributed to any answer. */
   skippedLines: readonly string[] = [];
   /** True if the input exceeds the answer limit, so the remaining answers are not graded. */
-  isCut = false;
+  isTruncated = false;
   private readonly work: IncrementalWork<void>;
 
   constructor(
@@ -138,13 +138,13 @@ export class GradingJob {
     }
   }
 
-  private *read(text: string): IncrementalWork<readonly Submission[]> {
+  private *read(text: string): IncrementalWork<readonly StudentSubmission[]> {
     const scan = readSubmissions(text);
     let step = scan.next();
     for (; step.done !== true; step = scan.next()) yield;
     const { submissions, skippedLines } = step.value;
     this.skippedLines = skippedLines;
-    this.isCut = submissions.length > this.most.answers;
+    this.isTruncated = submissions.length > this.most.answers;
     this.found = Math.min(submissions.length, this.most.answers);
     return submissions.slice(0, this.found);
   }
@@ -160,7 +160,7 @@ function* gradeLink(
   fragment: string,
   eventsMax: number,
 ): IncrementalWork<Omit<GradedAnswer, 'note'>> {
-  const decoded = decodeLink(fragment);
+  const decoded = decodeShareLink(fragment);
   if (!decoded.ok)
     return { by: '', link: fragment, ...createUngradedResult(formatFirstProblem(decoded)) };
   const { answer } = decoded.value;
@@ -181,7 +181,7 @@ const MODIFIED_SCENARIO_MESSAGE =
 
 function* gradeRun(
   tasks: readonly TaskReplayer[],
-  link: DecodedLink,
+  link: DecodedShareLink,
   eventsMax: number,
 ): IncrementalWork<GradingResult> {
   const { answer, made } = link;
@@ -202,7 +202,7 @@ function* gradeRun(
     algorithm,
   );
   const matchingTasks = sameAlgorithmTasks.filter(({ scene }) =>
-    isRunOfScene(scene.scenario, scenario),
+    isRunOfLessonScene(scene.scenario, scenario),
   );
   // Several tasks may start from the same run. Prefer the task that the link names, or else any
   // task that the run solves.
@@ -233,10 +233,10 @@ const MAX_LINKS_INSPECTED = 20;
 /**
  * Returns the lesson title recorded in the first answer link in `text`, or null if there is none.
  */
-export function findAnsweredLessonTitle(text: string): string | null {
+export function findLessonTitleInAnswers(text: string): string | null {
   let inspected = 0;
   for (const fragment of readSubmissions(text)) {
-    const link = decodeLink(fragment);
+    const link = decodeShareLink(fragment);
     if (link.ok && link.value.answer !== undefined) return link.value.answer.lesson;
     if (++inspected === MAX_LINKS_INSPECTED) break;
   }

@@ -28,32 +28,32 @@
  */
 export type {
   Lesson,
-  Scene,
-  Question,
+  LessonScene,
+  LessonQuestion,
   AnswerOption,
-  Task,
+  LessonTask,
   SceneBoundary,
-  SceneView,
+  SceneViewSettings,
 } from './types';
-export type { LoadedLesson, LoadedScene } from './readLesson';
+export type { LoadedLesson, LoadedLessonScene } from './readLesson';
 export {
   convertUserCommandsToScript,
   loadSceneScenario,
   readLesson,
   readLessonText,
 } from './readLesson';
-export { loadComparisonRuns } from './comparisonRuns';
+export { loadSceneComparisonClusters } from './comparisonRuns';
 export { encodeLessonLink, readLessonLink } from './lessonLink';
 export { parseLessonSchema } from './lessonSchema';
 export type { SceneDryRun, UnreachedSceneBoundary } from './sceneDryRun';
 export { startSceneDryRun } from './sceneDryRun';
 export type { GoalResult } from '../session/goals';
-export type { TaskState } from './sceneProgress';
-export { evaluateAnswerOptions, findSceneEnd, seekToPosition, evaluateTask } from './sceneProgress';
+export type { LessonTaskProgress } from './sceneProgress';
+export { evaluateAnswerOptions, findSceneEnd, seekToPosition, evaluateLessonTask } from './sceneProgress';
 export {
   fillPlaceholders,
   getAvailablePlaceholders,
   escapeUnknownPlaceholders,
 } from './placeholders';
-export type { CatalogLesson } from './lessonCatalog';
+export type { LessonCatalogEntry } from './lessonCatalog';
 export { loadLessonCatalog } from './lessonCatalog';

@@ -5,12 +5,12 @@
 import { algorithmRegistry } from '../algorithms/registry';
 import { readLesson } from './readLesson';
 import type { LoadedLesson } from './readLesson';
-import type { Lesson, Scene } from './types';
+import type { Lesson, LessonScene } from './types';
 
 type LessonLoader = () => Promise<Lesson>;
 
 /** A built-in lesson as listed in the catalog. */
-export interface CatalogLesson {
+export interface LessonCatalogEntry {
   /**
    * Derived from the file path and stable as long as that is, for example `course/1-why` or `raft`.
    */
@@ -19,7 +19,7 @@ export interface CatalogLesson {
   readonly algorithm: string | null;
   readonly title: string;
   readonly about: string;
-  readonly scenes: readonly Scene[];
+  readonly scenes: readonly LessonScene[];
   /**
    * Validates the lesson and loads its scenes. Rejects if the lesson is invalid; a test loads every
    * built-in lesson to rule that out.
@@ -61,7 +61,7 @@ function listLessonSources(): readonly LessonSource[] {
 }
 
 /** Returns the built-in lessons in display order. */
-export async function loadLessonCatalog(): Promise<readonly CatalogLesson[]> {
+export async function loadLessonCatalog(): Promise<readonly LessonCatalogEntry[]> {
   return Promise.all(
     listLessonSources().map(async ({ id, algorithm, read }) => {
       const document = await read();

@@ -1,12 +1,12 @@
 /** Encodes a lesson as a URL fragment: `#l=` followed by the compressed lesson document. */
-import type { LinkKind } from '../scenario/urlFragment';
+import type { ShareLinkKind } from '../scenario/urlFragment';
 import { decodeJsonFragment, encodeJsonFragment } from '../scenario/urlFragment';
 import type { Result } from '../scenario/types';
 import type { LoadedLesson } from './readLesson';
 import { readLesson } from './readLesson';
 import type { Lesson } from './types';
 
-const LESSON_LINK: LinkKind = { prefix: '#l=', of: 'lesson' };
+const LESSON_LINK: ShareLinkKind = { prefix: '#l=', of: 'lesson' };
 
 /** Returns the URL fragment for a lesson. Fails if the lesson is too large for a link. */
 export const encodeLessonLink = (lesson: Lesson): Result<string> =>

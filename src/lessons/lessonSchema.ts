@@ -2,8 +2,8 @@
  * The schema of a lesson document: its keys and their allowed values. Embedded scenarios are
  * checked by the scenario validator, and anything that needs a run by the semantic checks.
  */
-import { conditionFields, nodeOrNodeListSchema } from '../scenario/conditionSchema';
-import { dispatchSchema, customSchema, listSchema } from '../scenario/schemaCombinators';
+import { eventConditionSchemaFields, nodeOrNodeListSchema } from '../scenario/conditionSchema';
+import { selectSchemaByValue, customSchema, listSchema } from '../scenario/schemaCombinators';
 import type { FieldSchema } from '../scenario/schemaCombinators';
 import {
   TIME_BOUNDS,
@@ -18,7 +18,7 @@ import {
 import { parseWithSchema } from '../scenario/schemaErrors';
 import type { ValidationMode } from '../scenario/schemaErrors';
 import {
-  MAX_ABOUT_CODE_POINTS,
+  MAX_DESCRIPTION_CODE_POINTS,
   MAX_COMPARED_CLUSTERS,
   MAX_LABEL_CODE_POINTS,
   MAX_NOTES_CODE_POINTS,
@@ -29,22 +29,22 @@ import {
   anyJsonSchema,
   looseObjectSchema,
   optionalKey,
-  createKeyCollectingFactory,
+  createKeyCollectingSchemaFactory,
 } from '../scenario/sharedSchemas';
 import type { ObjectSchemaFactory } from '../scenario/sharedSchemas';
 import { isJsonObject, copyAsPlainJson } from '../scenario/plainJson';
-import { formatAlternatives, quoteValue, failWithProblem } from '../scenario/validationProblems';
+import { formatOrList, quoteValue, failWithProblem } from '../scenario/validationProblems';
 import { normalizeDocumentKeys } from '../scenario/normalizeSpelling';
 import type { Goal, StateCondition, Result, Scenario } from '../scenario/types';
 import {
   MAX_TASK_ACTIONS,
-  MAX_METRIC_BOUND,
+  MAX_GOAL_METRIC_BOUND,
   MAX_SUBGOALS,
   MAX_GOAL_DEPTH,
   MAX_ANSWER_OPTIONS,
-  MAX_SCENES,
+  MAX_SCENES_PER_LESSON,
 } from './limits';
-import type { Lesson, LessonVersion, SceneBoundary, Scene } from './types';
+import type { Lesson, LessonFormatVersion, SceneBoundary, LessonScene } from './types';
 
 const STATE_CONDITION_NAMES = ['led', 'rivals', 'leaderless', 'majorityLost'] as const;
 const isStateConditionName = (word: unknown): boolean =>
@@ -55,7 +55,7 @@ const GOAL_KEYS = ['when', 'figure', 'all', 'any', 'not', 'then'] as const;
 const hasKey = (value: unknown, key: string): boolean =>
   typeof value === 'object' && value !== null && Object.hasOwn(value, key);
 
-const version: FieldSchema<LessonVersion> = customSchema((value, report) => {
+const version: FieldSchema<LessonFormatVersion> = customSchema((value, report) => {
   if (value === 1) return 1;
   if (typeof value === 'number' && Number.isInteger(value) && value > 1) {
     const problem = `This lesson was saved by a newer version of Conclave (format version ${value}).`;
@@ -70,9 +70,9 @@ function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): 
     node: optionalKey(nodeOrNodeListSchema),
     forMs: numberSchema(POSITIVE_TIME_BOUNDS),
   });
-  const amount = numberSchema({ min: 0, max: MAX_METRIC_BOUND });
+  const amount = numberSchema({ min: 0, max: MAX_GOAL_METRIC_BOUND });
   const simple = {
-    when: object(conditionFields),
+    when: object(eventConditionSchemaFields),
     figure: object({
       figure: singleLineTextSchema(),
       atLeast: optionalKey(amount),
@@ -88,7 +88,7 @@ function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): 
       not: object({ not: inner }),
       then: object({ then: list }),
     };
-  return dispatchSchema<Goal>((value, report) => {
+  return selectSchemaByValue<Goal>((value, report) => {
     const given = GOAL_KEYS.filter((key) => hasKey(value, key));
     const [kind] = given;
     if (kind === undefined || given.length > 1) {
@@ -98,7 +98,7 @@ function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): 
           : `A condition can have only one of ${given.join(' and ')}.`;
       return report(
         what,
-        `Use an object with one of these keys: ${formatAlternatives(GOAL_KEYS)}.`,
+        `Use an object with one of these keys: ${formatOrList(GOAL_KEYS)}.`,
       );
     }
     if (kind === 'figure') return simple.figure;
@@ -117,19 +117,19 @@ function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): 
 function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
   const condition = createGoalSchema(object);
   const instant = object({ atMs: numberSchema(TIME_BOUNDS) });
-  const moment = dispatchSchema<SceneBoundary>((value) =>
+  const moment = selectSchemaByValue<SceneBoundary>((value) =>
     hasKey(value, 'atMs') ? instant : condition,
   );
   const title = singleLineTextSchema(MAX_LABEL_CODE_POINTS);
-  const prose = multilineTextSchema(MAX_ABOUT_CODE_POINTS);
-  const scenario = dispatchSchema<Scene['scenario']>((value) =>
+  const prose = multilineTextSchema(MAX_DESCRIPTION_CODE_POINTS);
+  const scenario = selectSchemaByValue<LessonScene['scenario']>((value) =>
     // A value that is not a library ID is checked later by the scenario validator.
     typeof value === 'string'
       ? singleLineTextSchema()
-      : (anyJsonSchema as unknown as FieldSchema<Scene['scenario']>),
+      : (anyJsonSchema as unknown as FieldSchema<LessonScene['scenario']>),
   );
   const option = object({ text: prose, right: condition, because: prose, see: optionalKey(title) });
-  const scene: FieldSchema<Scene> = object({
+  const scene: FieldSchema<LessonScene> = object({
     title,
     part: optionalKey(title),
     scenario,
@@ -169,14 +169,14 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     v: version,
     title,
     about: optionalKey(prose),
-    scenes: listSchema(scene, 1, MAX_SCENES, 'scenes'),
+    scenes: listSchema(scene, 1, MAX_SCENES_PER_LESSON, 'scenes'),
     end: optionalKey(prose),
   });
 }
 
 const keys = new Set<string>();
 const strictLessonSchema: FieldSchema<Lesson> = createLessonSchema(
-  createKeyCollectingFactory(keys),
+  createKeyCollectingSchemaFactory(keys),
 );
 const looseLessonSchema: FieldSchema<Lesson> = createLessonSchema(looseObjectSchema);
 

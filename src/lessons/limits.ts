@@ -1,13 +1,13 @@
 /** Limits that apply to lessons in addition to the scenario limits. */
 
 /** Maximum number of scenes per lesson and of options per question. */
-export const MAX_SCENES = 200;
+export const MAX_SCENES_PER_LESSON = 200;
 export const MAX_ANSWER_OPTIONS = 8;
 /** Maximum number of goals inside one `all`, `any` or `then`, and their maximum nesting depth. */
 export const MAX_SUBGOALS = 12;
 export const MAX_GOAL_DEPTH = 5;
 /** Maximum value of `atLeast` or `atMost` in a metric goal. */
-export const MAX_METRIC_BOUND = 1_000_000_000;
+export const MAX_GOAL_METRIC_BOUND = 1_000_000_000;
 /** Maximum number of user actions that a task may allow. */
 export const MAX_TASK_ACTIONS = 100;
 /** Scene duration when neither the scene nor its scenario specifies an end time. */

@@ -15,7 +15,7 @@ function serializeSetup(scenario: Scenario): string {
  * True if `scenario` equals the scene's scenario, `script`, apart from user commands appended to
  * the scripted ones.
  */
-export function isRunOfScene(script: Scenario, scenario: Scenario): boolean {
+export function isRunOfLessonScene(script: Scenario, scenario: Scenario): boolean {
   const { commands: scripted = [] } = script;
   const { commands = [] } = scenario;
   const matchesScript = (list: readonly Command[]): boolean =>

@@ -4,7 +4,7 @@
  */
 import type { Micros } from '../engine/protocol';
 import { listMetricNames, getMetricOverRange } from '../session/runMetrics';
-import type { GoalSource } from '../session/goals';
+import type { RunDataForGoals } from '../session/goals';
 import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderlessTime';
 import type { Playhead, LeadershipPeriod } from '../session/types';
 
@@ -19,17 +19,17 @@ export function formatRoundedDuration(ms: number): string {
   return `${seconds < 9.95 ? Math.round(seconds * 10) / 10 : Math.round(seconds)} s`;
 }
 
-type PlaceholderFormatter = (run: GoalSource, from: Playhead, to: Playhead) => string;
+type PlaceholderFormatter = (run: RunDataForGoals, from: Playhead, to: Playhead) => string;
 
-function findLeadershipAt({ reigns }: GoalSource, us: Micros): LeadershipPeriod | undefined {
+function findLeadershipAt({ reigns }: RunDataForGoals, us: Micros): LeadershipPeriod | undefined {
   return reigns.findLast(({ fromUs, toUs }) => fromUs <= us && (toUs === null || toUs > us));
 }
 
-const formatLeaderAt = (run: GoalSource, us: Micros): string =>
+const formatLeaderAt = (run: RunDataForGoals, us: Micros): string =>
   findLeadershipAt(run, us)?.leader ?? 'nobody';
 
 /** Formats the term, ballot or epoch of the leader at the given time. */
-const formatAttemptAt = (run: GoalSource, us: Micros): string =>
+const formatAttemptAt = (run: RunDataForGoals, us: Micros): string =>
   String(findLeadershipAt(run, us)?.attempt ?? 'none');
 
 /** Placeholders that are available in addition to the run's metrics. */
@@ -58,7 +58,7 @@ const BUILT_IN_PLACEHOLDERS: Readonly<Record<string, PlaceholderFormatter>> = {
 export const BUILT_IN_PLACEHOLDER_NAMES: readonly string[] = Object.keys(BUILT_IN_PLACEHOLDERS);
 
 /** Returns the placeholder names that lesson text may use with this run. */
-export function getAvailablePlaceholders(run: GoalSource): readonly string[] {
+export function getAvailablePlaceholders(run: RunDataForGoals): readonly string[] {
   return [...BUILT_IN_PLACEHOLDER_NAMES, ...listMetricNames(run)];
 }
 
@@ -69,7 +69,7 @@ export function findPlaceholders(text: string): readonly string[] {
 
 function formatPlaceholder(
   name: string,
-  run: GoalSource,
+  run: RunDataForGoals,
   from: Playhead,
   to: Playhead,
 ): string | null {
@@ -86,7 +86,7 @@ function formatPlaceholder(
  */
 export function fillPlaceholders(
   text: string,
-  run: GoalSource,
+  run: RunDataForGoals,
   from: Playhead,
   to: Playhead,
 ): string {

@@ -7,41 +7,41 @@ import { loadProperties } from '../properties/registry';
 import { parseJsonFile } from '../scenario/parseJsonText';
 import { findLibraryEntry } from '../scenario/scenarioLibrary';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { ProblemCollector } from '../scenario/semanticChecks';
+import { ValidationProblemCollector } from '../scenario/semanticChecks';
 import {
-  createProblem,
+  createValidationProblem,
   quoteValue,
   failWithProblems,
   failWithProblem,
 } from '../scenario/validationProblems';
 import type { ValidationMode } from '../scenario/validateScenario';
 import type { Command, Problem, Result, Scenario } from '../scenario/types';
-import { getScenarioShiftUs } from '../scenario/commandTimeShift';
+import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import { msToUs } from '../scenario/timeUnits';
 import { findVersionWarning } from '../scenario/versionWarning';
 import { createSession } from '../session/createSession';
-import type { ComparisonRun } from './comparisonRuns';
-import { loadComparisonRuns } from './comparisonRuns';
-import { checkClosingText, checkScene } from './semanticChecks';
+import type { SceneComparisonCluster } from './comparisonRuns';
+import { loadSceneComparisonClusters } from './comparisonRuns';
+import { validateLessonClosingText, validateLessonScene } from './semanticChecks';
 import { parseLessonSchema } from './lessonSchema';
-import type { Lesson, Scene } from './types';
+import type { Lesson, LessonScene } from './types';
 
 /** A lesson scene together with its loaded scenario and algorithm. */
-export interface LoadedScene {
-  readonly scene: Scene;
+export interface LoadedLessonScene {
+  readonly scene: LessonScene;
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
   /** The scene's comparison clusters. */
-  readonly beside?: readonly ComparisonRun[];
+  readonly beside?: readonly SceneComparisonCluster[];
 }
 
 export interface LoadedLesson {
   readonly lesson: Lesson;
   /** One entry per scene of the lesson, in the same order. */
-  readonly scenes: readonly LoadedScene[];
+  readonly scenes: readonly LoadedLessonScene[];
 }
 
-type Run = Pick<LoadedScene, 'scenario' | 'algorithm'>;
+type Run = Pick<LoadedLessonScene, 'scenario' | 'algorithm'>;
 
 /**
  * Turns user commands recorded by the lesson's author into scripted commands, so that only the
@@ -51,7 +51,7 @@ type Run = Pick<LoadedScene, 'scenario' | 'algorithm'>;
 export function convertUserCommandsToScript(scenario: Scenario): Scenario {
   const { commands, ...rest } = scenario;
   if (commands === undefined) return rest;
-  const shiftUs = getScenarioShiftUs(scenario);
+  const shiftUs = getScenarioTimeShiftUs(scenario);
   const toScripted = ({ origin, ...command }: Command): Command => {
     const { atMs } = command;
     const isMoved = origin === 'hand' && shiftUs > 0 && typeof atMs === 'number';
@@ -62,7 +62,7 @@ export function convertUserCommandsToScript(scenario: Scenario): Scenario {
 
 /** Loads a scene's scenario and algorithm from a scenario library ID or an inline scenario. */
 export async function loadSceneScenario(
-  scenario: Scene['scenario'],
+  scenario: LessonScene['scenario'],
   mode: ValidationMode,
 ): Promise<Result<Run>> {
   if (typeof scenario !== 'string') {
@@ -78,7 +78,7 @@ export async function loadSceneScenario(
 
 function prefixProblemPaths(path: string, problems: readonly Problem[]): readonly Problem[] {
   return problems.map(({ path: inner, problem, hint }) =>
-    createProblem(inner === '' ? path : `${path}.${inner}`, problem, hint),
+    createValidationProblem(inner === '' ? path : `${path}.${inner}`, problem, hint),
   );
 }
 
@@ -89,10 +89,10 @@ export async function readLesson(
 ): Promise<Result<LoadedLesson>> {
   const shape = parseLessonSchema(document, mode);
   if (!shape.ok) return shape;
-  const found = new ProblemCollector();
+  const found = new ValidationProblemCollector();
   const problems: Problem[] = [];
   const notes: Problem[] = [...(shape.notes ?? [])];
-  const scenes: LoadedScene[] = [];
+  const scenes: LoadedLessonScene[] = [];
   for (const [at, scene] of shape.value.scenes.entries()) {
     const run = await loadSceneScenario(scene.scenario, mode);
     const path = `scenes[${at}].scenario`;
@@ -104,8 +104,8 @@ export async function readLesson(
     const { algorithm } = run.value;
     const scenario = convertUserCommandsToScript(run.value.scenario);
     await loadProperties(algorithm.id, algorithm.workload?.id);
-    checkScene(shape.value, at, createSession(scenario, algorithm), found);
-    const others = await loadComparisonRuns(
+    validateLessonScene(shape.value, at, createSession(scenario, algorithm), found);
+    const others = await loadSceneComparisonClusters(
       scene.beside ?? [],
       { scenario, algorithm },
       `scenes[${at}].beside`,
@@ -121,7 +121,7 @@ export async function readLesson(
       scenes.push({ scene, scenario, algorithm, ...(beside.length > 0 && { beside }) });
     }
   }
-  checkClosingText(shape.value, found);
+  validateLessonClosingText(shape.value, found);
   problems.push(...found.problems);
   if (problems.length > 0) return failWithProblems(problems);
   const value = { lesson: shape.value, scenes };

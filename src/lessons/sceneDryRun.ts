@@ -5,14 +5,14 @@
  */
 import { msToUs } from '../scenario/buildRunSpec';
 import { createSession } from '../session/createSession';
-import { evaluateWatcher, watchGoal } from '../session/goals';
+import { evaluateGoalWatcher, createGoalWatcher } from '../session/goals';
 import type { GoalWatcher, GoalResult } from '../session/goals';
-import { describeEndReason } from '../session/runEnd';
-import type { Playhead, RunEnd, RunView, Session } from '../session/types';
+import { describeRunEndReason } from '../session/runEnd';
+import type { Playhead, RunEndInfo, RunView, Session } from '../session/types';
 import { fillPlaceholders } from './placeholders';
 import { getSceneDeadlineUs } from './sceneProgress';
 import { CONDITION_SEARCH_LIMIT_MS } from './limits';
-import type { LoadedScene } from './readLesson';
+import type { LoadedLessonScene } from './readLesson';
 import type { SceneBoundary } from './types';
 
 /**
@@ -60,7 +60,7 @@ export class SceneDryRun {
   private optionWatches: readonly GoalWatcher[] = [];
 
   constructor(
-    readonly scene: LoadedScene,
+    readonly scene: LoadedLessonScene,
     private readonly session: Session,
   ) {
     const { from = { atMs: 0 } } = scene.scene;
@@ -105,7 +105,7 @@ export class SceneDryRun {
     const { scene } = this.scene;
     if (this.from === null) {
       this.from = position;
-      this.optionWatches = scene.ask?.options.map(({ right }) => watchGoal(right, position)) ?? [];
+      this.optionWatches = scene.ask?.options.map(({ right }) => createGoalWatcher(right, position)) ?? [];
       const lastUs = getSceneDeadlineUs(scene, this.session, position);
       const { until } = scene;
       this.search = createSearch(until ?? { atMs: lastUs / 1000 }, position, lastUs);
@@ -113,24 +113,24 @@ export class SceneDryRun {
     }
     this.until = position;
     this.options = this.optionWatches.map((answer) =>
-      evaluateWatcher(answer, this.session, position),
+      evaluateGoalWatcher(answer, this.session, position),
     );
   }
 
-  private onSearchFailed(ended: RunEnd | null): void {
+  private onSearchFailed(ended: RunEndInfo | null): void {
     const of = this.from === null ? 'from' : 'until';
     const ms = this.session.frontier.us / 1000;
     const why =
       ended === null
         ? `The search stopped at ${ms} ms. The condition had not been met by then.`
-        : `The run ended at ${ms} ms because ${describeEndReason(ended.reason)}. The condition had not been met by then.`;
+        : `The run ended at ${ms} ms because ${describeRunEndReason(ended.reason)}. The condition had not been met by then.`;
     this.missing = { of, why };
   }
 }
 
 function createSearch(moment: SceneBoundary, from: Playhead, lastUs: number): PositionSearch {
   if ('atMs' in moment) return { lastUs: msToUs(moment.atMs), watch: null };
-  return { lastUs, watch: watchGoal(moment, from) };
+  return { lastUs, watch: createGoalWatcher(moment, from) };
 }
 
 /**
@@ -138,7 +138,7 @@ function createSearch(moment: SceneBoundary, from: Playhead, lastUs: number): Po
  * unmodified run of the scene's scenario.
  */
 export function startSceneDryRun(
-  scene: LoadedScene,
+  scene: LoadedLessonScene,
   session = createSession(scene.scenario, scene.algorithm),
 ): SceneDryRun {
   return new SceneDryRun(scene, session);

@@ -3,13 +3,13 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { createSession } from '../session/createSession';
 import type { Playhead, Session } from '../session/types';
 import { formatRoundedDuration, fillPlaceholders } from './placeholders';
-import { evaluateAnswerOptions, findSceneEnd, seekToPosition, evaluateTask } from './sceneProgress';
+import { evaluateAnswerOptions, findSceneEnd, seekToPosition, evaluateLessonTask } from './sceneProgress';
 import { readLesson } from './readLesson';
-import type { LoadedScene } from './readLesson';
+import type { LoadedLessonScene } from './readLesson';
 import { startSceneDryRun } from './sceneDryRun';
-import type { Scene, Task } from './types';
+import type { LessonScene, LessonTask } from './types';
 
-const TASK: Scene = {
+const TASK: LessonScene = {
   title: 'Two leaders',
   scenario: { v: 2, algorithm: 'bully', nodes: 5, seed: '1' },
   from: { when: 'seated' },
@@ -21,13 +21,13 @@ const TASK: Scene = {
   },
 };
 
-async function load(scene: Scene): Promise<LoadedScene> {
+async function load(scene: LessonScene): Promise<LoadedLessonScene> {
   const read = await readLesson({ v: 1, title: 'Test', scenes: [scene] }, 'link');
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  return read.value.scenes[0] as LoadedScene;
+  return read.value.scenes[0] as LoadedLessonScene;
 }
 
-function openScene(loaded: LoadedScene): { session: Session; from: Playhead } {
+function openScene(loaded: LoadedLessonScene): { session: Session; from: Playhead } {
   const dryRun = startSceneDryRun(loaded);
   while (dryRun.from === null) dryRun.advance();
   const session = createSession(loaded.scenario, loaded.algorithm);
@@ -36,8 +36,8 @@ function openScene(loaded: LoadedScene): { session: Session; from: Playhead } {
 }
 
 describe('a task', () => {
-  const task = TASK.task as Task;
-  let loaded: LoadedScene;
+  const task = TASK.task as LessonTask;
+  let loaded: LoadedLessonScene;
   beforeAll(async () => {
     loaded = await load(TASK);
   });
@@ -52,20 +52,20 @@ describe('a task', () => {
     const { session, from } = openScene(loaded);
     session.act({ do: 'partition', groups: [['n5'], ['rest']] });
     session.seekUs(from.us + 5_000_000);
-    const { at, ...state } = evaluateTask(session, task, from);
+    const { at, ...state } = evaluateLessonTask(session, task, from);
     expect(state).toEqual({ solved: true, met: true, acts: 1 });
     seekToPosition(session, { event: session.trace.countAt(at!.us - 1), us: at!.us - 1 });
-    expect(evaluateTask(session, task, from)).toEqual({
+    expect(evaluateLessonTask(session, task, from)).toEqual({
       solved: false,
       met: false,
       at: null,
       acts: 1,
     });
     seekToPosition(session, at!);
-    expect(evaluateTask(session, task, from).solved).toBe(true);
+    expect(evaluateLessonTask(session, task, from).solved).toBe(true);
     session.undo();
     session.seekUs(from.us + 5_000_000);
-    expect(evaluateTask(session, task, from)).toEqual({
+    expect(evaluateLessonTask(session, task, from)).toEqual({
       solved: false,
       met: false,
       at: null,
@@ -79,7 +79,7 @@ describe('a task', () => {
     session.act({ do: 'partition', groups: [['n5'], ['rest']] });
     session.seekUs(from.us + 5_000_000);
     session.act({ do: 'heal' });
-    expect(evaluateTask(session, task, from)).toMatchObject({ solved: false, met: true, acts: 2 });
+    expect(evaluateLessonTask(session, task, from)).toMatchObject({ solved: false, met: true, acts: 2 });
   });
 
   it('ends when its "until" condition is met, or after one minute', () => {
@@ -100,8 +100,8 @@ describe('a task', () => {
     const quiet = { text: 'Crash one without an election.', goal };
     const { session, from } = openScene(await load({ ...TASK, task: quiet }));
     session.act({ do: 'crash', node: 'n1' });
-    expect(evaluateTask(session, quiet, from).solved).toBe(false);
-    expect(evaluateTask(session, quiet, from, true).solved).toBe(true);
+    expect(evaluateLessonTask(session, quiet, from).solved).toBe(false);
+    expect(evaluateLessonTask(session, quiet, from, true).solved).toBe(true);
   });
 });
 
@@ -129,7 +129,7 @@ it('the correct answer changes when the user changes the run', async () => {
 });
 
 describe('a scene dry run', () => {
-  const SCENE: Scene = {
+  const SCENE: LessonScene = {
     title: 'Charged',
     scenario: 'payments/twice',
     until: { figure: 'doubleCharges', atLeast: 1 },
@@ -150,7 +150,7 @@ describe('a scene dry run', () => {
 
   it('ends at the "until" time, at the end of the scenario, or after 10 s', async () => {
     const bully = { v: 2, algorithm: 'bully', nodes: 3 } as const;
-    const findEndUs = async (scene: Partial<Scene>): Promise<number | undefined> => {
+    const findEndUs = async (scene: Partial<LessonScene>): Promise<number | undefined> => {
       const dryRun = startSceneDryRun(await load({ title: 'One', scenario: bully, ...scene }));
       while (!dryRun.advance());
       return dryRun.until?.us;
@@ -161,7 +161,7 @@ describe('a scene dry run', () => {
   });
 
   it('starts before the first event, or after all events at the "from" time', async () => {
-    const findStart = async (scene: Partial<Scene>): Promise<Playhead | null> => {
+    const findStart = async (scene: Partial<LessonScene>): Promise<Playhead | null> => {
       const raft = { title: 'One', scenario: 'raft/old-leader' };
       const dryRun = startSceneDryRun(await load({ ...raft, ...scene }));
       while (!dryRun.advance());

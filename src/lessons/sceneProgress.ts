@@ -5,12 +5,12 @@
  */
 import type { Micros } from '../engine/protocol';
 import { msToUs } from '../scenario/buildRunSpec';
-import { evaluateGoal, watchGoal } from '../session/goals';
-import type { GoalWatcher, GoalSource, GoalResult } from '../session/goals';
+import { evaluateGoal, createGoalWatcher } from '../session/goals';
+import type { GoalWatcher, RunDataForGoals, GoalResult } from '../session/goals';
 import type { Playhead, RunView, Session } from '../session/types';
 import type { Goal } from '../scenario/types';
 import { DEFAULT_SCENE_DURATION_MS, CONDITION_SEARCH_LIMIT_MS } from './limits';
-import type { Question, Scene, Task } from './types';
+import type { LessonQuestion, LessonScene, LessonTask } from './types';
 
 /**
  * Moves the playhead to an exact position, even between events with the same timestamp. Simulates
@@ -25,7 +25,7 @@ export function seekToPosition(session: Session, position: Playhead): void {
  * Returns the latest time at which a scene ends: its own end time, the scenario's, or a fixed
  * duration after its start. An `until` condition may end it earlier.
  */
-export function getSceneDeadlineUs({ until }: Scene, run: RunView, from: Playhead): Micros {
+export function getSceneDeadlineUs({ until }: LessonScene, run: RunView, from: Playhead): Micros {
   if (until !== undefined && 'atMs' in until) return msToUs(until.atMs);
   const { untilMs } = run.scenario;
   if (untilMs !== undefined) return msToUs(untilMs);
@@ -59,7 +59,7 @@ function getGoalWatch(run: RunView, goal: Goal, from: Playhead): GoalWatcher {
     cached.from.event === from.event &&
     cached.from.us === from.us;
   if (isSame) return cached.watch;
-  const watch = watchGoal(goal, from);
+  const watch = createGoalWatcher(goal, from);
   goals.set(goal, { revision: run.revision, from, watch });
   return watch;
 }
@@ -68,7 +68,7 @@ function getGoalWatch(run: RunView, goal: Goal, from: Playhead): GoalWatcher {
  * Returns the position, at or before the playhead, where the scene ended. Null if it has not ended
  * yet.
  */
-export function findSceneEnd(run: RunView, scene: Scene, from: Playhead): Playhead | null {
+export function findSceneEnd(run: RunView, scene: LessonScene, from: Playhead): Playhead | null {
   const { until } = scene;
   const { playhead } = run;
   if (until !== undefined && !('atMs' in until)) {
@@ -84,8 +84,8 @@ export function findSceneEnd(run: RunView, scene: Scene, from: Playhead): Playhe
  * position where it became correct.
  */
 export function evaluateAnswerOptions(
-  run: GoalSource,
-  { options }: Question,
+  run: RunDataForGoals,
+  { options }: LessonQuestion,
   from: Playhead,
   to: Playhead,
 ): readonly GoalResult[] {
@@ -93,7 +93,7 @@ export function evaluateAnswerOptions(
 }
 
 /** The learner's progress on a task. */
-export interface TaskState {
+export interface LessonTaskProgress {
   /** True if the goal is met within the allowed number of user actions. */
   readonly solved: boolean;
   /** True if the goal is met, regardless of the number of user actions. */
@@ -114,13 +114,13 @@ export interface TaskState {
  * Evaluates a task at the playhead, or at the already simulated position `to`. Pass `isOver` once
  * the scene has ended, to evaluate goals that span the entire scene.
  */
-export function evaluateTask(
+export function evaluateLessonTask(
   run: RunView,
-  task: Task,
+  task: LessonTask,
   from: Playhead,
   isOver = false,
   to: Playhead = run.playhead,
-): TaskState {
+): LessonTaskProgress {
   const watch = getGoalWatch(run, task.goal, from);
   const at = watch.metBy(run, to);
   const met = at !== null || (isOver && watch.holds(run, to));

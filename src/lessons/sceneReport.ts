@@ -11,61 +11,61 @@ import { evaluateGoal } from '../session/goals';
 import { describeEventAt } from '../session/describeEvent';
 import type { Playhead, RunView, Session } from '../session/types';
 import { fillPlaceholders } from './placeholders';
-import { getSceneDeadlineUs, findSceneEnd, seekToPosition, evaluateTask } from './sceneProgress';
-import type { LoadedScene } from './readLesson';
+import { getSceneDeadlineUs, findSceneEnd, seekToPosition, evaluateLessonTask } from './sceneProgress';
+import type { LoadedLessonScene } from './readLesson';
 import { startSceneDryRun } from './sceneDryRun';
 import type { SceneDryRun } from './sceneDryRun';
-import type { Task } from './types';
+import type { LessonTask } from './types';
 
 /**
  * A position in a run. `event` is the last event handled there, numbered as in `sim run --trace`.
  */
-export interface PositionReport {
+export interface RunPositionReport {
   readonly atMs: number;
   readonly event: number | null;
   /** Description of the event. Present only if the event occurred at exactly this time. */
   readonly what?: string;
 }
 
-export interface OptionReport {
+export interface AnswerOptionReport {
   readonly text: string;
   readonly right: boolean;
   /**
    * Position where the option became correct. Null if it never did, or if it can only be evaluated
    * at the end of the scene.
    */
-  readonly by: PositionReport | null;
+  readonly by: RunPositionReport | null;
   /** Values, over the entire scene, of the metrics that the option's condition uses. */
   readonly figures?: { readonly [name: string]: number };
   readonly because: string;
 }
 
-export interface TaskReport {
+export interface TaskCheckReport {
   readonly text: string;
   readonly solvedByDoingNothing: boolean;
   /** Result of running the model solution. Absent if no solution was given. */
   readonly solution?: {
     readonly solved: boolean;
     readonly acts: number;
-    readonly by: PositionReport | null;
+    readonly by: RunPositionReport | null;
   };
 }
 
-export interface SceneReport {
+export interface SceneCheckReport {
   readonly title: string;
   readonly algorithm: string;
-  readonly from: PositionReport | null;
-  readonly until: PositionReport | null;
+  readonly from: RunPositionReport | null;
+  readonly until: RunPositionReport | null;
   readonly say?: string;
   /** The scripted commands that fire during this scene. */
   readonly commands: readonly { readonly atMs: number; readonly did: string }[];
-  readonly options?: readonly OptionReport[];
-  readonly task?: TaskReport;
+  readonly options?: readonly AnswerOptionReport[];
+  readonly task?: TaskCheckReport;
   /** Descriptions of the problems found. Empty if the scene passes all checks. */
   readonly problems: readonly string[];
 }
 
-function createPositionReport(run: RunView, position: Playhead | null): PositionReport | null {
+function createPositionReport(run: RunView, position: Playhead | null): RunPositionReport | null {
   if (position === null) return null;
   const atMs = position.us / 1000;
   if (position.event === 0) return { atMs, event: null };
@@ -88,7 +88,7 @@ function createOptionReports({
   from,
   until,
   options,
-}: SceneDryRun): OptionReport[] {
+}: SceneDryRun): AnswerOptionReport[] {
   if (from === null || until === null) return [];
   return (scene.ask?.options ?? []).map(({ text, right, because }, at) => {
     const names = getGoalMetricNames(right);
@@ -110,7 +110,7 @@ function createOptionReports({
  * times.
  */
 export function playSceneWithCommands(
-  { scene, scenario, algorithm }: LoadedScene,
+  { scene, scenario, algorithm }: LoadedLessonScene,
   from: Playhead,
   commands: readonly Command[],
   session = createSession(scenario, algorithm),
@@ -131,7 +131,7 @@ function listCommandsBetween(
   run: Session,
   from: Playhead,
   until: Playhead,
-): SceneReport['commands'] {
+): SceneCheckReport['commands'] {
   return run.commands.flatMap((record) => {
     const { outcome } = record;
     if (outcome === null || outcome.event < from.event || outcome.event >= until.event) return [];
@@ -142,7 +142,7 @@ function listCommandsBetween(
 /**
  * Plays one scene and reports on it. `solution` holds the user commands that should solve its task.
  */
-export function createSceneReport(loaded: LoadedScene, solution?: readonly Command[]): SceneReport {
+export function createSceneCheckReport(loaded: LoadedLessonScene, solution?: readonly Command[]): SceneCheckReport {
   const { scene, scenario, algorithm } = loaded;
   const { title, say, ask, task } = scene;
   const run = createSession(scenario, algorithm);
@@ -180,15 +180,15 @@ export function createSceneReport(loaded: LoadedScene, solution?: readonly Comma
 
 function createTaskReport(
   { scene, run, until }: SceneDryRun,
-  task: Task,
+  task: LessonTask,
   from: Playhead,
   solution: readonly Command[] | undefined,
-): TaskReport {
+): TaskCheckReport {
   const { text } = task;
   const solvedByDoingNothing = evaluateGoal(run, task.goal, from, until ?? run.frontier).met;
   if (solution === undefined) return { text, solvedByDoingNothing };
   const tried = playSceneWithCommands(scene, from, solution);
-  const { solved, acts, at } = evaluateTask(tried, task, from, true);
+  const { solved, acts, at } = evaluateLessonTask(tried, task, from, true);
   return {
     text,
     solvedByDoingNothing,

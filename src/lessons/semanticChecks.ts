@@ -3,18 +3,18 @@
  * that start and end conditions can be awaited, and that every referenced node, message, rule,
  * metric and scene exists.
  */
-import type { ProblemCollector } from '../scenario/semanticChecks';
+import type { ValidationProblemCollector } from '../scenario/semanticChecks';
 import { findConditionKeyProblem } from '../scenario/conditionSchema';
 import type { PathSegment } from '../scenario/validationProblems';
-import { formatAlternatives, quoteValue } from '../scenario/validationProblems';
+import { formatOrList, quoteValue } from '../scenario/validationProblems';
 import type { EventCondition, MetricGoal, Goal, StateCondition } from '../scenario/types';
 import { formatDidYouMeanHint } from '../scenario/fuzzyMatch';
 import { getConditionNodes } from '../session/eventConditions';
 import { listMetricNames } from '../session/runMetrics';
-import { isAwaitableGoal, isLastingGoal } from '../session/goals';
+import { isAwaitableGoal, isDurationGoal } from '../session/goals';
 import type { Session } from '../session/types';
 import { getAvailablePlaceholders, findPlaceholders } from './placeholders';
-import type { Lesson, SceneBoundary, Question, Scene, Task } from './types';
+import type { Lesson, SceneBoundary, LessonQuestion, LessonScene, LessonTask } from './types';
 
 type Path = readonly PathSegment[];
 
@@ -25,13 +25,13 @@ class SceneChecker {
   constructor(
     private readonly run: Session,
     private readonly titles: readonly string[],
-    private readonly found: ProblemCollector,
+    private readonly found: ValidationProblemCollector,
   ) {
     this.metrics = listMetricNames(run);
     this.placeholders = getAvailablePlaceholders(run);
   }
 
-  scene(scene: Scene, path: Path): void {
+  scene(scene: LessonScene, path: Path): void {
     const { from, until, say, notes, ask, task, show } = scene;
     this.moment(from, [...path, 'from']);
     this.moment(until, [...path, 'until']);
@@ -63,7 +63,7 @@ class SceneChecker {
     this.found.add(path, problem, 'Use an event, such as {"when": "seated"}.');
   }
 
-  private question({ text, options }: Question, path: Path): void {
+  private question({ text, options }: LessonQuestion, path: Path): void {
     this.text(text, [...path, 'text']);
     for (const [at, option] of options.entries()) {
       const here = [...path, 'options', at];
@@ -77,7 +77,7 @@ class SceneChecker {
     }
   }
 
-  private task({ text, hint, done, goal }: Task, path: Path): void {
+  private task({ text, hint, done, goal }: LessonTask, path: Path): void {
     this.text(text, [...path, 'text']);
     this.text(hint, [...path, 'hint']);
     this.text(done, [...path, 'done']);
@@ -95,7 +95,7 @@ class SceneChecker {
   private node(id: string, path: Path): void {
     const { ids } = this.run.world;
     if (ids.includes(id)) return;
-    const hint = formatDidYouMeanHint(id, ids, `Use ${formatAlternatives(ids)}.`);
+    const hint = formatDidYouMeanHint(id, ids, `Use ${formatOrList(ids)}.`);
     this.found.add(path, `There is no node ${quoteValue(id)}.`, hint);
   }
 
@@ -131,7 +131,7 @@ class SceneChecker {
     for (const [at, id] of (getConditionNodes(goal) ?? []).entries()) {
       this.node(id, typeof node === 'string' ? [...path, 'node'] : [...path, 'node', at]);
     }
-    if (isLastingGoal(goal)) {
+    if (isDurationGoal(goal)) {
       if (node === undefined || when === 'led' || when === 'rivals') return;
       this.found.add(
         [...path, 'node'],
@@ -147,7 +147,7 @@ class SceneChecker {
     const types = Object.keys(algorithm.presentation.messages);
     if (type !== undefined && !types.includes(type)) {
       const problem = `${algorithm.id} has no message named ${quoteValue(type)}.`;
-      this.found.add([...path, 'type'], problem, `Use ${formatAlternatives(types)}.`);
+      this.found.add([...path, 'type'], problem, `Use ${formatOrList(types)}.`);
     }
     if (rule !== undefined && !algorithm.rules.some(({ id }) => id === rule)) {
       const problem = `${algorithm.id} has no rule named ${quoteValue(rule)}.`;
@@ -175,7 +175,7 @@ class SceneChecker {
 }
 
 /** Reports placeholders in the lesson's closing text, which has no run to supply their values. */
-export function checkClosingText({ end = '' }: Lesson, found: ProblemCollector): void {
+export function validateLessonClosingText({ end = '' }: Lesson, found: ValidationProblemCollector): void {
   for (const name of findPlaceholders(end)) {
     const problem = `The closing text is not associated with a run, so the placeholder ${quoteValue(name)} cannot be filled in.`;
     found.add(['end'], problem, 'Remove the placeholder, or move it to the last scene.');
@@ -186,13 +186,13 @@ export function checkClosingText({ end = '' }: Lesson, found: ProblemCollector):
  * Validates the scene at index `at` against a new session of its scenario, and adds any problems to
  * `found`.
  */
-export function checkScene(
+export function validateLessonScene(
   lesson: Lesson,
   at: number,
   run: Session,
-  found: ProblemCollector,
+  found: ValidationProblemCollector,
 ): void {
-  const scene = lesson.scenes[at] as Scene;
+  const scene = lesson.scenes[at] as LessonScene;
   const titles = lesson.scenes.map(({ title }) => title);
   if (titles.indexOf(scene.title) < at) {
     const problem = `Another scene already has the title ${quoteValue(scene.title)}.`;

@@ -4,8 +4,8 @@
  */
 import { isJsonObject, copyAsPlainJson } from '../scenario/plainJson';
 import {
-  formatAlternatives,
-  createProblem,
+  formatOrList,
+  createValidationProblem,
   quoteValue,
   failWithProblems,
   failWithProblem,
@@ -21,7 +21,7 @@ export type TaskSolutions = ReadonlyMap<string, readonly Command[]>;
 /**
  * Validates a solutions document against a lesson. Commands are checked by the scenario validator.
  */
-export function readSolutions(document: unknown, { scenes }: LoadedLesson): Result<TaskSolutions> {
+export function readTaskSolutions(document: unknown, { scenes }: LoadedLesson): Result<TaskSolutions> {
   const plain = copyAsPlainJson(document);
   if (!plain.ok) return plain;
   const hint = 'Example: {"Scene title": [{"atMs": 1000, "do": "crash", "node": "leader"}]}.';
@@ -40,9 +40,9 @@ export function readSolutions(document: unknown, { scenes }: LoadedLesson): Resu
     if (taskScene === undefined) {
       const titles = tasks.map(({ scene }) => scene.title);
       const known =
-        titles.length === 0 ? 'The lesson has no tasks.' : `Tasks: ${formatAlternatives(titles)}.`;
+        titles.length === 0 ? 'The lesson has no tasks.' : `Tasks: ${formatOrList(titles)}.`;
       problems.push(
-        createProblem([title], `No scene titled ${quoteValue(title)} contains a task.`, known),
+        createValidationProblem([title], `No scene titled ${quoteValue(title)} contains a task.`, known),
       );
       continue;
     }
@@ -50,7 +50,7 @@ export function readSolutions(document: unknown, { scenes }: LoadedLesson): Resu
     if (read.ok) solutions.set(taskScene.scene.title, read.value.commands ?? []);
     else {
       for (const { path, problem, hint: what } of read.problems) {
-        problems.push(createProblem(`["${title}"] ${path}`, problem, what));
+        problems.push(createValidationProblem(`["${title}"] ${path}`, problem, what));
       }
     }
   }

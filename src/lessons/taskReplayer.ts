@@ -3,11 +3,11 @@ import { msToUs } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import type { Playhead } from '../session/types';
-import { getSceneDeadlineUs, evaluateTask } from './sceneProgress';
-import type { TaskState } from './sceneProgress';
-import type { LoadedScene } from './readLesson';
+import { getSceneDeadlineUs, evaluateLessonTask } from './sceneProgress';
+import type { LessonTaskProgress } from './sceneProgress';
+import type { LoadedLessonScene } from './readLesson';
 import { startSceneDryRun } from './sceneDryRun';
-import type { Task } from './types';
+import type { LessonTask } from './types';
 
 /** A generator that yields after each short slice of work and returns the result at the end. */
 export type IncrementalWork<T> = Generator<void, T>;
@@ -31,15 +31,15 @@ export class TaskReplayer {
   private bounds: SceneBounds | null = null;
 
   constructor(
-    readonly scene: LoadedScene,
-    readonly task: Task,
+    readonly scene: LoadedLessonScene,
+    readonly task: LessonTask,
   ) {}
 
   /**
    * Returns the task state when the goal is met or the scene ends. Returns null if that takes more
    * than `eventsMax` events.
    */
-  *replay(scenario: Scenario, eventsMax: number): IncrementalWork<TaskState | null> {
+  *replay(scenario: Scenario, eventsMax: number): IncrementalWork<LessonTaskProgress | null> {
     const { scene, algorithm } = this.scene;
     const { from, endUs } = (this.bounds ??= yield* this.findBounds());
     // End the run together with the scene, as the web app does.
@@ -56,7 +56,7 @@ export class TaskReplayer {
       const left = eventsMax - run.frontier.event;
       const hasReachedDeadline = run.computeTo(lastUs, Math.min(EVENTS_PER_SLICE, left));
       const isOver = hasReachedDeadline && run.ended !== null;
-      const state = evaluateTask(run, this.task, from, isOver, run.frontier);
+      const state = evaluateLessonTask(run, this.task, from, isOver, run.frontier);
       if (state.met || hasReachedDeadline) return state;
       if (run.frontier.event >= eventsMax) return null;
       yield;

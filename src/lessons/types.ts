@@ -6,14 +6,14 @@ import type { NodeId } from '../engine/protocol';
 import type { Goal, Scenario } from '../scenario/types';
 
 /** The current lesson format version. */
-export type LessonVersion = 1;
+export type LessonFormatVersion = 1;
 
 export interface Lesson {
-  readonly v: LessonVersion;
+  readonly v: LessonFormatVersion;
   readonly title: string;
   /** A one- or two-sentence summary, shown before the first scene. */
   readonly about?: string;
-  readonly scenes: readonly Scene[];
+  readonly scenes: readonly LessonScene[];
   /**
    * Closing text, shown after the last scene. Plain text with `**bold**`, one paragraph per line.
    */
@@ -25,7 +25,7 @@ export interface Lesson {
  * `hint` and `notes` are plain text with `**bold**`, glossary terms and placeholders such as
  * `{{downtimeMs}}` and `{{leader}}`.
  */
-export interface Scene {
+export interface LessonScene {
   readonly title: string;
   /**
    * Title of a lesson section that starts at this scene and continues until the next scene with a
@@ -43,11 +43,11 @@ export interface Scene {
    */
   readonly until?: SceneBoundary;
   readonly say?: string;
-  readonly ask?: Question;
-  readonly task?: Task;
+  readonly ask?: LessonQuestion;
+  readonly task?: LessonTask;
   /** Instructor notes, never shown to the class. */
   readonly notes?: string;
-  readonly show?: SceneView;
+  readonly show?: SceneViewSettings;
 }
 
 /**
@@ -56,7 +56,7 @@ export interface Scene {
  */
 export type SceneBoundary = { readonly atMs: number } | Goal;
 
-export interface Question {
+export interface LessonQuestion {
   readonly text: string;
   readonly options: readonly AnswerOption[];
 }
@@ -75,7 +75,7 @@ export interface AnswerOption {
 }
 
 /** An exercise that the learner solves by acting on the simulation. */
-export interface Task {
+export interface LessonTask {
   readonly text: string;
   /** The condition that solves the task, evaluated from the start of the scene. */
   readonly goal: Goal;
@@ -90,7 +90,7 @@ export interface Task {
 }
 
 /** View settings applied when a scene opens. */
-export interface SceneView {
+export interface SceneViewSettings {
   readonly select?: NodeId;
   readonly messages?: 'focus' | 'all';
   /** Playback speed in virtual ms per wall-clock second. Defaults to Auto. */

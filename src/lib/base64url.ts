@@ -10,11 +10,11 @@ export function toBase64url(bytes: Uint8Array): string {
 }
 
 /** The decoded bytes, or the index of the first invalid character. */
-export type Base64urlBytes =
+export type Base64urlDecodeResult =
   | { readonly ok: true; readonly bytes: Uint8Array }
   | { readonly ok: false; readonly at: number };
 
-export function fromBase64url(text: string): Base64urlBytes {
+export function fromBase64url(text: string): Base64urlDecodeResult {
   const invalidAt = text.search(/[^\w-]/);
   if (invalidAt >= 0) return { ok: false, at: invalidAt };
   const badEnding = { ok: false, at: text.length - 1 } as const;

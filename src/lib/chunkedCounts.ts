@@ -7,7 +7,7 @@ const CHUNK_SIZE = 64;
 
 export type ChunkedCounts = readonly (readonly number[])[];
 
-export const EMPTY_COUNTS: ChunkedCounts = [];
+export const EMPTY_CHUNKED_COUNTS: ChunkedCounts = [];
 
 /** `position` is zero-based. */
 export function getCountAt(counts: ChunkedCounts, position: number): number {

@@ -1,7 +1,7 @@
 /** Binary search in sorted arrays of numbers. */
 
 /** Counts the entries of a sorted array that are at most `limit`, using binary search. */
-export function countAtMost(ascending: readonly number[], limit: number): number {
+export function countSortedValuesAtMost(ascending: readonly number[], limit: number): number {
   let low = 0;
   let high = ascending.length;
   while (low < high) {

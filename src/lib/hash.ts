@@ -5,7 +5,7 @@
  */
 
 /** The complete state of a `RollingHash`. */
-export type HashState = readonly [number, number, number, number];
+export type RollingHashState = readonly [number, number, number, number];
 
 /** Returns the 32-bit FNV-1a hash of a string's UTF-16 code units. */
 export function hashText(text: string): number {
@@ -54,11 +54,11 @@ export class RollingHash {
     this.word((value | 0) === value ? value >> 31 : Math.floor(value / 4294967296));
   }
 
-  save(): HashState {
+  save(): RollingHashState {
     return [this.a, this.b, this.c, this.d];
   }
 
-  load(state: HashState): void {
+  load(state: RollingHashState): void {
     [this.a, this.b, this.c, this.d] = state;
   }
 

@@ -5,10 +5,10 @@
 declare const NULLABLE_BRAND: unique symbol;
 
 /** A type brand that marks a field kind as nullable. */
-export interface CanBeNull {
+export interface NullableFieldBrand {
   readonly [NULLABLE_BRAND]: true;
 }
 
-export const intOrNull = 'int' as 'int' & CanBeNull;
-export const textOrNull = 'text' as 'text' & CanBeNull;
-export const idOrNull = 'id' as 'id' & CanBeNull;
+export const intOrNull = 'int' as 'int' & NullableFieldBrand;
+export const textOrNull = 'text' as 'text' & NullableFieldBrand;
+export const idOrNull = 'id' as 'id' & NullableFieldBrand;

@@ -1,7 +1,7 @@
 /** Tests the persistent list against plain arrays, and that older versions never change. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { append, getItem, emptyList, slice, toArray, truncate } from './persistentList';
+import { appendToList, getListItem, emptyList, sliceList, listToArray, truncateList } from './persistentList';
 import type { PersistentList } from './persistentList';
 
 it('behaves like an array that is copied on every change', () => {
@@ -17,20 +17,20 @@ it('behaves like an array that is copied on every change', () => {
       for (const one of steps) {
         older.push([list, plain]);
         if ('append' in one) {
-          list = append(list, ...one.append);
+          list = appendToList(list, ...one.append);
           plain = [...plain, ...one.append];
         } else {
-          list = truncate(list, one.truncate);
+          list = truncateList(list, one.truncate);
           plain = plain.slice(0, one.truncate);
         }
-        expect(toArray(list)).toEqual(plain);
+        expect(listToArray(list)).toEqual(plain);
         expect(list.length).toBe(plain.length);
-        expect(getItem(list, 70)).toBe(plain[70]);
-        expect(getItem(list, -1)).toBeUndefined();
-        expect(slice(list, 60, 130)).toEqual(plain.slice(60, 130));
+        expect(getListItem(list, 70)).toBe(plain[70]);
+        expect(getListItem(list, -1)).toBeUndefined();
+        expect(sliceList(list, 60, 130)).toEqual(plain.slice(60, 130));
         expect(JSON.parse(JSON.stringify(list))).toEqual(list);
       }
-      for (const [oldList, oldItems] of older) expect(toArray(oldList)).toEqual(oldItems);
+      for (const [oldList, oldItems] of older) expect(listToArray(oldList)).toEqual(oldItems);
     }),
     { seed: 2, numRuns: 200, markInterruptAsFailure: true },
   );

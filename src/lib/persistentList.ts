@@ -16,12 +16,12 @@ export function emptyList<T>(): PersistentList<T> {
   return { length: 0, chunks: [] };
 }
 
-export function getLength<T>(list: PersistentList<T>): number {
+export function getListLength<T>(list: PersistentList<T>): number {
   return list.length;
 }
 
 /** Returns the item at a 0-based index, or undefined if it is out of range or was discarded. */
-export function getItem<T>(list: PersistentList<T>, index: number): T | undefined {
+export function getListItem<T>(list: PersistentList<T>, index: number): T | undefined {
   if (index < 0 || index >= list.length) return undefined;
   return list.chunks[Math.floor(index / CHUNK_SIZE)]?.[index % CHUNK_SIZE] ?? undefined;
 }
@@ -32,7 +32,7 @@ const DISCARDED_CHUNK: readonly null[] = Array.from({ length: CHUNK_SIZE }, () =
 /**
  * Returns the list with its first `count` items discarded. The remaining items keep their indices.
  */
-export function discardPrefix<T>(list: PersistentList<T>, count: number): PersistentList<T> {
+export function discardListPrefix<T>(list: PersistentList<T>, count: number): PersistentList<T> {
   const chunks = list.chunks.map((chunk, chunkIndex): readonly T[] => {
     const first = chunkIndex * CHUNK_SIZE;
     if (first >= count) return chunk;
@@ -47,7 +47,7 @@ export function discardPrefix<T>(list: PersistentList<T>, count: number): Persis
 }
 
 /** Returns a new list with the items added at the end. */
-export function append<T>(list: PersistentList<T>, ...items: readonly T[]): PersistentList<T> {
+export function appendToList<T>(list: PersistentList<T>, ...items: readonly T[]): PersistentList<T> {
   if (items.length === 0) return list;
   const chunks = list.chunks.slice();
   const last = chunks[chunks.length - 1];
@@ -68,7 +68,7 @@ export function append<T>(list: PersistentList<T>, ...items: readonly T[]): Pers
 }
 
 /** Returns a list of the first `size` items, or the same list if it is no longer than that. */
-export function truncate<T>(list: PersistentList<T>, size: number): PersistentList<T> {
+export function truncateList<T>(list: PersistentList<T>, size: number): PersistentList<T> {
   if (size >= list.length) return list;
   if (size <= 0) return emptyList();
   const full = Math.floor(size / CHUNK_SIZE);
@@ -79,7 +79,7 @@ export function truncate<T>(list: PersistentList<T>, size: number): PersistentLi
 }
 
 /** The items in [from, to) as an array. */
-export function slice<T>(list: PersistentList<T>, from: number, to: number): T[] {
+export function sliceList<T>(list: PersistentList<T>, from: number, to: number): T[] {
   const items: T[] = [];
   const end = Math.min(to, list.length);
   for (let i = Math.max(0, from); i < end; i++) {
@@ -89,6 +89,6 @@ export function slice<T>(list: PersistentList<T>, from: number, to: number): T[]
   return items;
 }
 
-export function toArray<T>(list: PersistentList<T>): T[] {
+export function listToArray<T>(list: PersistentList<T>): T[] {
   return list.chunks.flat() as T[];
 }

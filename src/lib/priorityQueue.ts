@@ -4,17 +4,17 @@
  */
 
 /** The sort key of a queued item. Neither field may change while the item is queued. */
-export interface QueueKey {
+export interface PriorityQueueKey {
   readonly time: number;
   readonly seq: number;
 }
 
-function isEarlier(a: QueueKey, b: QueueKey): boolean {
+function isEarlier(a: PriorityQueueKey, b: PriorityQueueKey): boolean {
   return a.time < b.time || (a.time === b.time && a.seq < b.seq);
 }
 
 /** A 4-ary heap: push and pop are O(log n). */
-class Heap<T extends QueueKey> {
+class Heap<T extends PriorityQueueKey> {
   readonly items: T[] = [];
 
   push(item: T): void {
@@ -68,7 +68,7 @@ class Heap<T extends QueueKey> {
 const SORTED_CAPACITY = 32;
 
 /** A priority queue of items, smallest (time, seq) first. */
-export class PriorityQueue<T extends QueueKey> {
+export class PriorityQueue<T extends PriorityQueueKey> {
   /**
    * The first `count` entries are sorted with the earliest last. The length is fixed, because
    * resizing would dominate the cost.

@@ -13,12 +13,12 @@ export function toUtf8(text: string): Uint8Array {
 }
 
 /** The decoded text, or the offset of the first invalid sequence. */
-export type Utf8Text =
+export type Utf8DecodeResult =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly at: number };
 
 /** Decodes UTF-8 strictly, keeping a byte order mark as part of the text. */
-export function fromUtf8(bytes: Uint8Array): Utf8Text {
+export function fromUtf8(bytes: Uint8Array): Utf8DecodeResult {
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
   if (!text.includes('\ufffd')) return { ok: true, text };
   // A fatal decoder would not report where it failed. The lenient decoder writes U+FFFD there, so

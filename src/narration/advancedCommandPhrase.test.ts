@@ -9,13 +9,13 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm } from '../engine/protocol';
 import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import type { Command, CommandAction, Scenario } from '../scenario/types';
-import { KEY_EVENT_KINDS, isSymbolAlwaysShown } from './keyEvent';
+import { KEY_EVENT_KINDS, isEventSymbolAlwaysShown } from './keyEvent';
 import { getKeyEvents } from './keyEventList';
 import type { KeyEvent } from './keyEvent';
 import { getPlaybackCaption } from './playbackCaption';
-import { findDeadEnd } from './deadEnd';
+import { findWhyRunIsStuck } from './deadEnd';
 import { describeStep } from './stepSentence';
-import { findSentenceErrors } from './testing/sentenceErrors';
+import { findStepCaptionErrors } from './testing/sentenceErrors';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
@@ -162,8 +162,8 @@ describe('injected faults as key events', () => {
     expect(
       faults.map((keyEvent) => [
         keyEvent.kind,
-        KEY_EVENT_KINDS[keyEvent.kind].sign,
-        isSymbolAlwaysShown(keyEvent),
+        KEY_EVENT_KINDS[keyEvent.kind].symbol,
+        isEventSymbolAlwaysShown(keyEvent),
       ]),
     ).toEqual([
       ['clock', 'fault', true],
@@ -192,7 +192,7 @@ describe('a run whose remaining events are all on hold', () => {
     });
     const run = new RecordedRun(open, raft).runUntil(1e7);
     expect(run.ended?.reason).toBe('held');
-    const end = findDeadEnd(run);
+    const end = findWhyRunIsStuck(run);
     expect(end?.remedy).toBe('unhold');
     expect(formatPhrase(end?.phrase ?? { key: '' }, translate)).toMatch(
       /on hold\. Nothing will happen until you release one\.$/,
@@ -213,7 +213,7 @@ describe('a run whose held events can no longer happen', () => {
     });
     const run = new RecordedRun(open, raft).runUntil(1e7);
     expect(run.pending()).toEqual([]);
-    expect(findDeadEnd(run)).toMatchObject({ remedy: 'restart' });
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'restart' });
   });
 });
 
@@ -256,7 +256,7 @@ describe('findSentenceErrors', () => {
         const key = phrase.key === `narration:${from}` ? `narration:${to}` : phrase.key;
         const values = to === 'values' ? { ...phrase.values, from: 'n2', to: 'n1' } : phrase.values;
         const corrupted = to === 'values' ? { ...phrase, values } : { ...phrase, key };
-        errors.push(...findSentenceErrors(corrupted as typeof phrase, step, view));
+        errors.push(...findStepCaptionErrors(corrupted as typeof phrase, step, view));
       }).runUntil(2e4);
       return errors;
     };
@@ -290,7 +290,7 @@ describe('every event has an accurate sentence in runs with random commands', ()
           commands: list.map(([atMs, what]) => ({ atMs, ...what }) as Command),
         });
         const run = new RecordedRun(scenario, algorithm, (step, view) => {
-          errors.push(...findSentenceErrors(describeStep(step, view), step, view));
+          errors.push(...findStepCaptionErrors(describeStep(step, view), step, view));
         }).runUntil(1.2e6);
         for (const { phrase } of getKeyEvents(run).all) {
           const text = formatPhrase(phrase, createTestTranslator(algorithm.presentation.texts.en));

@@ -3,12 +3,12 @@
  * each. A sentence states only what the command did. The fate of an affected message is described
  * by the event that delivers or drops it.
  */
-import type { NodeId, Phrase } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type {
   CommandAction,
-  DiskChange,
+  DiskSettingsChange,
   HeldEventKind,
-  LinkRules,
+  NetworkLinkSettings,
   CommandTargets,
 } from '../scenario/types';
 import type { RunView } from '../session/types';
@@ -20,7 +20,7 @@ import {
   formatSimulationTime,
   markAsTranslationKey,
 } from './phraseFormat';
-import type { PhraseValues } from './phraseFormat';
+import type { PhrasePlaceholderValues } from './phraseFormat';
 
 type CommandOfType<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
 
@@ -28,8 +28,8 @@ type CommandOfType<W extends CommandAction['do']> = Extract<CommandAction, { do:
 export function createPhraseForNodes(
   key: string,
   targets: readonly NodeId[],
-  values: PhraseValues = {},
-): Phrase {
+  values: PhrasePlaceholderValues = {},
+): TranslatablePhrase {
   if (targets.length === 1)
     return createNarrationPhrase(key, { node: targets[0] ?? '', ...values });
   return createNarrationPhrase(`${key}Many`, { nodes: formatNameList(targets), ...values });
@@ -45,7 +45,7 @@ function formatPercent(ratio: number): string {
 }
 
 /** Returns the name, sender and receiver of the message that the command targeted. */
-function getMessageValues(run: RunView, { message = -1 }: CommandFact): PhraseValues {
+function getMessageValues(run: RunView, { message = -1 }: CommandFact): PhrasePlaceholderValues {
   const { from, to } = run.trace.sent(message);
   return { message: formatCaptionMessageName(run, run.message(message)), from, to };
 }
@@ -53,7 +53,7 @@ function getMessageValues(run: RunView, { message = -1 }: CommandFact): PhraseVa
 export function describeClockCommand(
   deed: CommandOfType<'clock'>,
   targets: readonly NodeId[],
-): Phrase {
+): TranslatablePhrase {
   const { ppm, jumpMs = 0 } = deed;
   const rate = ppm === undefined ? '' : ppm > 0 ? 'Fast' : ppm < 0 ? 'Slow' : 'True';
   const jump = jumpMs > 0 ? 'Ahead' : jumpMs < 0 ? 'Back' : '';
@@ -67,7 +67,7 @@ export function describeMessageCommand(
   run: RunView,
   deed: CommandOfType<'drop' | 'duplicate' | 'deliver' | 'delay'>,
   command: CommandFact,
-): Phrase {
+): TranslatablePhrase {
   const values = getMessageValues(run, command);
   switch (deed.do) {
     case 'drop':
@@ -81,11 +81,11 @@ export function describeMessageCommand(
   }
 }
 
-export function describeChooseCommand(
+export function describeReleaseHeldEventCommand(
   run: RunView,
   deed: CommandOfType<'choose'>,
   command: CommandFact,
-): Phrase {
+): TranslatablePhrase {
   if ('message' in deed)
     return createNarrationPhrase('chooseMessage', getMessageValues(run, command));
   if ('write' in deed) return createPhraseForNodes('chooseWrite', command.targets);
@@ -100,10 +100,10 @@ const HELD_KIND_INITIALS: readonly (readonly [HeldEventKind, string])[] = [
   ['writes', 'W'],
 ];
 
-export function describeHoldCommand(
+export function describeHoldEventsCommand(
   { kinds, nodes }: CommandOfType<'hold'>,
   targets: readonly NodeId[],
-): Phrase {
+): TranslatablePhrase {
   const letters = HELD_KIND_INITIALS.filter(
     ([kind]) => kinds === undefined || kinds.includes(kind),
   );
@@ -123,9 +123,9 @@ function formatParamAssignments(
     .join(', ');
 }
 
-function describeLinkRules({ delayMs, loss, duplicate, fifo }: LinkRules): {
+function describeLinkRules({ delayMs, loss, duplicate, fifo }: NetworkLinkSettings): {
   readonly key: string;
-  readonly values: PhraseValues;
+  readonly values: PhrasePlaceholderValues;
 } {
   const isCurve = typeof delayMs === 'object' && 'dist' in delayMs;
   const key = [
@@ -134,7 +134,7 @@ function describeLinkRules({ delayMs, loss, duplicate, fifo }: LinkRules): {
     duplicate === undefined ? '' : 'Copies',
     fifo === undefined ? '' : fifo ? 'Fifo' : 'Free',
   ].join('');
-  const values: PhraseValues = {
+  const values: PhrasePlaceholderValues = {
     ...(isCurve && { p50: `${delayMs.p50} ms`, p99: `${delayMs.p99} ms` }),
     ...(typeof delayMs === 'number' && { delay: `${delayMs} ms` }),
     ...(delayMs instanceof Array && { delay: `${delayMs.join('–')} ms` }),
@@ -151,9 +151,9 @@ function getSingleNamedNode(targets: CommandTargets, done: readonly NodeId[]): N
 }
 
 function describeDiskChange(
-  { writeMs = 0, stuck }: DiskChange,
+  { writeMs = 0, stuck }: DiskSettingsChange,
   targets: readonly NodeId[],
-): Phrase {
+): TranslatablePhrase {
   if (stuck === true) return createPhraseForNodes('diskStuck', targets);
   const slowest = typeof writeMs === 'number' ? writeMs : writeMs[1];
   if (slowest > 0)
@@ -161,7 +161,7 @@ function describeDiskChange(
   return createPhraseForNodes(stuck === false ? 'diskWorks' : 'diskFast', targets);
 }
 
-export function describeSetCommand(deed: CommandOfType<'set'>, targets: readonly NodeId[]): Phrase {
+export function describeSettingsChangeCommand(deed: CommandOfType<'set'>, targets: readonly NodeId[]): TranslatablePhrase {
   if ('params' in deed)
     return createNarrationPhrase('setParams', { what: formatParamAssignments(deed) });
   if ('network' in deed) {

@@ -2,10 +2,10 @@
  * Looks up what an algorithm calls an attempt ("term", "ballot") in its presentation, so that
  * captions can say "term 2" without knowing the algorithm.
  */
-import type { Algorithm, Attempt, Phrase } from '../engine/protocol';
+import type { Algorithm, Attempt, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
-import type { PhraseValues } from './phraseFormat';
+import type { PhrasePlaceholderValues } from './phraseFormat';
 
 const labelKeyCache = new WeakMap<Algorithm, string>();
 
@@ -13,7 +13,7 @@ const labelKeyCache = new WeakMap<Algorithm, string>();
  * Returns the translation key for the algorithm's name for an attempt: the presentation's
  * `attemptWord`, or else the label on a node's badge. Null while no node has a badge.
  */
-export function getAttemptLabelKey(run: RunView): string | null {
+export function getTermLabelKey(run: RunView): string | null {
   const { attemptWord } = run.algorithm.presentation;
   if (attemptWord !== undefined) return attemptWord;
   const cached = labelKeyCache.get(run.algorithm);
@@ -33,21 +33,21 @@ export function getAttemptLabelKey(run: RunView): string | null {
  * Like `getAttemptLabelKey`, but null if attempt numbers mean nothing to the reader. In that case
  * the presentation's `leadsBy` explains why a node is the leader.
  */
-export function getCaptionAttemptLabelKey(run: RunView): string | null {
-  return run.algorithm.presentation.leadsBy === undefined ? getAttemptLabelKey(run) : null;
+export function getCaptionTermLabelKey(run: RunView): string | null {
+  return run.algorithm.presentation.leadsBy === undefined ? getTermLabelKey(run) : null;
 }
 
 /**
  * Creates the phrase `key`, or `key` + "In" with the attempt's label and number ("term 2") if
  * captions show attempt numbers. The text catalog must contain both forms of the key.
  */
-export function createAttemptPhrase(
+export function createPhraseWithTerm(
   run: RunView,
   key: string,
   attempt: Attempt | null,
-  values: PhraseValues = {},
-): Phrase {
-  const badge = attempt === null ? null : getCaptionAttemptLabelKey(run);
+  values: PhrasePlaceholderValues = {},
+): TranslatablePhrase {
+  const badge = attempt === null ? null : getCaptionTermLabelKey(run);
   if (badge === null || attempt === null) return createNarrationPhrase(key, values);
   return createNarrationPhrase(`${key}In`, {
     ...values,

@@ -5,8 +5,8 @@
  */
 import type { Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { computeAutoSpeed, easeSpeed } from './playbackSpeed';
-import type { AutoSpeed } from './playbackSpeed';
+import { computeAutoPlaybackSpeed, easePlaybackSpeed } from './playbackSpeed';
+import type { AutoPlaybackSpeed } from './playbackSpeed';
 
 /** The subset of a session that Auto playback needs. */
 export type AutoPlaybackSession = RunView & { advanceTo(us: Micros, eventsMax: number): boolean };
@@ -39,8 +39,8 @@ export function advanceAutoPlayback(
   seconds: number,
   eventsMax: number,
   advanceTo: AutoPlaybackSession['advanceTo'] = (us, maxEvents) => session.advanceTo(us, maxEvents),
-  paceAt: typeof computeAutoSpeed = computeAutoSpeed,
-): AutoPlaybackState & { readonly auto: AutoSpeed; readonly arrived: boolean } {
+  paceAt: typeof computeAutoPlaybackSpeed = computeAutoPlaybackSpeed,
+): AutoPlaybackState & { readonly auto: AutoPlaybackSpeed; readonly arrived: boolean } {
   const substepUs = Math.max(1, session.delayUs.min / SUBSTEPS_PER_DELAY);
   const eventsEnd = session.playhead.event + eventsMax;
   let { exactUs, msPerSecond } = from;
@@ -51,7 +51,7 @@ export function advanceAutoPlayback(
     const pace = Math.max(msPerSecond, auto.msPerSecond);
     const span =
       substep === MAX_SUBSTEPS ? secondsLeft : Math.min(secondsLeft, substepUs / (pace * 1000));
-    msPerSecond = easeSpeed(msPerSecond, auto.msPerSecond, span);
+    msPerSecond = easePlaybackSpeed(msPerSecond, auto.msPerSecond, span);
     exactUs += msPerSecond * 1000 * span;
     secondsLeft -= span;
     arrived = advanceTo(Math.floor(exactUs), Math.max(1, eventsEnd - session.playhead.event));

@@ -14,9 +14,9 @@ import {
   defineCaptionAccuracyTests,
   defineCaptionAccuracyTest,
   createTrialSeeds,
-  verifyRandomRuns,
+  verifyCaptionsOfRandomRuns,
 } from './testing/captionAccuracySuite';
-import { verifyClaims } from './testing/captionClaim';
+import { verifyCaptionClaims } from './testing/captionClaim';
 import { generalCaptionClaims } from './testing/generalCaptionClaims';
 import { IndependentRunRecord } from './testing/independentRunRecord';
 import { RecordedRun } from './testing/recordedRun';
@@ -60,7 +60,7 @@ describe('captions match what happened in the run', async () => {
 describe('the caption verifier', () => {
   /** Returns the errors found in Raft runs when `transform` falsifies their captions. */
   const verifyWithInjectedError = (transform: CaptionTransform, runs = 8): readonly string[] =>
-    verifyRandomRuns(raft, runs, transform).wrong;
+    verifyCaptionsOfRandomRuns(raft, runs, transform).wrong;
 
   it('detects a wrong vote count', () => {
     const counted = verifyWithInjectedError(({ key, values }, text) =>
@@ -119,13 +119,13 @@ describe('the caption verifier', () => {
       const events = record.after.length - 1;
       const context = { record, was: now, now, events, step: null, ids: [], rank: () => 0 };
       const text = 'and some message types are blocked';
-      return verifyClaims(generalCaptionClaims, text, context).wrong.length;
+      return verifyCaptionClaims(generalCaptionClaims, text, context).wrong.length;
     };
     expect([50_000, 150_000, 250_000].map(countErrorsAt)).toEqual([1, 0, 1]);
   });
 
   it('reports a sentence that matches no claim', () => {
-    const { unchecked } = verifyRandomRuns(raft, 1, () => 'Things go on.');
+    const { unchecked } = verifyCaptionsOfRandomRuns(raft, 1, () => 'Things go on.');
     expect(unchecked.size).toBeGreaterThan(20);
   });
 });

@@ -1,7 +1,7 @@
 /** Style rules for the caption templates of narration, every algorithm and every workload. */
 import { expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
-import { listVariants } from '../engine/variants';
+import { listAlgorithmVariants } from '../engine/variants';
 import { workloadRegistry } from '../workloads/registry';
 import { splitSentences } from './currentCaption';
 import { narrationTexts } from './narrationTexts';
@@ -18,7 +18,7 @@ async function loadCaptions(): Promise<readonly string[]> {
   const loaded = await Promise.all(workloadRegistry.map(({ load }) => load()));
   const presentations = [
     ...algorithms
-      .flatMap(({ algorithm }) => listVariants(algorithm))
+      .flatMap(({ algorithm }) => listAlgorithmVariants(algorithm))
       .map(({ presentation }) => presentation),
     ...loaded.map(({ workload }) => workload.presentation),
   ];

@@ -116,7 +116,7 @@ const caches = new WeakMap<RunView, PropagationCache>();
  * Returns the tracker for how far a claim has spread. Cheap if the run has not grown since the last
  * call.
  */
-export function getClaimPropagation(
+export function getLeaderClaimPropagation(
   run: RunView,
   claim: LeaderClaim,
   isNumbered: boolean,

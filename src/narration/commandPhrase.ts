@@ -3,25 +3,25 @@
  * partitioned, or why nothing happened. Immediate consequences are mentioned only if they change
  * the leader.
  */
-import { SKIP_REASONS } from '../engine/skipReasons';
-import type { NodeId, Phrase, Micros } from '../engine/protocol';
+import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
+import type { NodeId, TranslatablePhrase, Micros } from '../engine/protocol';
 import type { CommandAction } from '../scenario/types';
 import type { RunView } from '../session/types';
-import { createAttemptPhrase } from './attemptPhrase';
+import { createPhraseWithTerm } from './attemptPhrase';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEventDescription } from './keyEvent';
 import { getRunHistory } from './runHistory';
 import {
-  describeChooseCommand,
+  describeReleaseHeldEventCommand,
   describeClockCommand,
-  describeHoldCommand,
+  describeHoldEventsCommand,
   describeMessageCommand,
-  describeSetCommand,
+  describeSettingsChangeCommand,
   createPhraseForNodes,
 } from './advancedCommandPhrase';
 import { getPartitionSides } from '../lib/partitionSides';
 import { findNewLeaderClaims } from './factSummary';
-import type { CommandFact, FactSummary } from './factSummary';
+import type { CommandFact, SimultaneousFactsSummary } from './factSummary';
 import { describeLeaderConflict } from './leaderConflict';
 import {
   formatNameList,
@@ -35,7 +35,7 @@ import {
 export function describeCommand(
   run: RunView,
   command: CommandFact,
-  summary: FactSummary,
+  summary: SimultaneousFactsSummary,
 ): KeyEventDescription {
   const { deed, targets } = command;
   if (command.effect === 'missed')
@@ -43,7 +43,7 @@ export function describeCommand(
   const refusals = summary.refusals.filter(({ index }) => index === command.index);
   const [refusal] = refusals;
   if (refusal !== undefined && refusals.length === targets.length) {
-    const why = SKIP_REASONS[refusal.why].brief;
+    const why = COMMAND_SKIP_REASONS[refusal.why].brief;
     return createKeyEventDescription(
       'missed',
       targets,
@@ -124,19 +124,19 @@ function describeManualCommand(
       return createKeyEventDescription(
         'set',
         'link' in deed || 'disk' in deed ? targets : [],
-        describeSetCommand(deed, targets),
+        describeSettingsChangeCommand(deed, targets),
       );
     case 'hold':
       return createKeyEventDescription(
         'hold',
         deed.nodes === undefined ? [] : targets,
-        describeHoldCommand(deed, targets),
+        describeHoldEventsCommand(deed, targets),
       );
     case 'choose':
       return createKeyEventDescription(
         'choose',
         targets,
-        describeChooseCommand(run, deed, command),
+        describeReleaseHeldEventCommand(run, deed, command),
       );
     case 'unhold':
       return createKeyEventDescription('unhold', [], createNarrationPhrase('unhold'));
@@ -146,14 +146,14 @@ function describeManualCommand(
 type HoldCommandName = 'hold' | 'choose' | 'unhold';
 
 /** Returns the leader that lost its majority through a fault without failing itself, or null. */
-function findLeaderThatLostMajority(summary: FactSummary): NodeId | null {
+function findLeaderThatLostMajority(summary: SimultaneousFactsSummary): NodeId | null {
   return summary.unseated.find(({ why }) => why === 'linksLost')?.node ?? null;
 }
 
 /**
  * Extends the phrase to name the leader that lost its majority through the fault, if there is one.
  */
-function withLostMajority(sentence: Phrase, summary: FactSummary): Phrase {
+function withLostMajority(sentence: TranslatablePhrase, summary: SimultaneousFactsSummary): TranslatablePhrase {
   const leader = findLeaderThatLostMajority(summary);
   if (leader === null) return sentence;
   return { key: `${sentence.key}Robs`, values: { ...sentence.values, leader } };
@@ -167,7 +167,7 @@ function describeCrash(
   run: RunView,
   what: 'crash' | 'power' | 'wipe',
   targets: readonly NodeId[],
-  summary: FactSummary,
+  summary: SimultaneousFactsSummary,
 ): KeyEventDescription {
   const [node] = targets;
   if (node === undefined || targets.length > 1) {
@@ -185,7 +185,7 @@ function describeCrash(
     return createKeyEventDescription(
       'crash',
       targets,
-      createAttemptPhrase(run, `${what}Leader`, lost.attempt, { node }),
+      createPhraseWithTerm(run, `${what}Leader`, lost.attempt, { node }),
     );
   }
   const wasClaimingLeadership = summary.before.some((claim) => claim.node === node);
@@ -209,7 +209,7 @@ function describeCrash(
 function describeRestart(
   run: RunView,
   targets: readonly NodeId[],
-  summary: FactSummary,
+  summary: SimultaneousFactsSummary,
 ): KeyEventDescription {
   const claimant = findNewLeaderClaims(summary).find(({ node }) => targets.includes(node));
   const history = getRunHistory(run);
@@ -224,12 +224,12 @@ function describeRestart(
   const other = summary.after.find((claim) => claim.node !== node);
   if (other === undefined) {
     const key = wiped ? 'restartWipedLeads' : 'restartLeads';
-    const sentence = createAttemptPhrase(run, key, claimant.attempt, { node });
+    const sentence = createPhraseWithTerm(run, key, claimant.attempt, { node });
     return createKeyEventDescription(
       'restart',
       targets,
       sentence,
-      KEY_EVENT_KINDS.accepted.gravity,
+      KEY_EVENT_KINDS.accepted.priority,
     );
   }
   const sentence = describeLeaderConflict(run, summary.until, 'restarts');
@@ -237,18 +237,18 @@ function describeRestart(
     'restart',
     [node, other.node],
     sentence ?? createNarrationPhrase('restart', { node }),
-    KEY_EVENT_KINDS.twoLeaders.gravity,
+    KEY_EVENT_KINDS.twoLeaders.priority,
   );
 }
 
-function describePause(targets: readonly NodeId[], deed: CommandAction & { do: 'pause' }): Phrase {
+function describePause(targets: readonly NodeId[], deed: CommandAction & { do: 'pause' }): TranslatablePhrase {
   if (deed.forMs === undefined) return createPhraseForNodes('pause', targets);
   const sentence = createPhraseForNodes('pauseFor', targets);
   const us: Micros = Math.round(deed.forMs * 1000);
   return { ...sentence, values: { ...sentence.values, span: formatSimulationTime(us) } };
 }
 
-function describePartition(targets: readonly NodeId[], summary: FactSummary): Phrase {
+function describePartition(targets: readonly NodeId[], summary: SimultaneousFactsSummary): TranslatablePhrase {
   const { sides, between } = getPartitionSides(summary.groups ?? [targets]);
   const groups = formatNameList(sides.map((side) => `[${formatCommaList(side)}]`));
   const sentence =
@@ -261,8 +261,8 @@ function describePartition(targets: readonly NodeId[], summary: FactSummary): Ph
 function describeLinkChange(
   deed: CommandAction & { do: 'cut' | 'join' },
   targets: readonly NodeId[],
-  summary: FactSummary,
-): Phrase {
+  summary: SimultaneousFactsSummary,
+): TranslatablePhrase {
   const [a, b] = [getSingleTarget(deed.from), getSingleTarget(deed.to)];
   const direct = targets.length === 2 && a !== null && b !== null;
   const named = direct && targets.includes(a) && targets.includes(b);
@@ -290,7 +290,7 @@ function describeTimeout(
   run: RunView,
   deed: CommandAction & { do: 'timeout' },
   targets: readonly NodeId[],
-  summary: FactSummary,
+  summary: SimultaneousFactsSummary,
 ): KeyEventDescription {
   const [node] = targets;
   if (node === undefined || targets.length > 1) {
@@ -301,7 +301,7 @@ function describeTimeout(
     return createKeyEventDescription(
       'timeout',
       targets,
-      createAttemptPhrase(run, 'timeoutAttempt', opened.key, { node }),
+      createPhraseWithTerm(run, 'timeoutAttempt', opened.key, { node }),
     );
   }
   const wait = deed.timer === undefined ? undefined : run.algorithm.presentation.waits[deed.timer];
@@ -333,7 +333,7 @@ function describeAction(
   run: RunView,
   deed: CommandAction & { do: 'act' },
   targets: readonly NodeId[],
-): Phrase {
+): TranslatablePhrase {
   const { action, args = null } = deed;
   const isAbout = run.algorithm.presentation.aboutNodes?.[action] !== undefined;
   const subjects = isAbout ? findNodeIds(args) : [];
@@ -357,7 +357,7 @@ function getActionLabel(run: RunView, action: string): string {
 function describeRequest(
   deed: CommandAction & { do: 'request' },
   targets: readonly NodeId[],
-): Phrase {
+): TranslatablePhrase {
   const node = formatNameList(targets);
   if ('put' in deed.op) {
     return createNarrationPhrase('requestPut', {

@@ -212,7 +212,7 @@ function buildPowerLossTexts(): Texts {
   return all;
 }
 
-export const commandTexts: { readonly [key: string]: string } = {
+export const commandCaptionTexts: { readonly [key: string]: string } = {
   ...basicCommandTexts,
   ...buildPowerLossTexts(),
   ...advancedCommandTexts,

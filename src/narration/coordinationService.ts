@@ -3,7 +3,7 @@
  * nodes they are, whether the leader can reach them, and whether they are ready. Reads the world at
  * the playhead.
  */
-import type { NodeId, Phrase } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { findFirstDueTimer, formatTimeUntil } from './remainingTime';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
@@ -17,7 +17,7 @@ export function getCoordinationServers({ world, algorithm }: RunView): readonly 
 }
 
 /** Returns true if both nodes are up and connected in both directions. */
-export function canCommunicate({ world }: RunView, a: NodeId, b: NodeId): boolean {
+export function canNodesCommunicate({ world }: RunView, a: NodeId, b: NodeId): boolean {
   if (!world.node(a).up || !world.node(b).up) return false;
   return a === b || (world.linked(a, b) && world.linked(b, a));
 }
@@ -27,7 +27,7 @@ export function canCommunicate({ world }: RunView, a: NodeId, b: NodeId): boolea
  * the nodes that granted the lease. Returns null if it can renew, or if the algorithm does not
  * grant leadership.
  */
-export function describeIsolatedLeader(run: RunView): Phrase | null {
+export function describeIsolatedLeader(run: RunView): TranslatablePhrase | null {
   const { world, algorithm } = run;
   const [seat, second] = world.leaderships;
   if (seat === undefined || second !== undefined || algorithm.leadershipRule !== 'granted')
@@ -37,7 +37,7 @@ export function describeIsolatedLeader(run: RunView): Phrase | null {
   const servers = getCoordinationServers(run);
   const needsQuorum = algorithm.quorum === true;
   const grantors = needsQuorum ? world.candidates : servers;
-  const reached = grantors.filter((id) => canCommunicate(run, node, id)).length;
+  const reached = grantors.filter((id) => canNodesCommunicate(run, node, id)).length;
   const needed = needsQuorum ? Math.floor(grantors.length / 2) + 1 : 1;
   if (reached >= needed) return null;
   const values = needsQuorum
@@ -54,7 +54,7 @@ export function describeIsolatedLeader(run: RunView): Phrase | null {
 }
 
 /** Describes a node that the servers list as the leader while no node believes it is the leader. */
-export function describeUnclaimedLeadership(run: RunView): Phrase | null {
+export function describeUnclaimedLeadership(run: RunView): TranslatablePhrase | null {
   const { world, algorithm, reigns, playhead } = run;
   const designated = getCoordinationServers(run).length > 0 ? algorithm.authority(world) : null;
   if (designated === null || !world.node(designated.leader).up) return null;
@@ -69,7 +69,7 @@ export function describeUnclaimedLeadership(run: RunView): Phrase | null {
  * Describes servers that have not yet elected their own leader, and so cannot grant leadership to a
  * client.
  */
-export function describeServerElection(run: RunView): Phrase | null {
+export function describeServerElection(run: RunView): TranslatablePhrase | null {
   const { world, algorithm } = run;
   const { roles } = algorithm.presentation;
   const all = getCoordinationServers(run);

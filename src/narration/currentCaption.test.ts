@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
-import type { Algorithm, Phrase } from '../engine/protocol';
+import type { Algorithm, TranslatablePhrase } from '../engine/protocol';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
 import type { Scenario } from '../scenario/types';
@@ -26,7 +26,7 @@ function getPausedCaption(session: Session, maxLength: number): string {
   return formatCaptionText(
     session,
     caption,
-    (phrase: Phrase) => formatPhrase(phrase, translate),
+    (phrase: TranslatablePhrase) => formatPhrase(phrase, translate),
     maxLength,
   );
 }

@@ -2,10 +2,10 @@
  * Builds the caption for a run at its playhead and shortens it to fit. Shared by the page and by
  * exports.
  */
-import type { NodeId, Phrase, Micros } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { KeyEvent } from './keyEvent';
-import { highlightHooks } from './keyEventList';
+import { scenarioHighlightHooks } from './keyEventList';
 import { getPlaybackCaption } from './playbackCaption';
 import { describeLeaderConflict, describeLeaderConflictBriefly } from './leaderConflict';
 import { describeInitialLeader, explainLeadershipStatus } from './leadershipStatus';
@@ -18,19 +18,19 @@ import { createNarrationPhrase as plain } from './phraseFormat';
  * the state of the cluster.
  */
 export interface CurrentCaption {
-  readonly phrase: Phrase;
+  readonly phrase: TranslatablePhrase;
   /** The reason, if it needs a separate sentence. */
-  readonly more: Phrase | null;
+  readonly more: TranslatablePhrase | null;
   readonly us: Micros | null;
   /** The key event that the caption describes during playback. */
-  readonly beat: KeyEvent | null;
+  readonly keyEvent: KeyEvent | null;
   /** Full and brief descriptions of conflicting leaders. Set only while paused. */
-  readonly rivals: { readonly full: Phrase; readonly brief: Phrase } | null;
+  readonly leaderConflict: { readonly full: TranslatablePhrase; readonly brief: TranslatablePhrase } | null;
   /**
    * The leader and the reason for it, or why there is no leader. Null during playback, or if the
    * main sentence already covers it.
    */
-  readonly standing: Phrase | null;
+  readonly leadershipStatus: TranslatablePhrase | null;
 }
 
 /**
@@ -44,9 +44,9 @@ export function getCurrentCaption(
   pace: number | 'auto',
 ): CurrentCaption | null {
   const { event, us } = run.playhead;
-  if (playing) return { ...getPlaybackCaption(run, us, pace), rivals: null, standing: null };
+  if (playing) return { ...getPlaybackCaption(run, us, pace), leaderConflict: null, leadershipStatus: null };
   if (event === 0) return null;
-  const highlight = highlightHooks.getPhrase?.(run, event) ?? describeInitialLeader(run);
+  const highlight = scenarioHighlightHooks.getPhrase?.(run, event) ?? describeInitialLeader(run);
   const phrase = highlight ?? describeEvent(run, event - 1);
   const full = describeLeaderConflict(run, event);
   const brief = describeLeaderConflictBriefly(run, event);
@@ -58,10 +58,10 @@ export function getCurrentCaption(
   return {
     phrase,
     us: run.trace.timeUs(event - 1),
-    beat: null,
+    keyEvent: null,
     more: null,
-    rivals,
-    standing: clusterState,
+    leaderConflict: rivals,
+    leadershipStatus: clusterState,
   };
 }
 
@@ -83,8 +83,8 @@ function isLeaderCreatingEvent(run: RunView, event: number): boolean {
  */
 export function formatCaptionText(
   run: RunView,
-  { phrase, more, rivals, standing: clusterState }: CurrentCaption,
-  formatText: (phrase: Phrase) => string,
+  { phrase, more, leaderConflict, leadershipStatus: clusterState }: CurrentCaption,
+  formatText: (phrase: TranslatablePhrase) => string,
   maxLength: number,
 ): string {
   const text = formatText(phrase);
@@ -92,10 +92,10 @@ export function formatCaptionText(
     joinSentences(first, second, run.world.ids, maxLength);
   if (more !== null) return join(text, formatText(more)) ?? text;
   const isNotable = (): boolean => isNotableEvent(run, run.playhead.event - 1);
-  if (rivals !== null) {
-    const full = formatText(rivals.full);
+  if (leaderConflict !== null) {
+    const full = formatText(leaderConflict.full);
     if (!isNotable()) return join(text, full) ?? full;
-    const brief = formatText(rivals.brief);
+    const brief = formatText(leaderConflict.brief);
     return join(text, full) ?? join(text, getFirstSentence(full)) ?? join(text, brief) ?? text;
   }
   if (clusterState === null) return text;

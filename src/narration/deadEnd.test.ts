@@ -8,7 +8,7 @@ import { algorithm as paxos } from '../algorithms/paxos/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithm as ring } from '../algorithms/ring/index';
 import type { Command, Scenario } from '../scenario/types';
-import { findDeadEnd, DEAD_END_ATTEMPT_COUNT } from './deadEnd';
+import { findWhyRunIsStuck, MAX_FAILED_ATTEMPTS_BEFORE_STUCK } from './deadEnd';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
@@ -22,7 +22,7 @@ const CRASH = (...nodes: string[]): Command => ({ atMs: 1000, do: 'crash', node:
 
 const formatDeadEnd = (run: RecordedRun): string =>
   formatPhrase(
-    findDeadEnd(run)?.phrase ?? { key: '' },
+    findWhyRunIsStuck(run)?.phrase ?? { key: '' },
     createTestTranslator(run.algorithm.presentation.texts.en),
   );
 
@@ -30,12 +30,12 @@ describe('findDeadEnd', () => {
   it('returns null while a leader is established or can still be elected', () => {
     const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }]);
     for (const us of [0, 1e5, 9e5, 1e6, 1.1e6, 2e6])
-      expect(findDeadEnd(run.runUntil(us))).toBeNull();
+      expect(findWhyRunIsStuck(run.runUntil(us))).toBeNull();
   });
 
   it('offers to restart the last crashed node when the majority is lost', () => {
     const run = createRun([CRASH('n5'), CRASH('n2'), CRASH('n4')]).runUntil(1.5e6);
-    const end = findDeadEnd(run);
+    const end = findWhyRunIsStuck(run);
     expect(end).toMatchObject({ remedy: 'restart', node: 'n4' });
     expect(formatPhrase(end?.phrase ?? { key: '' }, createTestTranslator({}))).toBe(
       'With n2, n4 and n5 down, only 2 of 5 nodes are up. A majority is 3, so no leader can be elected.',
@@ -48,7 +48,7 @@ describe('findDeadEnd', () => {
     expect(formatDeadEnd(run)).toBe(
       'Only 2 of 5 nodes are up, but 3 are needed. n5 believes it is still the leader but cannot make progress.',
     );
-    expect(findDeadEnd(run)).toMatchObject({ remedy: 'restart', node: 'n3' });
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'restart', node: 'n3' });
     const cut = createRun(
       [{ atMs: 1000, do: 'partition', groups: [['n1'], ['n2'], ['n3'], ['n4', 'n5']] }],
       {
@@ -58,7 +58,7 @@ describe('findDeadEnd', () => {
     expect(formatDeadEnd(cut)).toBe(
       'No side of the partition has a majority (3 of 5 nodes). n5 believes it is still the leader but cannot make progress.',
     );
-    expect(findDeadEnd(cut)).toMatchObject({ remedy: 'heal' });
+    expect(findWhyRunIsStuck(cut)).toMatchObject({ remedy: 'heal' });
   });
 
   it('names the crashed node that breaks a ring and offers to restart it', () => {
@@ -67,7 +67,7 @@ describe('findDeadEnd', () => {
     expect(formatDeadEnd(run)).toBe(
       'The ring is broken at n5, so no election can finish until that node restarts.',
     );
-    expect(findDeadEnd(run)).toMatchObject({ remedy: 'restart', node: 'n5' });
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'restart', node: 'n5' });
     const back: Command = { atMs: 3000, do: 'restart', node: 'n5' };
     const repaired = { ...scenario, commands: [CRASH('leader'), back] } as Scenario;
     expect(new RecordedRun(repaired, ring).runUntil(6e6).world.leaderships).toHaveLength(1);
@@ -91,22 +91,22 @@ describe('findDeadEnd', () => {
     expect(formatDeadEnd(partitioned)).toBe(
       'n5 is the leader, but the ring is partitioned. Until it heals and a new election starts, n1, n2, n3 will have no leader.',
     );
-    expect(findDeadEnd(partitioned)).toMatchObject({ remedy: 'heal' });
+    expect(findWhyRunIsStuck(partitioned)).toMatchObject({ remedy: 'heal' });
     const heal: Command = { atMs: 5000, do: 'heal' };
     for (const variant of ['chang-roberts', 'passive', 'hirschberg-sinclair']) {
       const healed = runCase(variant, heal);
       expect(formatDeadEnd(healed)).toMatch(
         /^n5 is the leader, but n1, n2, n3 do not know that\. Their election has stalled/,
       );
-      expect(findDeadEnd(healed)).toMatchObject({ remedy: 'timeout', node: 'n5' });
+      expect(findWhyRunIsStuck(healed)).toMatchObject({ remedy: 'timeout', node: 'n5' });
       const again = runCase(variant, heal, { atMs: 6000, do: 'timeout', node: 'n5' });
-      expect(findDeadEnd(again)).toBeNull();
+      expect(findWhyRunIsStuck(again)).toBeNull();
       expect(again.world.candidates.map((id) => again.world.node(id).belief.leader)).toEqual(
         Array.from({ length: 5 }, () => 'n5'),
       );
     }
     expect(
-      findDeadEnd(runCase('peterson', heal)),
+      findWhyRunIsStuck(runCase('peterson', heal)),
       'Peterson cannot recover, even through the leader',
     ).toMatchObject({
       remedy: 'replay',
@@ -122,7 +122,7 @@ describe('findDeadEnd', () => {
     expect(formatDeadEnd(run)).toBe(
       'The network is partitioned, but n5 remains the leader. Although n1, n2, n3 cannot reach it, the decision is final.',
     );
-    expect(findDeadEnd(run)).toMatchObject({ remedy: 'heal' });
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'heal' });
   });
 
   it('uses the singular when one node is up', () => {
@@ -135,24 +135,24 @@ describe('findDeadEnd', () => {
   it('returns null while a scheduled command will repair the fault', () => {
     const crash = CRASH('n1', 'n2', 'n3', 'n4', 'n5');
     const run = createRun([crash, { atMs: 2000, do: 'restart', node: ['n1', 'n2', 'n3'] }]);
-    expect(findDeadEnd(run.runUntil(1.5e6))).toBeNull();
-    expect(findDeadEnd(run.runUntil(2.5e6))).toBeNull();
+    expect(findWhyRunIsStuck(run.runUntil(1.5e6))).toBeNull();
+    expect(findWhyRunIsStuck(run.runUntil(2.5e6))).toBeNull();
     const late = createRun([crash, { atMs: 2000, do: 'restart', node: 'n1' }]);
-    expect(findDeadEnd(late.runUntil(2.5e6))).toMatchObject({ remedy: 'restart' });
+    expect(findWhyRunIsStuck(late.runUntil(2.5e6))).toMatchObject({ remedy: 'restart' });
   });
 
   it('offers to restart a node when all are down', () => {
     const run = createRun([CRASH('n1', 'n2', 'n3', 'n4', 'n5')]).runUntil(2e6);
-    expect(findDeadEnd(run)).toMatchObject({ remedy: 'restart', node: 'n5' });
-    expect(findDeadEnd(run)?.phrase.key).toContain('endAllDown');
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'restart', node: 'n5' });
+    expect(findWhyRunIsStuck(run)?.phrase.key).toContain('endAllDown');
   });
 
   it('offers to heal the network when no side has a majority', () => {
     const groups = [['n1', 'n2'], ['n3', 'n4'], ['n5']];
     const run = createRun([{ atMs: 1000, do: 'partition', groups }]).runUntil(1.5e6);
-    expect(findDeadEnd(run)).toMatchObject({ remedy: 'heal' });
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'heal' });
     const two = createRun([{ atMs: 1000, do: 'partition', groups: [['n1', 'n2'], ['rest']] }]);
-    expect(findDeadEnd(two.runUntil(1.01e6))).toBeNull();
+    expect(findWhyRunIsStuck(two.runUntil(1.01e6))).toBeNull();
   });
 
   it('offers to resume a node when a majority is paused indefinitely', () => {
@@ -162,30 +162,30 @@ describe('findDeadEnd', () => {
       node: ['n1', 'n2', 'n3'],
       ...(forMs !== undefined && { forMs }),
     });
-    expect(findDeadEnd(createRun([pause()]).runUntil(1e6))).toMatchObject({
+    expect(findWhyRunIsStuck(createRun([pause()]).runUntil(1e6))).toMatchObject({
       remedy: 'resume',
       node: 'n1',
     });
-    expect(findDeadEnd(createRun([pause(3000)]).runUntil(1e6))).toBeNull();
+    expect(findWhyRunIsStuck(createRun([pause(3000)]).runUntil(1e6))).toBeNull();
   });
 
   it('offers a new seed after repeated split votes', () => {
     const params = { electionTimeoutMs: [150, 150], heartbeatMs: 50 };
     const run = createRun([], { params, nodes: 4, network: { delayMs: 10 } });
     let attempts = 0;
-    for (let us = 0; us <= 3e6 && findDeadEnd(run.runUntil(us)) === null; us += 50_000)
+    for (let us = 0; us <= 3e6 && findWhyRunIsStuck(run.runUntil(us)) === null; us += 50_000)
       attempts = us / 150_000;
-    expect(findDeadEnd(run)).toMatchObject({ remedy: 'newSeed' });
-    expect(findDeadEnd(run)?.phrase.values).toEqual({ count: DEAD_END_ATTEMPT_COUNT });
-    expect(Math.ceil(attempts)).toBe(DEAD_END_ATTEMPT_COUNT);
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'newSeed' });
+    expect(findWhyRunIsStuck(run)?.phrase.values).toEqual({ count: MAX_FAILED_ATTEMPTS_BEFORE_STUCK });
+    expect(Math.ceil(attempts)).toBe(MAX_FAILED_ATTEMPTS_BEFORE_STUCK);
   });
 
   it('offers a replay at the end of the scenario, but not at earlier times', () => {
     const run = createRun([], { untilMs: 1000 }).runUntil(2e6);
     run.setPlayhead(1e6);
-    expect(findDeadEnd(run)).toMatchObject({ remedy: 'replay' });
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'replay' });
     run.setPlayhead(5e5);
-    expect(findDeadEnd(run)).toBeNull();
+    expect(findWhyRunIsStuck(run)).toBeNull();
   });
 
   it('offers a new seed when a run limit stopped the run', () => {
@@ -193,7 +193,7 @@ describe('findDeadEnd', () => {
     for (const reason of ['guardInstant', 'guardEvents'] as const) {
       const ended = { reason, us: 1e6, detail: '' };
       const stopped = Object.create(run, { ended: { value: ended } }) as RecordedRun;
-      expect(findDeadEnd(stopped)).toMatchObject({ remedy: 'newSeed' });
+      expect(findWhyRunIsStuck(stopped)).toMatchObject({ remedy: 'newSeed' });
     }
   });
 });
@@ -207,14 +207,14 @@ describe('findDeadEnd for algorithms without voting', () => {
   it('offers to restart or resume a node when none is running', () => {
     const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
     const down = runBully([{ atMs: 1000, do: 'crash', node: all }]).runUntil(2e6);
-    expect(findDeadEnd(down)).toMatchObject({ remedy: 'restart', node: 'n5' });
+    expect(findWhyRunIsStuck(down)).toMatchObject({ remedy: 'restart', node: 'n5' });
     const paused = runBully([
       { atMs: 1000, do: 'crash', node: 'n5' },
       { atMs: 1000, do: 'pause', node: ['n1', 'n2', 'n3', 'n4'] },
     ]).runUntil(2e6);
-    expect(findDeadEnd(paused)).toMatchObject({ remedy: 'resume', node: 'n1' });
+    expect(findWhyRunIsStuck(paused)).toMatchObject({ remedy: 'resume', node: 'n1' });
     const two = runBully([{ atMs: 1000, do: 'crash', node: ['n3', 'n4', 'n5'] }]).runUntil(3e6);
-    expect(findDeadEnd(two), 'two live nodes are enough for Bully').toBeNull();
+    expect(findWhyRunIsStuck(two), 'two live nodes are enough for Bully').toBeNull();
   });
 
   it('names the final leaders when no events remain', () => {
@@ -244,13 +244,13 @@ describe('findDeadEnd for algorithms without voting', () => {
     ];
     const run = runBully(endless, { initial: { leader: 'n5' } });
     let count = 0;
-    for (let us = 1e6; us <= 2e7 && findDeadEnd(run.runUntil(us)) === null; us += 1e5) count++;
+    for (let us = 1e6; us <= 2e7 && findWhyRunIsStuck(run.runUntil(us)) === null; us += 1e5) count++;
     expect(count).toBeGreaterThan(10);
-    expect(findDeadEnd(run)).toMatchObject({ remedy: 'unblock' });
-    expect(findDeadEnd(run)?.phrase.key).toBe('narration:endTriesBlocked');
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'unblock' });
+    expect(findWhyRunIsStuck(run)?.phrase.key).toBe('narration:endTriesBlocked');
     const partitioned = runBully([...endless, { atMs: 1500, do: 'cut', from: 'n1', to: 'n2' }], {
       initial: { leader: 'n5' },
     }).runUntil(2e7);
-    expect(findDeadEnd(partitioned)).toMatchObject({ remedy: 'heal' });
+    expect(findWhyRunIsStuck(partitioned)).toMatchObject({ remedy: 'heal' });
   });
 });

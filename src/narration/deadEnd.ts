@@ -3,19 +3,19 @@
  * and suggests one remedy. Reads the run at its playhead. A fault that a scheduled command will
  * repair is not a dead end.
  */
-import type { NodeId, Phrase } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { getRunHistory } from './runHistory';
-import type { DeadEnd } from './missingQuorum';
+import type { StuckClusterDiagnosis } from './missingQuorum';
 import { findNodeBlockedOnDisk, findMissingQuorum, findLastCrashedNode } from './missingQuorum';
 import { explainWhyNodeLeads } from './leadershipStatus';
 import { isRoutineMessage } from './notableEvents';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 
-export type { DeadEnd } from './missingQuorum';
+export type { StuckClusterDiagnosis } from './missingQuorum';
 
 /** Number of failed attempts within one election after which the election counts as a dead end. */
-export const DEAD_END_ATTEMPT_COUNT = 8;
+export const MAX_FAILED_ATTEMPTS_BEFORE_STUCK = 8;
 
 /** Commands that repair a fault. While one is still scheduled, the cluster is not stuck. */
 const REPAIR_COMMANDS: ReadonlySet<string> = new Set([
@@ -30,15 +30,15 @@ const REPAIR_COMMANDS: ReadonlySet<string> = new Set([
  * Returns why the cluster cannot make progress at the playhead, with a remedy, or null if it may
  * still recover.
  */
-export function findDeadEnd(run: RunView): DeadEnd | null {
+export function findWhyRunIsStuck(run: RunView): StuckClusterDiagnosis | null {
   return findRunEnd(run) ?? findStuckCluster(run);
 }
 
 /** Returns true if the dead end is only the scenario reaching its end time. */
-export const isScenarioEnd = (end: DeadEnd): boolean =>
+export const isScenarioEndTimeReached = (end: StuckClusterDiagnosis): boolean =>
   end.phrase.key === createNarrationPhrase('endUntil').key;
 
-function findRunEnd(run: RunView): DeadEnd | null {
+function findRunEnd(run: RunView): StuckClusterDiagnosis | null {
   const { ended, playhead, trace } = run;
   if (ended === null || playhead.event < trace.length) return null;
   switch (ended.reason) {
@@ -74,13 +74,13 @@ function findRunEnd(run: RunView): DeadEnd | null {
  * Detects that there is no leader because the nodes are waiting for a crashed node, a cut link or a
  * stalled disk.
  */
-function findAwaitedRepair(run: RunView): DeadEnd | null {
+function findAwaitedRepair(run: RunView): StuckClusterDiagnosis | null {
   const { world, algorithm } = run;
   const { candidates } = world;
   if (candidates.some((id) => world.node(id).belief.leader === id)) return null;
   const node = findLastCrashedNode(run, getDownCandidates(run));
   if (node !== null) {
-    const own = algorithm.presentation.awaits?.(world);
+    const own = algorithm.presentation.explainNoLeader?.(world);
     if (own?.values?.['node'] === node && !own.until)
       return { phrase: own, remedy: 'restart', node };
     const isRing = algorithm.presentation.layout === 'ring';
@@ -92,7 +92,7 @@ function findAwaitedRepair(run: RunView): DeadEnd | null {
     : findStalledDisk(run);
 }
 
-function findStalledDisk(run: RunView): DeadEnd | null {
+function findStalledDisk(run: RunView): StuckClusterDiagnosis | null {
   const node = findNodeBlockedOnDisk(run);
   return node === undefined
     ? null
@@ -103,7 +103,7 @@ function findStalledDisk(run: RunView): DeadEnd | null {
  * Describes a run with no events left, in which the current leaders are final, even if there are
  * several.
  */
-function describeFinalState(run: RunView): Phrase {
+function describeFinalState(run: RunView): TranslatablePhrase {
   const { world } = run;
   const { candidates, leaderships } = world;
   const leaders = candidates.filter((id) => world.node(id).belief.leader === id);
@@ -118,7 +118,7 @@ function describeFinalState(run: RunView): Phrase {
     : createNarrationPhrase('endQuietBelieved', { node });
 }
 
-function findStuckCluster(run: RunView): DeadEnd | null {
+function findStuckCluster(run: RunView): StuckClusterDiagnosis | null {
   const { world } = run;
   if (hasPendingRepair(run)) return null;
   if (world.leaderships.length > 0) return findStrandedNodes(run);
@@ -145,7 +145,7 @@ function hasCutLink({ candidates, linked }: RunView['world']): boolean {
  * Detects that there is a leader but some nodes will never learn of it by themselves. The
  * algorithm's presentation supplies the reason.
  */
-function findStrandedNodes(run: RunView): DeadEnd | null {
+function findStrandedNodes(run: RunView): StuckClusterDiagnosis | null {
   const { world, algorithm } = run;
   const describeStranded = algorithm.presentation.stranded;
   if (describeStranded === undefined) return null;
@@ -178,7 +178,7 @@ function hasPendingRepair(run: RunView): boolean {
  * show one. Otherwise randomness is blamed last, because a new seed cannot fix a crashed node, a
  * stalled disk, a cut link or a blocked message type.
  */
-function findEndlessElection(run: RunView): DeadEnd | null {
+function findEndlessElection(run: RunView): StuckClusterDiagnosis | null {
   const { world } = run;
   const { event } = run.playhead;
   const open = run.elections.findLast(({ startEvent }) => startEvent < event);
@@ -196,7 +196,7 @@ function findEndlessElection(run: RunView): DeadEnd | null {
   // Without majority voting, many nodes normally start attempts at once, so count attempts per
   // node.
   const count = byMajority ? rounds : most;
-  if (count < DEAD_END_ATTEMPT_COUNT) return null;
+  if (count < MAX_FAILED_ATTEMPTS_BEFORE_STUCK) return null;
   if (hasCutLink(world))
     return { phrase: createNarrationPhrase('endTriesCut', { count }), remedy: 'heal' };
   const { blocked } = getRunHistory(run).rules.after(event);

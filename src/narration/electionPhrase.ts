@@ -3,14 +3,14 @@
  * started, or a leader was elected, established or lost. Node beliefs come from recorded facts and
  * are never inferred.
  */
-import type { NodeId, Phrase, LeadershipEndReason } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase, LeadershipEndReason } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createAttemptPhrase } from './attemptPhrase';
+import { createPhraseWithTerm } from './attemptPhrase';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEventDescription } from './keyEvent';
 import { getRunHistory } from './runHistory';
 import { findNewLeaderClaims } from './factSummary';
-import type { FactSummary, LeadershipChange } from './factSummary';
+import type { SimultaneousFactsSummary, LeadershipChange } from './factSummary';
 import { areAllNodesVoters } from './membership';
 import { describeLeaderConflict } from './leaderConflict';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
@@ -77,7 +77,7 @@ const LEADERSHIP_LOSS_KEYS: Readonly<Record<LeadershipEndReason, string>> = {
  */
 export function describeElectionEvent(
   run: RunView,
-  summary: FactSummary,
+  summary: SimultaneousFactsSummary,
 ): KeyEventDescription | null {
   return (
     describeSecondLeader(run, summary) ??
@@ -92,7 +92,7 @@ export function describeElectionEvent(
 }
 
 /** Describes a node that starts to believe it is the leader while another node still does. */
-function describeSecondLeader(run: RunView, summary: FactSummary): KeyEventDescription | null {
+function describeSecondLeader(run: RunView, summary: SimultaneousFactsSummary): KeyEventDescription | null {
   const { before, after, until } = summary;
   const newClaims = findNewLeaderClaims(summary).filter(
     ({ node }) => !before.some((old) => old.node === node),
@@ -107,7 +107,7 @@ function describeSecondLeader(run: RunView, summary: FactSummary): KeyEventDescr
   return createKeyEventDescription('twoLeaders', [first.node, other], sentence);
 }
 
-function describeEstablishedLeader(run: RunView, summary: FactSummary): KeyEventDescription | null {
+function describeEstablishedLeader(run: RunView, summary: SimultaneousFactsSummary): KeyEventDescription | null {
   const seat = summary.seated.at(-1);
   if (seat === undefined) return null;
   const { node, attempt } = seat;
@@ -116,7 +116,7 @@ function describeEstablishedLeader(run: RunView, summary: FactSummary): KeyEvent
     return createKeyEventDescription(
       'accepted',
       [node],
-      createAttemptPhrase(run, 'alone', attempt, { node }),
+      createPhraseWithTerm(run, 'alone', attempt, { node }),
     );
   const other = summary.after.find((claim) => claim.node !== node)?.node;
   if (other === undefined) {
@@ -135,14 +135,14 @@ function describeEstablishedLeader(run: RunView, summary: FactSummary): KeyEvent
       return createKeyEventDescription(
         'accepted',
         [node],
-        createAttemptPhrase(run, key, attempt, { node }),
+        createPhraseWithTerm(run, key, attempt, { node }),
       );
     }
     const count = countFollowers(run, node, summary.until);
     return createKeyEventDescription(
       'accepted',
       [node],
-      createAttemptPhrase(run, 'accepted', attempt, { node, count, total }),
+      createPhraseWithTerm(run, 'accepted', attempt, { node, count, total }),
     );
   }
   const sentence = describeLeaderConflict(run, summary.until);
@@ -151,7 +151,7 @@ function describeEstablishedLeader(run: RunView, summary: FactSummary): KeyEvent
     'accepted',
     [node, other],
     sentence,
-    KEY_EVENT_KINDS.twoLeaders.gravity,
+    KEY_EVENT_KINDS.twoLeaders.priority,
   );
 }
 
@@ -163,7 +163,7 @@ export function countFollowers(run: RunView, leader: NodeId, events: number): nu
   ).length;
 }
 
-function describeLeadershipLoss(run: RunView, summary: FactSummary): KeyEventDescription | null {
+function describeLeadershipLoss(run: RunView, summary: SimultaneousFactsSummary): KeyEventDescription | null {
   const seat = summary.unseated.at(-1);
   if (seat === undefined) return null;
   const { node, attempt } = seat;
@@ -176,7 +176,7 @@ function describeLeadershipLoss(run: RunView, summary: FactSummary): KeyEventDes
     return createKeyEventDescription(
       kind,
       [node],
-      createAttemptPhrase(run, 'stepsDownWhy', attempt, { node, why: reason }),
+      createPhraseWithTerm(run, 'stepsDownWhy', attempt, { node, why: reason }),
     );
   }
   if (why === 'linksLost')
@@ -184,7 +184,7 @@ function describeLeadershipLoss(run: RunView, summary: FactSummary): KeyEventDes
   return createKeyEventDescription(
     kind,
     [node],
-    createAttemptPhrase(run, LEADERSHIP_LOSS_KEYS[why], attempt, { node }),
+    createPhraseWithTerm(run, LEADERSHIP_LOSS_KEYS[why], attempt, { node }),
   );
 }
 
@@ -193,7 +193,7 @@ function describeStaleLeaderStepDown({
   before,
   after,
   crashed,
-}: FactSummary): KeyEventDescription | null {
+}: SimultaneousFactsSummary): KeyEventDescription | null {
   const gone = before.find(
     ({ node }) => !crashed.includes(node) && after.every((one) => one.node !== node),
   );
@@ -210,24 +210,24 @@ function describeLostMajority(
   run: RunView,
   events: number,
   { node, attempt }: LeadershipChange,
-): Phrase {
-  if (!areAllNodesVoters(run)) return createAttemptPhrase(run, 'lostVoters', attempt, { node });
+): TranslatablePhrase {
+  if (!areAllNodesVoters(run)) return createPhraseWithTerm(run, 'lostVoters', attempt, { node });
   const total = run.world.candidates.length;
   const reached = getRunHistory(run).countReachable(node, events);
   const needed = Math.floor(total / 2) + 1;
-  return createAttemptPhrase(run, 'lostLinks', attempt, { node, reached, total, needed });
+  return createPhraseWithTerm(run, 'lostLinks', attempt, { node, reached, total, needed });
 }
 
 /**
  * Returns the presentation's reason for the node's role change, or null if it has no text for it.
  */
-function findStepDownReason(run: RunView, { roles }: FactSummary, node: NodeId): string | null {
+function findStepDownReason(run: RunView, { roles }: SimultaneousFactsSummary, node: NodeId): string | null {
   const change = roles.findLast((role) => role.node === node);
   const key = `why.${change?.why ?? ''}`;
   return run.algorithm.presentation.texts.en[key] === undefined ? null : markAsTranslationKey(key);
 }
 
-function describeNewClaim(run: RunView, summary: FactSummary): KeyEventDescription | null {
+function describeNewClaim(run: RunView, summary: SimultaneousFactsSummary): KeyEventDescription | null {
   const winner = findNewLeaderClaims(summary).at(-1);
   if (winner === undefined) return null;
   const { node, attempt } = winner;
@@ -236,11 +236,11 @@ function describeNewClaim(run: RunView, summary: FactSummary): KeyEventDescripti
   return createKeyEventDescription(
     'ballotDecided',
     [node],
-    createAttemptPhrase(run, key, attempt, { node }),
+    createPhraseWithTerm(run, key, attempt, { node }),
   );
 }
 
-function describeAttempts(run: RunView, summary: FactSummary): KeyEventDescription | null {
+function describeAttempts(run: RunView, summary: SimultaneousFactsSummary): KeyEventDescription | null {
   const { attempts } = summary;
   const last = attempts.at(-1);
   if (last === undefined) return null;
@@ -258,7 +258,7 @@ function describeAttempts(run: RunView, summary: FactSummary): KeyEventDescripti
   const isAsking = run.algorithm.presentation.leadsBy !== undefined;
   const sentence = isAsking
     ? createNarrationPhrase('asks', { node })
-    : createAttemptPhrase(run, 'attempt', last.key, { node });
+    : createPhraseWithTerm(run, 'attempt', last.key, { node });
   return createKeyEventDescription('attempt', nodes, sentence, priority);
 }
 
@@ -268,14 +268,14 @@ function describeAttempts(run: RunView, summary: FactSummary): KeyEventDescripti
  */
 const FIRST_ATTEMPT_PRIORITY = 45;
 
-function isFirstAttempt(run: RunView, { event }: FactSummary): boolean {
+function isFirstAttempt(run: RunView, { event }: SimultaneousFactsSummary): boolean {
   const open = run.elections.findLast(({ startEvent }) => startEvent <= event);
   return open !== undefined && getRunHistory(run).attemptsIn(open.startEvent, event) === 0;
 }
 
 function describeResume(
   run: RunView,
-  { resumed: nodes, attempts }: FactSummary,
+  { resumed: nodes, attempts }: SimultaneousFactsSummary,
 ): KeyEventDescription | null {
   const [node] = nodes;
   if (node === undefined) return null;
@@ -291,13 +291,13 @@ function describeResume(
     return createKeyEventDescription(
       'resume',
       nodes,
-      createAttemptPhrase(run, 'resumeAttempt', opened.key, { node }),
+      createPhraseWithTerm(run, 'resumeAttempt', opened.key, { node }),
     );
   }
   return createKeyEventDescription('resume', nodes, createNarrationPhrase('resume', { node }));
 }
 
-function opened({ election, event }: FactSummary): KeyEventDescription | null {
+function opened({ election, event }: SimultaneousFactsSummary): KeyEventDescription | null {
   if (election === null) return null;
   const { opener } = election;
   if (opener !== null) {

@@ -15,7 +15,7 @@ export interface LeadershipChange {
   readonly attempt: Attempt;
 }
 
-export interface FactSummary {
+export interface SimultaneousFactsSummary {
   readonly event: number;
   /** Number of events processed once all summarized events have happened. */
   readonly until: number;
@@ -35,13 +35,13 @@ export interface FactSummary {
 }
 
 /** Summarizes the facts of the events in [event, until). */
-export function summarizeFacts(
+export function summarizeSimultaneousFacts(
   run: RunView,
   event: number,
   until: number,
   facts: readonly Fact[],
   election: Election | null,
-): FactSummary {
+): SimultaneousFactsSummary {
   const { believers } = getRunHistory(run);
   const factsOfKind = <K extends Fact['fact']>(kind: K): Extract<Fact, { fact: K }>[] =>
     facts.filter((fact): fact is Extract<Fact, { fact: K }> => fact.fact === kind);
@@ -67,7 +67,7 @@ export function summarizeFacts(
  * Returns the nodes that believe they are the leader now but did not before, or did so in a
  * different attempt.
  */
-export function findNewLeaderClaims(summary: FactSummary): readonly LeaderClaim[] {
+export function findNewLeaderClaims(summary: SimultaneousFactsSummary): readonly LeaderClaim[] {
   return summary.after.filter(
     ({ node, attempt }) =>
       !summary.before.some((old) => old.node === node && old.attempt === attempt),

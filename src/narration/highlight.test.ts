@@ -6,30 +6,30 @@ import { describe, expect, it } from 'vitest';
 import { sampleTestCases } from '../lib/testing/testDepth';
 import { loadProperties } from '../properties/registry';
 import { algorithmRegistry } from '../algorithms/registry';
-import { isCompleteAlgorithm } from '../algorithms/testing/completeAlgorithms';
+import { isFullFeaturedAlgorithm } from '../algorithms/testing/completeAlgorithms';
 import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { getPresetHighlights } from '../scenario/presetHighlights';
 import type { Scenario } from '../scenario/types';
-import { buildScene } from '../scene/buildScene';
+import { buildStageScene } from '../scene/buildScene';
 import { createTestViewOptions } from '../scene/testing/fixtures';
-import type { Scene } from '../scene/types';
+import type { StageScene } from '../scene/types';
 import { createSession } from '../session/createSession';
 import { findHighlightEvent } from '../session/highlight';
 import type { Session } from '../session/types';
 import type { KeyEvent } from './keyEvent';
-import { getKeyEvents, highlightHooks, HIGHLIGHT_PHRASE_KEY } from './keyEventList';
+import { getKeyEvents, scenarioHighlightHooks, HIGHLIGHT_PHRASE_KEY } from './keyEventList';
 import { getPlaybackCaption } from './playbackCaption';
-import { installHighlights } from './highlight';
+import { enableScenarioHighlights } from './highlight';
 import { getCurrentCaption, formatCaptionText } from './currentCaption';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
 
-installHighlights(findHighlightEvent);
+enableScenarioHighlights(findHighlightEvent);
 
 /** Highlights are optional, except for the scenarios of complete algorithms and of workloads. */
 const isOptional = (id: string): boolean =>
   algorithmRegistry.some(
-    (entry) => id.startsWith(`${entry.id}/`) && !isCompleteAlgorithm(entry.id),
+    (entry) => id.startsWith(`${entry.id}/`) && !isFullFeaturedAlgorithm(entry.id),
   );
 
 const all = (await loadScenarioLibrary()).filter(
@@ -65,7 +65,7 @@ function collectStops(first: number, step: (events: number) => KeyEvent | null):
 // The drawn state of the cluster, against which a caption's statements are checked.
 
 interface SceneSnapshot {
-  readonly scene: Scene;
+  readonly scene: StageScene;
   /** Send indexes of the rejections that this event sent or received. */
   readonly refusals: readonly number[];
 }
@@ -160,7 +160,7 @@ function findFalseClaimsWhileShown(
 ): readonly string[] {
   const later = session.facts.filter(({ event }) => event >= keyEvent.until);
   for (const { event, us } of later) {
-    if (getPlaybackCaption(session, us, 'auto').beat?.event !== keyEvent.event) break;
+    if (getPlaybackCaption(session, us, 'auto').keyEvent?.event !== keyEvent.event) break;
     session.seekEvent(event + 1);
     const wrong = findFalseClaims(
       text,
@@ -172,8 +172,8 @@ function findFalseClaimsWhileShown(
   return [];
 }
 
-const buildFullScene = (session: Session): Scene =>
-  buildScene(session, createTestViewOptions({ messages: 'all' }));
+const buildFullScene = (session: Session): StageScene =>
+  buildStageScene(session, createTestViewOptions({ messages: 'all' }));
 
 /** Captures the current scene and the rejections that the event sent or received. */
 function captureScene(session: Session, event: number): SceneSnapshot {
@@ -236,7 +236,7 @@ describe('highlights of library scenarios', () => {
     expect(findFalseClaimsWhileShown(session, keyEvent!, text)).toEqual([]);
 
     const keyEvents = getKeyEvents(session);
-    expect(highlightHooks.getPhrase?.(session, until)).toEqual(phrase);
+    expect(scenarioHighlightHooks.getPhrase?.(session, until)).toEqual(phrase);
     expect(collectStops(0, (events) => keyEvents.next(events))).toContain(until);
     expect(
       collectStops(session.trace.length + 1, (events) => keyEvents.previous(events)),
@@ -248,11 +248,11 @@ describe('a highlight', () => {
   it('does not carry over to the next scenario opened in the session', async () => {
     const session = await openScenario('bully/short-wait');
     const event = playToHighlight(session);
-    expect(highlightHooks.findReached?.(session, 0, Infinity)).toBeGreaterThan(event);
+    expect(scenarioHighlightHooks.findReached?.(session, 0, Infinity)).toBeGreaterThan(event);
     const next = await openScenario('raft/old-leader');
     session.open(next.scenario, next.algorithm);
     session.seekEvent(event + 10);
-    expect(highlightHooks.findReached?.(session, 0, Infinity)).toBeNull();
+    expect(scenarioHighlightHooks.findReached?.(session, 0, Infinity)).toBeNull();
   });
 
   it('is shown in full despite conflicting leaders and a short length limit', async () => {
@@ -346,6 +346,6 @@ describe('after a manual command', () => {
     const { us } = session.playhead;
     expect(getPlaybackCaption(session, us, 100).phrase.key).toBe(HIGHLIGHT_PHRASE_KEY);
     session.act({ do: 'crash', node: 'n1' });
-    expect(getPlaybackCaption(session, us, 100).beat?.kind).toBe('crash');
+    expect(getPlaybackCaption(session, us, 100).keyEvent?.kind).toBe('crash');
   });
 });

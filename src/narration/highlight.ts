@@ -2,11 +2,11 @@
  * Adds a scenario's highlight (the event that it is meant to demonstrate) to the list of key
  * events. Loaded only once a scenario that can have a highlight is opened.
  */
-import type { Phrase } from '../engine/protocol';
+import type { TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { KEY_EVENT_KINDS } from './keyEvent';
 import type { KeyEvent } from './keyEvent';
-import { getKeyEvents, highlightHooks, HIGHLIGHT_PHRASE_KEY } from './keyEventList';
+import { getKeyEvents, scenarioHighlightHooks, HIGHLIGHT_PHRASE_KEY } from './keyEventList';
 import { describeEvent } from './stepSentence';
 
 /**
@@ -31,11 +31,11 @@ function createHighlightKeyEvent(
 ): KeyEvent {
   const { trace, world, scenario } = run;
   const say = wasChangedByUser(run, event) ? undefined : scenario.point?.say;
-  const sentence: Phrase | null =
+  const sentence: TranslatablePhrase | null =
     say === undefined ? null : { key: HIGHLIGHT_PHRASE_KEY, values: { say } };
-  const { gravity } = KEY_EVENT_KINDS.point;
+  const { priority } = KEY_EVENT_KINDS.point;
   if (host !== undefined) {
-    return { ...host, phrase: sentence ?? host.phrase, gravity: Math.max(host.gravity, gravity) };
+    return { ...host, phrase: sentence ?? host.phrase, priority: Math.max(host.priority, priority) };
   }
   const node = world.ids[trace.actorOf(event)] ?? null;
   return {
@@ -43,7 +43,7 @@ function createHighlightKeyEvent(
     event,
     until: event + 1,
     us: trace.timeUs(event),
-    gravity,
+    priority,
     node,
     nodes: node === null ? [] : [node],
     phrase: sentence ?? describeEvent(run, event),
@@ -55,30 +55,30 @@ interface HighlightCache {
   readonly revision: number;
   readonly event: number;
   readonly host: KeyEvent | undefined;
-  readonly beat: KeyEvent;
+  readonly keyEvent: KeyEvent;
   readonly among: readonly KeyEvent[];
-  readonly beats: readonly KeyEvent[];
+  readonly keyEvents: readonly KeyEvent[];
 }
 
 /**
  * Enables highlights for all runs. `findHighlightEvent` returns the event that matches the
  * highlight of a run's scenario, or -1.
  */
-export function installHighlights(findHighlightEvent: (run: RunView) => number): void {
-  highlightHooks.getPhrase = (run, events) =>
+export function enableScenarioHighlights(findHighlightEvent: (run: RunView) => number): void {
+  scenarioHighlightHooks.getPhrase = (run, events) =>
     getKeyEvents(run).all.find(
       ({ until, phrase }) => until === events && phrase.key === HIGHLIGHT_PHRASE_KEY,
     )?.phrase;
   const caches = new WeakMap<RunView, HighlightCache>();
-  highlightHooks.findReached = (run, from, to) => {
+  scenarioHighlightHooks.findReached = (run, from, to) => {
     // Getting the key events also refreshes the cached highlight.
     if (getKeyEvents(run).all.length === 0) return null;
-    const beat = caches.get(run)?.beat;
+    const beat = caches.get(run)?.keyEvent;
     const isReached =
       beat?.phrase.key === HIGHLIGHT_PHRASE_KEY && beat.until > from && beat.until <= to;
     return isReached ? beat.until : null;
   };
-  highlightHooks.mark = (run, among) => {
+  scenarioHighlightHooks.mark = (run, among) => {
     const event = findHighlightEvent(run);
     if (event < 0) {
       // Drop the cached highlight, which may belong to an earlier scenario or fork of the same
@@ -89,17 +89,17 @@ export function installHighlights(findHighlightEvent: (run: RunView) => number):
     const { revision } = run;
     const cached = caches.get(run);
     const isSame = cached?.revision === revision && cached.event === event;
-    if (isSame && cached.among === among) return cached.beats;
+    if (isSame && cached.among === among) return cached.keyEvents;
     const at = among.findIndex(
       (beat) => beat.kind !== 'broken' && beat.event <= event && event < beat.until,
     );
     const host = among[at];
     const beat =
-      isSame && cached.host === host ? cached.beat : createHighlightKeyEvent(run, event, host);
+      isSame && cached.host === host ? cached.keyEvent : createHighlightKeyEvent(run, event, host);
     const next = among.findIndex((one) => one.event > event);
     const insertAt = next < 0 ? among.length : next;
     const beats = host === undefined ? among.toSpliced(insertAt, 0, beat) : among.with(at, beat);
-    caches.set(run, { revision, event, host, beat, among, beats });
+    caches.set(run, { revision, event, host, keyEvent: beat, among, keyEvents: beats });
     return beats;
   };
 }

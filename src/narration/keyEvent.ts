@@ -2,7 +2,7 @@
  * Defines key events: groups of simulation events that together deserve one caption. Each kind of
  * key event has a priority and a symbol that marks it on the leader bar and the timeline.
  */
-import type { NodeId, Phrase, Micros } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase, Micros } from '../engine/protocol';
 
 type SymbolColor = 'alarm' | 'green' | 'ground' | 'ink' | 'lead' | 'muted';
 
@@ -91,8 +91,8 @@ export const EVENT_SYMBOLS_BY_SEVERITY = Object.keys(EVENT_SYMBOL_STYLES) as rea
 
 interface KeyEventKindInfo {
   /** Priority from 0 to 100. The caption shows the recent key event with the highest priority. */
-  readonly gravity: number;
-  readonly sign: EventSymbol;
+  readonly priority: number;
+  readonly symbol: EventSymbol;
   /** The cluster was changed from outside, which makes earlier key events outdated. */
   readonly isClusterChange?: true;
   /**
@@ -104,49 +104,49 @@ interface KeyEventKindInfo {
 
 const KIND_DEFINITIONS = {
   // Key event kinds that commands cause: faults and their repairs.
-  crash: { gravity: 70, sign: 'crash', isClusterChange: true },
-  restart: { gravity: 60, sign: 'mend', isClusterChange: true },
-  pause: { gravity: 60, sign: 'fault', isClusterChange: true },
-  resume: { gravity: 60, sign: 'mend', isClusterChange: true },
-  partition: { gravity: 70, sign: 'tear', isClusterChange: true },
-  heal: { gravity: 60, sign: 'mend', isClusterChange: true },
-  cut: { gravity: 70, sign: 'tear', isClusterChange: true },
-  join: { gravity: 60, sign: 'mend', isClusterChange: true },
-  block: { gravity: 65, sign: 'fault', isClusterChange: true },
-  unblock: { gravity: 55, sign: 'mend', isClusterChange: true },
+  crash: { priority: 70, symbol: 'crash', isClusterChange: true },
+  restart: { priority: 60, symbol: 'mend', isClusterChange: true },
+  pause: { priority: 60, symbol: 'fault', isClusterChange: true },
+  resume: { priority: 60, symbol: 'mend', isClusterChange: true },
+  partition: { priority: 70, symbol: 'tear', isClusterChange: true },
+  heal: { priority: 60, symbol: 'mend', isClusterChange: true },
+  cut: { priority: 70, symbol: 'tear', isClusterChange: true },
+  join: { priority: 60, symbol: 'mend', isClusterChange: true },
+  block: { priority: 65, symbol: 'fault', isClusterChange: true },
+  unblock: { priority: 55, symbol: 'mend', isClusterChange: true },
   /** The disk of a crashed node was wiped. Wiping a live node counts as a crash instead. */
-  wipe: { gravity: 65, sign: 'fault', isClusterChange: true },
-  clock: { gravity: 65, sign: 'fault', isClusterChange: true },
-  set: { gravity: 65, sign: 'fault', isClusterChange: true },
-  drop: { gravity: 60, sign: 'fault' },
-  duplicate: { gravity: 60, sign: 'fault' },
-  delay: { gravity: 60, sign: 'fault' },
-  deliver: { gravity: 60, sign: 'fault' },
-  timeout: { gravity: 45, sign: 'other' },
-  act: { gravity: 50, sign: 'other' },
+  wipe: { priority: 65, symbol: 'fault', isClusterChange: true },
+  clock: { priority: 65, symbol: 'fault', isClusterChange: true },
+  set: { priority: 65, symbol: 'fault', isClusterChange: true },
+  drop: { priority: 60, symbol: 'fault' },
+  duplicate: { priority: 60, symbol: 'fault' },
+  delay: { priority: 60, symbol: 'fault' },
+  deliver: { priority: 60, symbol: 'fault' },
+  timeout: { priority: 45, symbol: 'other' },
+  act: { priority: 50, symbol: 'other' },
   // Key event kinds for when the user controls the order of events.
-  hold: { gravity: 55, sign: 'other' },
-  choose: { gravity: 45, sign: 'other' },
-  unhold: { gravity: 55, sign: 'other' },
-  request: { gravity: 20, sign: 'other' },
-  missed: { gravity: 20, sign: 'other' },
+  hold: { priority: 55, symbol: 'other' },
+  choose: { priority: 45, symbol: 'other' },
+  unhold: { priority: 55, symbol: 'other' },
+  request: { priority: 20, symbol: 'other' },
+  missed: { priority: 20, symbol: 'other' },
   // Key event kinds that the algorithm itself causes.
-  electionOpened: { gravity: 30, sign: 'election' },
+  electionOpened: { priority: 30, symbol: 'election' },
   /** A node started an attempt: a term, a ballot or a round of a ring election. */
-  attempt: { gravity: 40, sign: 'election', isFrequent: true },
+  attempt: { priority: 40, symbol: 'election', isFrequent: true },
   /** A node started to believe that it is the leader. */
-  ballotDecided: { gravity: 50, sign: 'election', isFrequent: true },
+  ballotDecided: { priority: 50, symbol: 'election', isFrequent: true },
   /** A leader was established. */
-  accepted: { gravity: 80, sign: 'leader' },
-  unseated: { gravity: 65, sign: 'lost' },
-  leaseLost: { gravity: 65, sign: 'lost' },
+  accepted: { priority: 80, symbol: 'leader' },
+  unseated: { priority: 65, symbol: 'lost' },
+  leaseLost: { priority: 65, symbol: 'lost' },
   /** A node started to believe that it is the leader while another node still does. */
-  twoLeaders: { gravity: 90, sign: 'violation' },
+  twoLeaders: { priority: 90, symbol: 'violation' },
   /** The scenario's highlight, when it is not part of another key event. */
-  point: { gravity: 96, sign: 'other' },
+  point: { priority: 96, symbol: 'other' },
   /** A property was violated. */
-  broken: { gravity: 100, sign: 'violation' },
-  ended: { gravity: 95, sign: 'other' },
+  broken: { priority: 100, symbol: 'violation' },
+  ended: { priority: 95, symbol: 'other' },
 } as const satisfies { readonly [kind: string]: KeyEventKindInfo };
 
 export type KeyEventKind = keyof typeof KIND_DEFINITIONS;
@@ -163,21 +163,21 @@ export interface KeyEvent {
   readonly until: number;
   readonly us: Micros;
   readonly kind: KeyEventKind;
-  readonly gravity: number;
+  readonly priority: number;
   /** The affected node, or null if several nodes or none are affected. */
   readonly node: NodeId | null;
   readonly nodes: readonly NodeId[];
-  readonly phrase: Phrase;
+  readonly phrase: TranslatablePhrase;
 }
 
 /** Returns true if the key event's symbol stays visible even when symbols overlap. */
-export function isSymbolAlwaysShown({ kind }: KeyEvent): boolean {
-  const { sign, isFrequent } = KEY_EVENT_KINDS[kind];
-  return sign !== 'other' && isFrequent !== true;
+export function isEventSymbolAlwaysShown({ kind }: KeyEvent): boolean {
+  const { symbol, isFrequent } = KEY_EVENT_KINDS[kind];
+  return symbol !== 'other' && isFrequent !== true;
 }
 
 /** A key event without its position in the run. */
-export type KeyEventDescription = Pick<KeyEvent, 'kind' | 'gravity' | 'nodes' | 'phrase'>;
+export type KeyEventDescription = Pick<KeyEvent, 'kind' | 'priority' | 'nodes' | 'phrase'>;
 
 /**
  * Creates a key event description with the priority of its kind, or `minPriority` if that is
@@ -186,8 +186,8 @@ export type KeyEventDescription = Pick<KeyEvent, 'kind' | 'gravity' | 'nodes' | 
 export function createKeyEventDescription(
   kind: KeyEventKind,
   nodes: readonly NodeId[],
-  phrase: Phrase,
+  phrase: TranslatablePhrase,
   minPriority = 0,
 ): KeyEventDescription {
-  return { kind, gravity: Math.max(KEY_EVENT_KINDS[kind].gravity, minPriority), nodes, phrase };
+  return { kind, priority: Math.max(KEY_EVENT_KINDS[kind].priority, minPriority), nodes, phrase };
 }

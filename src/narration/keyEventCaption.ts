@@ -3,7 +3,7 @@
  * causing event, as when stepping, because that sentence gives the reason. If the key event covers
  * more than that one event, the reason becomes a second sentence, shown if it fits.
  */
-import type { Fact, NodeId, Phrase } from '../engine/protocol';
+import type { Fact, NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { KeyEvent, KeyEventKind } from './keyEvent';
 import { HIGHLIGHT_PHRASE_KEY } from './keyEventList';
@@ -12,9 +12,9 @@ import { describeEvent } from './stepSentence';
 import { NARRATION_NAMESPACE } from './phraseFormat';
 
 export interface KeyEventCaption {
-  readonly phrase: Phrase;
+  readonly phrase: TranslatablePhrase;
   /** The reason, if it needs a separate sentence. */
-  readonly more: Phrase | null;
+  readonly more: TranslatablePhrase | null;
 }
 
 /** Tests whether a fact is the one that produced a key event of a given kind. */

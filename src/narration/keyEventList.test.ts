@@ -8,7 +8,7 @@ import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import type { Command } from '../scenario/types';
 import type { PropertyResult } from '../properties/types';
 import type { KeyEvent } from './keyEvent';
-import { isSymbolAlwaysShown } from './keyEvent';
+import { isEventSymbolAlwaysShown } from './keyEvent';
 import { getKeyEvents } from './keyEventList';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
@@ -222,7 +222,7 @@ describe('navigating by key event', () => {
 describe('key event symbols', () => {
   it('always shows faults and elections, but not individual attempts', () => {
     const { all } = getKeyEvents(createRun(FAULT_COMMANDS).runUntil(3e6));
-    const always = all.filter(isSymbolAlwaysShown).map(({ kind }) => kind);
+    const always = all.filter(isEventSymbolAlwaysShown).map(({ kind }) => kind);
     expect(always).toEqual(
       expect.arrayContaining(['crash', 'partition', 'accepted', 'electionOpened']),
     );

@@ -2,15 +2,15 @@
  * Builds a run's list of key events by grouping its facts by timestamp, so that a command and its
  * immediate effects form one key event. The list grows with the run and is rebuilt after a fork.
  */
-import type { Fact, Micros, Phrase } from '../engine/protocol';
+import type { Fact, Micros, TranslatablePhrase } from '../engine/protocol';
 
 import type { Election, RunView } from '../session/types';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEvent, KeyEventDescription } from './keyEvent';
-import { countAtMost } from '../lib/countAtMost';
+import { countSortedValuesAtMost } from '../lib/countAtMost';
 import { getRunHistory } from './runHistory';
 import { describeCommand } from './commandPhrase';
-import { summarizeFacts } from './factSummary';
+import { summarizeSimultaneousFacts } from './factSummary';
 import { describeElectionEvent } from './electionPhrase';
 import { createNarrationPhrase } from './phraseFormat';
 
@@ -33,7 +33,7 @@ interface HighlightHooks {
    * Returns the scenario's text for its highlight, if the highlight has just happened after
    * `events` events.
    */
-  getPhrase?: (run: RunView, events: number) => Phrase | undefined;
+  getPhrase?: (run: RunView, events: number) => TranslatablePhrase | undefined;
   /**
    * Returns the event count at which playback reaches the highlight, or null if the highlight does
    * not end within events [from, to).
@@ -48,7 +48,7 @@ export const HIGHLIGHT_PHRASE_KEY = 'narration:point';
  * Hooks that add scenario highlights to the key events. They do nothing until `installHighlights`
  * is called.
  */
-export const highlightHooks: HighlightHooks = { mark: (_run, keyEvents) => keyEvents };
+export const scenarioHighlightHooks: HighlightHooks = { mark: (_run, keyEvents) => keyEvents };
 
 /**
  * The key events of the part of a run simulated so far, in order. Obtain an instance with
@@ -116,24 +116,24 @@ export class KeyEventList {
   findMostImportant(fromUs: Micros, toUs: Micros): KeyEvent | null {
     let best: KeyEvent | null = null;
     let minPriority = 0;
-    for (let i = countAtMost(this.markedUs, toUs) - 1; i >= 0; i--) {
+    for (let i = countSortedValuesAtMost(this.markedUs, toUs) - 1; i >= 0; i--) {
       const keyEvent = this.marked[i] as KeyEvent;
       if (keyEvent.us <= fromUs) break;
       if (
-        keyEvent.gravity < minPriority ||
-        (minPriority > 0 && keyEvent.gravity === KEY_EVENT_KINDS.point.gravity)
+        keyEvent.priority < minPriority ||
+        (minPriority > 0 && keyEvent.priority === KEY_EVENT_KINDS.point.priority)
       )
         continue;
-      if (best === null || keyEvent.gravity > best.gravity) best = keyEvent;
+      if (best === null || keyEvent.priority > best.priority) best = keyEvent;
       // A repair hides all earlier key events, even a split brain, whose stated cause may no longer
       // exist.
       if (
         KEY_EVENT_KINDS[keyEvent.kind].isClusterChange &&
-        KEY_EVENT_KINDS[keyEvent.kind].sign === 'mend'
+        KEY_EVENT_KINDS[keyEvent.kind].symbol === 'mend'
       )
         break;
       if (KEY_EVENT_KINDS[keyEvent.kind].isClusterChange)
-        minPriority = KEY_EVENT_KINDS.twoLeaders.gravity;
+        minPriority = KEY_EVENT_KINDS.twoLeaders.priority;
     }
     return best;
   }
@@ -147,7 +147,7 @@ export class KeyEventList {
     const grew = this.consumeFacts();
     const changed = this.updateExtra(this.run.findings());
     if (grew || changed) this.merge();
-    const marked = highlightHooks.mark(this.run, this.merged);
+    const marked = scenarioHighlightHooks.mark(this.run, this.merged);
     if (marked === this.marked) return;
     this.marked = marked;
     this.markedUs = marked.map(({ us }) => us);
@@ -212,7 +212,7 @@ export class KeyEventList {
   private describeGroup(group: FactGroup): KeyEvent | null {
     const { run } = this;
     const until = group.last + 1;
-    const summary = summarizeFacts(run, group.event, until, group.facts, group.election);
+    const summary = summarizeSimultaneousFacts(run, group.event, until, group.facts, group.election);
     const { command } = summary;
     const description =
       command === null
@@ -242,7 +242,7 @@ export class KeyEventList {
 
   private merge(): void {
     const { grouped, extra } = this;
-    this.merged = [...grouped, ...extra].sort((a, b) => a.event - b.event || a.gravity - b.gravity);
+    this.merged = [...grouped, ...extra].sort((a, b) => a.event - b.event || a.priority - b.priority);
   }
 }
 
@@ -260,8 +260,8 @@ function keyEvent(
  * Returns true if a property result deserves a key event. Expected violations are left out if they
  * concern a count or a condition that is still unmet, because other captions describe those better.
  */
-function isReportable({ breach, verdict, kind, isOfNow }: PropertyResult): boolean {
-  return breach !== null && (verdict !== 'lesson' || (kind !== 'COUNT' && isOfNow !== true));
+function isReportable({ breach, verdict, kind, describesCurrentState }: PropertyResult): boolean {
+  return breach !== null && (verdict !== 'lesson' || (kind !== 'COUNT' && describesCurrentState !== true));
 }
 
 /**
@@ -277,8 +277,8 @@ function createViolationKeyEvent({ id, verdict, breach }: PropertyResult): KeyEv
     nodes,
     createNarrationPhrase(isExpected ? 'brokenLesson' : 'broken', values),
   );
-  const gravity = isExpected ? KEY_EVENT_KINDS.accepted.gravity + 5 : description.gravity;
-  return keyEvent({ ...description, gravity }, event, event + 1, us);
+  const gravity = isExpected ? KEY_EVENT_KINDS.accepted.priority + 5 : description.priority;
+  return keyEvent({ ...description, priority: gravity }, event, event + 1, us);
 }
 
 function createEndKeyEvents(run: RunView): readonly KeyEvent[] {

@@ -45,10 +45,10 @@ describe('conflicting leaders in Raft', () => {
 
   it('reports the conflict during playback, as a key event and as the cluster state', () => {
     const us = fresh?.fromUs ?? 0;
-    const keyEvent = getPlaybackCaption(run, us, 50).beat;
+    const keyEvent = getPlaybackCaption(run, us, 50).keyEvent;
     expect(keyEvent?.nodes).toEqual([fresh?.leader, old?.leader]);
-    expect(keyEvent?.gravity).toBeGreaterThanOrEqual(90);
-    expect(getPlaybackCaption(run, us + 400_000, 50).beat).toBeNull();
+    expect(keyEvent?.priority).toBeGreaterThanOrEqual(90);
+    expect(getPlaybackCaption(run, us + 400_000, 50).keyEvent).toBeNull();
     const between = formatPhrase(
       getPlaybackCaption(run, us + 400_000, 50).phrase,
       createTestTranslator(raft.presentation.texts.en),

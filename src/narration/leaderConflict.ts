@@ -3,18 +3,18 @@
  * down. Every reason is derived from the run: a cut link, a pause, or that no message could have
  * informed the node.
  */
-import type { Phrase, Leadership } from '../engine/protocol';
+import type { TranslatablePhrase, Leadership } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createAttemptPhrase, getAttemptLabelKey } from './attemptPhrase';
+import { createPhraseWithTerm, getTermLabelKey } from './attemptPhrase';
 import { getRunHistory } from './runHistory';
 import type { LeaderClaim } from './runHistory';
-import { getClaimPropagation } from './claimPropagation';
+import { getLeaderClaimPropagation } from './claimPropagation';
 import { areAllNodesVoters } from './membership';
 import { getCoordinationServers } from './coordinationService';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 
 /** Selects the opening clause, which describes the newer leader. */
-export type LeaderConflictOpening = 'takes' | 'restarts' | 'leads' | 'believes';
+export type LeaderConflictOpeningClause = 'takes' | 'restarts' | 'leads' | 'believes';
 
 /**
  * The reason why the stale leader has not stepped down. Forms the last part of the template key.
@@ -40,7 +40,7 @@ interface ConflictPair {
 function orderClaims(run: RunView, [first, second]: readonly LeaderClaim[]): ConflictPair | null {
   if (first === undefined || second === undefined) return null;
   const isNumbered =
-    getAttemptLabelKey(run) !== null && first.attempt !== null && second.attempt !== null;
+    getTermLabelKey(run) !== null && first.attempt !== null && second.attempt !== null;
   const firstIsAhead = isNumbered && (first.attempt ?? 0) > (second.attempt ?? 0);
   return firstIsAhead ? { ahead: first, behind: second } : { ahead: second, behind: first };
 }
@@ -51,10 +51,10 @@ function findConflictReason(
   events: number,
 ): ConflictReason {
   const history = getRunHistory(run);
-  const propagation = getClaimPropagation(run, ahead, getAttemptLabelKey(run) !== null);
+  const propagation = getLeaderClaimPropagation(run, ahead, getTermLabelKey(run) !== null);
   const isPaused = history.node(behind.node).paused.after(events);
   if (propagation.canKnow(behind.node, events)) {
-    const hasLostLeadership = history.seats.after(events).every(({ node }) => node !== behind.node);
+    const hasLostLeadership = history.leaderships.after(events).every(({ node }) => node !== behind.node);
     if (run.algorithm.leadershipRule !== 'granted' || !hasLostLeadership) return 'Plain';
     return isPaused ? 'Asleep' : 'Lost';
   }
@@ -63,7 +63,7 @@ function findConflictReason(
   }
   if (isPaused) return 'Paused';
   const isStuck = history.node(behind.node).diskStuck.after(events);
-  if (isStuck && !isSplitBrain(run, history.seats.after(events))) return 'Stuck';
+  if (isStuck && !isSplitBrain(run, history.leaderships.after(events))) return 'Stuck';
   if (propagation.hasSentTo(behind.node, events)) return 'Yet';
   return getCoordinationServers(run).length > 0 ? 'Unserved' : 'Untold';
 }
@@ -72,11 +72,11 @@ function findConflictReason(
  * Returns true if several established leaders can all make decisions. Under majority voting a stale
  * leader cannot, unless both leaders are in the same attempt, each with its own majority.
  */
-export function isSplitBrain(run: RunView, seats: readonly Pick<Leadership, 'attempt'>[]): boolean {
+export function isSplitBrain(run: RunView, leaderships: readonly Pick<Leadership, 'attempt'>[]): boolean {
   const { leadershipRule } = run.algorithm;
-  const attempts = new Set(seats.map(({ attempt }) => attempt));
+  const attempts = new Set(leaderships.map(({ attempt }) => attempt));
   return (
-    seats.length > 1 &&
+    leaderships.length > 1 &&
     (leadershipRule === 'component' || (leadershipRule === 'majority' && attempts.size === 1))
   );
 }
@@ -89,24 +89,24 @@ export function isSplitBrain(run: RunView, seats: readonly Pick<Leadership, 'att
 export function describeLeaderConflict(
   run: RunView,
   events: number,
-  opening?: LeaderConflictOpening,
-): Phrase | null {
+  opening?: LeaderConflictOpeningClause,
+): TranslatablePhrase | null {
   const history = getRunHistory(run);
   const believers = history.believers.after(events);
   if (believers.length > 2) {
     const nodes = formatNameList(believers.map(({ node }) => node));
-    const isSplit = isSplitBrain(run, history.seats.after(events));
+    const isSplit = isSplitBrain(run, history.leaderships.after(events));
     return createNarrationPhrase(isSplit ? 'manySplit' : 'manyLeaders', { nodes });
   }
   const pair = orderClaims(run, believers);
   if (pair === null) return null;
   const { ahead, behind } = pair;
-  const seats = history.seats.after(events);
+  const leaderships = history.leaderships.after(events);
   const holdsLeadership = (one: LeaderClaim): boolean =>
-    seats.some(({ node }) => node === one.node);
+    leaderships.some(({ node }) => node === one.node);
   const isEstablished = holdsLeadership(ahead);
   const values = { node: ahead.node, other: behind.node };
-  if (isEstablished && holdsLeadership(behind) && isSplitBrain(run, seats)) {
+  if (isEstablished && holdsLeadership(behind) && isSplitBrain(run, leaderships)) {
     if (!areAllNodesVoters(run)) return createNarrationPhrase('rivalsSplitMembers', values);
     return createNarrationPhrase(`rivalsSplit${findConflictReason(run, pair, events)}`, values);
   }
@@ -114,18 +114,18 @@ export function describeLeaderConflict(
   // leader, so use different wording.
   if (behind.since > ahead.since) {
     const late = isEstablished ? 'rivalsLate' : 'rivalsLateBelieves';
-    return createAttemptPhrase(run, late, ahead.attempt, values);
+    return createPhraseWithTerm(run, late, ahead.attempt, values);
   }
   const openingKey = opening ?? (isEstablished ? 'leads' : 'believes');
   const key = `rivals_${openingKey}_${findConflictReason(run, pair, events)}`;
-  return createAttemptPhrase(run, key, ahead.attempt, values);
+  return createPhraseWithTerm(run, key, ahead.attempt, values);
 }
 
 /**
  * Returns a short description of conflicting leaders to append to another sentence, or null if
  * there is no conflict.
  */
-export function describeLeaderConflictBriefly(run: RunView, events: number): Phrase | null {
+export function describeLeaderConflictBriefly(run: RunView, events: number): TranslatablePhrase | null {
   const believers = getRunHistory(run).believers.after(events);
   const [first, second] = believers;
   if (first === undefined || second === undefined) return null;

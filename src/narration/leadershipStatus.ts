@@ -2,16 +2,16 @@
  * Explains the state of a paused run: which node is the leader and why, or what prevents an
  * election. Reads the world at the playhead.
  */
-import type { NodeId, Phrase } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createAttemptPhrase } from './attemptPhrase';
+import { createPhraseWithTerm } from './attemptPhrase';
 import { getRunHistory } from './runHistory';
 import { describeLeadershipObstacle } from './obstaclePhrase';
 import { describeClusterState } from './statePhrase';
 import { NARRATION_NAMESPACE, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
 
 /** Describes the state of the cluster at the playhead, including the reason for it. */
-export function explainLeadershipStatus(run: RunView): Phrase {
+export function explainLeadershipStatus(run: RunView): TranslatablePhrase {
   return (
     describeLeadershipObstacle(run) ??
     explainSoleLeader(run) ??
@@ -20,7 +20,7 @@ export function explainLeadershipStatus(run: RunView): Phrase {
 }
 
 /** Adds the reason why a node won to a phrase that announces its election. */
-function withWinReason(run: RunView, state: Phrase): Phrase {
+function withWinReason(run: RunView, state: TranslatablePhrase): TranslatablePhrase {
   const isElected = state.key.startsWith(`${NARRATION_NAMESPACE}:stateElected`);
   const sentence = isElected
     ? explainWhyNodeLeads(run, 'hasWon', String(state.values?.['node']))
@@ -34,7 +34,7 @@ function withWinReason(run: RunView, state: Phrase): Phrase {
  * Describes the initial leader if the last event established it at time 0. Returns null for any
  * other event.
  */
-export function describeInitialLeader(run: RunView): Phrase | null {
+export function describeInitialLeader(run: RunView): TranslatablePhrase | null {
   const { event } = run.playhead;
   const [seat] = run.world.leaderships;
   if (seat === undefined || run.trace.timeUs(event - 1) > 0) return null;
@@ -47,7 +47,7 @@ export function describeInitialLeader(run: RunView): Phrase | null {
  * Explains why the sole, undisputed leader leads. Returns null if there is something more important
  * to report.
  */
-function explainSoleLeader(run: RunView): Phrase | null {
+function explainSoleLeader(run: RunView): TranslatablePhrase | null {
   const { world } = run;
   const [seat, second] = world.leaderships;
   if (seat === undefined || second !== undefined || world.candidates.length === 1) return null;
@@ -71,7 +71,7 @@ export function explainWhyNodeLeads(
   key: string,
   node: NodeId,
   fallbackReason = 'whyFromStart',
-): Phrase {
+): TranslatablePhrase {
   const { world, params, algorithm, playhead } = run;
   const { leadsBy: reason, electedBy } = algorithm.presentation;
   if (reason !== undefined)
@@ -86,7 +86,7 @@ export function explainWhyNodeLeads(
       node,
       why: markAsTranslationKey(`${NARRATION_NAMESPACE}:${fallbackReason}`),
     });
-  return createAttemptPhrase(run, key, claim?.attempt ?? null, {
+  return createPhraseWithTerm(run, key, claim?.attempt ?? null, {
     node,
     why: markAsTranslationKey(why),
   });

@@ -3,19 +3,19 @@
  * grant leadership, is unavailable. Reports the missing nodes and a remedy, based on the world at
  * the playhead.
  */
-import type { NodeId, Phrase, VoterGroups } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase, VoterGroups } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { canCommunicate, getCoordinationServers } from './coordinationService';
+import { canNodesCommunicate, getCoordinationServers } from './coordinationService';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
-import type { PhraseValues } from './phraseFormat';
+import type { PhrasePlaceholderValues } from './phraseFormat';
 
-export type DeadEndRemedy =
+export type StuckClusterRemedy =
   | ('restart' | 'resume' | 'timeout' | 'freeDisk')
   | ('heal' | 'unblock' | 'unhold' | 'newSeed' | 'replay');
 
-export interface DeadEnd {
-  readonly phrase: Phrase;
-  readonly remedy: DeadEndRemedy;
+export interface StuckClusterDiagnosis {
+  readonly phrase: TranslatablePhrase;
+  readonly remedy: StuckClusterRemedy;
   /**
    * The node that the remedy applies to: the one to restart, resume, time out, or whose disk is
    * stalled.
@@ -27,7 +27,7 @@ export interface DeadEnd {
  * Explains that the cluster is stuck because a quorum is missing, or returns null if enough nodes
  * are available. Call only when there is no established leader.
  */
-export function findMissingQuorum(run: RunView): DeadEnd | null {
+export function findMissingQuorum(run: RunView): StuckClusterDiagnosis | null {
   const { algorithm } = run;
   const byMajority = algorithm.leadershipRule === 'majority' || algorithm.quorum === true;
   return (byMajority ? findMissingNodeQuorum(run) : null) ?? findMissingServerQuorum(run);
@@ -62,7 +62,7 @@ function findClaimedLeader({ world }: RunView): NodeId | undefined {
  * Checks the quorum when the membership has changed or some nodes are not voters. These phrases
  * give no counts.
  */
-function findMissingVoterQuorum(run: RunView, groups: VoterGroups): DeadEnd | null {
+function findMissingVoterQuorum(run: RunView, groups: VoterGroups): StuckClusterDiagnosis | null {
   for (const group of groups) {
     const { needed, down, live, paused } = getQuorumStatus(run, group);
     const node = findLastCrashedNode(run, down);
@@ -83,13 +83,13 @@ function findMissingVoterQuorum(run: RunView, groups: VoterGroups): DeadEnd | nu
   return null;
 }
 
-function findMissingNodeQuorum(run: RunView): DeadEnd | null {
+function findMissingNodeQuorum(run: RunView): StuckClusterDiagnosis | null {
   const groups = run.algorithm.voters?.(run.world, null) ?? null;
   if (groups !== null) return findMissingVoterQuorum(run, groups);
   const { total, needed, down, live, paused } = getQuorumStatus(run, run.world.candidates);
   const node = findLastCrashedNode(run, down);
   const leader = findClaimedLeader(run);
-  const phraseWithLeader = (key: string, values: PhraseValues): Phrase =>
+  const phraseWithLeader = (key: string, values: PhrasePlaceholderValues): TranslatablePhrase =>
     leader === undefined
       ? createNarrationPhrase(key, values)
       : createNarrationPhrase(`${key}Led`, { ...values, leader });
@@ -137,16 +137,16 @@ function findMissingNodeQuorum(run: RunView): DeadEnd | null {
  * itself.
  */
 function hasConnectedQuorum(run: RunView, live: readonly NodeId[], needed: number): boolean {
-  return live.some((id) => live.filter((to) => canCommunicate(run, id, to)).length >= needed);
+  return live.some((id) => live.filter((to) => canNodesCommunicate(run, id, to)).length >= needed);
 }
 
-function findMissingServerQuorum(run: RunView): DeadEnd | null {
+function findMissingServerQuorum(run: RunView): StuckClusterDiagnosis | null {
   const { world } = run;
   const ids = getCoordinationServers(run);
   if (ids.length === 0) return null;
   const { total, needed, down, live, paused } = getQuorumStatus(run, ids);
   const leader = findClaimedLeader(run);
-  const phraseWithLeader = (key: string, values: PhraseValues = {}): Phrase =>
+  const phraseWithLeader = (key: string, values: PhrasePlaceholderValues = {}): TranslatablePhrase =>
     leader === undefined
       ? createNarrationPhrase(key, values)
       : createNarrationPhrase(`${key}Led`, { ...values, leader });
@@ -169,7 +169,7 @@ function findMissingServerQuorum(run: RunView): DeadEnd | null {
   if (!hasConnectedQuorum(run, live, needed))
     return { phrase: phraseWithLeader('endServersTorn'), remedy: 'heal' };
   const { candidates } = world;
-  const isReached = candidates.some((id) => live.some((server) => canCommunicate(run, id, server)));
+  const isReached = candidates.some((id) => live.some((server) => canNodesCommunicate(run, id, server)));
   if (isReached || !candidates.some((id) => world.node(id).up)) return null;
   return { phrase: phraseWithLeader('endServersCut'), remedy: 'heal' };
 }

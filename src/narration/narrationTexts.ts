@@ -3,11 +3,11 @@
  * label and number ("term 2"). Keys ending in `Robs` name the leader that lost its majority through
  * a fault.
  */
-import { SKIP_REASONS } from '../engine/skipReasons';
-import { commandTexts } from './commandTexts';
-import { deadEndTexts } from './deadEndTexts';
+import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
+import { commandCaptionTexts } from './commandTexts';
+import { stuckClusterTexts } from './deadEndTexts';
 import { leaderConflictTexts } from './leaderConflictTexts';
-import { stepTexts } from './stepTexts';
+import { stepCaptionTexts } from './stepTexts';
 import { electionTexts } from './electionPhrase';
 
 /**
@@ -166,19 +166,19 @@ const speedReasonTexts = {
 
 /** Reasons why a command had no effect. */
 const skippedCommandTexts = Object.fromEntries(
-  Object.entries(SKIP_REASONS).map(([why, { sentence }]) => [`missed.${why}`, sentence]),
+  Object.entries(COMMAND_SKIP_REASONS).map(([why, { sentence }]) => [`missed.${why}`, sentence]),
 );
 
 export const narrationTexts: { readonly [key: string]: string } = {
   ...electionTexts,
   ...stateTexts,
   ...speedReasonTexts,
-  ...commandTexts,
+  ...commandCaptionTexts,
   ...skippedCommandTexts,
   refused: 'The request to {{node}} has no effect because {{why}}.',
   ...leaderConflictTexts,
-  ...deadEndTexts,
+  ...stuckClusterTexts,
   ...violationTexts,
-  ...stepTexts,
+  ...stepCaptionTexts,
   ...highlightTexts,
 };

@@ -3,19 +3,19 @@
  * run's facts and is immutable: each change creates a new one.
  */
 import type { BlockedMessages, Fact, LinkName } from '../engine/protocol';
-import type { LinkRules } from '../scenario/types';
+import type { NetworkLinkSettings } from '../scenario/types';
 
-export interface NetworkRules {
+export interface NetworkSettingsState {
   /**
    * Rules that commands set for all links, overriding the scenario's rules. Empty if none were set.
    */
-  readonly everywhere: LinkRules;
+  readonly everywhere: NetworkLinkSettings;
   /** Rules set for individual directed links. */
-  readonly links: ReadonlyMap<LinkName, LinkRules>;
+  readonly links: ReadonlyMap<LinkName, NetworkLinkSettings>;
   readonly blocked: readonly BlockedMessages[];
 }
 
-export const INITIAL_NETWORK_RULES: NetworkRules = {
+export const INITIAL_NETWORK_SETTINGS: NetworkSettingsState = {
   everywhere: {},
   links: new Map(),
   blocked: [],
@@ -27,10 +27,10 @@ type RulesFact = Extract<Fact, { fact: 'rules' }>;
  * Returns the network rules after a `rules` fact. Rules set for all links also apply to links that
  * have their own rules.
  */
-export function applyLinkRules(
-  current: NetworkRules,
+export function applyLinkSettingsChange(
+  current: NetworkSettingsState,
   { links: named, rules }: RulesFact,
-): NetworkRules {
+): NetworkSettingsState {
   const links = new Map(current.links);
   for (const link of named ?? links.keys()) links.set(link, { ...links.get(link), ...rules });
   return named === null

@@ -2,10 +2,10 @@
  * Separates notable messages and events from routine traffic such as heartbeats. Uses only what is
  * known at a given time, never the eventual fate of a message in flight.
  */
-import type { AnyMessage, NodeId, SendRecord, Micros } from '../engine/protocol';
+import type { AnyMessage, NodeId, SentMessageRecord, Micros } from '../engine/protocol';
 import type { InFlightMessage, RunView } from '../session/types';
 import { getRunHistory } from './runHistory';
-import type { Belief } from './runHistory';
+import type { LeaderBelief } from './runHistory';
 
 /**
  * Classification of a message by its content alone: 0 is not yet classified, 1 is routine, 2 is
@@ -62,7 +62,7 @@ function classifyMessage(run: RunView, sent: number, message?: AnyMessage): numb
  * Returns true if both beliefs name the same leader and attempt, in which case a routine message
  * only confirms them.
  */
-function agreeOnLeader(a: Belief, b: Belief): boolean {
+function agreeOnLeader(a: LeaderBelief, b: LeaderBelief): boolean {
   return a.leader !== null && a.leader === b.leader && a.attempt === b.attempt;
 }
 
@@ -74,7 +74,7 @@ function agreeOnLeader(a: Belief, b: Belief): boolean {
  */
 export function isNotableMessage(
   run: RunView,
-  message: SendRecord | InFlightMessage,
+  message: SentMessageRecord | InFlightMessage,
   event = run.playhead.event,
 ): boolean {
   if ('message' in message) {
@@ -90,7 +90,7 @@ export function isNotableMessage(
 }
 
 /** Returns true if a message was notable just after it was sent, regardless of its fate. */
-export function wasNotableWhenSent(run: RunView, sent: SendRecord): boolean {
+export function wasNotableWhenSent(run: RunView, sent: SentMessageRecord): boolean {
   if (classifyMessage(run, sent.index) === SPECIAL) return true;
   return isInformative(run, sent.from, sent.to, sent.sentBy + 1);
 }

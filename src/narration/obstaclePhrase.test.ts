@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
-import { selectVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/variants';
 import type { Command, Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
 import { getPlaybackCaption } from './playbackCaption';
-import { findDeadEnd } from './deadEnd';
+import { findWhyRunIsStuck } from './deadEnd';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
 import { getAlgorithmPresets } from '../scenario/algorithmPresets';
@@ -56,7 +56,7 @@ describe('a stalled disk', () => {
   it('is blamed instead of the seed when it prevents a majority', async () => {
     const run = await openSession('raft', [stallDisks('n1', 'n2', 'n3')]);
     run.seekUs(5_000_000);
-    expect(findDeadEnd(run)).toMatchObject({ remedy: 'freeDisk', node: 'n1' });
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'freeDisk', node: 'n1' });
   });
 });
 
@@ -166,7 +166,7 @@ describe('explains what an election is waiting for', () => {
     const algorithm = (await loadAlgorithm(id)) as Algorithm;
     const found = getAlgorithmPresets(algorithm).find((one) => one.id === preset);
     const scenario = found?.scenario as unknown as Scenario;
-    const run = createSession(scenario, selectVariant(algorithm, scenario.params), 0, () => []);
+    const run = createSession(scenario, selectAlgorithmVariant(algorithm, scenario.params), 0, () => []);
     expect(getCaptionAt(run, ms)).toMatch(expected);
   });
 });

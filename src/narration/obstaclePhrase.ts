@@ -3,7 +3,7 @@
  * there is no leader, a missing quorum, an unexpired lease or missing votes. Reads the world at the
  * playhead, because the phrases include countdowns and counts.
  */
-import type { BlockingLease, NodeId, Phrase, WorldView } from '../engine/protocol';
+import type { BlockingLease, NodeId, TranslatablePhrase, WorldView } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { findNodeBlockedOnDisk, findMissingQuorum } from './missingQuorum';
 import { findFirstDueTimer, formatTimeUntil } from './remainingTime';
@@ -18,7 +18,7 @@ import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './p
  * Describes what blocks an election or the current leader. Returns null if there is no specific
  * obstacle to report.
  */
-export function describeLeadershipObstacle(run: RunView): Phrase | null {
+export function describeLeadershipObstacle(run: RunView): TranslatablePhrase | null {
   const { world } = run;
   if (world.leaderships.length > 0)
     return (
@@ -48,7 +48,7 @@ function getClaimedLeaders(world: WorldView): readonly NodeId[] {
 }
 
 /** Describes a node that believes it is the leader and is paused in the middle of its work. */
-function describePausedLeader({ world, algorithm }: RunView): Phrase | null {
+function describePausedLeader({ world, algorithm }: RunView): TranslatablePhrase | null {
   const node = getClaimedLeaders(world).find((id) => world.node(id).paused);
   const what = node === undefined ? null : (algorithm.presentation.onWaking?.(world, node) ?? null);
   if (node === undefined || what === null) return null;
@@ -60,7 +60,7 @@ function describePausedLeader({ world, algorithm }: RunView): Phrase | null {
 }
 
 /** Describes a stalled disk, and names the node that believes it is the leader, if any. */
-function describeStalledDisk(run: RunView): Phrase | null {
+function describeStalledDisk(run: RunView): TranslatablePhrase | null {
   const { world } = run;
   const node = findNodeBlockedOnDisk(run);
   const [leader, otherLeader] = getClaimedLeaders(world);
@@ -82,7 +82,7 @@ function describeStalledDisk(run: RunView): Phrase | null {
  * Describes a node that is a voter according to its own log but not according to the sole leader's
  * log.
  */
-function describeRemovedVoter({ world, algorithm }: RunView): Phrase | null {
+function describeRemovedVoter({ world, algorithm }: RunView): TranslatablePhrase | null {
   const [leader, otherLeader] = getClaimedLeaders(world);
   if (leader === undefined || otherLeader !== undefined) return null;
   const votes = (id: NodeId, by: NodeId): boolean =>
@@ -97,7 +97,7 @@ function describeRemovedVoter({ world, algorithm }: RunView): Phrase | null {
  * Describes a node that requests votes while there is no leader, although it is not a voter in the
  * current configuration.
  */
-function describeRemovedCandidate(run: RunView): Phrase | null {
+function describeRemovedCandidate(run: RunView): TranslatablePhrase | null {
   const voters = run.algorithm.voters?.(run.world, null)?.flat();
   const candidate = voters && getVoteTallies(run).find(({ node }) => !voters.includes(node));
   return candidate === undefined
@@ -109,7 +109,7 @@ function describeRemovedCandidate(run: RunView): Phrase | null {
  * Returns the algorithm's or workload's own status text under an undisputed leader. A network
  * partition takes precedence.
  */
-function describeActivityUnderLeader({ world, algorithm }: RunView): Phrase | null {
+function describeActivityUnderLeader({ world, algorithm }: RunView): TranslatablePhrase | null {
   const [leader, otherLeader] = getClaimedLeaders(world);
   if (leader === undefined || otherLeader !== undefined || world.groups.length > 1) return null;
   return world.node(leader).paused
@@ -129,7 +129,7 @@ export function findBlockingLease(run: RunView): BlockingLease | null {
   return run.flights().some(({ message }) => message.type === found.endedBy) ? null : found;
 }
 
-function describeBlockingLease(run: RunView): Phrase | null {
+function describeBlockingLease(run: RunView): TranslatablePhrase | null {
   const { world } = run;
   const found = findBlockingLease(run);
   const left = formatTimeUntil(run, found?.until ?? null);
@@ -144,8 +144,8 @@ function describeBlockingLease(run: RunView): Phrase | null {
 }
 
 /** Returns the algorithm's own explanation of what the election is waiting for. */
-function describeAwaitedCondition(run: RunView): Phrase | null {
-  const found = run.algorithm.presentation.awaits?.(run.world) ?? null;
+function describeAwaitedCondition(run: RunView): TranslatablePhrase | null {
+  const found = run.algorithm.presentation.explainNoLeader?.(run.world) ?? null;
   if (found?.until === undefined) return found;
   const left = formatTimeUntil(run, found.until);
   return left === null ? null : { key: found.key, values: { ...found.values, left } };
@@ -173,7 +173,7 @@ function getVoteTallies({ world, algorithm }: RunView): readonly VoteTally[] {
   });
 }
 
-function votes(run: RunView): Phrase | null {
+function votes(run: RunView): TranslatablePhrase | null {
   const { world } = run;
   const all = getVoteTallies(run).filter(({ yes, needed }) => yes < needed);
   const [first, second] = all;
@@ -206,7 +206,7 @@ function votes(run: RunView): Phrase | null {
 /**
  * Names the node that will time out first, when no node knows a leader or has started an election.
  */
-function describeFirstTimeout(run: RunView): Phrase | null {
+function describeFirstTimeout(run: RunView): TranslatablePhrase | null {
   const { world, algorithm } = run;
   const running = world.candidates.filter((id) => world.node(id).up && !world.node(id).paused);
   const isQuiet = running.every((id) => {

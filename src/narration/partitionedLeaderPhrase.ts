@@ -2,9 +2,9 @@
  * Describes a sole leader during a network partition: which nodes cannot reach it, and whether they
  * are too few to elect another. Uses recorded facts, so it works for any time in the run.
  */
-import type { NodeId, Phrase } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createAttemptPhrase } from './attemptPhrase';
+import { createPhraseWithTerm } from './attemptPhrase';
 import { getRunHistory } from './runHistory';
 import type { LeaderClaim } from './runHistory';
 import { areAllNodesVoters } from './membership';
@@ -20,7 +20,7 @@ export function describePartitionedLeader(
   { node, attempt }: LeaderClaim,
   live: readonly NodeId[],
   events: number,
-): Phrase | null {
+): TranslatablePhrase | null {
   const history = getRunHistory(run);
   const servers = getCoordinationServers(run);
   const sources = servers.length > 0 ? servers : [node];
@@ -42,5 +42,5 @@ export function describePartitionedLeader(
     count,
     total,
   };
-  return createAttemptPhrase(run, key, attempt, values);
+  return createPhraseWithTerm(run, key, attempt, values);
 }

@@ -2,21 +2,21 @@
  * Creates phrases and formats them, along with times and name lists, as text. Shared by the page,
  * the CLI and tests. The caller supplies the translation function.
  */
-import type { Phrase, Micros } from '../engine/protocol';
+import type { TranslatablePhrase, Micros } from '../engine/protocol';
 
 /** The i18next namespace under which the narration templates are registered. */
 export const NARRATION_NAMESPACE = 'narration';
 
 /** Values for the placeholders of a text template. */
-export type PhraseValues = { readonly [name: string]: string | number };
+export type PhrasePlaceholderValues = { readonly [name: string]: string | number };
 
 /**
  * Turns a template key and its values into text: i18next's `t`, or a minimal substitute in tests.
  */
-export type Translate = (key: string, values: PhraseValues) => string;
+export type TranslateFn = (key: string, values: PhrasePlaceholderValues) => string;
 
 /** Creates a phrase whose key is in the narration namespace. */
-export function createNarrationPhrase(key: string, values: PhraseValues = {}): Phrase {
+export function createNarrationPhrase(key: string, values: PhrasePlaceholderValues = {}): TranslatablePhrase {
   return { key: `${NARRATION_NAMESPACE}:${key}`, values };
 }
 
@@ -35,7 +35,7 @@ export function markAsTranslationKey(key: string): string {
 }
 
 /** Formats a phrase as text, first translating any values created by `markAsTranslationKey`. */
-export function formatPhrase(source: Phrase, translate: Translate): string {
+export function formatPhrase(source: TranslatablePhrase, translate: TranslateFn): string {
   const values: { [name: string]: string | number } = {};
   for (const [name, value] of Object.entries(source.values ?? {})) {
     const isKey = typeof value === 'string' && value.startsWith(TRANSLATION_KEY_PREFIX);

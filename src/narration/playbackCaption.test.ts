@@ -34,7 +34,7 @@ describe('getPlaybackCaption', () => {
     expect(formatPhrase(getPlaybackCaption(healed, 1_599_000, 1000).phrase, translate)).toContain(
       'because of the partition',
     );
-    expect(getPlaybackCaption(healed, 1_600_000, 1000).beat?.kind).toBe('heal');
+    expect(getPlaybackCaption(healed, 1_600_000, 1000).keyEvent?.kind).toBe('heal');
   });
 
   it('shows the most important key event of the last 1.8 wall-clock seconds, with its time', () => {
@@ -43,11 +43,11 @@ describe('getPlaybackCaption', () => {
     expect(formatPhrase(during.phrase, translate)).toBe(
       `${first?.leader}, the leader for term 1, crashes.`,
     );
-    expect(getPlaybackCaption(run, 1e6 + 89_999, 50).beat?.kind).toBe('crash');
-    expect(getPlaybackCaption(run, 1e6 + 90_000, 50).beat).toBeNull();
+    expect(getPlaybackCaption(run, 1e6 + 89_999, 50).keyEvent?.kind).toBe('crash');
+    expect(getPlaybackCaption(run, 1e6 + 90_000, 50).keyEvent).toBeNull();
     // At a higher speed both events are within the window, and the new leader has the higher
     // priority.
-    expect(getPlaybackCaption(run, fresh + 10_000, 1000).beat?.kind).toBe('accepted');
+    expect(getPlaybackCaption(run, fresh + 10_000, 1000).keyEvent?.kind).toBe('accepted');
   });
 
   it('announces a new leader without a count that the remaining followers would outdate', () => {
@@ -62,8 +62,8 @@ describe('getPlaybackCaption', () => {
     const deposed = createRun([{ atMs: 1000, do: 'timeout', node: 'follower' }]);
     const [old] = deposed.reigns;
     const endUs = old?.toUs ?? 0;
-    expect(getPlaybackCaption(deposed, 999_000, 1000).beat).toMatchObject({ kind: 'accepted' });
-    expect(getPlaybackCaption(deposed, endUs, 1000).beat).toMatchObject({
+    expect(getPlaybackCaption(deposed, 999_000, 1000).keyEvent).toMatchObject({ kind: 'accepted' });
+    expect(getPlaybackCaption(deposed, endUs, 1000).keyEvent).toMatchObject({
       kind: 'unseated',
       us: endUs,
     });
@@ -98,23 +98,23 @@ describe('getPlaybackCaption', () => {
         expect(caption.us ?? 0).toBeLessThanOrEqual(us);
       }
     }
-    expect(getPlaybackCaption(run, fresh - 1, 50).beat?.kind).not.toBe('accepted');
+    expect(getPlaybackCaption(run, fresh - 1, 50).keyEvent?.kind).not.toBe('accepted');
   });
 
   it('shows a key event for 1.8 s at Auto speed and never shows it again', () => {
     const left = new Set<unknown>();
     let before: unknown = null;
     for (let us = 0; us <= 2e6; us += 1499) {
-      const { beat: keyEvent } = getPlaybackCaption(run, us, 'auto');
+      const { keyEvent } = getPlaybackCaption(run, us, 'auto');
       if (keyEvent === before) continue;
       if (before !== null) left.add(before);
       expect(left.has(keyEvent)).toBe(false);
       before = keyEvent;
     }
     expect(left.size).toBeGreaterThan(5);
-    expect(getPlaybackCaption(run, 1e6 + 1.79 * 37_500, 'auto').beat?.kind).toBe('crash');
-    expect(getPlaybackCaption(run, 1e6 + 1.81 * 37_500, 'auto').beat).toBeNull();
-    expect(getPlaybackCaption(run, 0, 'auto').beat?.kind).toBe('electionOpened');
+    expect(getPlaybackCaption(run, 1e6 + 1.79 * 37_500, 'auto').keyEvent?.kind).toBe('crash');
+    expect(getPlaybackCaption(run, 1e6 + 1.81 * 37_500, 'auto').keyEvent).toBeNull();
+    expect(getPlaybackCaption(run, 0, 'auto').keyEvent?.kind).toBe('electionOpened');
   });
 
   it('returns the same object while the text is unchanged', () => {

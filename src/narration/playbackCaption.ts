@@ -2,30 +2,30 @@
  * Chooses the caption shown during playback: the most important recent key event, or else the state
  * of the cluster. While paused or stepping, `describeEvent` provides the caption instead.
  */
-import type { Phrase, Micros } from '../engine/protocol';
+import type { TranslatablePhrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { KeyEvent } from './keyEvent';
 import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from './keyEventList';
 import { getRunHistory } from './runHistory';
 import { getKeyEventCaption } from './keyEventCaption';
 import { describeLeadershipObstacle } from './obstaclePhrase';
-import { rewindByWallSeconds } from './playbackSpeed';
+import { findSimulationTimeSecondsEarlier } from './playbackSpeed';
 import { describeClusterState } from './statePhrase';
 import { countFollowers } from './electionPhrase';
 
 /** How long a key event stays in the caption, in wall-clock seconds. */
-export const CAPTION_SECONDS = 1.8;
+export const CAPTION_DISPLAY_SECONDS = 1.8;
 
 export interface PlaybackCaption {
-  readonly phrase: Phrase;
+  readonly phrase: TranslatablePhrase;
   /**
    * A second sentence giving the reason, shown if it fits. Null if the first sentence already gives
    * the reason.
    */
-  readonly more: Phrase | null;
+  readonly more: TranslatablePhrase | null;
   /** Time of the key event, or null if the caption describes the state of the cluster. */
   readonly us: Micros | null;
-  readonly beat: KeyEvent | null;
+  readonly keyEvent: KeyEvent | null;
 }
 
 const lastCaptions = new WeakMap<RunView, PlaybackCaption>();
@@ -41,8 +41,8 @@ export function getPlaybackCaption(
 ): PlaybackCaption {
   const fromUs =
     pace === 'auto'
-      ? rewindByWallSeconds(run, us, CAPTION_SECONDS)
-      : us - CAPTION_SECONDS * pace * 1000;
+      ? findSimulationTimeSecondsEarlier(run, us, CAPTION_DISPLAY_SECONDS)
+      : us - CAPTION_DISPLAY_SECONDS * pace * 1000;
   // The first key event of a run is at time 0, and must be included in any window that reaches back
   // to 0.
   const keyEvents = getKeyEvents(run);
@@ -50,15 +50,15 @@ export function getPlaybackCaption(
   while (beat !== null && isOutdated(run, beat, us))
     beat = keyEvents.findMostImportant(beat.us, us);
   const previous = lastCaptions.get(run);
-  if (beat !== null && previous?.beat === beat) return previous;
+  if (beat !== null && previous?.keyEvent === beat) return previous;
   const caption: PlaybackCaption =
     beat === null
-      ? { phrase: describeCurrentState(run, us), more: null, us: null, beat: null }
-      : { ...getKeyEventCaption(run, beat), us: beat.us, beat };
+      ? { phrase: describeCurrentState(run, us), more: null, us: null, keyEvent: null }
+      : { ...getKeyEventCaption(run, beat), us: beat.us, keyEvent: beat };
   if (
     previous !== undefined &&
     beat === null &&
-    previous.beat === null &&
+    previous.keyEvent === null &&
     hasSamePhrase(previous, caption)
   ) {
     return previous;
@@ -97,7 +97,7 @@ function isOutdated(
  * Describes the state of the cluster at `us`. At the playhead, anything that blocks an election or
  * the leader takes precedence.
  */
-function describeCurrentState(run: RunView, us: Micros): Phrase {
+function describeCurrentState(run: RunView, us: Micros): TranslatablePhrase {
   return (
     (us === run.playhead.us ? describeLeadershipObstacle(run) : null) ??
     describeClusterState(run, us)

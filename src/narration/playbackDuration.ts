@@ -1,7 +1,7 @@
 /** Computes how long a time range of a run takes to play at Auto speed. */
 import type { Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { computeAutoSpeed, easeSpeed } from './playbackSpeed';
+import { computeAutoPlaybackSpeed, easePlaybackSpeed } from './playbackSpeed';
 
 /** Wall-clock duration of one simulated animation frame. */
 const FRAME_SECONDS = 1 / 60;
@@ -13,12 +13,12 @@ const FRAME_SECONDS = 1 / 60;
 export function computeAutoPlaybackSeconds(run: RunView, fromUs: Micros, toUs: Micros): number {
   let us = fromUs;
   let seconds = 0;
-  let speed = computeAutoSpeed(run, us).msPerSecond;
+  let speed = computeAutoPlaybackSpeed(run, us).msPerSecond;
   while (us < toUs) {
-    const targetSpeed = computeAutoSpeed(run, us).msPerSecond;
+    const targetSpeed = computeAutoPlaybackSpeed(run, us).msPerSecond;
     const end = Math.min(toUs, getNextEventUs(run, us));
     const span = Math.min(FRAME_SECONDS, (end - us) / (Math.min(speed, targetSpeed) * 1000));
-    speed = easeSpeed(speed, targetSpeed, span);
+    speed = easePlaybackSpeed(speed, targetSpeed, span);
     const next = Math.min(end, us + speed * 1000 * span);
     seconds += span;
     // Snap to the event when less than a microsecond remains.

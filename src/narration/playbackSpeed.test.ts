@@ -9,11 +9,11 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import type { Command, Scenario } from '../scenario/types';
 import { advanceAutoPlayback } from './autoPlayback';
 import {
-  computeAutoSpeed,
-  easeSpeed,
+  computeAutoPlaybackSpeed,
+  easePlaybackSpeed,
   SPEED_EASE_SECONDS,
   PLAYBACK_SPEEDS,
-  rewindByWallSeconds,
+  findSimulationTimeSecondsEarlier,
 } from './playbackSpeed';
 import { computeAutoPlaybackSeconds } from './playbackDuration';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
@@ -37,12 +37,12 @@ describe('playback speeds', () => {
   });
 
   it('drop immediately and rise within 300 ms, regardless of step size', () => {
-    expect(easeSpeed(50, 8, 0.001)).toBe(8);
-    expect(easeSpeed(8, 50, 0)).toBe(8);
-    expect(easeSpeed(8, 50, SPEED_EASE_SECONDS)).toBeGreaterThan(8 + 0.94 * 42);
+    expect(easePlaybackSpeed(50, 8, 0.001)).toBe(8);
+    expect(easePlaybackSpeed(8, 50, 0)).toBe(8);
+    expect(easePlaybackSpeed(8, 50, SPEED_EASE_SECONDS)).toBeGreaterThan(8 + 0.94 * 42);
     let speed = 8;
-    for (let i = 0; i < 10; i++) speed = easeSpeed(speed, 50, 0.01);
-    expect(speed).toBeCloseTo(easeSpeed(8, 50, 0.1), 9);
+    for (let i = 0; i < 10; i++) speed = easePlaybackSpeed(speed, 50, 0.01);
+    expect(speed).toBeCloseTo(easePlaybackSpeed(8, 50, 0.1), 9);
   });
 });
 
@@ -51,20 +51,20 @@ describe('computeAutoSpeed', () => {
   const [first, second] = run.reigns;
 
   it('plays one routine period per second while the cluster is idle', () => {
-    expect(computeAutoSpeed(run, 9.5e5)).toEqual({ msPerSecond: 50, why: 'paceQuiet' });
+    expect(computeAutoPlaybackSpeed(run, 9.5e5)).toEqual({ msPerSecond: 50, why: 'paceQuiet' });
   });
 
   it('plays the longest detection timeout in 8 s while there is no leader', () => {
-    expect(computeAutoSpeed(run, 1.05e6)).toEqual({ msPerSecond: 300 / 8, why: 'paceElection' });
-    expect(computeAutoSpeed(run, 100_000).why).toBe('paceElection');
+    expect(computeAutoPlaybackSpeed(run, 1.05e6)).toEqual({ msPerSecond: 300 / 8, why: 'paceElection' });
+    expect(computeAutoPlaybackSpeed(run, 100_000).why).toBe('paceElection');
   });
 
   it('plays the shortest delay in 0.6 s while a notable message is in flight', () => {
     const us = (second?.fromUs ?? 0) - 1000;
-    const slow = computeAutoSpeed(run, us);
+    const slow = computeAutoPlaybackSpeed(run, us);
     expect(slow.why).toBe('paceMessage');
     expect(slow.msPerSecond).toBeCloseTo(5 / 0.6, 9);
-    expect(computeAutoSpeed(run, (first?.fromUs ?? 0) + 20_000).why).toBe('paceQuiet');
+    expect(computeAutoPlaybackSpeed(run, (first?.fromUs ?? 0) + 20_000).why).toBe('paceQuiet');
   });
 
   it('gives the same speed live and in reverse order afterward', () => {
@@ -72,24 +72,24 @@ describe('computeAutoSpeed', () => {
     const growing = createRun(1);
     const instants = Array.from({ length: 900 }, (_, i) => i * 3331);
     for (const us of instants)
-      live.push(computeAutoSpeed(growing.runUntil(us).setPlayhead(us), us));
+      live.push(computeAutoPlaybackSpeed(growing.runUntil(us).setPlayhead(us), us));
     expect(growing.replays).toBe(0);
     growing.setPlayhead(null);
     const fresh = createRun(1).runUntil(3e6);
-    const back = instants.toReversed().map((us) => computeAutoSpeed(fresh, us));
+    const back = instants.toReversed().map((us) => computeAutoPlaybackSpeed(fresh, us));
     expect(back.toReversed()).toEqual(live);
   });
 
   it('does not stall on near-zero delays or exceed the maximum speed', () => {
     const tiny = createRun(1, { network: { delayMs: [0.001, 20] } }).runUntil(1e6);
     for (let us = 0; us <= 1e6; us += 1009) {
-      expect(computeAutoSpeed(tiny, us).msPerSecond).toBeGreaterThan(4);
+      expect(computeAutoPlaybackSpeed(tiny, us).msPerSecond).toBeGreaterThan(4);
     }
     const long = createRun(1, {
       params: { electionTimeoutMs: [9e6, 1.4e7], heartbeatMs: 4e6 },
       untilMs: 1,
     }).runUntil(1e6);
-    expect(computeAutoSpeed(long, 0)).toEqual({ msPerSecond: 100_000, why: 'paceQuiet' });
+    expect(computeAutoPlaybackSpeed(long, 0)).toEqual({ msPerSecond: 100_000, why: 'paceQuiet' });
   });
 
   it('does not stay slow for a follower that is down, cut off or paused', () => {
@@ -101,7 +101,7 @@ describe('computeAutoSpeed', () => {
     for (const fault of faults) {
       const held = createRun(3, { commands: [fault] }).runUntil(1.14e6);
       for (let us = 1_020_000; us <= 1.14e6; us += 500) {
-        expect(computeAutoSpeed(held, us)).toEqual({ msPerSecond: 50, why: 'paceQuiet' });
+        expect(computeAutoPlaybackSpeed(held, us)).toEqual({ msPerSecond: 50, why: 'paceQuiet' });
       }
     }
   });
@@ -113,7 +113,7 @@ describe('computeAutoSpeed during a partition', () => {
     const heal: Command = { atMs: 3000, do: 'heal' };
     const run = createRun(3, { commands: [cut, heal] }).runUntil(4e6);
     const attempts = run.facts.filter(({ fact, us }) => fact === 'attempt' && us > 1e6);
-    const why = attempts.map(({ us }) => computeAutoSpeed(run, us + 1000).why);
+    const why = attempts.map(({ us }) => computeAutoPlaybackSpeed(run, us + 1000).why);
     const healed = attempts.findIndex(({ us }) => us >= 3e6);
     const last = healed < 0 ? attempts.length : healed;
     expect(last).toBeGreaterThan(5);
@@ -129,19 +129,19 @@ describe('rewindByWallSeconds', () => {
   const run = createRun(1).runUntil(3e6);
 
   it('matches the computed playback duration, apart from easing', () => {
-    expect(rewindByWallSeconds(run, 9.9e5, 1.8)).toBeCloseTo(9.9e5 - 90_000, 6);
+    expect(findSimulationTimeSecondsEarlier(run, 9.9e5, 1.8)).toBeCloseTo(9.9e5 - 90_000, 6);
     const us = (run.reigns[1]?.fromUs ?? 0) + 100_000;
-    const from = rewindByWallSeconds(run, us, 2);
+    const from = findSimulationTimeSecondsEarlier(run, us, 2);
     const eased = computeAutoPlaybackSeconds(run, from, us);
     expect(eased).toBeGreaterThanOrEqual(2);
     expect(eased).toBeLessThan(2.5);
-    expect(rewindByWallSeconds(run, 1000, 1.8)).toBe(0);
+    expect(findSimulationTimeSecondsEarlier(run, 1000, 1.8)).toBe(0);
   });
 
   it('never decreases as time advances', () => {
     let last = 0;
     for (let us = 0; us <= 2e6; us += 491) {
-      const from = rewindByWallSeconds(run, us, 1.8);
+      const from = findSimulationTimeSecondsEarlier(run, us, 1.8);
       expect(from).toBeGreaterThanOrEqual(last - 1e-6);
       last = from;
     }
@@ -179,7 +179,7 @@ describe('a Raft election at Auto speed', () => {
     const frame = 1 / 60;
     for (let seed = 1; seed <= 10; seed++) {
       const run = createRun(seed).runUntil(1e6).setPlayhead(1e6);
-      let at = { exactUs: 1e6, msPerSecond: computeAutoSpeed(run, 1e6).msPerSecond };
+      let at = { exactUs: 1e6, msPerSecond: computeAutoPlaybackSpeed(run, 1e6).msPerSecond };
       const seen = new Map<number, number>();
       let frames = 0;
       while (run.reigns.length < 2 && frames < 6000) {
@@ -253,7 +253,7 @@ describe('a Bully election at Auto speed', () => {
 describe('the reason shown next to the speed', () => {
   it('reports held events instead of a message in flight during a hold', () => {
     const held = createRun(1, { commands: [CRASH, { atMs: 1200, do: 'hold' }] }).runUntil(1.21e6);
-    expect(computeAutoSpeed(held, 1.205e6).why).toBe('paceHeld');
-    expect(computeAutoSpeed(held, 1.1e6).why).not.toBe('paceHeld');
+    expect(computeAutoPlaybackSpeed(held, 1.205e6).why).toBe('paceHeld');
+    expect(computeAutoPlaybackSpeed(held, 1.1e6).why).not.toBe('paceHeld');
   });
 });

@@ -17,18 +17,18 @@ export const PLAYBACK_SPEEDS: readonly number[] = [
 ];
 
 /** Wall-clock seconds that one period of routine traffic takes while the cluster is idle. */
-export const ROUTINE_PERIOD_WALL_SECONDS = 1;
+export const PLAYBACK_SECONDS_PER_HEARTBEAT = 1;
 /** Wall-clock seconds that the longest failure detection timeout takes while there is no leader. */
-export const DETECTION_TIMEOUT_WALL_SECONDS = 8;
+export const PLAYBACK_SECONDS_PER_DETECTION_TIMEOUT = 8;
 /** Wall-clock seconds that the shortest possible flight of a notable message takes. */
-export const MESSAGE_FLIGHT_WALL_SECONDS = 0.6;
+export const PLAYBACK_SECONDS_PER_MESSAGE = 0.6;
 /** A message that has been in flight for this many mean delays no longer slows playback. */
-export const MAX_SLOWED_MESSAGE_DELAYS = 3;
+export const MAX_MESSAGE_DELAYS_IN_SLOW_MOTION = 3;
 /**
  * While there is a leader, only this many attempts by one node slow playback. A node that is cut
  * off from the leader retries forever, and later attempts show nothing new.
  */
-export const MAX_SLOWED_FUTILE_ATTEMPTS = 2;
+export const MAX_FAILED_ELECTIONS_IN_SLOW_MOTION = 2;
 /**
  * Wall-clock seconds in which a rising speed covers 95% of the way to its target. Slowing down is
  * immediate.
@@ -39,7 +39,7 @@ export const SPEED_EASE_SECONDS = 0.3;
 const MIN_SPEED = 0.01;
 const MAX_SPEED = 100_000;
 
-export interface AutoSpeed {
+export interface AutoPlaybackSpeed {
   readonly msPerSecond: number;
   /** Narration text key of the reason that is shown next to the speed. */
   readonly why: 'paceQuiet' | 'paceElection' | 'paceMessage' | 'paceHeld';
@@ -49,21 +49,21 @@ export interface AutoSpeed {
  * Returns the automatic playback speed at `us`: the slowest that any activity calls for. The run
  * must already be simulated up to `us`.
  */
-export function computeAutoSpeed(run: RunView, us: Micros): AutoSpeed {
+export function computeAutoPlaybackSpeed(run: RunView, us: Micros): AutoPlaybackSpeed {
   const { routineUs, detectionUs } = run.algorithm.presentation.periods(run.params);
-  const quiet = clampSpeed(routineUs / 1000 / ROUTINE_PERIOD_WALL_SECONDS);
+  const quiet = clampSpeed(routineUs / 1000 / PLAYBACK_SECONDS_PER_HEARTBEAT);
   const election = isElectionInProgress(run, us)
-    ? clampSpeed(detectionUs / 1000 / DETECTION_TIMEOUT_WALL_SECONDS)
+    ? clampSpeed(detectionUs / 1000 / PLAYBACK_SECONDS_PER_DETECTION_TIMEOUT)
     : MAX_SPEED;
   const slowest = Math.min(quiet, election);
-  const flight = clampSpeed(getShortestFlightUs(run) / 1000 / MESSAGE_FLIGHT_WALL_SECONDS);
+  const flight = clampSpeed(getShortestFlightUs(run) / 1000 / PLAYBACK_SECONDS_PER_MESSAGE);
   const history = getRunHistory(run);
   const isHeld = history.holding.at(us).length > 0;
-  const shouldSlowForMessages = history.futileAttempts.at(us) <= MAX_SLOWED_FUTILE_ATTEMPTS;
+  const shouldSlowForMessages = history.futileAttempts.at(us) <= MAX_FAILED_ELECTIONS_IN_SLOW_MOTION;
   if (
     flight < slowest &&
     shouldSlowForMessages &&
-    hasNotableMessageInFlight(run, us, MAX_SLOWED_MESSAGE_DELAYS * run.delayUs.mean)
+    hasNotableMessageInFlight(run, us, MAX_MESSAGE_DELAYS_IN_SLOW_MOTION * run.delayUs.mean)
   ) {
     return { msPerSecond: flight, why: isHeld ? 'paceHeld' : 'paceMessage' };
   }
@@ -89,7 +89,7 @@ function getShortestFlightUs({ delayUs }: RunView): Micros {
  */
 function isElectionInProgress(run: RunView, us: Micros): boolean {
   const history = getRunHistory(run);
-  if (history.seats.at(us).length > 0) return false;
+  if (history.leaderships.at(us).length > 0) return false;
   return run.world.candidates.some((id) => {
     const { up, paused } = history.node(id);
     return up.at(us) && !paused.at(us);
@@ -101,7 +101,7 @@ function isElectionInProgress(run: RunView, us: Micros): boolean {
  * Slowing down is immediate, because a message could otherwise arrive before playback had slowed
  * enough to show it.
  */
-export function easeSpeed(before: number, target: number, seconds: number): number {
+export function easePlaybackSpeed(before: number, target: number, seconds: number): number {
   if (target <= before) return target;
   const share = 1 - Math.exp((-3 * seconds) / SPEED_EASE_SECONDS);
   const speed = before + (target - before) * share;
@@ -121,19 +121,19 @@ const MAX_LOOKBACK_JUMPS = 4;
  * of wall-clock time to reach `us`. The result never decreases as `us` grows, so an expired caption
  * never reappears.
  */
-export function rewindByWallSeconds(run: RunView, us: Micros, seconds: number): Micros {
+export function findSimulationTimeSecondsEarlier(run: RunView, us: Micros, seconds: number): Micros {
   let at = us;
   let left = seconds;
   for (let seen = 1; seen <= LOOKBACK_EVENTS_PER_JUMP * MAX_LOOKBACK_JUMPS; seen++) {
     const from =
       seen % LOOKBACK_EVENTS_PER_JUMP === 0 ? getLastFactUs(run, at) : getPreviousEventUs(run, at);
-    const usPerSecond = computeAutoSpeed(run, from).msPerSecond * 1000;
+    const usPerSecond = computeAutoPlaybackSpeed(run, from).msPerSecond * 1000;
     if (at - from >= left * usPerSecond) return at - left * usPerSecond;
     if (from === 0) return 0;
     left -= (at - from) / usPerSecond;
     at = from;
   }
-  return Math.max(0, at - left * computeAutoSpeed(run, at).msPerSecond * 1000);
+  return Math.max(0, at - left * computeAutoPlaybackSpeed(run, at).msPerSecond * 1000);
 }
 
 /**

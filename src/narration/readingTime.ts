@@ -14,8 +14,8 @@ export function getReadingTimeMs(text: string): number {
  * first counts, because a node that cannot win may retry forever.
  */
 export function shouldWaitForCaption(keyEvent: KeyEvent, previous: KeyEvent | null): boolean {
-  const { kind, event, gravity } = keyEvent;
-  if (kind === 'ended' || gravity < KEY_EVENT_KINDS.electionOpened.gravity) return false;
+  const { kind, event, priority } = keyEvent;
+  if (kind === 'ended' || priority < KEY_EVENT_KINDS.electionOpened.priority) return false;
   if (previous === null) return true;
   if (previous.event === event && previous.kind === kind) return false;
   return !(KEY_EVENT_KINDS[kind].isFrequent && KEY_EVENT_KINDS[previous.kind].isFrequent);

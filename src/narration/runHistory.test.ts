@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Fact } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { countAtMost } from '../lib/countAtMost';
+import { countSortedValuesAtMost } from '../lib/countAtMost';
 import { getRunHistory, TimeSeries } from './runHistory';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 
@@ -46,7 +46,7 @@ describe('TimeSeries', () => {
   });
 
   it('counts the sorted numbers up to a limit', () => {
-    expect([0, 1, 2, 3, 4].map((limit) => countAtMost([1, 1, 3], limit))).toEqual([0, 2, 2, 3, 3]);
+    expect([0, 1, 2, 3, 4].map((limit) => countSortedValuesAtMost([1, 1, 3], limit))).toEqual([0, 2, 2, 3, 3]);
   });
 });
 
@@ -63,7 +63,7 @@ describe('getRunHistory', () => {
       maxSimultaneous = Math.max(maxSimultaneous, believers.length);
     }
     expect(maxSimultaneous).toBe(2);
-    expect(history.seats.last).toEqual(run.world.leaderships);
+    expect(history.leaderships.last).toEqual(run.world.leaderships);
     for (const id of run.world.candidates) {
       expect(history.node(id).up.last).toBe(run.world.node(id).up);
       expect(history.node(id).belief.last).toEqual(run.world.node(id).belief);
@@ -92,7 +92,7 @@ describe('getRunHistory', () => {
     growing.runUntil(5e6);
     expect(getRunHistory(growing)).toBe(first);
     expect(first.length).toBe(growing.facts.length);
-    expect(JSON.stringify(first.seats)).toBe(JSON.stringify(history.seats));
+    expect(JSON.stringify(first.leaderships)).toBe(JSON.stringify(history.leaderships));
     const forked = { ...copyRunView(growing), revision: 0 };
     const before = getRunHistory(forked);
     forked.revision = 1;

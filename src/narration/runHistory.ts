@@ -4,11 +4,11 @@
  * properties.
  */
 import type { Attempt, Fact, LinkName, NodeId, Leadership, Micros } from '../engine/protocol';
-import { countAtMost } from '../lib/countAtMost';
+import { countSortedValuesAtMost } from '../lib/countAtMost';
 import type { HeldEventKind } from '../scenario/types';
 import type { RunView } from '../session/types';
-import type { NetworkRules } from './networkRules';
-import { INITIAL_NETWORK_RULES, applyLinkRules } from './networkRules';
+import type { NetworkSettingsState } from './networkRules';
+import { INITIAL_NETWORK_SETTINGS, applyLinkSettingsChange } from './networkRules';
 
 /** A value that changes during a run, searchable by time or by event count. */
 export class TimeSeries<T> {
@@ -31,19 +31,19 @@ export class TimeSeries<T> {
 
   /** Returns the value after all events up to and including time `us`. */
   at(us: Micros): T {
-    const count = countAtMost(this.uss, us);
+    const count = countSortedValuesAtMost(this.uss, us);
     return count === 0 ? this.initial : (this.values[count - 1] as T);
   }
 
   /** Returns the value after `events` events have been processed. */
   after(events: number): T {
-    const count = countAtMost(this.events, events - 1);
+    const count = countSortedValuesAtMost(this.events, events - 1);
     return count === 0 ? this.initial : (this.values[count - 1] as T);
   }
 
   /** Returns the changes made by the first `events` events, in order. */
   changes(events: number): readonly TimedValue<T>[] {
-    const count = countAtMost(this.events, events - 1);
+    const count = countSortedValuesAtMost(this.events, events - 1);
     return this.values.slice(0, count).map((value, at) => ({ us: this.uss[at] as Micros, value }));
   }
 }
@@ -62,7 +62,7 @@ export interface LeaderClaim {
   readonly since: number;
 }
 
-export interface Belief {
+export interface LeaderBelief {
   readonly leader: NodeId | null;
   readonly attempt: Attempt | null;
 }
@@ -74,7 +74,7 @@ export interface NodeHistory {
   readonly wiped: TimeSeries<boolean>;
   readonly diskStuck: TimeSeries<boolean>;
   readonly role: TimeSeries<string>;
-  readonly belief: TimeSeries<Belief>;
+  readonly belief: TimeSeries<LeaderBelief>;
 }
 
 /** Fact types that can change whether the nodes agree on a leader. */
@@ -85,7 +85,7 @@ const RETRY_RESET_FACTS: readonly Fact['fact'][] = [
   ...(['seated', 'unseated', 'links', 'up', 'crashed', 'paused', 'resumed', 'clock'] as const),
 ];
 
-const NO_LEADER: Belief = { leader: null, attempt: null };
+const NO_LEADER: LeaderBelief = { leader: null, attempt: null };
 
 function createNodeHistory(): NodeHistory {
   return {
@@ -100,11 +100,11 @@ function createNodeHistory(): NodeHistory {
 
 /** The time series of a run's cluster and node state. Obtain an instance with `getRunHistory`. */
 export class RunHistory {
-  readonly seats = new TimeSeries<readonly Leadership[]>([]);
+  readonly leaderships = new TimeSeries<readonly Leadership[]>([]);
   readonly believers = new TimeSeries<readonly LeaderClaim[]>([]);
   /** The directed network links that are down. */
   readonly cuts = new TimeSeries<ReadonlySet<LinkName>>(new Set());
-  readonly rules = new TimeSeries<NetworkRules>(INITIAL_NETWORK_RULES);
+  readonly rules = new TimeSeries<NetworkSettingsState>(INITIAL_NETWORK_SETTINGS);
   /** The kinds of events that are on hold. */
   readonly holding = new TimeSeries<readonly HeldEventKind[]>([]);
   /**
@@ -172,13 +172,13 @@ export class RunHistory {
   /** Counts the facts recorded before time `us`. */
   factsBefore(us: Micros): number {
     const events = this.run.trace.countAt(us - 1);
-    return countAtMost(this.factEvents, events - 1);
+    return countSortedValuesAtMost(this.factEvents, events - 1);
   }
 
   /** Returns the facts of the events in [from, to). */
   factsIn(from: number, to: number): readonly Fact[] {
-    const first = countAtMost(this.factEvents, from - 1);
-    return this.run.facts.slice(first, countAtMost(this.factEvents, to - 1));
+    const first = countSortedValuesAtMost(this.factEvents, from - 1);
+    return this.run.facts.slice(first, countSortedValuesAtMost(this.factEvents, to - 1));
   }
 
   /**
@@ -186,14 +186,14 @@ export class RunHistory {
    * leadership or links.
    */
   hasFacts(event: number): boolean {
-    return this.factEvents[countAtMost(this.factEvents, event - 1)] === event;
+    return this.factEvents[countSortedValuesAtMost(this.factEvents, event - 1)] === event;
   }
 
   /** Counts the distinct attempts started by the events in [from, to). */
   attemptsIn(from: number, to: number): number {
     const keys = new Set<Attempt>();
-    const last = countAtMost(this.attemptEvents, to - 1);
-    for (let i = countAtMost(this.attemptEvents, from - 1); i < last; i++) {
+    const last = countSortedValuesAtMost(this.attemptEvents, to - 1);
+    for (let i = countSortedValuesAtMost(this.attemptEvents, from - 1); i < last; i++) {
       keys.add(this.attemptKeys[i] as Attempt);
     }
     return keys.size;
@@ -227,7 +227,7 @@ export class RunHistory {
   }
 
   private hasAgreement(): boolean {
-    let common: Belief | null = null;
+    let common: LeaderBelief | null = null;
     for (const id of this.candidates) {
       const { up, paused, belief, role } = this.node(id);
       if (!up.last || paused.last || this.isOutside(role.last)) continue;
@@ -266,17 +266,17 @@ export class RunHistory {
       case 'seated': {
         const seat: Leadership = { node: fact.node, attempt: fact.attempt, sinceUs: fact.us };
         this.seated = [...this.seated, seat];
-        return this.seats.push(fact, this.seated);
+        return this.leaderships.push(fact, this.seated);
       }
       case 'unseated':
         this.seated = this.seated.filter(
           (seat) => seat.node !== fact.node || seat.attempt !== fact.attempt,
         );
-        return this.seats.push(fact, this.seated);
+        return this.leaderships.push(fact, this.seated);
       case 'links':
         return this.cuts.push(fact, fact.cuts);
       case 'rules':
-        return this.rules.push(fact, applyLinkRules(this.rules.last, fact));
+        return this.rules.push(fact, applyLinkSettingsChange(this.rules.last, fact));
       case 'blocks':
         return this.rules.push(fact, { ...this.rules.last, blocked: fact.blocked });
       case 'wiped':
@@ -293,7 +293,7 @@ export class RunHistory {
     }
   }
 
-  private recordBelief(fact: Fact, node: NodeId, belief: Belief): void {
+  private recordBelief(fact: Fact, node: NodeId, belief: LeaderBelief): void {
     this.node(node).belief.push(fact, belief);
     const others = this.currentClaims.filter((claim) => claim.node !== node);
     const isLeader = belief.leader === node;

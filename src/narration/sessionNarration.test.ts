@@ -12,8 +12,8 @@ import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
 import { getKeyEvents } from './keyEventList';
 import { getPlaybackCaption } from './playbackCaption';
-import { findDeadEnd } from './deadEnd';
-import { computeAutoSpeed } from './playbackSpeed';
+import { findWhyRunIsStuck } from './deadEnd';
+import { computeAutoPlaybackSpeed } from './playbackSpeed';
 import { findNextNotableEvent, findPreviousNotableEvent } from './notableEvents';
 import { describeEvent } from './stepSentence';
 import { createTestTranslator } from './testing/testTranslator';
@@ -31,7 +31,7 @@ const formatText = (run: Session, phrase: { key: string }): string =>
 
 /** Returns the caption, Auto speed and dead end at a time. */
 function getNarrationAt(run: Session, us: number): unknown {
-  return [getPlaybackCaption(run, us, 'auto').phrase, computeAutoSpeed(run, us), findDeadEnd(run)];
+  return [getPlaybackCaption(run, us, 'auto').phrase, computeAutoPlaybackSpeed(run, us), findWhyRunIsStuck(run)];
 }
 
 describe('narration of a session', () => {

@@ -3,10 +3,10 @@
  * is none. Uses recorded facts, so it works for any time in the run. Also describes individual
  * nodes.
  */
-import type { Attempt, NodeId, NodeView, Phrase, Micros } from '../engine/protocol';
+import type { Attempt, NodeId, NodeView, TranslatablePhrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { describePartitionedLeader } from './partitionedLeaderPhrase';
-import { createAttemptPhrase } from './attemptPhrase';
+import { createPhraseWithTerm } from './attemptPhrase';
 import { getRunHistory } from './runHistory';
 import type { LeaderClaim, RunHistory } from './runHistory';
 import { describeLeaderConflict } from './leaderConflict';
@@ -27,7 +27,7 @@ function getLiveCandidates(run: RunView, history: RunHistory, us: Micros): reado
 }
 
 /** Describes the cluster at `us`. The run must already be simulated up to that time. */
-export function describeClusterState(run: RunView, us: Micros): Phrase {
+export function describeClusterState(run: RunView, us: Micros): TranslatablePhrase {
   const history = getRunHistory(run);
   const live = getLiveCandidates(run, history, us);
   if (live.length === 0) return createNarrationPhrase('stateAllDown');
@@ -40,7 +40,7 @@ export function describeClusterState(run: RunView, us: Micros): Phrase {
       describeLeaderConflict(run, run.trace.countAt(us)) ?? createNarrationPhrase('stateNobody')
     );
   }
-  const isEstablished = history.seats.at(us).some(({ node }) => node === first.node);
+  const isEstablished = history.leaderships.at(us).some(({ node }) => node === first.node);
   return isEstablished
     ? describeEstablishedLeader(run, history, us, live, first)
     : describeUnestablishedLeader(run, history, us, live, first);
@@ -52,10 +52,10 @@ function describeEstablishedLeader(
   us: Micros,
   live: readonly NodeId[],
   claim: LeaderClaim,
-): Phrase {
+): TranslatablePhrase {
   const { node, attempt } = claim;
-  const describeLeader = (key: string, values = {}): Phrase =>
-    createAttemptPhrase(run, key, attempt, { node, ...values });
+  const describeLeader = (key: string, values = {}): TranslatablePhrase =>
+    createPhraseWithTerm(run, key, attempt, { node, ...values });
   if (history.node(node).paused.at(us)) return describeLeader('statePausedLeader');
   if (run.world.candidates.length === 1) {
     const { leadsBy } = run.algorithm.presentation;
@@ -94,15 +94,15 @@ function describeUnestablishedLeader(
   us: Micros,
   live: readonly NodeId[],
   { node, attempt }: LeaderClaim,
-): Phrase {
+): TranslatablePhrase {
   const total = run.world.candidates.length;
   const needed = Math.floor(total / 2) + 1;
   const reached = history.countReachable(node, run.trace.countAt(us));
   if (run.algorithm.leadershipRule === 'majority' && reached < needed && areAllNodesVoters(run)) {
-    return createAttemptPhrase(run, 'stateMinority', attempt, { node, reached, total, needed });
+    return createPhraseWithTerm(run, 'stateMinority', attempt, { node, reached, total, needed });
   }
   if (run.algorithm.leadershipRule === 'majority' && hasBeenLeader(run, node, attempt, us)) {
-    return createAttemptPhrase(run, 'stateLostMajority', attempt, { node });
+    return createPhraseWithTerm(run, 'stateLostMajority', attempt, { node });
   }
   if (run.algorithm.leadershipRule === 'granted') {
     return createNarrationPhrase(
@@ -116,10 +116,10 @@ function describeUnestablishedLeader(
     const other = history.node(id).belief.at(us);
     return other.leader === node || (other.attempt ?? -1) < (attempt ?? 0);
   });
-  if (isNewlyElected) return createAttemptPhrase(run, 'stateElected', attempt, { node });
+  if (isNewlyElected) return createPhraseWithTerm(run, 'stateElected', attempt, { node });
   const count = live.filter((id) => history.node(id).belief.at(us).leader === node).length;
-  if (count === 1) return createAttemptPhrase(run, 'stateUnheardByAll', attempt, { node });
-  return createAttemptPhrase(run, 'stateUnheard', attempt, { node, count, total });
+  if (count === 1) return createPhraseWithTerm(run, 'stateUnheardByAll', attempt, { node });
+  return createPhraseWithTerm(run, 'stateUnheard', attempt, { node, count, total });
 }
 
 /** Returns true if some node has started an attempt in the election that is open at `us`. */
@@ -143,7 +143,7 @@ function describeLeaderlessCluster(
   history: RunHistory,
   us: Micros,
   live: readonly NodeId[],
-): Phrase {
+): TranslatablePhrase {
   const { roles } = run.algorithm.presentation;
   const campaigning = live.filter((id) => {
     const glyph = roles[history.node(id).role.at(us)]?.glyph;
@@ -192,11 +192,11 @@ function describeLeaderlessCluster(
  * Describes a node at the playhead for screen readers, as short phrases to be joined with commas:
  * its role, term, believed leader and any impairments.
  */
-export function describeNode(run: RunView, id: NodeId): readonly Phrase[] {
+export function describeNode(run: RunView, id: NodeId): readonly TranslatablePhrase[] {
   const node = run.world.node(id);
   if (!node.up) return [createNarrationPhrase('nodeDown')];
   const { presentation } = run.algorithm;
-  const phrases: Phrase[] = [];
+  const phrases: TranslatablePhrase[] = [];
   const role = presentation.roles[node.role];
   if (role !== undefined)
     phrases.push(createNarrationPhrase('nodeRole', { role: markAsTranslationKey(role.word) }));
@@ -220,8 +220,8 @@ export function describeNode(run: RunView, id: NodeId): readonly Phrase[] {
 }
 
 /** Describes conditions that stop or delay a node: a pause, a disk write or clock drift. */
-function describeNodeImpairments(node: NodeView): readonly Phrase[] {
-  const phrases: Phrase[] = [];
+function describeNodeImpairments(node: NodeView): readonly TranslatablePhrase[] {
+  const phrases: TranslatablePhrase[] = [];
   if (node.paused) phrases.push(createNarrationPhrase('nodePaused'));
   else if (node.writingUntilUs !== null) phrases.push(createNarrationPhrase('nodeWriting'));
   const { ppm } = node.clock;

@@ -5,12 +5,12 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithm as bully } from '../algorithms/bully/index';
-import type { Algorithm, Phrase, Step } from '../engine/protocol';
+import type { Algorithm, TranslatablePhrase, Step } from '../engine/protocol';
 import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import type { Scenario } from '../scenario/types';
 import type { RunView } from '../session/types';
 import { describeStep, describeEvent } from './stepSentence';
-import { findSentenceErrors } from './testing/sentenceErrors';
+import { findStepCaptionErrors } from './testing/sentenceErrors';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
@@ -49,14 +49,14 @@ function withoutRuleSentences(algorithm: Algorithm): Algorithm {
 function checkAllSentences(
   algorithm: Algorithm,
   more: Partial<Scenario>,
-  getSentence: (step: Step, run: RunView) => Phrase = describeStep,
+  getSentence: (step: Step, run: RunView) => TranslatablePhrase = describeStep,
 ): { readonly keys: Set<string>; readonly wrong: string[]; readonly run: RecordedRun } {
   const keys = new Set<string>();
   const errors: string[] = [];
   const run = new RecordedRun(createTestScenario(algorithm, more), algorithm, (step, view) => {
     const sentence = getSentence(step, view);
     keys.add(sentence.key);
-    errors.push(...findSentenceErrors(sentence, step, view));
+    errors.push(...findStepCaptionErrors(sentence, step, view));
   }).runUntil(4e6);
   return { keys, wrong: errors, run };
 }
@@ -116,12 +116,12 @@ describe('every event of a complete run has an accurate sentence', () => {
 describe('findSentenceErrors', () => {
   it('detects a wrong node, attempt or outcome, a missing template and an omitted send', () => {
     const checkWithInjectedError = (
-      change: (output: Phrase, step: Step) => Phrase,
+      change: (output: TranslatablePhrase, step: Step) => TranslatablePhrase,
     ): readonly string[] =>
       checkAllSentences(withoutRuleSentences(raft), { ...FAULTY_SCENARIO }, (step, run) =>
         change(describeStep(step, run), step),
       ).wrong;
-    const set = (name: string, value: string | number) => (output: Phrase) =>
+    const set = (name: string, value: string | number) => (output: TranslatablePhrase) =>
       output.values?.[name] === undefined
         ? output
         : { ...output, values: { ...output.values, [name]: value } };
@@ -136,7 +136,7 @@ describe('findSentenceErrors', () => {
     expect(
       checkWithInjectedError((output) => ({ ...output, key: 'narration:noSuch' })).join(),
     ).toContain('unformatted value');
-    const dropSendClause = (output: Phrase): Phrase => ({
+    const dropSendClause = (output: TranslatablePhrase): TranslatablePhrase => ({
       ...output,
       key: output.key.replace(/_many$/, '_'),
     });

@@ -2,24 +2,24 @@
  * Describes a single event for a paused or stepping run. Uses the presentation's sentence for the
  * rule that was applied, or else a generic sentence that states only what the step shows.
  */
-import type { Fact, NodeId, Phrase, SendRecord, Step } from '../engine/protocol';
+import type { Fact, NodeId, TranslatablePhrase, SentMessageRecord, Step } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createAttemptPhrase } from './attemptPhrase';
+import { createPhraseWithTerm } from './attemptPhrase';
 import { getRunHistory } from './runHistory';
 import { describeCommand } from './commandPhrase';
-import { summarizeFacts } from './factSummary';
+import { summarizeSimultaneousFacts } from './factSummary';
 import { formatCaptionMessageName } from './captionMessageName';
 import { createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
-import type { PhraseValues } from './phraseFormat';
+import type { PhrasePlaceholderValues } from './phraseFormat';
 
-export function describeStep(step: Step, run: RunView): Phrase {
+export function describeStep(step: Step, run: RunView): TranslatablePhrase {
   return (
     findRuleSentence(step, run) ?? findNoOpSentence(step, run) ?? describeGenerically(step, run)
   );
 }
 
 /** Returns the presentation's sentence for the last applied rule that has one. */
-function findRuleSentence(step: Step, run: RunView): Phrase | null {
+function findRuleSentence(step: Step, run: RunView): TranslatablePhrase | null {
   const { sentences } = run.algorithm.presentation;
   for (let i = step.effects.length - 1; i >= 0; i--) {
     const effect = step.effects[i];
@@ -35,7 +35,7 @@ function findRuleSentence(step: Step, run: RunView): Phrase | null {
  * `quiet.word.Renewed`, with `.alone` appended if the sender is the only node of its kind. Applies
  * only to events with no effect, so that no effect goes unreported.
  */
-function findNoOpSentence(step: Step, run: RunView): Phrase | null {
+function findNoOpSentence(step: Step, run: RunView): TranslatablePhrase | null {
   const { event, effects, node, from, message } = step;
   const isOwn = event.kind === 'deliver' && event.message === null;
   if (!['deliver', 'timer'].includes(event.kind) || isOwn || node === null) return null;
@@ -57,7 +57,7 @@ function isOnlyNodeOfKind({ world }: Step, id: NodeId): boolean {
   return world.ids.every((one) => one === id || world.node(one).kind !== world.node(id).kind);
 }
 
-function describeGenerically(step: Step, run: RunView): Phrase {
+function describeGenerically(step: Step, run: RunView): TranslatablePhrase {
   switch (step.event.kind) {
     case 'command':
       return describeCommandStep(step, run);
@@ -77,10 +77,10 @@ function describeGenerically(step: Step, run: RunView): Phrase {
 }
 
 
-function describeCommandStep(step: Step, run: RunView): Phrase {
+function describeCommandStep(step: Step, run: RunView): TranslatablePhrase {
   const { number } = step.event;
   const facts = getRunHistory(run).factsIn(number, number + 1);
-  const summary = summarizeFacts(run, number, number + 1, facts, null);
+  const summary = summarizeSimultaneousFacts(run, number, number + 1, facts, null);
   if (summary.command !== null) return describeCommand(run, summary.command, summary).phrase;
   // The end of a timed pause is a separate event with no command.
   const [node] = summary.resumed;
@@ -90,7 +90,7 @@ function describeCommandStep(step: Step, run: RunView): Phrase {
 }
 
 
-function getSentRecord(step: Step, run: RunView): SendRecord | null {
+function getSentRecord(step: Step, run: RunView): SentMessageRecord | null {
   const { message } = step.event;
   return message === null ? null : run.trace.sent(message);
 }
@@ -99,7 +99,7 @@ function getSentRecord(step: Step, run: RunView): SendRecord | null {
  * Returns the message name, sender and receiver. Messages that a node sends to itself are not
  * recorded in the trace.
  */
-function getMessageValues(step: Step, run: RunView): PhraseValues {
+function getMessageValues(step: Step, run: RunView): PhrasePlaceholderValues {
   const to = getSentRecord(step, run)?.to ?? step.event.actor ?? step.node ?? '';
   return { message: formatCaptionMessageName(run, step.message), from: step.from ?? '', to };
 }
@@ -112,7 +112,7 @@ const DROP_KEYS: { readonly [fate: string]: string } = {
   byHand: 'dropByHand',
 };
 
-function describeDrop(step: Step, run: RunView): Phrase {
+function describeDrop(step: Step, run: RunView): TranslatablePhrase {
   const sent = getSentRecord(step, run);
   // A node's message to itself is dropped if the node crashed first or the message type is blocked.
   if (sent === null) {
@@ -122,7 +122,7 @@ function describeDrop(step: Step, run: RunView): Phrase {
   return createNarrationPhrase(DROP_KEYS[sent.fate] ?? 'dropped', getMessageValues(step, run));
 }
 
-function describeArrival(step: Step, run: RunView): Phrase {
+function describeArrival(step: Step, run: RunView): TranslatablePhrase {
   const values = getMessageValues(step, run);
   const node = step.world.node(String(values['to']));
   if (!node.up) return createNarrationPhrase('arriveDown', values);
@@ -137,7 +137,7 @@ function describeArrival(step: Step, run: RunView): Phrase {
 /** One clause of a generic sentence: its part of the template key, and its values. */
 interface Clause {
   readonly key: string;
-  readonly values: PhraseValues;
+  readonly values: PhrasePlaceholderValues;
 }
 
 const EMPTY_CLAUSE: Clause = { key: '', values: {} };
@@ -146,7 +146,7 @@ const EMPTY_CLAUSE: Clause = { key: '', values: {} };
  * Builds a sentence from three clauses: the cause, the state change and the messages sent. The text
  * catalog has every combination.
  */
-function describeHandledEvent(step: Step, run: RunView): Phrase {
+function describeHandledEvent(step: Step, run: RunView): TranslatablePhrase {
   const { event } = step;
   const node = step.node ?? event.actor ?? '';
   const facts = getRunHistory(run).factsIn(event.number, event.number + 1);
@@ -220,9 +220,9 @@ function createAttemptClause(
   run: RunView,
   key: string,
   attempt: number | null,
-  values: PhraseValues,
+  values: PhrasePlaceholderValues,
 ): Clause {
-  const result = createAttemptPhrase(run, key, attempt, values);
+  const result = createPhraseWithTerm(run, key, attempt, values);
   return { key: result.key.slice(result.key.indexOf(':') + 1), values: result.values ?? {} };
 }
 
@@ -253,7 +253,7 @@ function getSendClause(step: Step, run: RunView): Clause {
 interface CachedSentence {
   readonly revision: number;
   readonly event: number;
-  readonly phrase: Phrase;
+  readonly phrase: TranslatablePhrase;
 }
 
 const spoken = new WeakMap<RunView, CachedSentence>();
@@ -262,7 +262,7 @@ const spoken = new WeakMap<RunView, CachedSentence>();
  * Returns the sentence for an event of the run. The last result is cached because it is requested
  * repeatedly.
  */
-export function describeEvent(run: RunView, event: number): Phrase {
+export function describeEvent(run: RunView, event: number): TranslatablePhrase {
   const last = spoken.get(run);
   if (last !== undefined && last.event === event && last.revision === run.revision) {
     return last.phrase;

@@ -87,7 +87,7 @@ function buildCombinations(): { readonly [key: string]: string } {
   return all;
 }
 
-export const stepTexts: { readonly [key: string]: string } = {
+export const stepCaptionTexts: { readonly [key: string]: string } = {
   ...messageTexts,
   ...buildCombinations(),
 };

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { algorithm as etcd } from '../algorithms/etcd/index';
-import { ObservedRun } from '../fuzz/observedRun';
+import { PropertyCheckedRun } from '../fuzz/observedRun';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import { createRaftEmbedding, embedProperties } from './embeddedProperties';
+import { createRaftEmbedding, adaptPropertiesToEmbeddedLayer } from './embeddedProperties';
 import { createStatefulChecker } from './rewindable';
 import type { Property } from './types';
 
@@ -20,9 +20,9 @@ it('passes the evaluation time to an embedded checker', () => {
     source: '',
     start: () => createStatefulChecker([], { see: () => null, ...hooks }),
   };
-  const run = new ObservedRun(
+  const run = new PropertyCheckedRun(
     buildRunSpec({ v: 2, algorithm: 'etcd', nodes: 3 }, etcd),
-    embedProperties([property], createRaftEmbedding('replica')),
+    adaptPropertiesToEmbeddedLayer([property], createRaftEmbedding('replica')),
   );
   run.kernel.step();
   run.findings(123);

@@ -2,11 +2,11 @@
  * Adapts an algorithm's properties for use when it runs as a protocol layer inside another
  * algorithm. The same checkers run on the layer's view of each step.
  */
-import { getHostNodes, getEmbeddedStep, getEmbeddedWorld } from '../engine/embeddedView';
-import type { LayerEmbedding } from '../engine/embeddedView';
+import { getNodesHostingLayer, projectStepOntoEmbeddedLayer, getEmbeddedLayerWorldView } from '../engine/embeddedView';
+import type { EmbeddedLayerSpec } from '../engine/embeddedView';
 import type { RaftState } from '../algorithms/raft/protocol/types';
 import type { Fact, WorldView } from '../engine/protocol';
-import type { Checker, Property, RunInfo, StepFilter } from './types';
+import type { Checker, Property, CheckerRunInfo, StepFilter } from './types';
 
 /**
  * Role and leadership facts describe the host node, so they are hidden from the embedded layer's
@@ -22,14 +22,14 @@ const HOST_FACT_TYPES: readonly Fact['fact'][] = [
 
 const isHostFact = ({ fact }: Fact): boolean => HOST_FACT_TYPES.includes(fact);
 
-function checker(property: Property, run: RunInfo, embedding: LayerEmbedding): Checker {
+function checker(property: Property, run: CheckerRunInfo, embedding: EmbeddedLayerSpec): Checker {
   let started: Checker | null = null;
   const initialMarks: unknown[] = [];
   // The checker starts lazily, because the hosts are known only from the world. A mark taken
   // earlier rewinds to the checker's initial state.
   const getChecker = (world: WorldView): Checker => {
     if (started === null) {
-      started = property.start({ ...run, candidates: getHostNodes(world, embedding) });
+      started = property.start({ ...run, candidates: getNodesHostingLayer(world, embedding) });
       initialMarks.push(started.mark());
     }
     return started;
@@ -38,7 +38,7 @@ function checker(property: Property, run: RunInfo, embedding: LayerEmbedding): C
   return {
     see: (step, facts) => {
       const layerFacts = facts.length === 0 ? facts : facts.filter((fact) => !isHostFact(fact));
-      const layerStep = getEmbeddedStep(step, embedding);
+      const layerStep = projectStepOntoEmbeddedLayer(step, embedding);
       // Most steps of a service do not involve the embedded layer, so the checker can skip them.
       const isIrrelevant =
         layerStep.event.kind === 'arrive' && layerFacts.length === 0 && !step.byHand;
@@ -47,11 +47,11 @@ function checker(property: Property, run: RunInfo, embedding: LayerEmbedding): C
     },
     ...(judge && {
       judge: (world, faultStats, us) =>
-        getChecker(world).judge?.(getEmbeddedWorld(world, embedding), faultStats, us) ?? null,
+        getChecker(world).judge?.(getEmbeddedLayerWorldView(world, embedding), faultStats, us) ?? null,
     }),
     ...(assumed && {
       assumed: (faultStats, world, us) =>
-        getChecker(world).assumed?.(faultStats, getEmbeddedWorld(world, embedding), us) ?? {
+        getChecker(world).assumed?.(faultStats, getEmbeddedLayerWorldView(world, embedding), us) ?? {
           held: true,
           why: '',
         },
@@ -59,7 +59,7 @@ function checker(property: Property, run: RunInfo, embedding: LayerEmbedding): C
     ...(occurred && { occurred: () => started?.occurred?.() === true }),
     ...(remark && {
       remark: (world, faultStats, us) =>
-        getChecker(world).remark?.(getEmbeddedWorld(world, embedding), faultStats, us) ?? '',
+        getChecker(world).remark?.(getEmbeddedLayerWorldView(world, embedding), faultStats, us) ?? '',
     }),
     mark: () => started?.mark() ?? null,
     rewind: (mark) => {
@@ -71,15 +71,15 @@ function checker(property: Property, run: RunInfo, embedding: LayerEmbedding): C
 /**
  * Wraps properties for an embedded layer, and prefixes their IDs with its name, as in `raft:R1`.
  */
-export function embedProperties(
+export function adaptPropertiesToEmbeddedLayer(
   properties: readonly Property[],
-  embedding: LayerEmbedding,
+  embedding: EmbeddedLayerSpec,
 ): readonly Property[] {
   // Properties that shared a step filter must also share its wrapped version.
   const filters = new Map<StepFilter, StepFilter>();
   const embedFilter = (filter: StepFilter): StepFilter => {
     const outer =
-      filters.get(filter) ?? ((step, facts) => filter(getEmbeddedStep(step, embedding), facts));
+      filters.get(filter) ?? ((step, facts) => filter(projectStepOntoEmbeddedLayer(step, embedding), facts));
     filters.set(filter, outer);
     return outer;
   };
@@ -95,7 +95,7 @@ export function embedProperties(
  * Describes Raft as the second protocol layer of nodes of this kind. Must match Raft's own
  * embedding definition.
  */
-export function createRaftEmbedding(kind: string): LayerEmbedding {
+export function createRaftEmbedding(kind: string): EmbeddedLayerSpec {
   return {
     kind,
     part: 'raft',

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
-import { createRunFacts } from '../algorithms/bully/tests/runScenario';
+import { createRunInfo as createRunFacts } from '../algorithms/bully/tests/runScenario';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, NodeView, Step, WorldView } from '../engine/protocol';
@@ -14,7 +14,7 @@ import { Trace } from '../engine/trace';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Command, Scenario } from '../scenario/types';
 import { properties } from './engine';
-import type { Violation, Checker, RunInfo } from './types';
+import type { Violation, Checker, CheckerRunInfo } from './types';
 
 const commands: readonly Command[] = [
   { atMs: 300, do: 'request', node: 'any', op: { put: ['x', '1'] } },
@@ -53,7 +53,7 @@ function createChaosSpec(algorithm: Algorithm, more: Partial<Scenario> = {}): Ru
   );
 }
 
-function createRunInfo(spec: RunSpec): RunInfo {
+function createRunInfo(spec: RunSpec): CheckerRunInfo {
   const keepsOrder = (from: string, to: string): boolean =>
     (spec.links.get(`${from}>${to}`) ?? spec.link).fifo;
   return { ...createRunFacts(spec), keepsOrder };

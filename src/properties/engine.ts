@@ -3,24 +3,24 @@
  * checked in a single run and have their own tests: handler purity (E7), independent random streams
  * (E8), equal hashes (E9) and rule conditions (E10).
  */
-import { cleanRestart } from './engine/crashes';
+import { cleanRestartProperty } from './engine/crashes';
 import {
-  noDeliveryWhenUnreachable,
-  messageConservation,
-  deliveryMatchesSend,
+  noDeliveryWhenUnreachableProperty,
+  messageConservationProperty,
+  deliveryMatchesSendProperty,
 } from './engine/messageDelivery';
-import { holdsRespected } from './engine/holds';
-import { fifoOrder, monotonicTime } from './engine/eventOrder';
-import { pausedNodeIsIdle } from './engine/pauses';
+import { heldEventsWaitForReleaseProperty } from './engine/holds';
+import { fifoDeliveryOrderProperty, monotonicTimeProperty } from './engine/eventOrder';
+import { pausedNodeIsIdleProperty } from './engine/pauses';
 import type { Property } from './types';
 
 export const properties: readonly Property[] = [
-  monotonicTime,
-  deliveryMatchesSend,
-  messageConservation,
-  noDeliveryWhenUnreachable,
-  cleanRestart,
-  fifoOrder,
-  pausedNodeIsIdle,
-  holdsRespected,
+  monotonicTimeProperty,
+  deliveryMatchesSendProperty,
+  messageConservationProperty,
+  noDeliveryWhenUnreachableProperty,
+  cleanRestartProperty,
+  fifoDeliveryOrderProperty,
+  pausedNodeIsIdleProperty,
+  heldEventsWaitForReleaseProperty,
 ];

@@ -14,9 +14,9 @@ import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import { Trace } from '../engine/trace';
 import { buildRunSpec, buildCommandSpec } from '../scenario/buildRunSpec';
 import type { Command, CommandAction, Scenario } from '../scenario/types';
-import { buildRunFacts } from '../session/runRecorder';
+import { buildCheckerRunInfo } from '../session/runRecorder';
 import { properties } from './engine';
-import type { Violation, Checker, RunInfo } from './types';
+import type { Violation, Checker, CheckerRunInfo } from './types';
 
 type Tamper = (step: Step) => Step;
 
@@ -124,7 +124,7 @@ interface RunResult {
   readonly done: readonly string[];
 }
 
-type CheckerFactory = (facts: RunInfo) => readonly Checker[];
+type CheckerFactory = (facts: CheckerRunInfo) => readonly Checker[];
 
 /** Runs for 2 s, passing each step through `tamper` before the checkers see it. */
 function run(
@@ -136,7 +136,7 @@ function run(
   const kernel = new Kernel(spec);
   const facts: Fact[] = [];
   let commands = spec.commands;
-  const checkers = start(buildRunFacts(spec));
+  const checkers = start(buildCheckerRunInfo(spec));
   const found: (Violation | null)[] = checkers.map(() => null);
   const done: string[] = [];
   let reported = 0;

@@ -7,7 +7,7 @@ import type { CommandAction } from '../scenario/types';
 import type { FaultStats } from './types';
 
 /** The part of the packed trace that the tracker reads. */
-export interface SendLookup {
+export interface SentMessageLookup {
   sentUsOf(sent: number): Micros;
   fateOf(sent: number): string;
   isCopy(sent: number): boolean;
@@ -91,7 +91,7 @@ export class FaultStatsTracker {
   }
 
   /** Records one step and the facts that it emitted. */
-  see(step: Step, facts: readonly Fact[], sends: SendLookup): void {
+  see(step: Step, facts: readonly Fact[], sends: SentMessageLookup): void {
     const { event } = step;
     if (event.kind === 'deliver') this.recordDelivery(event.message, event.us, sends);
     if (event.kind === 'drop') this.recordDrop(event.message, sends);
@@ -114,7 +114,7 @@ export class FaultStatsTracker {
     this.stats.byHand += 1;
   }
 
-  private recordDelivery(sent: number | null, us: Micros, sends: SendLookup): void {
+  private recordDelivery(sent: number | null, us: Micros, sends: SentMessageLookup): void {
     if (sent === null || sent < 0) return;
     this.stats.delayUsMax = Math.max(this.stats.delayUsMax, us - sends.sentUsOf(sent));
     const link = sends.linkOf(sent);
@@ -123,7 +123,7 @@ export class FaultStatsTracker {
     else this.lastOnLink.set(link, sent);
   }
 
-  private recordDrop(sent: number | null, sends: SendLookup): void {
+  private recordDrop(sent: number | null, sends: SentMessageLookup): void {
     if (sent === null || sent < 0) return;
     const fate = sends.fateOf(sent);
     if (fate === 'lost') this.stats.lost += 1;

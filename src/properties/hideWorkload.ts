@@ -3,9 +3,9 @@
  * messages. A workload step, or the completion of a workload's disk write, appears to them as a
  * step with no node.
  */
-import type { Effect, NodeId, Step } from '../engine/protocol';
+import type { StepEffect, NodeId, Step } from '../engine/protocol';
 import { createRewindableMap, createStatefulChecker } from './rewindable';
-import { INACTIVE } from './inactive';
+import { NO_OP_CHECKER } from './inactive';
 import type { Property } from './types';
 
 /**
@@ -24,7 +24,7 @@ export function hideWorkloadFromProperties(
   messages: readonly string[],
 ): readonly Property[] {
   const types = new Set(messages);
-  const isWorkloadEffect = (effect: Effect): boolean => {
+  const isWorkloadEffect = (effect: StepEffect): boolean => {
     if (effect.do === 'send') return types.has(effect.message.type);
     return effect.do === 'rule' && effect.part === WORKLOAD_LAYER;
   };
@@ -42,7 +42,7 @@ export function hideWorkloadFromProperties(
     ...property,
     start: (run) => {
       const checker = property.start(run);
-      if (checker === INACTIVE) return checker;
+      if (checker === NO_OP_CHECKER) return checker;
       /** Nodes with a workload disk write in progress. */
       const writing = createRewindableMap<NodeId, true>();
       const filterStep = (step: Step): Step => {
@@ -64,7 +64,7 @@ export function hideWorkloadFromProperties(
   }));
 }
 
-const isSlowWrite = (effect: Effect): boolean => effect.do === 'persist' && effect.writeUs > 0;
+const isSlowWrite = (effect: StepEffect): boolean => effect.do === 'persist' && effect.writeUs > 0;
 
 /** Every checker asks for the same step, so only the first one pays for the copy. */
 function cacheLast(transform: (step: Step) => Step): (step: Step) => Step {

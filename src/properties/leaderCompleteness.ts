@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../engine/protocol';
 
-export interface Leadership {
+export interface LeaderTermRecord {
   readonly node: NodeId;
   /** Raft's term, or ZooKeeper's epoch. */
   readonly term: number;
@@ -15,15 +15,15 @@ export interface Leadership {
   readonly electedEvent: number;
 }
 
-export interface Commit {
+export interface CommitRecord {
   readonly event: number;
-  readonly by: Leadership;
+  readonly by: LeaderTermRecord;
 }
 
 /** True if `leader` comes after the commit, and so must hold the entry. */
-export function isAfterCommit(
-  leader: Leadership,
-  { event, by }: Commit,
+export function isLeaderElectedAfterCommit(
+  leader: LeaderTermRecord,
+  { event, by }: CommitRecord,
   isStillLeading: boolean,
 ): boolean {
   if (leader.campaignEvent > event) return true;

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Fact } from '../engine/protocol';
-import type { UnstampedFact } from '../engine/world';
-import { ClusterDriver } from '../engine/testing/clusterDriver';
+import type { FactWithoutTimestamp } from '../engine/world';
+import { TestClusterDriver } from '../engine/testing/clusterDriver';
 import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import { LeadershipHistory } from './leadershipHistory';
 
@@ -17,7 +17,7 @@ function buildHistory(facts: readonly Fact[], nodes = NODES, seated = false): Le
 
 describe('election records', () => {
   it('start with the run and end when a leader is established', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 5 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 5 });
     driver.hup('n2').settle();
     const { elections, reigns } = buildHistory(driver.facts);
     expect(elections).toHaveLength(1);
@@ -27,14 +27,14 @@ describe('election records', () => {
   });
 
   it('are not created at the start of a run with an initial leader', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 5, leader: 'n1' });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 5, leader: 'n1' });
     const { elections, reigns } = buildHistory(driver.facts, NODES, true);
     expect(elections).toEqual([]);
     expect(reigns).toMatchObject([{ leader: 'n1', fromUs: 0 }]);
   });
 
   it('start when the leader crashes and end with its successor', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 5, leader: 'n1' });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 5, leader: 'n1' });
     driver.advance(0).do({ do: 'crash', node: 'leader' }).hup('n3').settle();
     const { elections, reigns } = buildHistory(driver.facts, NODES, true);
     expect(elections).toMatchObject([{ opener: null, winner: 'n3', rounds: 1 }]);
@@ -91,7 +91,7 @@ describe('election records', () => {
   });
 
   it('count the attempt with which a node abandons its leader', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, leader: 'n1' });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, leader: 'n1' });
     driver.hup('n2').settle();
     const { elections } = buildHistory(driver.facts, ['n1', 'n2', 'n3'], true);
     expect(elections).toMatchObject([{ rounds: 1, winner: 'n2' }]);
@@ -113,7 +113,7 @@ class FactScript {
     for (const node of nodes.split(' ')) this.add({ fact: 'belief', node, leader, attempt });
     return this;
   }
-  add(fact: UnstampedFact): this {
+  add(fact: FactWithoutTimestamp): this {
     this.facts.push({ event: this.event, us: this.us, ...fact });
     return this;
   }
@@ -205,7 +205,7 @@ describe('rounds', () => {
 
 describe('forks', () => {
   it('gives the same records for incremental facts and after a rebuild', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 5, timers: true });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 5, timers: true });
     driver.advance(300_000).do({ do: 'crash', node: 'leader' }).advance(400_000);
     const complete = buildHistory(driver.facts);
     const grown = new LeadershipHistory(NODES);
@@ -222,7 +222,7 @@ describe('forks', () => {
   });
 
   it('records which nodes believed they were the leader, and until when', () => {
-    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.hup('n1').settle().hup('n2').settle();
     const { selfBeliefs } = buildHistory(driver.facts, ['n1', 'n2', 'n3']);
     expect(selfBeliefs.map(({ node, toUs }) => [node, toUs === null])).toEqual([

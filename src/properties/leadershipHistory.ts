@@ -44,7 +44,7 @@ export interface ElectionRecord {
 }
 
 /** A time range in which a live node believed that it was the leader. */
-export interface SelfBeliefRecord {
+export interface SelfDeclaredLeaderPeriod {
   readonly node: NodeId;
   readonly attempt: Attempt;
   readonly fromUs: Micros;
@@ -66,12 +66,12 @@ interface LeaderLoss {
 export class LeadershipHistory {
   readonly reigns: LeadershipPeriodRecord[] = [];
   readonly elections: ElectionRecord[] = [];
-  readonly selfBeliefs: SelfBeliefRecord[] = [];
+  readonly selfBeliefs: SelfDeclaredLeaderPeriod[] = [];
   private factsProcessed = 0;
   private revision = 0;
   private readonly known = new Map<NodeId, CandidateStatus>();
   private readonly openPeriods = new Map<NodeId, LeadershipPeriodRecord>();
-  private readonly openSelfBeliefs = new Map<NodeId, SelfBeliefRecord>();
+  private readonly openSelfBeliefs = new Map<NodeId, SelfDeclaredLeaderPeriod>();
   private cuts: ReadonlySet<LinkName> = new Set();
   private readonly rounds = new Set<Attempt>();
   private losses: LeaderLoss[] = [];
@@ -201,7 +201,7 @@ export class LeadershipHistory {
     if (before === node) this.endSelfBelief(node, us);
     known.leader = leader;
     if (leader === node) {
-      const span: SelfBeliefRecord = { node, attempt: attempt ?? 0, fromUs: us, toUs: null };
+      const span: SelfDeclaredLeaderPeriod = { node, attempt: attempt ?? 0, fromUs: us, toUs: null };
       this.selfBeliefs.push(span);
       this.openSelfBeliefs.set(node, span);
     }

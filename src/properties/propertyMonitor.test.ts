@@ -8,9 +8,9 @@ import type { Fact } from '../engine/protocol';
 import { createFaultyToySpec } from '../engine/testing/toyRuns';
 import { Trace } from '../engine/trace';
 import { PropertyMonitor } from './propertyMonitor';
-import type { Violation, Checker, PropertyResult, Property, PropertyKind, RunInfo } from './types';
+import type { Violation, Checker, PropertyResult, Property, PropertyKind, CheckerRunInfo } from './types';
 
-const RUN: RunInfo = {
+const RUN: CheckerRunInfo = {
   algorithm: 'toy',
   candidates: ['n1', 'n2', 'n3', 'n4', 'n5'],
   params: {},

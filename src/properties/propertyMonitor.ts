@@ -3,20 +3,20 @@
  * violation of each property is kept, because it shows the cause.
  */
 import type { Fact, Step, Micros, WorldView } from '../engine/protocol';
-import { INACTIVE } from './inactive';
+import { NO_OP_CHECKER } from './inactive';
 import { FaultStatsTracker } from './faultStats';
-import type { SendLookup } from './faultStats';
+import type { SentMessageLookup } from './faultStats';
 import type {
-  AssumptionStatus,
+  PropertyAssumptionStatus,
   Violation,
   Checker,
   PropertyResult,
   Property,
   PropertyKind,
-  RunInfo,
+  CheckerRunInfo,
   StepFilter,
 } from './types';
-import { getVerdict } from './verdict';
+import { getPropertyVerdict } from './verdict';
 
 interface RunningChecker {
   readonly property: Property;
@@ -41,7 +41,7 @@ interface Subscription {
 }
 
 /** A snapshot of all checkers that `rewind` can restore. */
-export interface PropertyMonitorMark {
+export interface PropertyMonitorSnapshot {
   readonly checkers: readonly unknown[];
   readonly breaches: readonly (Violation | null)[];
   readonly excuses: readonly string[];
@@ -52,7 +52,7 @@ export interface PropertyMonitorMark {
 /** Property kinds that a single run can decide. The others need many seeds. */
 const PER_RUN_KINDS: readonly PropertyKind[] = ['MUST', 'IF', 'COUNT'];
 
-export function isCheckedPerRun({ kind }: Property): boolean {
+export function isPropertyCheckedPerRun({ kind }: Property): boolean {
   return PER_RUN_KINDS.includes(kind);
 }
 
@@ -66,17 +66,17 @@ export class PropertyMonitor {
   private facts = 0;
 
   constructor(
-    run: RunInfo,
+    run: CheckerRunInfo,
     clockPpm: readonly number[],
     properties: readonly Property[],
-    private readonly sends: SendLookup,
+    private readonly sends: SentMessageLookup,
   ) {
     this.faultTracker = new FaultStatsTracker(clockPpm);
-    this.running = properties.filter(isCheckedPerRun).map((property) => {
+    this.running = properties.filter(isPropertyCheckedPerRun).map((property) => {
       const checker = property.start(run);
       return { property, checker, see: checker.see, breach: null, excuse: '' };
     });
-    const active = this.running.filter(({ checker }) => checker !== INACTIVE);
+    const active = this.running.filter(({ checker }) => checker !== NO_OP_CHECKER);
     const filters = new Set(active.map(({ property }) => property.subscribesTo));
     this.subscriptions = [...filters].map((filter) => ({
       filter,
@@ -137,12 +137,12 @@ export class PropertyMonitor {
       results.push({
         id: property.id,
         kind: property.kind,
-        verdict: getVerdict(property, breach, assumed),
+        verdict: getPropertyVerdict(property, breach, assumed),
         assumed: assumed.held,
         claim: property.claim,
         assumes: property.assumes,
         breach,
-        ...(recorded === null && breach !== null && { isOfNow: true as const }),
+        ...(recorded === null && breach !== null && { describesCurrentState: true as const }),
         unmet: assumed.why,
         why: formatVerdictReason(breach, assumed, remark),
       });
@@ -157,7 +157,7 @@ export class PropertyMonitor {
     return unless === undefined ? '' : unless(this.faultTracker.at(us));
   }
 
-  mark(): PropertyMonitorMark {
+  mark(): PropertyMonitorSnapshot {
     return {
       checkers: this.running.map((one) => one.checker.mark()),
       breaches: this.running.map((one) => one.breach),
@@ -167,7 +167,7 @@ export class PropertyMonitor {
     };
   }
 
-  rewind(mark: PropertyMonitorMark): void {
+  rewind(mark: PropertyMonitorSnapshot): void {
     this.running.forEach((one, index) => {
       one.checker.rewind(mark.checkers[index]);
       one.breach = mark.breaches[index] ?? null;
@@ -187,7 +187,7 @@ function capitalizeReason(breach: Violation | null, { ids }: WorldView): Violati
 }
 
 /** An empty reason means that the assumptions held. */
-function toAssumptionStatus(why: string): AssumptionStatus {
+function toAssumptionStatus(why: string): PropertyAssumptionStatus {
   return { held: why === '', why };
 }
 
@@ -197,7 +197,7 @@ function toAssumptionStatus(why: string): AssumptionStatus {
  */
 function formatVerdictReason(
   breach: Violation | null,
-  assumed: AssumptionStatus,
+  assumed: PropertyAssumptionStatus,
   remark: string,
 ): string {
   if (breach === null) return assumed.held ? remark : assumed.why;

@@ -1,6 +1,6 @@
 /** Loads each algorithm's properties by ID. The engine's self-checks are added to every run. */
 import { loadAlgorithm } from '../algorithms/registry';
-import { findInFolder } from '../lib/findInFolder';
+import { findModuleByFolderId } from '../lib/findInFolder';
 import type { Property } from './types';
 
 /** The exports of an algorithm's or a workload's properties folder. */
@@ -19,7 +19,7 @@ async function loadPropertiesModule(id: string): Promise<PropertiesModule> {
   const folders = import.meta.glob<PropertiesModule>(
     '../{algorithms,workloads}/*/properties/index.ts',
   );
-  return (await findInFolder(folders, id)?.()) ?? { properties: [] };
+  return (await findModuleByFolderId(folders, id)?.()) ?? { properties: [] };
 }
 
 /** Loads the generic election properties that an algorithm has selected. */

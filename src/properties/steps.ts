@@ -11,15 +11,15 @@ export interface NodeTransition<S> {
 /**
  * Returns the node that ran in this step with its state before and after, or null if no node ran.
  */
-export function readStep<S>({ node, before, after }: Step): NodeTransition<S> | null {
+export function readNodeTransition<S>({ node, before, after }: Step): NodeTransition<S> | null {
   if (node === null || before === null || after === null) return null;
   return { node, before: before as S, after: after as S };
 }
 
 /** The node that stepped if it is of this kind, otherwise null. */
-export function readStepOfKind<S>(step: Step, kind: string): NodeTransition<S> | null {
+export function readNodeTransitionOfKind<S>(step: Step, kind: string): NodeTransition<S> | null {
   const isOfKind = step.node !== null && step.world.node(step.node).kind === kind;
-  return isOfKind ? readStep<S>(step) : null;
+  return isOfKind ? readNodeTransition<S>(step) : null;
 }
 
 /** The parameters of the workload, given those of the run. */
@@ -28,22 +28,22 @@ export function readWorkloadParams<P>(params: object): P {
 }
 
 /** A message that a step sent, with its receiver. */
-export interface Send<Message> {
+export interface SentMessage<Message> {
   readonly to: NodeId;
   readonly message: Message;
 }
 
 /** The type of `findSentMessages`, narrowed to the message types `M` of one algorithm. */
-export type SendFinder<M> = <T extends keyof M & string>(
+export type SentMessageFinder<M> = <T extends keyof M & string>(
   step: Step,
   type: T,
-) => readonly Send<M[T]>[];
+) => readonly SentMessage<M[T]>[];
 
 const NO_SENDS: readonly never[] = [];
 
 /** The messages of one type that the step sent. */
-export function findSends<Message>(step: Step, type: string): readonly Send<Message>[] {
-  let found: Send<Message>[] | null = null;
+export function findSentMessages<Message>(step: Step, type: string): readonly SentMessage<Message>[] {
+  let found: SentMessage<Message>[] | null = null;
   for (const effect of step.effects) {
     if (effect.do !== 'send' || effect.message.type !== type) continue;
     found ??= [];

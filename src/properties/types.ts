@@ -23,14 +23,14 @@ export interface Violation {
 }
 
 /** Whether a property's assumptions held in this run, based on what actually happened. */
-export interface AssumptionStatus {
+export interface PropertyAssumptionStatus {
   readonly held: boolean;
   /** The first assumption that failed; empty if all held. */
   readonly why: string;
 }
 
 /** The run configuration that a checker receives when it starts. */
-export interface RunInfo {
+export interface CheckerRunInfo {
   readonly algorithm: string;
   readonly candidates: readonly NodeId[];
   readonly params: object;
@@ -104,7 +104,7 @@ export interface Checker {
    */
   judge?(world: WorldView, faultStats: FaultStats, us?: Micros): Violation | null;
   /** Reports whether the assumptions have held so far. Absent if the property makes none. */
-  assumed?(faultStats: FaultStats, world: WorldView, us?: Micros): AssumptionStatus;
+  assumed?(faultStats: FaultStats, world: WorldView, us?: Micros): PropertyAssumptionStatus;
   /**
    * Returns false until the situation that a complexity property measures has occurred. Until then
    * the property is not listed.
@@ -148,20 +148,20 @@ export interface Property {
    * Properties that share a filter function share one call to it per step.
    */
   readonly subscribesTo?: StepFilter;
-  start(run: RunInfo): Checker;
+  start(run: CheckerRunInfo): Checker;
 }
 
 /**
  * `lesson` is an expected violation (an assumption failed). `bug` and `stalled` are safety and
  * liveness violations with all assumptions met.
  */
-export type Verdict = 'holds' | 'lesson' | 'bug' | 'stalled';
+export type PropertyVerdict = 'holds' | 'lesson' | 'bug' | 'stalled';
 
 /** The result of evaluating one property on a run. */
 export interface PropertyResult {
   readonly id: string;
   readonly kind: PropertyKind;
-  readonly verdict: Verdict;
+  readonly verdict: PropertyVerdict;
   /** False if an assumption failed in this run. */
   readonly assumed: boolean;
   readonly claim: string;
@@ -171,7 +171,7 @@ export interface PropertyResult {
    * True if the violation describes the state at evaluation time ("still knows no leader") rather
    * than an event.
    */
-  readonly isOfNow?: true;
+  readonly describesCurrentState?: true;
   /** The first assumption that failed; empty if all held. */
   readonly unmet: string;
   /** The violation and the unmet assumption, combined in one line. */

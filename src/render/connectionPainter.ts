@@ -2,7 +2,7 @@
  * Paints persistent lines between nodes: ring successor arrows, client connections and watches.
  * Lines of one style share a path. A watch has an eye icon at the watcher's end.
  */
-import type { Point, RingEdgeMark, Scene, ConnectionMark } from '../scene/types';
+import type { Point, RingSuccessorArrow, StageScene, ConnectionLineMark } from '../scene/types';
 import type { SvgElementFactory, CachedSvgElement } from './svgElements';
 import { appendSvgChild, roundToTenth } from './svgElements';
 
@@ -25,18 +25,18 @@ function buildArrowheadPath(from: Point, tip: Point, size = ARROWHEAD_SIZE): str
   return `M${formatPoint(tip)}L${formatPoint(left)}L${formatPoint(right)}Z`;
 }
 
-function buildLinePath({ start, end }: RingEdgeMark): string {
+function buildLinePath({ start, end }: RingSuccessorArrow): string {
   return `M${formatPoint(start)}L${formatPoint(end)}`;
 }
 
-function buildCurvePath({ start, bend, end }: ConnectionMark): string {
+function buildCurvePath({ start, bend, end }: ConnectionLineMark): string {
   return `M${formatPoint(start)}Q${formatPoint(bend)} ${formatPoint(end)}`;
 }
 
 /**
  * Builds the eye icon that marks the watching node on a line that represents a watch subscription.
  */
-function buildWatcherEyePath({ start, bend }: ConnectionMark): string {
+function buildWatcherEyePath({ start, bend }: ConnectionLineMark): string {
   const dx = bend.x - start.x;
   const dy = bend.y - start.y;
   const length = Math.hypot(dx, dy) || 1;
@@ -68,7 +68,7 @@ export class ConnectionPainter {
     this.eyes = part('sight-eye');
   }
 
-  paint(scene: Scene): void {
+  paint(scene: StageScene): void {
     let steps = '';
     let closed = '';
     let heads = '';

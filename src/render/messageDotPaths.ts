@@ -3,7 +3,7 @@
  * strings can be concatenated, so all marks of one style share one path element.
  */
 import type { MessageShape } from '../engine/protocol';
-import type { MessageMark, Point } from '../scene/types';
+import type { MessageDrawingData, Point } from '../scene/types';
 import { roundToTenth } from './svgElements';
 
 const n = roundToTenth;
@@ -130,7 +130,7 @@ function buildLinePath(from: Point, x: number, y: number): string {
 
 /** Builds the line behind a message, `px` long. Pass Infinity to reach back to the sender. */
 export function buildMessageTrailPath(
-  { leaves, lineX, lineY, angle }: MessageMark,
+  { leaves, lineX, lineY, angle }: MessageDrawingData,
   px: number,
 ): string {
   if (px === Infinity) return buildLinePath(leaves, lineX, lineY);
@@ -140,6 +140,6 @@ export function buildMessageTrailPath(
 }
 
 /** Builds the line ahead of a message, up to the receiver or to the partition that blocks it. */
-export function buildRemainingRoutePath({ aim, lineX, lineY }: MessageMark): string {
+export function buildMessageRemainingRoutePath({ aim, lineX, lineY }: MessageDrawingData): string {
   return buildLinePath(aim, lineX, lineY);
 }

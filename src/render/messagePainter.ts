@@ -2,9 +2,9 @@
  * Paints messages in flight and the marks of dropped messages. Pills are pooled groups. Lines,
  * ticks and dots of one style share paths, so 500 messages cost only a few DOM writes.
  */
-import type { MessageDropMark, MessageMark, Scene } from '../scene/types';
+import type { MessageDropMark, MessageDrawingData, StageScene } from '../scene/types';
 import {
-  buildRemainingRoutePath,
+  buildMessageRemainingRoutePath,
   buildMessageDotPath,
   buildMessageTrailPath,
   buildMessageTickPath,
@@ -49,7 +49,7 @@ const GRID_CELL_PX = 128;
  * A browser rasterizes the page in tiles, and processes a whole path for every tile that it touches.
  * Many small marks are therefore split into one path per cell of a grid.
  */
-function getGridCell({ x, y }: MessageMark): number {
+function getGridCell({ x, y }: MessageDrawingData): number {
   return Math.floor(y / GRID_CELL_PX) * 256 + Math.floor(x / GRID_CELL_PX);
 }
 
@@ -95,7 +95,7 @@ export class MessagePainter {
     }));
   }
 
-  paint(scene: Scene): void {
+  paint(scene: StageScene): void {
     for (const batch of this.allBatches) batch.d = '';
     this.pills.begin();
     const { shown } = scene.counts;
@@ -121,15 +121,15 @@ export class MessagePainter {
     this.breaks.end();
   }
 
-  private paintLine(mark: MessageMark, shown: number): void {
+  private paintLine(mark: MessageDrawingData, shown: number): void {
     if (shown > MAX_MESSAGES_WITH_TRAIL) return;
     const tail = shown > MAX_MESSAGES_WITH_FULL_TRAIL ? SHORT_TRAIL_LENGTH : Infinity;
     this.add(this.lines, `tail tone-${mark.color}`, buildMessageTrailPath(mark, tail));
     if (shown > MAX_MESSAGES_WITH_ROUTE) return;
-    this.add(this.lines, `tail tail--ahead tone-${mark.color}`, buildRemainingRoutePath(mark));
+    this.add(this.lines, `tail tail--ahead tone-${mark.color}`, buildMessageRemainingRoutePath(mark));
   }
 
-  private paintPill(mark: MessageMark): void {
+  private paintPill(mark: MessageDrawingData): void {
     const pill = this.pills.next();
     const outline = buildMessagePillPath(mark);
     const state = (mark.held ? ' is-held' : '') + (mark.picked ? ' is-picked' : '');
@@ -176,16 +176,16 @@ export class MessagePainter {
 }
 
 /** Builds the trail of a held message, all the way back to its sender. */
-function buildFullTrailPath(mark: MessageMark): string {
+function buildFullTrailPath(mark: MessageDrawingData): string {
   return buildMessageTrailPath(mark, Infinity);
 }
 
-function buildTickPath({ x, y, angle, w }: MessageMark): string {
+function buildTickPath({ x, y, angle, w }: MessageDrawingData): string {
   return buildMessageTickPath(x, y, angle, w);
 }
 
 /** Builds a message dot. A duplicated message gets a second, smaller dot behind it. */
-function buildDotPath({ shape, x, y, angle, w, copy }: MessageMark): string {
+function buildDotPath({ shape, x, y, angle, w, copy }: MessageDrawingData): string {
   const one = buildMessageDotPath(shape, x, y, angle, w);
   if (!copy) return one;
   return (

@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageShape } from '../engine/protocol';
 import { getDistanceToLeadingEdge } from '../scene/messageRoutes';
-import type { MessageMark } from '../scene/types';
+import type { MessageDrawingData } from '../scene/types';
 import { buildMessagePillPath } from './messagePillPaths';
 
 const SHAPES: readonly MessageShape[] = [
@@ -22,12 +22,12 @@ function createMark(
   shift: number,
   w = 104,
   h = 24,
-): MessageMark {
+): MessageDrawingData {
   const [ux, uy] = [Math.cos(angle), Math.sin(angle)];
   const path = { ux, uy, outX: uy, outY: -ux } as Parameters<typeof getDistanceToLeadingEdge>[0];
   const edge = getDistanceToLeadingEdge(path, w, h, shift);
   const line = { lineX: -path.outX * shift + ux * edge, lineY: -path.outY * shift + uy * edge };
-  return { shape, angle, w, h, x: 0, y: 0, ...line } as MessageMark;
+  return { shape, angle, w, h, x: 0, y: 0, ...line } as MessageDrawingData;
 }
 
 function parsePoints(d: string): readonly (readonly [number, number])[] {

@@ -3,7 +3,7 @@
  * its edge shows the direction of travel, so the text can stay upright. Sizes come from the scene.
  */
 import type { MessageShape } from '../engine/protocol';
-import type { MessageMark, Point } from '../scene/types';
+import type { MessageDrawingData, Point } from '../scene/types';
 import { roundToTenth } from './svgElements';
 
 const n = roundToTenth;
@@ -186,7 +186,7 @@ const pathCache = new Map<string, string>();
  * Builds a pill's outline relative to its center, with the arrow tip on the message's line of
  * travel.
  */
-export function buildMessagePillPath(mark: MessageMark): string {
+export function buildMessagePillPath(mark: MessageDrawingData): string {
   const x = mark.lineX - mark.x;
   const y = mark.lineY - mark.y;
   const key = `${mark.shape} ${mark.w} ${mark.h} ${mark.angle} ${n(x)} ${n(y)}`;

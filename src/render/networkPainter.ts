@@ -3,8 +3,8 @@
  * tool's stroke. All links in one state share a path, which is rewritten only when the links
  * change.
  */
-import { getLaneNormal } from '../scene/messagePaths';
-import type { LinkMark, NodeMark, Point, Scene } from '../scene/types';
+import { getMessageLaneNormal } from '../scene/messagePaths';
+import type { NetworkLinkMark, NodeDrawingData, Point, StageScene } from '../scene/types';
 import type { SvgElementFactory, CachedSvgElement } from './svgElements';
 import { SvgElementPool, appendSvgChild, roundToTenth } from './svgElements';
 import { buildPolylinePath, buildPartitionGapPaths } from './stageSvgPaths';
@@ -30,11 +30,11 @@ function buildSegmentPath(a: Point, b: Point): string {
 }
 
 /** Draws a cut link as two segments with a gap, each ending in a short crossbar. */
-function buildCutLinkPath(link: LinkMark): string {
+function buildCutLinkPath(link: NetworkLinkMark): string {
   const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
   const half = CUT_HALF_GAP / length;
   const p = interpolate(link.from, link.to, Math.max(0.03, link.partitionLineAt - half));
-  const q = interpolate(link.from, link.to, Math.min(0.97, link.tearEnd + half));
+  const q = interpolate(link.from, link.to, Math.min(0.97, link.partitionLineEnd + half));
   const nx = (-(link.to.y - link.from.y) / length) * 5;
   const ny = ((link.to.x - link.from.x) / length) * 5;
   const bar = (at: Point): string =>
@@ -46,7 +46,7 @@ function buildCutLinkPath(link: LinkMark): string {
  * Draws a link that crosses a partition as a short stub at each node. The partition gap already
  * shows the break.
  */
-function buildStubPaths(link: LinkMark): string {
+function buildStubPaths(link: NetworkLinkMark): string {
   const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
   const stub = STUB_LENGTH / length;
   return (
@@ -55,7 +55,7 @@ function buildStubPaths(link: LinkMark): string {
       interpolate(link.from, link.to, Math.min(stub, link.partitionLineAt * 0.7)),
     ) +
     buildSegmentPath(
-      interpolate(link.from, link.to, Math.max(1 - stub, 1 - (1 - link.tearEnd) * 0.7)),
+      interpolate(link.from, link.to, Math.max(1 - stub, 1 - (1 - link.partitionLineEnd) * 0.7)),
       link.to,
     )
   );
@@ -65,9 +65,9 @@ function buildStubPaths(link: LinkMark): string {
 const LANE_OFFSET = 5;
 
 /** Shifts one direction of a link sideways onto its own lane. */
-function offsetToLane(link: LinkMark, from: Point, to: Point): LinkMark {
+function offsetToLane(link: NetworkLinkMark, from: Point, to: Point): NetworkLinkMark {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-  const out = getLaneNormal((to.x - from.x) / length, (to.y - from.y) / length);
+  const out = getMessageLaneNormal((to.x - from.x) / length, (to.y - from.y) / length);
   const move = (p: Point): Point => ({
     x: p.x + out.x * LANE_OFFSET,
     y: p.y + out.y * LANE_OFFSET,
@@ -76,7 +76,7 @@ function offsetToLane(link: LinkMark, from: Point, to: Point): LinkMark {
 }
 
 /** Draws the working direction of a one-way link as a line with arrowheads. */
-function buildOpenDirectionPath(link: LinkMark): string {
+function buildOpenDirectionPath(link: NetworkLinkMark): string {
   const { from, to } = offsetToLane(link, link.from, link.to);
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const ux = (to.x - from.x) / length;
@@ -94,7 +94,7 @@ function buildOpenDirectionPath(link: LinkMark): string {
 }
 
 /** Draws the cut direction of a one-way link as a broken line on the opposite lane. */
-function buildCutDirectionPath(link: LinkMark): string {
+function buildCutDirectionPath(link: NetworkLinkMark): string {
   const back = offsetToLane(link, link.to, link.from);
   return buildCutLinkPath({ ...link, from: back.to, to: back.from });
 }
@@ -112,7 +112,7 @@ export class NetworkPainter {
   private readonly open: CachedSvgElement;
   private readonly crossed: CachedSvgElement;
   private readonly stroke: CachedSvgElement;
-  private links: readonly LinkMark[] | null = null;
+  private links: readonly NetworkLinkMark[] | null = null;
   private tearKey = '';
 
   constructor(make: SvgElementFactory, under: CachedSvgElement, over: CachedSvgElement) {
@@ -131,7 +131,7 @@ export class NetworkPainter {
     this.stroke = appendSvgChild(make, over, 'path', 'stage-stroke');
   }
 
-  paint(scene: Scene): void {
+  paint(scene: StageScene): void {
     const { x, y, radius, wide } = scene.table;
     this.table
       .set('cx', x)
@@ -147,7 +147,7 @@ export class NetworkPainter {
     this.paintStroke(scene);
   }
 
-  private paintTints(scene: Scene): void {
+  private paintTints(scene: StageScene): void {
     this.tints.begin();
     for (const ground of scene.grounds) {
       this.tints
@@ -165,7 +165,7 @@ export class NetworkPainter {
     this.tints.end();
   }
 
-  private paintPartitionLine(scene: Scene): void {
+  private paintPartitionLine(scene: StageScene): void {
     const { tear } = scene;
     const key =
       tear === null
@@ -178,7 +178,7 @@ export class NetworkPainter {
     this.tearEdges.set('d', outline.edges);
   }
 
-  private paintLinks(scene: Scene): void {
+  private paintLinks(scene: StageScene): void {
     let stub = '';
     let idle = '';
     let cut = '';
@@ -189,7 +189,7 @@ export class NetworkPainter {
       if (link.picked) picked += buildSegmentPath(link.from, link.to);
       if (link.state === 'whole' && link.altered) altered += buildSegmentPath(link.from, link.to);
       else if (link.state === 'whole') idle += buildSegmentPath(link.from, link.to);
-      else if (link.state === 'cut' && link.torn) stub += buildStubPaths(link);
+      else if (link.state === 'cut' && link.crossesPartition) stub += buildStubPaths(link);
       else if (link.state === 'cut') cut += buildCutLinkPath(link);
       else {
         open += buildOpenDirectionPath(link);
@@ -205,14 +205,14 @@ export class NetworkPainter {
     this.open.set('d', open);
   }
 
-  private paintStroke(scene: Scene): void {
+  private paintStroke(scene: StageScene): void {
     const mark = scene.stroke;
     if (mark === null) {
       this.crossed.set('d', '');
       this.stroke.set('d', '');
       return;
     }
-    const byId = new Map<string, NodeMark>(scene.nodes.map((node) => [node.id, node]));
+    const byId = new Map<string, NodeDrawingData>(scene.nodes.map((node) => [node.id, node]));
     let d = '';
     for (const [a, b] of mark.pairs) {
       const from = byId.get(a);

@@ -8,13 +8,13 @@ import {
   LOG_CELL_SIZE,
   LOG_CELL_FONT_PX,
   BELIEF_ARROW_WIDTH,
-  NAME_FONT_PX,
-  NAME_LINE_HEIGHT,
+  NODE_NAME_FONT_PX,
+  NODE_NAME_LINE_HEIGHT,
   getNodeLabelBoxes,
 } from '../scene/boundingBoxes';
 import type { SceneElementBox } from '../scene/boundingBoxes';
 import { formatBelief, formatTally } from '../scene/labelTexts';
-import type { LogCellsMark, LabelChipMark, NodeMark, Scene, TallyMark } from '../scene/types';
+import type { LogCellsMark, LabelChipMark, NodeDrawingData, StageScene, TallyMark } from '../scene/types';
 import { buildBeliefArrowPath } from './nodeIconPaths';
 import type { SvgElementFactory, CachedSvgElement } from './svgElements';
 import { SvgElementPool, appendSvgChild, roundToTenth } from './svgElements';
@@ -52,7 +52,7 @@ function getChipKey({ what, text, alarm }: LabelChipMark): string {
   return `${what}${text}${alarm}`;
 }
 
-function getNameClass({ up, label }: NodeMark): string {
+function getNameClass({ up, label }: NodeDrawingData): string {
   const small = label?.form === 'small' ? ' is-small' : '';
   return up ? `label-name${small}` : `label-name is-down${small}`;
 }
@@ -65,7 +65,7 @@ export class NodeLabelPainter {
     private readonly layer: CachedSvgElement,
   ) {}
 
-  paint(scene: Scene): void {
+  paint(scene: StageScene): void {
     for (const node of scene.nodes) this.paintLabel(node);
     if (this.parts.size <= scene.nodes.length) return;
     const kept = new Set(scene.nodes.map((node) => node.id));
@@ -122,7 +122,7 @@ export class NodeLabelPainter {
     return created;
   }
 
-  private paintLabel(node: NodeMark): void {
+  private paintLabel(node: NodeDrawingData): void {
     const label = node.label;
     const parts = this.getElements(node.id);
     parts.root.show(label !== null);
@@ -178,7 +178,7 @@ export class NodeLabelPainter {
 
   private paintNameAndBadge(
     parts: LabelElements,
-    node: NodeMark,
+    node: NodeDrawingData,
     findBox: (what: SceneElementBox['what']) => SceneElementBox | undefined,
   ): void {
     const name = findBox('name');
@@ -200,7 +200,7 @@ export class NodeLabelPainter {
 
   private paintBelief(
     parts: LabelElements,
-    node: NodeMark,
+    node: NodeDrawingData,
     box: SceneElementBox | undefined,
   ): void {
     const belief = node.label?.belief ?? null;
@@ -210,7 +210,7 @@ export class NodeLabelPainter {
     if (box === undefined || belief === null) return;
     // The name's line is taller, and its baseline is lower.
     const baseline =
-      box.y + box.h / 2 + (box.h === NAME_LINE_HEIGHT ? NAME_FONT_PX : BADGE_FONT_PX) * 0.34;
+      box.y + box.h / 2 + (box.h === NODE_NAME_LINE_HEIGHT ? NODE_NAME_FONT_PX : BADGE_FONT_PX) * 0.34;
     if (isShort) parts.arrow.set('d', buildBeliefArrowPath(box.x, baseline - 4.5));
     parts.belief
       .set('class', belief.differs ? 'belief-word is-different' : 'belief-word')

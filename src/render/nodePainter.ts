@@ -2,8 +2,8 @@
  * Paints nodes: disc, glyph, number and status badges. Timer rings and vote rings have their own
  * painters. Each node is a button whose accessible name is supplied by the caller.
  */
-import { MIN_RADIUS_FOR_GLYPH_AND_PLATE, isNumberPlateVisible } from '../scene/nodeDecorations';
-import type { NodeMark, Scene } from '../scene/types';
+import { MIN_RADIUS_FOR_ICON_AND_NUMBER, isNodeNumberVisible } from '../scene/nodeDecorations';
+import type { NodeDrawingData, StageScene } from '../scene/types';
 import type { SvgElementFactory, CachedSvgElement } from './svgElements';
 import { appendSvgChild, roundToTenth } from './svgElements';
 import { NODE_KIND_ICON_PATHS } from './nodeIconPaths';
@@ -24,7 +24,7 @@ const CROWN_SCALE = 0.7;
 const KIND_GLYPH_SCALE = 0.58;
 
 /** Returns the screen reader description of a node. */
-export type NodeAriaLabelFormatter = (node: NodeMark) => string;
+export type NodeAriaLabelFormatter = (node: NodeDrawingData) => string;
 
 /** A small disc with a symbol, drawn on a node's rim. */
 interface StatusBadge {
@@ -53,7 +53,7 @@ interface NodeElements {
   /**
    * The previously painted mark, used to skip everything but the ring when nothing else changed.
    */
-  last: NodeMark | null;
+  last: NodeDrawingData | null;
   ariaKey: string;
 }
 
@@ -66,7 +66,7 @@ export class NodePainter {
     private readonly describe: NodeAriaLabelFormatter,
   ) {}
 
-  paint(scene: Scene): void {
+  paint(scene: StageScene): void {
     for (const node of scene.nodes) this.paintNode(this.getElements(node.id), node);
     if (this.parts.size > scene.nodes.length)
       this.removeExcept(new Set(scene.nodes.map((node) => node.id)));
@@ -77,7 +77,7 @@ export class NodePainter {
    * Keeps the DOM order equal to the node order, which keyboard navigation and screen readers
    * follow. A new run may insert nodes between existing ones.
    */
-  private reorder(nodes: readonly NodeMark[]): void {
+  private reorder(nodes: readonly NodeDrawingData[]): void {
     let at = 0;
     for (const known of this.parts.keys()) {
       if (known === nodes[at++]?.id) continue;
@@ -140,7 +140,7 @@ export class NodePainter {
     return { root, path: appendSvgChild(this.make, root, 'path') };
   }
 
-  private paintNode(parts: NodeElements, node: NodeMark): void {
+  private paintNode(parts: NodeElements, node: NodeDrawingData): void {
     const { last } = parts;
     parts.last = node;
     // Fast path for large clusters: between frames, usually only the countdown ring changes.
@@ -167,7 +167,7 @@ export class NodePainter {
     this.updateAria(parts, node);
   }
 
-  private updateAria(parts: NodeElements, node: NodeMark): void {
+  private updateAria(parts: NodeElements, node: NodeDrawingData): void {
     const votes = node.ring?.kind === 'voters' ? `${node.ring.have}/${node.ring.need}` : '';
     const key = `${votes} ${node.writing} ${node.glyph} ${node.roleSaid} ${node.badge} ${node.belief} ${node.up} ${node.paused} ${node.seated} ${node.clock} ${node.heldTimer} ${node.wiped}`;
     parts.root.set('aria-pressed', node.selected ? 'true' : 'false');
@@ -178,10 +178,10 @@ export class NodePainter {
 }
 
 /** Paints the role glyph (or the node kind glyph if the role has none) and the number below it. */
-function paintGlyph({ glyph, plate }: NodeElements, node: NodeMark, radius: number): void {
+function paintGlyph({ glyph, plate }: NodeElements, node: NodeDrawingData, radius: number): void {
   const plain = node.glyph === 'plain' || node.glyph === 'keeps';
-  const small = radius < MIN_RADIUS_FOR_GLYPH_AND_PLATE;
-  const shown = isNumberPlateVisible(node, radius) ? node.plate : null;
+  const small = radius < MIN_RADIUS_FOR_ICON_AND_NUMBER;
+  const shown = isNodeNumberVisible(node, radius) ? node.plate : null;
   const glyphPath = plain
     ? shown !== null && small
       ? ''
@@ -206,7 +206,7 @@ function paintGlyph({ glyph, plate }: NodeElements, node: NodeMark, radius: numb
     .text(shown.text);
 }
 
-function paintPause({ badge, bars }: NodeElements, node: NodeMark): void {
+function paintPause({ badge, bars }: NodeElements, node: NodeDrawingData): void {
   badge.show(node.paused);
   bars.show(node.paused);
   if (!node.paused) return;
@@ -225,13 +225,13 @@ const ORDINAL_SUFFIXES: { readonly [rule: string]: string } = { one: 'st', two: 
  * Paints the node's queue position at the upper left. An ordinal ("2nd") avoids confusion with the
  * number in the disc.
  */
-function paintQueuePosition({ place, placeWord }: NodeElements, node: NodeMark): void {
+function paintQueuePosition({ place, placeWord }: NodeElements, node: NodeDrawingData): void {
   const shown = node.place > 0;
   place.show(shown);
   placeWord.show(shown);
   if (!shown) return;
   // At the upper left, the badge would hide most of a small disc.
-  const isAbove = node.radius < MIN_RADIUS_FOR_GLYPH_AND_PLATE;
+  const isAbove = node.radius < MIN_RADIUS_FOR_ICON_AND_NUMBER;
   const offset = isAbove ? -node.radius - 9 : -node.radius * 0.8;
   const first = node.place === 1 ? ' is-first' : '';
   const word = `${node.place}${ORDINAL_SUFFIXES[ORDINAL.select(node.place)] ?? 'th'}`;
@@ -252,7 +252,7 @@ function paintQueuePosition({ place, placeWord }: NodeElements, node: NodeMark):
 }
 
 /** Paints the clock or disk badge at the lower left and the held-timer badge at the top. */
-function paintStatusBadges({ corner, held }: NodeElements, node: NodeMark, outer: number): void {
+function paintStatusBadges({ corner, held }: NodeElements, node: NodeDrawingData, outer: number): void {
   const sign = node.wiped ? 'wiped' : node.diskStuck ? 'diskStuck' : node.clock;
   const scale = Math.max(0.6, Math.min(1.15, node.radius / 30));
   corner.root.show(sign !== null);
@@ -271,7 +271,7 @@ function paintStatusBadges({ corner, held }: NodeElements, node: NodeMark, outer
  * Returns the node's vote ring, or null. A vote ring shrinks the disc, so a node that has or just
  * had one is fully repainted.
  */
-function getVoteRing({ ring }: NodeMark) {
+function getVoteRing({ ring }: NodeDrawingData) {
   return ring?.kind === 'voters' ? ring : null;
 }
 
@@ -279,16 +279,16 @@ function getVoteRing({ ring }: NodeMark) {
  * Compares two node marks shallowly, ignoring the ring and the label. Nested objects are compared
  * by identity.
  */
-function isEqualExceptRing(last: NodeMark, node: NodeMark): boolean {
+function isEqualExceptRing(last: NodeDrawingData, node: NodeDrawingData): boolean {
   if (getVoteRing(last) !== null || getVoteRing(node) !== null) return false;
   for (const name in node) {
-    const key = name as keyof NodeMark;
+    const key = name as keyof NodeDrawingData;
     if (key !== 'ring' && key !== 'label' && last[key] !== node[key]) return false;
   }
   return true;
 }
 
-function getNodeClass(node: NodeMark): string {
+function getNodeClass(node: NodeDrawingData): string {
   let name = 'node';
   if (!node.up) name += ' is-down';
   if (node.superseded) name += ' is-superseded';

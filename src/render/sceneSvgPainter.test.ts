@@ -2,7 +2,7 @@
  * Tests the scene painter against fake SVG elements, including that it writes only what changed.
  */
 import { describe, expect, it } from 'vitest';
-import { buildScene, createSceneCache } from '../scene/buildScene';
+import { buildStageScene, createSceneCache } from '../scene/buildScene';
 import {
   CRASH_AND_PARTITION_SCENARIO,
   createTestSession,
@@ -33,7 +33,7 @@ describe('SceneSvgPainter', () => {
     const session = await createTestSession();
     session.seekUs(900_000);
     const { svg, painter } = createPainter();
-    painter.paint(buildScene(session, createTestViewOptions(), cache));
+    painter.paint(buildStageScene(session, createTestViewOptions(), cache));
     const buttons = svg.all().filter((one) => one.attributes.get('role') === 'button');
     expect(buttons.map((one) => one.attributes.get('data-node'))).toEqual([...session.world.ids]);
     for (const button of buttons) expect(button.attributes.get('aria-label')).toMatch(/^n\d \w+$/);
@@ -50,7 +50,7 @@ describe('SceneSvgPainter', () => {
       [4, 3],
     ] as const) {
       const session = await createTestSession({ algorithm: 'chubby', nodes, params: { clients } });
-      painter.paint(buildScene(session, createTestViewOptions(), cache));
+      painter.paint(buildStageScene(session, createTestViewOptions(), cache));
       const left = svg.all().filter((one) => !one.attributes.has('removed'));
       const ids = left.flatMap((one) => one.attributes.get('data-node') ?? []);
       expect(ids).toEqual([...session.world.ids]);
@@ -61,9 +61,9 @@ describe('SceneSvgPainter', () => {
     const session = await createTestSession();
     session.seekUs(905_000);
     const { painter } = createPainter();
-    painter.paint(buildScene(session, createTestViewOptions(), cache));
+    painter.paint(buildStageScene(session, createTestViewOptions(), cache));
     FakeSvgElement.writes = 0;
-    painter.paint(buildScene(session, createTestViewOptions(), cache));
+    painter.paint(buildStageScene(session, createTestViewOptions(), cache));
     expect(FakeSvgElement.writes).toBe(0);
   });
 
@@ -73,15 +73,15 @@ describe('SceneSvgPainter', () => {
     });
     session.seekUs(990_000);
     const { painter, spoken: describedIds } = createPainter();
-    painter.paint(buildScene(session, createTestViewOptions(), cache));
+    painter.paint(buildStageScene(session, createTestViewOptions(), cache));
     expect(describedIds).toHaveLength(5);
     for (let us = 991_000; us < 1_000_000; us += 1000) {
       session.seekUs(us);
-      painter.paint(buildScene(session, createTestViewOptions(), cache));
+      painter.paint(buildStageScene(session, createTestViewOptions(), cache));
     }
     expect(describedIds).toHaveLength(5);
     session.seekUs(1_000_000);
-    painter.paint(buildScene(session, createTestViewOptions(), cache));
+    painter.paint(buildStageScene(session, createTestViewOptions(), cache));
     expect(describedIds).toHaveLength(6);
   });
 
@@ -92,7 +92,7 @@ describe('SceneSvgPainter', () => {
     for (let round = 0; round < 3; round++) {
       for (let us = 0; us <= 3_400_000; us += 17_000) {
         session.seekUs(us);
-        painter.paint(buildScene(session, createTestViewOptions({ messages: 'all' }), cache));
+        painter.paint(buildStageScene(session, createTestViewOptions({ messages: 'all' }), cache));
       }
       sizes.push(svg.all().length);
     }
@@ -104,7 +104,7 @@ describe('SceneSvgPainter', () => {
     for (const nodes of [5, 3]) {
       const session = await createTestSession({ nodes });
       session.seekUs(10_000);
-      painter.paint(buildScene(session, createTestViewOptions(), cache));
+      painter.paint(buildStageScene(session, createTestViewOptions(), cache));
     }
     const buttons = svg.all().filter((one) => one.attributes.get('role') === 'button');
     const left = buttons.filter((one) => !one.attributes.has('removed'));
@@ -116,7 +116,7 @@ describe('SceneSvgPainter', () => {
     const { svg, painter } = createPainter();
     for (let us = 0; us <= 3_400_000; us += 50_000) {
       session.seekUs(us);
-      painter.paint(buildScene(session, createTestViewOptions(), cache));
+      painter.paint(buildStageScene(session, createTestViewOptions(), cache));
       for (const element of svg.all()) {
         expect(element.attributes.has('style')).toBe(false);
         for (const value of element.attributes.values())

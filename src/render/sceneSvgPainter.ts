@@ -3,7 +3,7 @@
  * attributes. Layers from the bottom: network, connections, messages, nodes, message drops, labels,
  * partition tool.
  */
-import type { Scene } from '../scene/types';
+import type { StageScene } from '../scene/types';
 import type { SvgElementFactory } from './svgElements';
 import { CachedSvgElement, appendSvgChild } from './svgElements';
 import { NetworkPainter } from './networkPainter';
@@ -49,7 +49,7 @@ export class SceneSvgPainter {
     this.labels = new NodeLabelPainter(make, labels);
   }
 
-  paint(scene: Scene): void {
+  paint(scene: StageScene): void {
     this.root.set('viewBox', `0 0 ${scene.width} ${scene.height}`).set('data-us', String(scene.us));
     this.network.paint(scene);
     this.connections.paint(scene);

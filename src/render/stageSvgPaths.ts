@@ -3,7 +3,7 @@
  * the style sheet.
  */
 import { buildJaggedLine } from '../scene/partitionGap';
-import type { MessageDropKind, NodeGlyph, Point, PartitionGapMark } from '../scene/types';
+import type { MessageDropKind, NodeRoleIcon, Point, PartitionGapMark } from '../scene/types';
 import { roundToTenth } from './svgElements';
 
 const n = roundToTenth;
@@ -54,7 +54,7 @@ export function buildRingHatchPath(inner: number, outer: number, from: number, t
 }
 
 /** Node role icons, in a box from -12 to 12. */
-export const ROLE_ICON_PATHS: { readonly [G in NodeGlyph]: string } = {
+export const ROLE_ICON_PATHS: { readonly [G in NodeRoleIcon]: string } = {
   crown: 'M-11 -5.5L-5.6 -1L0 -9.5L5.6 -1L11 -5.5L9 5.5H-9ZM-9 8H9V10H-9Z',
   hand: 'M-5.4 1.5V-6.2M-1.7 0V-9.4M2 0V-9M5.6 1V-6M-5.4 1L-8.6 -1.6M-5.4 1C-5.4 6 -4 9.4 0.6 9.4C5 9.4 5.6 5.6 5.6 1L-1.7 -1Z',
   plain: '',

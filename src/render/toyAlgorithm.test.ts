@@ -8,20 +8,20 @@ import type { NodeId } from '../engine/protocol';
 import { describeEvent } from '../narration/stepSentence';
 import { SceneSvgPainter } from './sceneSvgPainter';
 import { FakeSvgElement } from './testing/fakeSvg';
-import { buildScene } from '../scene/buildScene';
+import { buildStageScene } from '../scene/buildScene';
 import { createTestViewOptions } from '../scene/testing/fixtures';
 import {
   TOY_BANK_ID,
-  HOLDER_LEASE_US,
+  TOY_HOLDER_LEASE_US,
   TOY_CLIENT_IDS,
-  STORE_LEASE_US,
+  TOY_STORE_LEASE_US,
   TOY_STORE_IDS,
   toyPresentation,
   toyAlgorithm,
   createToySession,
   withToyNodeKinds,
 } from '../scene/testing/toyAlgorithm';
-import type { NodeMark, Scene } from '../scene/types';
+import type { NodeDrawingData, StageScene } from '../scene/types';
 
 /**
  * n4 requests the lease at 80 ms, the stores grant it at 90 ms, and n4 leads at 100 ms. n5 requests
@@ -31,17 +31,17 @@ const ASKED_US = 80_000;
 const GRANTED_US = 90_000;
 const ELECTED_US = 100_000;
 
-function buildSceneAt(us: number, more: Parameters<typeof createTestViewOptions>[0] = {}): Scene {
+function buildSceneAt(us: number, more: Parameters<typeof createTestViewOptions>[0] = {}): StageScene {
   const session = createToySession();
   session.seekUs(us);
-  return buildScene(withToyNodeKinds(session), createTestViewOptions(more));
+  return buildStageScene(withToyNodeKinds(session), createTestViewOptions(more));
 }
 
-function getNode(scene: Scene, id: NodeId): NodeMark {
+function getNode(scene: StageScene, id: NodeId): NodeDrawingData {
   return scene.nodes.find((node) => node.id === id)!;
 }
 
-function paintScene(scene: Scene): FakeSvgElement {
+function paintScene(scene: StageScene): FakeSvgElement {
   const svg = new FakeSvgElement('svg');
   const painter = new SceneSvgPainter(
     svg as unknown as SVGElement,
@@ -149,12 +149,12 @@ describe('toy service algorithm', () => {
     const us = ELECTED_US + 200_000;
     const ring = getNode(buildSceneAt(us), 'n4').ring;
     if (ring?.kind !== 'lease') throw new Error('no lease');
-    expect(ring.holder).toBeCloseTo((HOLDER_LEASE_US - 200_000) / HOLDER_LEASE_US, 9);
-    const service = (STORE_LEASE_US - (us - GRANTED_US)) / HOLDER_LEASE_US;
+    expect(ring.holder).toBeCloseTo((TOY_HOLDER_LEASE_US - 200_000) / TOY_HOLDER_LEASE_US, 9);
+    const service = (TOY_STORE_LEASE_US - (us - GRANTED_US)) / TOY_HOLDER_LEASE_US;
     expect(ring.service).toBeCloseTo(service, 9);
     expect(ring.danger?.[0]).toBeCloseTo(service, 9);
     expect(ring.danger?.[1]).toBeCloseTo(ring.holder!, 9);
-    const late = getNode(buildSceneAt(GRANTED_US + STORE_LEASE_US + 1000), 'n4').ring;
+    const late = getNode(buildSceneAt(GRANTED_US + TOY_STORE_LEASE_US + 1000), 'n4').ring;
     expect(late).toMatchObject({ kind: 'lease', service: null });
     expect(late?.kind === 'lease' && late.danger?.[0]).toBe(0);
   });
@@ -168,21 +168,21 @@ describe('toy service algorithm', () => {
     // run.
     session.seekUs(us);
     const holder = getNode(
-      buildScene(withToyNodeKinds(session), createTestViewOptions()),
+      buildStageScene(withToyNodeKinds(session), createTestViewOptions()),
       'n4',
     ).ring;
     if (holder?.kind !== 'lease' || holder.holder === null) throw new Error('no lease');
     session.seekUs(us + 30_000);
     const later = getNode(
-      buildScene(withToyNodeKinds(session), createTestViewOptions()),
+      buildStageScene(withToyNodeKinds(session), createTestViewOptions()),
       'n4',
     ).ring;
     if (later?.kind !== 'lease' || later.holder === null) throw new Error('no lease');
     // The arc uses simulation time rather than the node's clock, so 30 ms later it shows 30 ms
     // less.
-    expect((holder.holder - later.holder) * HOLDER_LEASE_US).toBeCloseTo(30_000, 0);
+    expect((holder.holder - later.holder) * TOY_HOLDER_LEASE_US).toBeCloseTo(30_000, 0);
     // The whole lease lasts 700 ms on a clock that runs 1.5 times as fast.
-    expect(holder.holder).toBeLessThan(HOLDER_LEASE_US / 1.5 / HOLDER_LEASE_US);
+    expect(holder.holder).toBeLessThan(TOY_HOLDER_LEASE_US / 1.5 / TOY_HOLDER_LEASE_US);
   });
 
   it('draws normal and dangerous arcs for deadlines in node state', () => {
@@ -266,7 +266,7 @@ describe('toy ring algorithm', () => {
   function buildRingScene(
     crashed: readonly NodeId[],
     more: Partial<typeof toyPresentation> = {},
-  ): Scene {
+  ): StageScene {
     const session = createToySession(
       { ...ring, presentation: { ...ring.presentation, ...more } },
       7,
@@ -274,7 +274,7 @@ describe('toy ring algorithm', () => {
     session.seekUs(20_000);
     for (const node of crashed) session.act({ do: 'crash', node });
     session.seekUs(30_000);
-    return buildScene(session, createTestViewOptions());
+    return buildStageScene(session, createTestViewOptions());
   }
 
   it('draws arrows and links only between neighbors', () => {

@@ -3,18 +3,18 @@
  * timers and actions named by commands, and support for an initial state and client requests.
  * Everything is read from the algorithm's definition, so no check is specific to one algorithm.
  */
-import { selectVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/variants';
 import type { Algorithm, Json, NodeId, ParamSpec, ProtocolLayer } from '../engine/protocol';
 import type { Command, ScenarioHighlight, Problem, Scenario, WorkloadConfig } from './types';
 import type { NumberBounds } from './valueSchemas';
 import type { ProblemReporter } from './schemaCombinators';
 import type { PathSegment } from './validationProblems';
-import type { ProblemCollector } from './semanticChecks';
+import type { ValidationProblemCollector } from './semanticChecks';
 import { MAX_NODES, MAX_DOCUMENT_INTEGER, MAX_TIME_MS, MIN_TIME_MS } from './limits';
 import { parseBoundedNumber, parseBoundedRange } from './valueSchemas';
 import { getCandidateIds } from './nodeList';
 import { formatDidYouMeanHint, matchIgnoringCase } from './fuzzyMatch';
-import { formatAlternatives, createProblem, quoteValue } from './validationProblems';
+import { formatOrList, createValidationProblem, quoteValue } from './validationProblems';
 
 /**
  * Returns the outermost protocol layer of the candidate nodes, which is the layer that receives
@@ -29,7 +29,7 @@ function getElectionLayer(algorithm: Algorithm): ProtocolLayer | undefined {
  * Lists all message types by wire name. Types of embedded protocol layers have a prefix, as in
  * `raft/RequestVote`.
  */
-export function getMessageWireNames(algorithm: Algorithm): string[] {
+export function listMessageTypeNames(algorithm: Algorithm): string[] {
   const names = new Set<string>();
   for (const kind of Object.values(algorithm.kinds)) {
     for (const [position, name] of kind.order.entries()) {
@@ -62,7 +62,7 @@ export function getActionNames(algorithm: Algorithm): readonly string[] {
 }
 
 /** Returns the parameters that may change during a run. */
-export function getLiveParams(algorithm: Algorithm): readonly ParamSpec[] {
+export function getParamsChangeableDuringRun(algorithm: Algorithm): readonly ParamSpec[] {
   return algorithm.params.filter(({ live }) => live === true);
 }
 
@@ -100,7 +100,7 @@ function readChoiceOrNodes(
   if (choices.some((choice) => choice === value)) return value;
   const isList = Array.isArray(value) && value.length > 0 && value.length <= MAX_NODES;
   if (isList && value.every((node) => typeof node === 'string')) return [...value];
-  const hint = `Use ${formatAlternatives(choices)}, or a list of nodes such as ["n1", "n3"].`;
+  const hint = `Use ${formatOrList(choices)}, or a list of nodes such as ["n1", "n3"].`;
   return report('Expected one of the predefined values or a list of nodes.', hint);
 }
 
@@ -138,7 +138,7 @@ function readParam(spec: ParamSpec, value: Json, report: ProblemReporter): Json 
         ? choice
         : report(
             `${quoteValue(value)} is not a valid value.`,
-            `Use ${formatAlternatives(choices)}.`,
+            `Use ${formatOrList(choices)}.`,
           );
     }
     case 'range':
@@ -158,7 +158,7 @@ function readParam(spec: ParamSpec, value: Json, report: ProblemReporter): Json 
  * The scenario's normalized parameters and commands, and the keys that the algorithm does not
  * recognize.
  */
-export interface CompatibilityResult {
+export interface AlgorithmCompatibilityResult {
   readonly params: { readonly [name: string]: Json };
   readonly commands: readonly Command[];
   /** The normalized workload settings. Absent if the scenario has no workload. */
@@ -176,7 +176,7 @@ class ParamChecker {
   constructor(
     private readonly algorithm: Pick<Algorithm, 'id' | 'variantNames' | 'params'>,
     private readonly nodes: readonly NodeId[],
-    private readonly found: ProblemCollector,
+    private readonly found: ValidationProblemCollector,
     private readonly under = 'params',
   ) {
     this.specs = new Map(algorithm.params.map((spec) => [spec.name, spec]));
@@ -199,13 +199,13 @@ class ParamChecker {
           this.found.add(
             path,
             `Unknown variant ${quoteValue(value)}.`,
-            formatDidYouMeanHint(value, variantNames, `Use ${formatAlternatives(variantNames)}.`),
+            formatDidYouMeanHint(value, variantNames, `Use ${formatOrList(variantNames)}.`),
           );
       } else {
         const problem = `${id} has no parameter named ${quoteValue(name)}.`;
         const names = [...this.specs.keys()];
         const hint = formatDidYouMeanHint(name, names, this.formatNamesHint(names));
-        this.unknownKeys.push(createProblem(path, problem, hint));
+        this.unknownKeys.push(createValidationProblem(path, problem, hint));
       }
     }
     return params;
@@ -235,7 +235,7 @@ class ParamChecker {
           problem,
           names.length === 0
             ? 'Remove this command.'
-            : `You can change ${formatAlternatives(names)}.`,
+            : `You can change ${formatOrList(names)}.`,
         );
       } else {
         const read = readParam(spec, value, this.createReporter(here));
@@ -253,14 +253,14 @@ class ParamChecker {
     if (spec.shape !== 'choiceOrNodes' || !Array.isArray(value)) return value;
     for (const [index, node] of (value as readonly string[]).entries()) {
       if (this.nodes.includes(node)) continue;
-      const hint = formatDidYouMeanHint(node, this.nodes, `Use ${formatAlternatives(this.nodes)}.`);
+      const hint = formatDidYouMeanHint(node, this.nodes, `Use ${formatOrList(this.nodes)}.`);
       this.found.add([...path, index], `There is no node ${quoteValue(node)}.`, hint);
     }
     return value;
   }
 
   private formatNamesHint(names: readonly string[]): string {
-    return names.length === 0 ? 'Remove this parameter.' : `Use ${formatAlternatives(names)}.`;
+    return names.length === 0 ? 'Remove this parameter.' : `Use ${formatOrList(names)}.`;
   }
 
   private createReporter(path: readonly PathSegment[]): ProblemReporter {
@@ -284,9 +284,9 @@ class CommandChecker {
   constructor(
     private readonly algorithm: Algorithm,
     private readonly params: ParamChecker,
-    private readonly found: ProblemCollector,
+    private readonly found: ValidationProblemCollector,
   ) {
-    this.types = getMessageWireNames(algorithm);
+    this.types = listMessageTypeNames(algorithm);
     this.timers = getTimerNames(algorithm);
     this.actions = getActionNames(algorithm);
     this.serves = supportsClientRequests(algorithm);
@@ -349,7 +349,7 @@ class CommandChecker {
     path: readonly PathSegment[],
   ): void {
     if (name === undefined || names.includes(name)) return;
-    const hint = names.length === 0 ? 'Remove this command.' : `Use ${formatAlternatives(names)}.`;
+    const hint = names.length === 0 ? 'Remove this command.' : `Use ${formatOrList(names)}.`;
     const problem = `${this.algorithm.id} has no ${what} named ${quoteValue(name)}.`;
     this.found.add(path, problem, formatDidYouMeanHint(name, names, hint));
   }
@@ -362,9 +362,9 @@ class CommandChecker {
 export function checkAlgorithmCompatibility(
   scenario: Scenario,
   whole: Algorithm,
-  found: ProblemCollector,
-): CompatibilityResult {
-  const algorithm = selectVariant(whole, scenario.params);
+  found: ValidationProblemCollector,
+): AlgorithmCompatibilityResult {
+  const algorithm = selectAlgorithmVariant(whole, scenario.params);
   if (scenario.algorithm !== algorithm.id) {
     const problem = `This is a scenario for ${quoteValue(scenario.algorithm)}, not ${algorithm.id}.`;
     found.add(['algorithm'], problem, 'Open the scenario with the algorithm it was written for.');

@@ -8,7 +8,7 @@ const getProtocolLayers = ({ kinds }: Algorithm): readonly ProtocolLayer[] =>
  * True if some node is notified when a connected process dies. Only then does a power failure
  * differ from a process crash.
  */
-export function usesConnections(algorithm: Algorithm): boolean {
+export function usesNetworkConnections(algorithm: Algorithm): boolean {
   return getProtocolLayers(algorithm).some(({ connection }) => connection !== undefined);
 }
 

@@ -7,32 +7,32 @@ import type { Algorithm, Json, NodeId, InitialState, Micros } from '../engine/pr
 import type {
   ActorSpec,
   CommandSpec,
-  DelaySpec,
-  DiskSpec,
-  LinkSpec,
+  NetworkDelaySpec,
+  DiskLatencySpec,
+  NetworkLinkSpec,
   RunSpec,
 } from '../engine/runSpec';
-import type { Command, NetworkDelay, LinkRules, NumberOrRange, Scenario } from './types';
+import type { Command, NetworkDelay, NetworkLinkSettings, NumberOrRange, Scenario } from './types';
 import {
-  DEFAULT_CRASHED_INBOX,
-  DEFAULT_DELAY_MS,
-  DEFAULT_DUPLICATE,
-  DEFAULT_FIFO,
-  DEFAULT_LOSS,
+  DEFAULT_CRASHED_NODE_INBOX_POLICY,
+  DEFAULT_NETWORK_DELAY_MS,
+  DEFAULT_MESSAGE_DUPLICATION_RATE,
+  DEFAULT_FIFO_LINKS,
+  DEFAULT_MESSAGE_LOSS_RATE,
   DEFAULT_SEED,
-  DEFAULT_TIMERS,
-  DEFAULT_WRITE_MS,
+  DEFAULT_INITIAL_TIMER_MODE,
+  DEFAULT_DISK_WRITE_MS,
 } from './defaults';
-import { selectVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/variants';
 import { RandomStream } from '../lib/random';
 import { getNonCandidateIds, getNonCandidateSpecs } from '../engine/nonCandidateNodes';
 import { getCandidateIds, getCandidatePriorities } from './nodeList';
-import { getCommandShiftUs, getScenarioShiftUs, getRunEndUs } from './commandTimeShift';
+import { getCommandTimeShiftUs, getScenarioTimeShiftUs, getRunEndUs } from './commandTimeShift';
 import { rangeMsToUs, msToUs } from './timeUnits';
 
 export { msToUs };
 
-function toDelaySpec(delay: NetworkDelay): DelaySpec {
+function toDelaySpec(delay: NetworkDelay): NetworkDelaySpec {
   if (typeof delay === 'object' && 'dist' in delay) {
     const { dist, p50, p99, min } = delay;
     return { dist, p50Us: msToUs(p50), p99Us: msToUs(p99), minUs: msToUs(min) };
@@ -42,7 +42,7 @@ function toDelaySpec(delay: NetworkDelay): DelaySpec {
 }
 
 /** Converts only the link settings that are specified, without adding defaults. */
-function toPartialLinkSpec({ delayMs, loss, duplicate, fifo }: LinkRules): Partial<LinkSpec> {
+function toPartialLinkSpec({ delayMs, loss, duplicate, fifo }: NetworkLinkSettings): Partial<NetworkLinkSpec> {
   return {
     ...(delayMs !== undefined && { delay: toDelaySpec(delayMs) }),
     ...(loss !== undefined && { loss }),
@@ -51,34 +51,34 @@ function toPartialLinkSpec({ delayMs, loss, duplicate, fifo }: LinkRules): Parti
   };
 }
 
-function applyLinkRules(rules: LinkRules, base: LinkSpec): LinkSpec {
+function applyLinkRules(rules: NetworkLinkSettings, base: NetworkLinkSpec): NetworkLinkSpec {
   return Object.assign({}, base, toPartialLinkSpec(rules));
 }
 
 /** Returns the link settings that a command changes, or undefined if it changes none. */
-function getCommandLinkRules(command: Command): LinkRules | undefined {
+function getCommandLinkRules(command: Command): NetworkLinkSettings | undefined {
   if (command.do !== 'set') return undefined;
   if ('network' in command) return command.network;
   return 'link' in command ? command.link : undefined;
 }
 
-function toDiskSpec(writeMs: NumberOrRange): DiskSpec {
+function toDiskSpec(writeMs: NumberOrRange): DiskLatencySpec {
   const [loUs, hiUs] = rangeMsToUs(writeMs);
   return { loUs, hiUs };
 }
 
 /** Returns the disk write latency that a command sets, or undefined if it sets none. */
-function getCommandDiskSpec(command: Command): DiskSpec | undefined {
+function getCommandDiskSpec(command: Command): DiskLatencySpec | undefined {
   if (command.do !== 'set' || !('disk' in command)) return undefined;
   const { writeMs } = command.disk;
   return writeMs === undefined ? undefined : toDiskSpec(writeMs);
 }
 
-const DEFAULT_LINK: LinkSpec = {
-  delay: toDelaySpec(DEFAULT_DELAY_MS),
-  loss: DEFAULT_LOSS,
-  duplicate: DEFAULT_DUPLICATE,
-  fifo: DEFAULT_FIFO,
+const DEFAULT_LINK: NetworkLinkSpec = {
+  delay: toDelaySpec(DEFAULT_NETWORK_DELAY_MS),
+  loss: DEFAULT_MESSAGE_LOSS_RATE,
+  duplicate: DEFAULT_MESSAGE_DUPLICATION_RATE,
+  fifo: DEFAULT_FIFO_LINKS,
 };
 
 function buildActorSpecs(
@@ -140,11 +140,11 @@ export function getParamsWithDefaults(
  * Returns the IDs of the non-candidate nodes that the algorithm adds to this scenario, in list
  * order.
  */
-export function getAuxiliaryNodeIds(
+export function getNonCandidateNodeIds(
   scenario: Scenario,
   baseAlgorithm: Algorithm,
 ): readonly NodeId[] {
-  const algorithm = selectVariant(baseAlgorithm, scenario.params);
+  const algorithm = selectAlgorithmVariant(baseAlgorithm, scenario.params);
   return getNonCandidateIds(algorithm, getParamsWithDefaults(scenario, algorithm));
 }
 
@@ -179,7 +179,7 @@ export function buildCommandSpecs(
 ): readonly CommandSpec[] {
   return commands.map((command, index) => {
     const spec = buildCommandSpec(command, index);
-    const byUs = getCommandShiftUs(command, shiftUs);
+    const byUs = getCommandTimeShiftUs(command, shiftUs);
     return byUs === 0 ? spec : { ...spec, atLoUs: spec.atLoUs + byUs, atHiUs: spec.atHiUs + byUs };
   });
 }
@@ -188,10 +188,10 @@ export function buildCommandSpecs(
  * Builds the kernel's input. The scenario must have passed `validateScenario` for this algorithm.
  */
 export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunSpec {
-  const algorithm = selectVariant(baseAlgorithm, scenario.params);
+  const algorithm = selectAlgorithmVariant(baseAlgorithm, scenario.params);
   const { network, disk, clocks, initial, commands } = scenario;
   const link = applyLinkRules(network ?? {}, DEFAULT_LINK);
-  const links = new Map<string, LinkSpec>();
+  const links = new Map<string, NetworkLinkSpec>();
   for (const [name, rules] of Object.entries(network?.links ?? {})) {
     links.set(name, applyLinkRules(rules, link));
   }
@@ -211,12 +211,12 @@ export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunS
     actors: buildActorSpecs(scenario, algorithm, given),
     link,
     links,
-    crashedInbox: network?.crashedInbox ?? DEFAULT_CRASHED_INBOX,
-    disk: toDiskSpec(disk?.writeMs ?? DEFAULT_WRITE_MS),
+    crashedInbox: network?.crashedInbox ?? DEFAULT_CRASHED_NODE_INBOX_POLICY,
+    disk: toDiskSpec(disk?.writeMs ?? DEFAULT_DISK_WRITE_MS),
     disks,
     clocks: clockSpecs,
-    initial: { timers: initial?.timers ?? DEFAULT_TIMERS, state: getInitialState(scenario) },
-    commands: buildCommandSpecs(commands ?? [], getScenarioShiftUs(scenario)),
+    initial: { timers: initial?.timers ?? DEFAULT_INITIAL_TIMER_MODE, state: getInitialState(scenario) },
+    commands: buildCommandSpecs(commands ?? [], getScenarioTimeShiftUs(scenario)),
     untilUs: getRunEndUs(scenario),
   };
 }

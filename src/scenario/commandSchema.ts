@@ -16,7 +16,7 @@ import {
   MAX_COMMAND_TARGETS,
   MAX_TIME_MS,
 } from './limits';
-import { recordSchema, dispatchSchema, listSchema, pairSchema } from './schemaCombinators';
+import { recordSchema, selectSchemaByValue, listSchema, pairSchema } from './schemaCombinators';
 import {
   TIME_BOUNDS,
   POSITIVE_TIME_BOUNDS,
@@ -32,13 +32,13 @@ import {
 } from './valueSchemas';
 import {
   anyJsonSchema,
-  createLinkRuleFields,
+  createLinkSettingsSchemaFields,
   looseObjectSchema,
   optionalKey,
   messageNameSchema,
 } from './sharedSchemas';
 import { formatDidYouMeanHint } from './fuzzyMatch';
-import { formatAlternatives, quoteValue } from './validationProblems';
+import { formatOrList, quoteValue } from './validationProblems';
 
 /** The kinds of event that a `hold` command can hold back, in documentation order. */
 export const HOLDABLE_EVENT_KINDS = ['messages', 'timers', 'writes'] as const;
@@ -69,7 +69,7 @@ function exactlyOneOf(
   hint: string,
 ): FieldSchema<Command> {
   const known = Object.keys(forms);
-  return dispatchSchema<Command>((value, report) => {
+  return selectSchemaByValue<Command>((value, report) => {
     const given = getPresentKeys(value, known);
     return given.length === 1 ? forms[given[0] ?? ''] : report(problem, hint);
   });
@@ -82,7 +82,7 @@ function requireAnyKey(
   problem: string,
   hint: string,
 ): FieldSchema<Command> {
-  return dispatchSchema<Command>((value, report) =>
+  return selectSchemaByValue<Command>((value, report) =>
     getPresentKeys(value, keys).length > 0 ? schema : report(problem, hint),
   );
 }
@@ -160,7 +160,7 @@ function createRequestSchemas(object: ObjectSchemaFactory): {
   const one = { message: messageNameSchema, type: optionalKey(label) };
   const put = object({ put: pairSchema(label, 'strings (a key and a value)') });
   const get = object({ get: label });
-  const op = dispatchSchema<ClientOperation>((value, report) => {
+  const op = selectSchemaByValue<ClientOperation>((value, report) => {
     const given = getPresentKeys(value, ['put', 'get']);
     const hint = 'Use {"put": ["key", "value"]} or {"get": "key"}.';
     if (given.length !== 1) return report('A request must be either a put or a get.', hint);
@@ -198,15 +198,15 @@ function createRequestSchemas(object: ObjectSchemaFactory): {
 /** Schema of the `set` command, which changes all links, selected links, disks or parameters. */
 function createSetSchema(object: ObjectSchemaFactory): FieldSchema<Command> {
   const common = { ...createCommonFields(), do: z.literal('set') };
-  const rules = createLinkRuleFields(object);
+  const rules = createLinkSettingsSchemaFields(object);
   const names = Object.keys(rules);
   const some = <T>(schema: FieldSchema<T>, keys: readonly string[] | null): FieldSchema<T> =>
-    dispatchSchema<T>((value, report) => {
+    selectSchemaByValue<T>((value, report) => {
       const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
       if (!isObject || getPresentKeys(value, keys ?? Object.keys(value)).length > 0) return schema;
       return report(
         'This command does not change any setting.',
-        keys === null ? 'Add at least one parameter.' : `Add ${formatAlternatives(keys)}.`,
+        keys === null ? 'Add at least one parameter.' : `Add ${formatOrList(keys)}.`,
       );
     });
   const ends = { from: targetsSchema, to: targetsSchema, oneWay: optionalKey(booleanSchema) };
@@ -278,7 +278,7 @@ export const COMMAND_NAMES: readonly string[] = Object.keys(
 export function createCommandListSchema(object: ObjectSchemaFactory): FieldSchema<Command[]> {
   const schemasByName = new Map(Object.entries(createCommandSchemas(object)));
   const commandNames = [...schemasByName.keys()];
-  const command = dispatchSchema<Command>((value, report) => {
+  const command = selectSchemaByValue<Command>((value, report) => {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) {
       const hint = 'Example: {"atMs": 1000, "do": "crash", "node": "leader"}.';
       return report(`Expected a command object, but found ${quoteValue(value)}.`, hint);
@@ -288,7 +288,7 @@ export function createCommandListSchema(object: ObjectSchemaFactory): FieldSchem
     if (schema !== undefined) return schema;
     const problem =
       word === undefined ? 'The command has no "do" key.' : `Unknown command ${quoteValue(word)}.`;
-    const others = `Use a command such as ${formatAlternatives(commandNames.slice(0, 5))}.`;
+    const others = `Use a command such as ${formatOrList(commandNames.slice(0, 5))}.`;
     const hint = formatDidYouMeanHint(word, commandNames, others);
     return report(problem, hint, ['do']);
   });

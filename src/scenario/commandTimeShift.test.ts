@@ -13,7 +13,7 @@ import { runToEnd } from '../session/runToEnd';
 import { buildRunSummary } from '../session/summary';
 import { buildRunSpec } from './buildRunSpec';
 import { validateScenario } from './validateScenario';
-import { getScenarioShiftUs } from './commandTimeShift';
+import { getScenarioTimeShiftUs } from './commandTimeShift';
 import type { Scenario } from './types';
 
 const CRASH: Scenario = {
@@ -37,7 +37,7 @@ function getCommandAndEndTimes(scenario: Scenario): readonly number[] {
 describe('shiftMs', () => {
   it('delays all commands and the end by the same offset, which varies by seed', () => {
     const drawn = seeds.map((seed) => {
-      const shift = getScenarioShiftUs({ ...CRASH, seed, shiftMs: [100, 400] });
+      const shift = getScenarioTimeShiftUs({ ...CRASH, seed, shiftMs: [100, 400] });
       const moved = getCommandAndEndTimes({ ...CRASH, seed, shiftMs: [100, 400] });
       expect(moved).toEqual(getCommandAndEndTimes({ ...CRASH, seed }).map((us) => us + shift));
       return shift;
@@ -50,8 +50,8 @@ describe('shiftMs', () => {
 
   it('gives every cluster the same offset for the same seed', () => {
     const shift = { seed: '7', shiftMs: [0, 1000] } as const;
-    expect(getScenarioShiftUs({ ...CRASH, ...shift })).toBe(
-      getScenarioShiftUs({ v: 2, algorithm: 'bully', nodes: 9, ...shift }),
+    expect(getScenarioTimeShiftUs({ ...CRASH, ...shift })).toBe(
+      getScenarioTimeShiftUs({ v: 2, algorithm: 'bully', nodes: 9, ...shift }),
     );
   });
 

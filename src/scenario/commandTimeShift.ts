@@ -14,7 +14,7 @@ import { rangeMsToUs, msToUs } from './timeUnits';
  * Returns the offset by which this seed delays the commands and the end of the run. It is 0 without
  * `shiftMs`.
  */
-export function getScenarioShiftUs({ shiftMs = 0, seed }: Scenario): Micros {
+export function getScenarioTimeShiftUs({ shiftMs = 0, seed }: Scenario): Micros {
   const [loUs, hiUs] = rangeMsToUs(shiftMs);
   if (loUs === hiUs) return loUs;
   return new RandomStream(`${seed ?? DEFAULT_SEED}/shift`).between(loUs, hiUs);
@@ -23,10 +23,10 @@ export function getScenarioShiftUs({ shiftMs = 0, seed }: Scenario): Micros {
 /** Returns the shifted end time of the run, or null if the scenario has no `untilMs`. */
 export function getRunEndUs(scenario: Scenario): Micros | null {
   const { untilMs } = scenario;
-  return untilMs === undefined ? null : msToUs(untilMs) + getScenarioShiftUs(scenario);
+  return untilMs === undefined ? null : msToUs(untilMs) + getScenarioTimeShiftUs(scenario);
 }
 
 /** Only scripted commands are shifted. User commands keep the time at which they were issued. */
-export function getCommandShiftUs({ origin }: Command, shiftUs: Micros): Micros {
+export function getCommandTimeShiftUs({ origin }: Command, shiftUs: Micros): Micros {
   return origin === 'hand' ? 0 : shiftUs;
 }

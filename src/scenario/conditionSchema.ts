@@ -1,6 +1,6 @@
 /** Schema fields for event conditions and for a scenario's highlight (`point`). */
 import type { EventCondition, EventConditionName } from './types';
-import { dispatchSchema } from './schemaCombinators';
+import { selectSchemaByValue } from './schemaCombinators';
 import type { FieldSchema } from './schemaCombinators';
 import {
   TIME_BOUNDS,
@@ -47,13 +47,13 @@ export function getSupportedConditionKeys(when: EventConditionName): {
   return { type: type !== undefined, rule: rule === true };
 }
 
-export const nodeOrNodeListSchema = dispatchSchema<NonNullable<EventCondition['node']>>((value) =>
+export const nodeOrNodeListSchema = selectSchemaByValue<NonNullable<EventCondition['node']>>((value) =>
   Array.isArray(value)
     ? listSchema(nodeIdSchema, 1, MAX_NODES, 'nodes')
     : (nodeIdSchema as FieldSchema<string>),
 );
 
-export const conditionFields = {
+export const eventConditionSchemaFields = {
   when: enumSchema(EVENT_CONDITION_NAMES),
   node: optionalKey(nodeOrNodeListSchema),
   type: optionalKey(singleLineTextSchema()),
@@ -62,8 +62,8 @@ export const conditionFields = {
   afterMs: optionalKey(numberSchema(TIME_BOUNDS)),
 };
 
-export const highlightFields = {
-  ...conditionFields,
+export const highlightSchemaFields = {
+  ...eventConditionSchemaFields,
   say: optionalKey(singleLineTextSchema(MAX_SENTENCE_CODE_POINTS)),
 };
 

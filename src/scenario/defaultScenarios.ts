@@ -1,12 +1,12 @@
 /** Creates generic library scenarios for an algorithm that defines none of its own. */
-import type { Algorithm, Json, Preset } from '../engine/protocol';
+import type { Algorithm, Json, ScenarioPreset } from '../engine/protocol';
 
 export function createDefaultScenarios({
   id,
   presentation,
   params,
   resolveParams,
-}: Algorithm): readonly Preset[] {
+}: Algorithm): readonly ScenarioPreset[] {
   const defaults = Object.fromEntries(params.map((param) => [param.name, param.default]));
   /**
    * Each phase of the scenario lasts four failure detection times, which is long enough for an
@@ -20,7 +20,7 @@ export function createDefaultScenarios({
     title: string,
     watch: string,
     commands: readonly Json[],
-  ): Preset => ({
+  ): ScenarioPreset => ({
     id: name,
     title,
     watch,

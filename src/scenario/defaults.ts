@@ -6,10 +6,10 @@ import type { NetworkDelay, NumberOrRange } from './types';
 
 export const DEFAULT_SEED = '1';
 /** One-way message delay in ms, uniformly distributed. */
-export const DEFAULT_DELAY_MS: NetworkDelay = [5, 15];
-export const DEFAULT_LOSS = 0;
-export const DEFAULT_DUPLICATE = 0;
-export const DEFAULT_FIFO = false;
-export const DEFAULT_CRASHED_INBOX = 'lost';
-export const DEFAULT_WRITE_MS: NumberOrRange = 0;
-export const DEFAULT_TIMERS = 'fresh';
+export const DEFAULT_NETWORK_DELAY_MS: NetworkDelay = [5, 15];
+export const DEFAULT_MESSAGE_LOSS_RATE = 0;
+export const DEFAULT_MESSAGE_DUPLICATION_RATE = 0;
+export const DEFAULT_FIFO_LINKS = false;
+export const DEFAULT_CRASHED_NODE_INBOX_POLICY = 'lost';
+export const DEFAULT_DISK_WRITE_MS: NumberOrRange = 0;
+export const DEFAULT_INITIAL_TIMER_MODE = 'fresh';

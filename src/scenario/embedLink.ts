@@ -4,7 +4,7 @@
  * link, never reach a server, and let the browser cache one `embed.html` for all frames.
  */
 import { parseTypedNumber } from './parseTypedNumber';
-import { createProblem, quoteValue, failWithProblems } from './validationProblems';
+import { createValidationProblem, quoteValue, failWithProblems } from './validationProblems';
 import type { Problem, Result } from './types';
 
 export interface EmbedOptions {
@@ -61,7 +61,7 @@ function tryPercentDecode(fragment: string): string {
 export interface ParsedEmbedLink {
   /** The share link without the embed options. */
   readonly link: string;
-  readonly look: EmbedOptions;
+  readonly options: EmbedOptions;
 }
 
 /**
@@ -72,7 +72,7 @@ export function parseEmbedLink(fragment: string): Result<ParsedEmbedLink> {
   const [link = '', ...rest] = tryPercentDecode(fragment).split(/&(?:amp;)?/);
   if (link.length <= 1) {
     const hint = 'In Conclave, select Share and copy the code under “Embed”.';
-    return failWithProblems([createProblem('link', 'The embed URL does not contain a run.', hint)]);
+    return failWithProblems([createValidationProblem('link', 'The embed URL does not contain a run.', hint)]);
   }
   const given = new Map(rest.map((part) => [part.split('=')[0], part.replace(/^[^=]*=?/, '')]));
   const problems: Problem[] = [];
@@ -86,7 +86,7 @@ export function parseEmbedLink(fragment: string): Result<ParsedEmbedLink> {
     const value = text === undefined ? defaultValue : parse(text);
     if (value !== undefined) return value;
     problems.push(
-      createProblem(
+      createValidationProblem(
         name,
         `${quoteValue(text)} is not a valid value for "${name}".`,
         `Use ${allowedValues}.`,
@@ -114,9 +114,9 @@ export function parseEmbedLink(fragment: string): Result<ParsedEmbedLink> {
   const { fromMs, toMs } = options;
   if (toMs !== null && toMs <= (fromMs ?? 0)) {
     const hint = 'Set "to" to a later time, or omit it.';
-    problems.push(createProblem('to', 'The end time must be later than the start time.', hint));
+    problems.push(createValidationProblem('to', 'The end time must be later than the start time.', hint));
   }
   return problems.length > 0
     ? failWithProblems(problems)
-    : { ok: true, value: { link, look: options } };
+    : { ok: true, value: { link, options } };
 }

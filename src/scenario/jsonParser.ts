@@ -4,15 +4,15 @@
  */
 import { createScanner, visit } from 'jsonc-parser';
 import type { Json } from '../engine/protocol';
-import { describeSyntaxError, LEADING_ZERO } from './jsonSyntaxErrors';
-import type { ExpectedToken, JsonSyntaxError } from './jsonSyntaxErrors';
+import { describeJsonSyntaxError, LEADING_ZERO_ERROR } from './jsonSyntaxErrors';
+import type { ExpectedJsonToken, JsonSyntaxError } from './jsonSyntaxErrors';
 import {
   MAX_JSON_DEPTH,
   PROTOTYPE_POLLUTION_KEYS,
   MAX_LIST_ITEMS,
   MAX_OBJECT_KEYS,
 } from './limits';
-import { formatJsonPath, createProblem, quoteValue, failWithProblems } from './validationProblems';
+import { formatJsonPath, createValidationProblem, quoteValue, failWithProblems } from './validationProblems';
 import type { PathSegment } from './validationProblems';
 import type { Problem, Result } from './types';
 
@@ -47,17 +47,17 @@ function buildValue(text: string, isLenient: boolean): Json {
   const parents: OpenContainer[] = [];
   let current: OpenContainer = { value: root, path: [], keyCount: 0 };
   let key = '';
-  let expected: ExpectedToken = 'value';
+  let expected: ExpectedJsonToken = 'value';
 
   function failSyntax({ offset, message, hint }: JsonSyntaxError): never {
     const position = formatPosition(text, offset);
-    throw new ParseFailure(createProblem('', `Invalid JSON at ${position}: ${message}`, hint));
+    throw new ParseFailure(createValidationProblem('', `Invalid JSON at ${position}: ${message}`, hint));
   }
 
   function failAtToken(offset: number): never {
     const container =
       parents.length === 0 ? 'root' : Array.isArray(current.value) ? 'array' : 'object';
-    failSyntax(describeSyntaxError(text, offset, { expected, container, isLenient }));
+    failSyntax(describeJsonSyntaxError(text, offset, { expected, container, isLenient }));
   }
 
   function reject(
@@ -67,7 +67,7 @@ function buildValue(text: string, isLenient: boolean): Json {
     hint: string,
   ): never {
     const position = formatPosition(text, offset);
-    throw new ParseFailure(createProblem(formatJsonPath(path), `${message} (${position})`, hint));
+    throw new ParseFailure(createValidationProblem(formatJsonPath(path), `${message} (${position})`, hint));
   }
 
   function addValue(value: Json): void {
@@ -143,7 +143,7 @@ function buildValue(text: string, isLenient: boolean): Json {
       onLiteralValue(value, offset, length) {
         const end = offset + length;
         if (typeof value === 'number' && /\d/.test(text.charAt(end))) {
-          failSyntax({ offset: end, ...LEADING_ZERO });
+          failSyntax({ offset: end, ...LEADING_ZERO_ERROR });
         }
         addValue(readLiteral(offset, length));
       },
@@ -165,7 +165,7 @@ export function parseJsonText(text: string, { isLenient = false } = {}): Result<
 }
 
 /** The offset of the first character that is neither whitespace nor part of a comment. */
-export function findFirstToken(text: string): number {
+export function findFirstJsonTokenOffset(text: string): number {
   const scanner = createScanner(normalizeWhitespace(text), true);
   scanner.scan();
   return scanner.getTokenOffset();

@@ -8,17 +8,17 @@ export interface JsonSyntaxError {
 }
 
 /** `separator`: whatever follows a value, which is a comma, a closing bracket or the end of the input. */
-export type ExpectedToken = 'value' | 'key' | 'colon' | 'separator';
+export type ExpectedJsonToken = 'value' | 'key' | 'colon' | 'separator';
 
 interface ParserState {
-  readonly expected: ExpectedToken;
+  readonly expected: ExpectedJsonToken;
   readonly container: keyof typeof MISSING_SEPARATOR;
   readonly isLenient: boolean;
 }
 
 type Explanation = readonly [message: string, hint?: string];
 
-export const LEADING_ZERO = {
+export const LEADING_ZERO_ERROR = {
   message: 'A number cannot have a leading zero.',
   hint: 'Omit leading zeros and thousands separators: 1000, not 1,000.',
 };
@@ -39,7 +39,7 @@ const LEADING_LITERAL = /^(?:true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+
 const ESCAPE_OR_INVALID = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})|(\\|[^ -\uffff])/g;
 
 /** Describes the likely mistake at `offset`, where the rejected token starts. */
-export function describeSyntaxError(
+export function describeJsonSyntaxError(
   text: string,
   offset: number,
   { expected, container, isLenient }: ParserState,

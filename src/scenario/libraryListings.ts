@@ -1,5 +1,5 @@
 /** Loads the `listing.ts` of every algorithm and workload that has one. */
-import { findInFolder } from '../lib/findInFolder';
+import { findModuleByFolderId } from '../lib/findInFolder';
 import type { LibraryListing } from './types';
 
 const files = import.meta.glob<{ readonly listing: LibraryListing }>(
@@ -9,5 +9,5 @@ const files = import.meta.glob<{ readonly listing: LibraryListing }>(
 
 /** `owner` is the folder name of an algorithm or a workload. */
 export function getLibraryListing(owner: string): LibraryListing {
-  return findInFolder(files, owner)?.listing ?? {};
+  return findModuleByFolderId(files, owner)?.listing ?? {};
 }

@@ -12,7 +12,7 @@ export const MAX_ACCEPTED_FRAGMENT_LENGTH = 32_768;
 /** Maximum decompressed size of a link. Enforced during decompression. */
 export const MAX_INFLATED_BYTES = 256 * 1024;
 /** Maximum size of a scenario file, in UTF-8 bytes. */
-export const MAX_FILE_BYTES = 2 * 1024 * 1024;
+export const MAX_SCENARIO_FILE_BYTES = 2 * 1024 * 1024;
 /** Maximum nesting depth of objects and lists. */
 export const MAX_JSON_DEPTH = 16;
 export const MAX_LIST_ITEMS = 10_000;
@@ -28,12 +28,12 @@ export const MAX_INITIAL_LOG_ENTRIES = 10_000;
 export const MAX_DOCUMENT_INTEGER = 1_000_000;
 export const MAX_COMPARED_CLUSTERS = 3;
 /** Maximum number of playback hints in a scenario's `watch` list. */
-export const MAX_WATCH_ENTRIES = 50;
+export const MAX_PLAYBACK_HINTS = 50;
 
 /** Maximum text lengths. A label is any text displayed on a single line. */
 export const MAX_LABEL_CODE_POINTS = 80;
 export const MAX_SENTENCE_CODE_POINTS = 400;
-export const MAX_ABOUT_CODE_POINTS = 2_000;
+export const MAX_DESCRIPTION_CODE_POINTS = 2_000;
 export const MAX_NOTES_CODE_POINTS = 10_000;
 /** A node ID must fit inside the node's drawing. */
 export const MAX_NODE_ID_LENGTH = 16;
@@ -61,6 +61,6 @@ export const PROTOTYPE_POLLUTION_KEYS: readonly string[] = [
 ];
 
 /** Maximum number of validation problems reported at once. */
-export const MAX_REPORTED_PROBLEMS = 20;
+export const MAX_REPORTED_VALIDATION_PROBLEMS = 20;
 /** Maximum combined length of a problem's path, message and hint, in characters. */
-export const MAX_PROBLEM_LENGTH = 300;
+export const MAX_VALIDATION_MESSAGE_LENGTH = 300;

@@ -4,11 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Command, LinkContent, Scenario } from './types';
+import type { Command, ShareLinkContent, Scenario } from './types';
 import { algorithmRegistry } from '../algorithms/registry';
 import { buildRunSpec } from './buildRunSpec';
 import { loadScenarioLibrary } from './scenarioLibrary';
-import { encodeLink } from './shareLink';
+import { encodeShareLink } from './shareLink';
 import {
   loadScenarioDocument,
   loadScenarioFile,
@@ -23,7 +23,7 @@ interface GoldenLink {
   /** The format version in which the link was created. */
   readonly v: number;
   readonly link: string;
-  readonly content: LinkContent;
+  readonly content: ShareLinkContent;
 }
 
 const GOLDEN_LINKS = JSON.parse(
@@ -44,7 +44,7 @@ describe('golden links', () => {
     const currentFormat = GOLDEN_LINKS.filter(({ v }) => v === SCHEMA_VERSION);
     expect(currentFormat).not.toHaveLength(0);
     for (const { link, content } of currentFormat) {
-      expect(encodeLink(content)).toMatchObject({ ok: true, value: link });
+      expect(encodeShareLink(content)).toMatchObject({ ok: true, value: link });
     }
   });
 });
@@ -60,14 +60,14 @@ describe('comparison links', () => {
     commands: [crash],
   });
   const at = { event: 3, hash: '0'.repeat(32) };
-  const content = (...others: readonly Scenario[]): LinkContent => ({
+  const content = (...others: readonly Scenario[]): ShareLinkContent => ({
     scenario: scenario('raft'),
     at,
     made,
     beside: others.map((one) => ({ scenario: one, at, made })),
   });
-  const encodeOrThrow = (given: LinkContent): string => {
-    const link = encodeLink(given);
+  const encodeOrThrow = (given: ShareLinkContent): string => {
+    const link = encodeShareLink(given);
     if (!link.ok) throw new Error(JSON.stringify(link.problems));
     return link.value;
   };
@@ -102,7 +102,7 @@ describe('comparison links', () => {
 
   it('reject too many clusters', () => {
     const others = ['bully', 'ring', 'paxos'].map(scenario);
-    expect(encodeLink(content(...others))).toMatchObject({
+    expect(encodeShareLink(content(...others))).toMatchObject({
       ok: false,
       problems: [{ path: 'beside', hint: 'Use at most 2.' }],
     });
@@ -172,7 +172,7 @@ describe('the library', () => {
       // A missing text would fall back to its key, which is a single word.
       for (const label of [entry.title, entry.watch]) expect(label, entry.id).toMatch(/^\S+ \S/);
       // Every library scenario fits in a link short enough to need no warning.
-      const link = encodeLink({ scenario, made: getCurrentVersions(algorithm) });
+      const link = encodeShareLink({ scenario, made: getCurrentVersions(algorithm) });
       expect(link.ok && link.notes, entry.id).toBeUndefined();
     }
   });
@@ -196,7 +196,7 @@ describe('file or clipboard text', () => {
     const linked = await opened(link);
     expect(await opened(`Hello Ada,\n> see <https://example.org/${link}>.\n`)).toEqual(linked);
     expect(await opened(JSON.stringify({ link }))).toEqual(linked);
-    const other = encodeLink({
+    const other = encodeShareLink({
       scenario: { ...scenario, v: 2 },
       made: { engine: 1, algorithm: 1 },
     });

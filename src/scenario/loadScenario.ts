@@ -5,28 +5,28 @@
  */
 import * as z from 'zod/mini';
 import type { Algorithm } from '../engine/protocol';
-import type { AnswerMetadata, LinkContent, Problem, Versions, Result, Scenario } from './types';
+import type { LessonAnswerMetadata, ShareLinkContent, Problem, SimulatorVersions, Result, Scenario } from './types';
 import type { ValidationMode } from './validateScenario';
 import { migrateBullyEventCounts } from './migrateBullyV1';
 import type { MigratableRun } from './migrateBullyV1';
 import { parseJsonFile, parseJson, stripTextAroundJson } from './parseJsonText';
-import { findFirstToken } from './jsonParser';
-import { MAX_FILE_BYTES, MAX_REPORTED_PROBLEMS } from './limits';
-import type { DecodedLink } from './shareLink';
+import { findFirstJsonTokenOffset } from './jsonParser';
+import { MAX_SCENARIO_FILE_BYTES, MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
+import type { DecodedShareLink } from './shareLink';
 import {
   LOCAL_RUN_LINK_PREFIX,
   SHARE_LINK_PREFIX,
-  combineRunResults,
+  combineLinkRunValidations,
   decodeLinkContent,
-  decodeLink,
+  decodeShareLink,
   validateDecodedLink,
 } from './shareLink';
-import { migrateAlgorithm, migrateSchema } from './migrations';
+import { migrateAlgorithmVersion, migrateSchemaVersion } from './migrations';
 import { findFirstPastedLink, findPastedLinks } from './pastedLinks';
 import type { PastedLink } from './pastedLinks';
 import type { JsonObject } from './plainJson';
 import { isJsonObject, copyAsPlainJson } from './plainJson';
-import { createProblem, failWithProblem } from './validationProblems';
+import { createValidationProblem, failWithProblem } from './validationProblems';
 import { versionsSchema } from './scenarioSchema';
 import { normalizeScenarioSpelling, normalizeParamNames } from './normalizeSpelling';
 import { loadAlgorithmWithWorkload, parseWorkloadKind } from './loadWorkload';
@@ -37,9 +37,9 @@ export interface LoadedScenario {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
   /** The playhead position at which the link was copied, if recorded. */
-  readonly at?: NonNullable<LinkContent['at']>;
+  readonly at?: NonNullable<ShareLinkContent['at']>;
   /** The versions that saved the scenario. Null if none were recorded. */
-  readonly made: Versions | null;
+  readonly made: SimulatorVersions | null;
   /**
    * The run with its original event counts, present only if they were migrated from an older
    * version. Save it together with the recorded versions (`made`).
@@ -48,7 +48,7 @@ export interface LoadedScenario {
   /** True if the document had format version 1 before it was migrated. */
   readonly isFormat1?: true;
   /** The lesson task that the link claims to answer. */
-  readonly answer?: AnswerMetadata;
+  readonly answer?: LessonAnswerMetadata;
   /** The runs shown next to this one for comparison. */
   readonly beside?: readonly LoadedScenario[];
 }
@@ -78,7 +78,7 @@ export async function loadScenarioDocument(
     ? loadWithCorrections(scenario, made)
     : loadAsWritten(scenario, mode, made));
   if (!read.ok || recorded === undefined || made !== null) return read;
-  const note = createProblem(
+  const note = createValidationProblem(
     'made',
     'The recorded version numbers are invalid and were ignored.',
     'Remove this key, or use the form {"engine": 2, "algorithm": 1}.',
@@ -92,7 +92,7 @@ export async function loadScenarioDocument(
  */
 async function loadWithCorrections(
   document: JsonObject,
-  made: Versions | null,
+  made: SimulatorVersions | null,
 ): Promise<Result<LoadedScenario>> {
   const { document: corrected, notes } = normalizeScenarioSpelling(document);
   const known = [...notes];
@@ -104,7 +104,7 @@ async function loadWithCorrections(
   if (known.length === 0) return read;
   // List dropped keys before corrected ones, because they matter more.
   if (read.ok)
-    return { ...read, notes: [...(read.notes ?? []), ...known].slice(0, MAX_REPORTED_PROBLEMS) };
+    return { ...read, notes: [...(read.notes ?? []), ...known].slice(0, MAX_REPORTED_VALIDATION_PROBLEMS) };
   // A corrected key may hold a value that is invalid for it. Retry without corrections, which drops
   // that key as unknown.
   const uncorrected = await loadAsWritten(document, 'file', made);
@@ -118,7 +118,7 @@ async function loadWithCorrections(
 async function loadAsWritten(
   document: unknown,
   mode: ValidationMode,
-  made: Versions | null,
+  made: SimulatorVersions | null,
   correct: (whole: Algorithm) => unknown = () => document,
 ): Promise<Result<LoadedScenario>> {
   const id = parseAlgorithmId(document);
@@ -138,10 +138,10 @@ async function loadAsWritten(
  * Applies the algorithm's migrations, as for a link. An invalid `v` is left for `validateScenario`
  * to report.
  */
-function migrate(document: JsonObject, made: Versions | null, { version }: Algorithm): JsonObject {
+function migrate(document: JsonObject, made: SimulatorVersions | null, { version }: Algorithm): JsonObject {
   if (made === null) return document;
-  const current = migrateSchema(document);
-  return current.ok ? migrateAlgorithm(current.value, made.algorithm, version) : document;
+  const current = migrateSchemaVersion(document);
+  return current.ok ? migrateAlgorithmVersion(current.value, made.algorithm, version) : document;
 }
 
 function markFormat(document: JsonObject): Pick<LoadedScenario, 'isFormat1'> {
@@ -149,7 +149,7 @@ function markFormat(document: JsonObject): Pick<LoadedScenario, 'isFormat1'> {
 }
 
 const openFragment = (fragment: string): Promise<Result<LoadedScenario>> =>
-  openDecoded(decodeLink(fragment));
+  openDecoded(decodeShareLink(fragment));
 
 /**
  * Loads link content from uncompressed JSON, the format in which runs too large for a link are
@@ -161,10 +161,10 @@ export async function loadLinkContentJson(text: string): Promise<Result<LoadedSc
   return plain.ok ? openDecoded(decodeLinkContent(plain.value)) : plain;
 }
 
-async function openDecoded(decoded: Result<DecodedLink>): Promise<Result<LoadedScenario>> {
+async function openDecoded(decoded: Result<DecodedShareLink>): Promise<Result<LoadedScenario>> {
   if (!decoded.ok) return decoded;
   const { beside = [], ...first } = decoded.value;
-  const runs = combineRunResults(await Promise.all([first, ...beside].map(loadRun)));
+  const runs = combineLinkRunValidations(await Promise.all([first, ...beside].map(loadRun)));
   if (!runs.ok) return runs;
   const [run, ...others] = runs.value;
   return {
@@ -173,7 +173,7 @@ async function openDecoded(decoded: Result<DecodedLink>): Promise<Result<LoadedS
   };
 }
 
-async function loadRun(decoded: Omit<DecodedLink, 'beside'>): Promise<Result<LoadedScenario>> {
+async function loadRun(decoded: Omit<DecodedShareLink, 'beside'>): Promise<Result<LoadedScenario>> {
   const algorithm = await loadDocumentAlgorithm(decoded.algorithm, decoded.document);
   if (!algorithm.ok) return algorithm;
   const run = validateDecodedLink(decoded, algorithm.value);
@@ -202,23 +202,23 @@ function failWithLineNumber(
   return {
     ok: false,
     problems: problems.map(({ path, problem, hint }) =>
-      createProblem(path === '' ? where : `${where}, ${path}`, problem, hint),
+      createValidationProblem(path === '' ? where : `${where}, ${path}`, problem, hint),
     ),
   };
 }
 
 /** Returns a note if the text contains another, different link after this one. */
 function warnAboutOtherLinks(text: string, link: PastedLink): readonly Problem[] {
-  for (const { whole, fragment } of findPastedLinks(text.slice(link.to))) {
-    if (!whole || fragment === link.fragment) continue;
+  for (const { isIntact, fragment } of findPastedLinks(text.slice(link.to))) {
+    if (!isIntact || fragment === link.fragment) continue;
     const problem = 'The text contains several links. Only the first one was opened.';
-    return [createProblem('link', problem, 'Open the other links separately.')];
+    return [createValidationProblem('link', problem, 'Open the other links separately.')];
   }
   return [];
 }
 
 /** Returns the error for a `#kept=` link whose run is not stored on this device. */
-export function failWithMissingLocalRun(): Result<never> {
+export function failWithRunNotStoredLocally(): Result<never> {
   const problem = 'This run was too large to fit in a link, and it is not stored on this device.';
   return failWithProblem(
     'link',
@@ -231,7 +231,7 @@ export function failWithMissingLocalRun(): Result<never> {
 export async function loadScenarioLink(text: string): Promise<Result<LoadedScenario>> {
   const link = findFirstPastedLink(text);
   if (link === null)
-    return text.includes(LOCAL_RUN_LINK_PREFIX) ? failWithMissingLocalRun() : openFragment(text);
+    return text.includes(LOCAL_RUN_LINK_PREFIX) ? failWithRunNotStoredLocally() : openFragment(text);
   const opened = await openFragment(link.fragment);
   if (!opened.ok) return failWithLineNumber(opened.problems, text, link);
   const notes = warnAboutOtherLinks(text, link);
@@ -261,14 +261,14 @@ export async function loadScenarioFile(text: string): Promise<Result<LoadedScena
   );
   if (!read.ok) return read;
   const problem = 'This file is a report. Opened the scenario that it contains.';
-  const note = createProblem('scenario', problem, 'The results in the report are ignored.');
+  const note = createValidationProblem('scenario', problem, 'The results in the report are ignored.');
   return { ...read, notes: [note, ...(read.notes ?? [])] };
 }
 
 /** True if the text starts with a JSON object, other than the output of `sim link`. */
 function isDocument(text: string): boolean {
   const document = stripTextAroundJson(text);
-  return /^\{(?!\s*"link")/.test(document.slice(findFirstToken(document)));
+  return /^\{(?!\s*"link")/.test(document.slice(findFirstJsonTokenOffset(document)));
 }
 
 /**
@@ -276,7 +276,7 @@ function isDocument(text: string): boolean {
  */
 export async function loadScenarioText(text: string): Promise<Result<LoadedScenario>> {
   const isLink =
-    text.length <= MAX_FILE_BYTES && !isDocument(text) && findFirstPastedLink(text) !== null;
+    text.length <= MAX_SCENARIO_FILE_BYTES && !isDocument(text) && findFirstPastedLink(text) !== null;
   return isLink ? loadScenarioLink(text) : loadScenarioFile(text);
 }
 
@@ -286,6 +286,6 @@ export function looksLikeScenarioLink(text: string): boolean {
   return (
     text.trimStart().startsWith(SHARE_LINK_PREFIX) ||
     isUrl ||
-    findFirstPastedLink(text)?.whole === true
+    findFirstPastedLink(text)?.isIntact === true
   );
 }

@@ -6,7 +6,7 @@ import type { Algorithm } from '../engine/protocol';
 import type { Result } from './types';
 import { loadAlgorithm } from '../algorithms/registry';
 import { loadWorkload, workloadKinds } from '../workloads/registry';
-import { formatAlternatives, quoteValue, failWithProblem } from './validationProblems';
+import { formatOrList, quoteValue, failWithProblem } from './validationProblems';
 
 /**
  * Returns the document's workload kind, or undefined if it has no workload. Fails for an unknown
@@ -18,7 +18,7 @@ export function parseWorkloadKind(document: unknown): Result<string | undefined>
   }
   const workload: unknown = Reflect.get(document, 'workload');
   if (workload === undefined) return { ok: true, value: undefined };
-  const hint = `Use ${formatAlternatives(workloadKinds)}.`;
+  const hint = `Use ${formatOrList(workloadKinds)}.`;
   if (typeof workload !== 'object' || workload === null || !Object.hasOwn(workload, 'kind')) {
     return failWithProblem('workload.kind', 'The workload has no "kind" key.', hint);
   }
@@ -38,9 +38,9 @@ export async function loadAlgorithmWithWorkload(
 ): Promise<Algorithm | null> {
   const algorithm = await loadAlgorithm(id);
   if (algorithm === null || kind === undefined) return algorithm;
-  const [{ withWorkload }, workload] = await Promise.all([
+  const [{ addWorkloadToAlgorithm }, workload] = await Promise.all([
     import('../workloads/withWorkload'),
     loadWorkload(kind),
   ]);
-  return withWorkload(algorithm, workload);
+  return addWorkloadToAlgorithm(algorithm, workload);
 }

@@ -10,7 +10,7 @@ import { buildRunSpec } from './buildRunSpec';
 import { parseJsonFile } from './parseJsonText';
 import { inflateWithLimit } from './inflate';
 import { MAX_INFLATED_BYTES } from './limits';
-import { decodeLink, validateDecodedLink } from './shareLink';
+import { decodeShareLink, validateDecodedLink } from './shareLink';
 import { validateScenario } from './validateScenario';
 import type { MaliciousInput } from './testing/maliciousInputs';
 import { MALICIOUS_INPUT_CLASSES, createDeflateBomb } from './testing/maliciousInputs';
@@ -25,7 +25,7 @@ const arrayKeys = Reflect.ownKeys(Array.prototype);
 
 function openInput({ as, text }: MaliciousInput): Result<Scenario> {
   if (as === 'link') {
-    const decoded = decodeLink(text, ['toy']);
+    const decoded = decodeShareLink(text, ['toy']);
     if (!decoded.ok) return decoded;
     const content = validateDecodedLink(decoded.value, fullStubAlgorithm);
     return content.ok ? { ok: true, value: content.value.scenario } : content;

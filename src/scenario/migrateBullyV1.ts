@@ -8,7 +8,7 @@ import { Kernel } from '../engine/kernel';
 import type { Algorithm, NodeId, Step } from '../engine/protocol';
 import { Trace } from '../engine/trace';
 import { buildRunSpec } from './buildRunSpec';
-import type { LinkContent, Versions } from './types';
+import type { ShareLinkContent, SimulatorVersions } from './types';
 
 const DEFERRAL_RULES: ReadonlySet<string> = new Set(['DL1', 'DL2']);
 
@@ -21,7 +21,7 @@ const MAX_REPLAY_EVENTS = 100_000;
 /** An `after` value that delays a command until all other events with its timestamp are handled. */
 const AFTER_ALL_EVENTS = Number.MAX_SAFE_INTEGER;
 
-export type MigratableRun = Pick<LinkContent, 'scenario' | 'at'>;
+export type MigratableRun = Pick<ShareLinkContent, 'scenario' | 'at'>;
 
 type MigratedRun = MigratableRun & { readonly saved?: MigratableRun };
 
@@ -52,7 +52,7 @@ function isStillDue(kernel: Kernel, { node, timer }: Deferral): boolean {
 /** Translates the event counts of a run saved by Bully version 1. Returns any other run unchanged. */
 export function migrateBullyEventCounts(
   run: MigratableRun,
-  versions: Versions | null,
+  versions: SimulatorVersions | null,
   algorithm: Algorithm,
 ): MigratedRun {
   if (algorithm.id !== 'bully' || versions?.algorithm !== 1) return run;

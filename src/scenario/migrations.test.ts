@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from './plainJson';
 import type { AlgorithmMigration, SchemaMigration } from './migrations';
-import { migrateAlgorithm, migrateSchema, withDefaultParam } from './migrations';
+import { migrateAlgorithmVersion, migrateSchemaVersion, withDefaultParam } from './migrations';
 
 function deepFreeze(document: JsonObject): JsonObject {
   for (const value of Object.values(document)) {
@@ -24,7 +24,7 @@ const CHAIN: readonly SchemaMigration[] = [
 ];
 
 function migrateOrThrow(document: JsonObject): JsonObject {
-  const result = migrateSchema(document, CHAIN, 3);
+  const result = migrateSchemaVersion(document, CHAIN, 3);
   if (!result.ok) throw new Error(result.problems[0]?.problem);
   return result.value;
 }
@@ -49,18 +49,18 @@ describe('schema migrations', () => {
   });
 
   it('reject a newer version with a hint, and reject invalid versions', () => {
-    expect(migrateSchema({ v: 4 }, CHAIN, 3)).toMatchObject({
+    expect(migrateSchemaVersion({ v: 4 }, CHAIN, 3)).toMatchObject({
       ok: false,
       problems: [{ path: 'v', hint: expect.stringContaining('Reload the page') as string }],
     });
     for (const v of [0, -1, 1.5, '1', null, true]) {
-      expect(migrateSchema({ v }, CHAIN, 3).ok).toBe(false);
+      expect(migrateSchemaVersion({ v }, CHAIN, 3).ok).toBe(false);
     }
-    expect(migrateSchema({}, CHAIN, 3)).toMatchObject({ problems: [{ hint: 'Add "v": 3.' }] });
+    expect(migrateSchemaVersion({}, CHAIN, 3)).toMatchObject({ problems: [{ hint: 'Add "v": 3.' }] });
   });
 
   it('fail if a migration step is missing', () => {
-    expect(migrateSchema({ v: 1 }, CHAIN.slice(1), 3)).toMatchObject({
+    expect(migrateSchemaVersion({ v: 1 }, CHAIN.slice(1), 3)).toMatchObject({
       problems: [{ problem: 'Format version 1 is not supported.' }],
     });
   });
@@ -76,9 +76,9 @@ describe('algorithm migrations', () => {
 
   it("write the saved version's default into an older document", () => {
     const document = deepFreeze({ v: 1, algorithm: 'toy', nodes: 3 });
-    expect(migrateAlgorithm(document, 1, 3, table)['params']).toEqual({ tries: 5 });
-    expect(migrateAlgorithm(document, 2, 3, table)['params']).toEqual({ tries: 6 });
-    expect(migrateAlgorithm(document, 3, 3, table)).toBe(document);
+    expect(migrateAlgorithmVersion(document, 1, 3, table)['params']).toEqual({ tries: 5 });
+    expect(migrateAlgorithmVersion(document, 2, 3, table)['params']).toEqual({ tries: 6 });
+    expect(migrateAlgorithmVersion(document, 3, 3, table)).toBe(document);
   });
 
   it('are applied once each, oldest first', () => {
@@ -88,22 +88,22 @@ describe('algorithm migrations', () => {
       change: (document) => ({ ...document, notes: `${String(document['notes'])}${from}` }),
     }));
     const document = deepFreeze({ v: 1, algorithm: 'toy', notes: '' });
-    expect(migrateAlgorithm(document, 1, 4, steps)['notes']).toBe('123');
-    expect(migrateAlgorithm(document, 2, 3, steps)['notes']).toBe('2');
+    expect(migrateAlgorithmVersion(document, 1, 4, steps)['notes']).toBe('123');
+    expect(migrateAlgorithmVersion(document, 2, 3, steps)['notes']).toBe('2');
   });
 
   it('keep explicit values', () => {
     const document = deepFreeze({ v: 1, algorithm: 'toy', params: { tries: 1, winner: 'min' } });
-    expect(migrateAlgorithm(document, 1, 3, table)).toEqual(document);
+    expect(migrateAlgorithmVersion(document, 1, 3, table)).toEqual(document);
   });
 
   it('are idempotent', () => {
-    const once = migrateAlgorithm(deepFreeze({ v: 1, algorithm: 'toy' }), 1, 3, table);
-    expect(migrateAlgorithm(deepFreeze(once), 1, 3, table)).toEqual(once);
+    const once = migrateAlgorithmVersion(deepFreeze({ v: 1, algorithm: 'toy' }), 1, 3, table);
+    expect(migrateAlgorithmVersion(deepFreeze(once), 1, 3, table)).toEqual(once);
   });
 
   it('leave a document from a newer version unchanged', () => {
     const document = deepFreeze({ v: 1, algorithm: 'toy' });
-    expect(migrateAlgorithm(document, 9, 3, table)).toBe(document);
+    expect(migrateAlgorithmVersion(document, 9, 3, table)).toBe(document);
   });
 });

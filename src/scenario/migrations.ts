@@ -26,7 +26,7 @@ const SCHEMA_MIGRATIONS: readonly SchemaMigration[] = [{ from: 1, change: migrat
  * Migrates a document to the current schema. Rejects a missing or invalid `v`, and advises updating
  * the app for a newer one. The optional arguments are for tests.
  */
-export function migrateSchema(
+export function migrateSchemaVersion(
   document: JsonObject,
   migrations: readonly SchemaMigration[] = SCHEMA_MIGRATIONS,
   current: number = SCHEMA_VERSION,
@@ -83,7 +83,7 @@ const ALGORITHM_MIGRATIONS: readonly AlgorithmMigration[] = [];
  * migration applies, or that version is newer than the current one, the document is returned
  * unchanged. It still runs, and the link's trace hash shows whether the run was reproduced.
  */
-export function migrateAlgorithm(
+export function migrateAlgorithmVersion(
   document: JsonObject,
   savedVersion: number,
   current: number,

@@ -5,16 +5,16 @@
  */
 import { algorithmRegistry } from '../algorithms/registry';
 import type { Algorithm, Json } from '../engine/protocol';
-import { selectVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/variants';
 import { workloadKinds } from '../workloads/registry';
 import { COMMAND_NAMES } from './commandSchema';
-import { TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
-import { MAX_NODES, MAX_REPORTED_PROBLEMS } from './limits';
+import { COMMAND_TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
+import { MAX_NODES, MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
 import { matchIgnoringCase } from './fuzzyMatch';
 import type { JsonObject } from './plainJson';
 import { isJsonObject } from './plainJson';
 import type { PathSegment } from './validationProblems';
-import { createProblem, quoteValue } from './validationProblems';
+import { createValidationProblem, quoteValue } from './validationProblems';
 import { SCENARIO_KEYS } from './scenarioSchema';
 import type { Problem } from './types';
 
@@ -53,7 +53,7 @@ function normalizeKeys(
 }
 
 const createCorrectionNote = (path: readonly PathSegment[], typed: string, key: string): Problem =>
-  createProblem(
+  createValidationProblem(
     [...path, typed],
     `The key ${quoteValue(typed)} was interpreted as ${quoteValue(key)}.`,
     'Correct the spelling.',
@@ -65,12 +65,12 @@ class SpellingNormalizer {
   private readonly names: readonly string[];
 
   constructor(ids: readonly string[]) {
-    this.names = [...ids, ...TARGET_ROLES, STORE_LEADER_ROLE];
+    this.names = [...ids, ...COMMAND_TARGET_ROLES, STORE_LEADER_ROLE];
   }
 
   object(object: JsonObject, path: readonly PathSegment[]): JsonObject {
     const entries = normalizeKeys(object, SCENARIO_KEYS, (typed, key) => {
-      if (this.noted.has(typed) || this.notes.length >= MAX_REPORTED_PROBLEMS) return;
+      if (this.noted.has(typed) || this.notes.length >= MAX_REPORTED_VALIDATION_PROBLEMS) return;
       this.noted.add(typed);
       this.notes.push(createCorrectionNote(path, typed, key));
     });
@@ -158,7 +158,7 @@ export function normalizeDocumentKeys(
   };
   return {
     document: object(document, []),
-    notes: [...notes.values()].slice(0, MAX_REPORTED_PROBLEMS),
+    notes: [...notes.values()].slice(0, MAX_REPORTED_VALIDATION_PROBLEMS),
   };
 }
 
@@ -207,7 +207,7 @@ export function normalizeParamNames(
   const { variant } = isJsonObject(params) ? params : {};
   const variantParam =
     variant === undefined ? {} : { variant: normalizeWord(variant, baseAlgorithm.variantNames) };
-  const names = selectVariant(baseAlgorithm, variantParam).params.map(({ name }) => name);
+  const names = selectAlgorithmVariant(baseAlgorithm, variantParam).params.map(({ name }) => name);
   const workloadKeys = ['kind', ...(baseAlgorithm.workload?.params ?? []).map(({ name }) => name)];
   const command = (one: Json, at: number): Json =>
     isJsonObject(one) && one['do'] === 'set' && one['params'] !== undefined
@@ -224,5 +224,5 @@ export function normalizeParamNames(
     }),
     ...(Array.isArray(commands) && { commands: (commands as readonly Json[]).map(command) }),
   };
-  return { document: corrected, notes: notes.slice(0, MAX_REPORTED_PROBLEMS) };
+  return { document: corrected, notes: notes.slice(0, MAX_REPORTED_VALIDATION_PROBLEMS) };
 }

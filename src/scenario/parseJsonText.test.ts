@@ -1,7 +1,7 @@
 /** Tests JSON file parsing: the size limit, byte order marks and syntax error messages. */
 import { describe, expect, it } from 'vitest';
 import { parseJsonFile } from './parseJsonText';
-import { MAX_FILE_BYTES } from './limits';
+import { MAX_SCENARIO_FILE_BYTES } from './limits';
 
 /** Creates a JSON string of exactly `bytes` UTF-8 bytes, mostly from two-byte characters. */
 function createJsonOfSize(bytes: number): string {
@@ -16,15 +16,15 @@ describe('parseJsonFile', () => {
   });
 
   it('accepts at most 2 MiB of UTF-8', () => {
-    expect(parseJsonFile(createJsonOfSize(MAX_FILE_BYTES)).ok).toBe(true);
-    const over = createJsonOfSize(MAX_FILE_BYTES + 1);
-    expect(over.length).toBeLessThan(MAX_FILE_BYTES);
+    expect(parseJsonFile(createJsonOfSize(MAX_SCENARIO_FILE_BYTES)).ok).toBe(true);
+    const over = createJsonOfSize(MAX_SCENARIO_FILE_BYTES + 1);
+    expect(over.length).toBeLessThan(MAX_SCENARIO_FILE_BYTES);
     expect(parseJsonFile(over)).toMatchObject({
       ok: false,
       problems: [{ problem: 'The file is larger than 2 MiB.' }],
     });
-    expect(parseJsonFile(`"${'🗳'.repeat(MAX_FILE_BYTES / 4)}"`).ok).toBe(false);
-    expect(parseJsonFile(`"${'🗳'.repeat(MAX_FILE_BYTES / 4 - 1)}"`).ok).toBe(true);
+    expect(parseJsonFile(`"${'🗳'.repeat(MAX_SCENARIO_FILE_BYTES / 4)}"`).ok).toBe(false);
+    expect(parseJsonFile(`"${'🗳'.repeat(MAX_SCENARIO_FILE_BYTES / 4 - 1)}"`).ok).toBe(true);
   });
 
   it('rejects an empty file', () => {

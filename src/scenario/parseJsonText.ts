@@ -1,8 +1,8 @@
 /** Parses untrusted text as JSON, within limits on size and depth. Other modules validate the content. */
 import type { Json } from '../engine/protocol';
 import type { Result } from './types';
-import { findFirstToken, parseJsonText } from './jsonParser';
-import { MAX_FILE_BYTES } from './limits';
+import { findFirstJsonTokenOffset, parseJsonText } from './jsonParser';
+import { MAX_SCENARIO_FILE_BYTES } from './limits';
 import { failWithProblem } from './validationProblems';
 
 /** Parses strict JSON. On failure, reports only the first problem. */
@@ -39,13 +39,13 @@ const NPM_BANNER = /^\s*(?:> .*\n\s*)+(?=\{)/;
  * other text unchanged.
  */
 export function stripTextAroundJson(text: string): string {
-  if (text.charAt(findFirstToken(text)) === '{') return text;
+  if (text.charAt(findFirstJsonTokenOffset(text)) === '{') return text;
   const banner = NPM_BANNER.exec(text)?.[0].length ?? 0;
   if (banner > 0) return sliceKeepingLineNumbers(text, banner);
-  const [open, close] = text.slice(0, MAX_FILE_BYTES).matchAll(CODE_FENCE);
+  const [open, close] = text.slice(0, MAX_SCENARIO_FILE_BYTES).matchAll(CODE_FENCE);
   if (open === undefined) return text;
   const inner = sliceKeepingLineNumbers(text, open.index + open[0].length, close?.index);
-  return inner.charAt(findFirstToken(inner)) === '{' ? inner : text;
+  return inner.charAt(findFirstJsonTokenOffset(inner)) === '{' ? inner : text;
 }
 
 /**
@@ -54,7 +54,7 @@ export function stripTextAroundJson(text: string): string {
  * duplicate keys.
  */
 export function parseJsonFile(text: string): Result<Json> {
-  if (text.length > MAX_FILE_BYTES || countUtf8Bytes(text, MAX_FILE_BYTES) > MAX_FILE_BYTES) {
+  if (text.length > MAX_SCENARIO_FILE_BYTES || countUtf8Bytes(text, MAX_SCENARIO_FILE_BYTES) > MAX_SCENARIO_FILE_BYTES) {
     const hint = 'Conclave files are much smaller. Check that you chose the right file.';
     return failWithProblem('', 'The file is larger than 2 MiB.', hint);
   }

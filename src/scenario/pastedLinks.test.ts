@@ -5,7 +5,7 @@
 import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeLink, encodeLink, unpackScenarioFragment } from './shareLink';
+import { decodeShareLink, encodeShareLink, unpackScenarioFragment } from './shareLink';
 import { findFirstPastedLink, findPastedLinks } from './pastedLinks';
 import { arbitraryLinkContent } from './testing/arbitraryScenarios';
 
@@ -16,7 +16,7 @@ function createLink(seed: string, crashes = 0): string {
     node: `n${(at % 5) + 1}`,
   }));
   const scenario = { v: 2, algorithm: 'raft', nodes: 5, seed, commands } as const;
-  const link = encodeLink({ scenario, made: { engine: 1, algorithm: 1 } });
+  const link = encodeShareLink({ scenario, made: { engine: 1, algorithm: 1 } });
   if (!link.ok) throw new Error(JSON.stringify(link.problems));
   return link.value;
 }
@@ -100,7 +100,7 @@ it('recovers the exact link for any line wrapping and trailing text', () => {
     between,
     after,
     (content, every, gap, more) => {
-      const link = encodeLink(content);
+      const link = encodeShareLink(content);
       fc.pre(link.ok && link.value.length < 3000);
       const text = wrapLines(HOST + link.value, every, gap) + more;
       expect(findFirstPastedLink(text)).toMatchObject({ fragment: link.value, whole: true });
@@ -151,8 +151,8 @@ describe('multiple links', () => {
 describe('text without an intact link', () => {
   const getProblem = (text: string): string | undefined => {
     const found = findFirstPastedLink(text);
-    expect(found?.whole).toBe(false);
-    const decoded = decodeLink(found?.fragment ?? '');
+    expect(found?.isIntact).toBe(false);
+    const decoded = decodeShareLink(found?.fragment ?? '');
     return decoded.ok ? undefined : decoded.problems[0]?.problem;
   };
 

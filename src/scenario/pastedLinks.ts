@@ -15,7 +15,7 @@ export interface PastedLink {
    */
   readonly fragment: string;
   /** True if the link is intact and can be decompressed. */
-  readonly whole: boolean;
+  readonly isIntact: boolean;
   /** The text before the URL on the same line, such as `Ada` in `Ada: http://...`. */
   readonly note: string;
   /**
@@ -191,7 +191,7 @@ export function* findPastedLinks(text: string): Generator<PastedLink, void> {
     previousEnd = to + matchAt(APPENDED_PARAMS, text, to).length;
     yield {
       fragment: SHARE_LINK_PREFIX + letters,
-      whole: intact !== null,
+      isIntact: intact !== null,
       note: cleanNote(text.slice(Math.max(line, from - MAX_LOOKBEHIND_LENGTH), from)),
       from,
       to: previousEnd,
@@ -208,7 +208,7 @@ export function* findPastedLinks(text: string): Generator<PastedLink, void> {
 export function findFirstPastedLink(text: string): PastedLink | null {
   let first: PastedLink | null = null;
   for (const link of findPastedLinks(text)) {
-    if (link.whole) return link;
+    if (link.isIntact) return link;
     first ??= link;
   }
   return first;

@@ -11,9 +11,9 @@ import {
   PROTOTYPE_POLLUTION_KEYS,
   MAX_LIST_ITEMS,
   MAX_OBJECT_KEYS,
-  MAX_REPORTED_PROBLEMS,
+  MAX_REPORTED_VALIDATION_PROBLEMS,
 } from './limits';
-import { createProblem, quoteValue, failWithProblems } from './validationProblems';
+import { createValidationProblem, quoteValue, failWithProblems } from './validationProblems';
 
 const LONE_SURROGATE = /\p{Cs}/u;
 
@@ -93,11 +93,11 @@ class JsonCopier {
   }
 
   private isBelowProblemLimit(): boolean {
-    return this.problems.length < MAX_REPORTED_PROBLEMS;
+    return this.problems.length < MAX_REPORTED_VALIDATION_PROBLEMS;
   }
 
   private report(problem: string, hint: string): null {
-    this.problems.push(createProblem(this.path, problem, hint));
+    this.problems.push(createValidationProblem(this.path, problem, hint));
     return null;
   }
 }

@@ -2,7 +2,7 @@
  * Loads the highlights (the event each preset demonstrates) of every algorithm and workload. They
  * are in a separate module in each folder because only the scenario library needs them.
  */
-import { findInFolder } from '../lib/findInFolder';
+import { findModuleByFolderId } from '../lib/findInFolder';
 import type { ScenarioHighlight, PresetHighlights } from './types';
 
 const files = import.meta.glob<{ readonly highlights: PresetHighlights }>(
@@ -14,7 +14,7 @@ const files = import.meta.glob<{ readonly highlights: PresetHighlights }>(
  * Returns the preset highlights of `owner`, which is the folder name of an algorithm or a workload.
  */
 export function getPresetHighlights(owner: string): PresetHighlights {
-  return findInFolder(files, owner)?.highlights ?? {};
+  return findModuleByFolderId(files, owner)?.highlights ?? {};
 }
 
 /**

@@ -2,20 +2,20 @@
  * The built-in scenario library: the presets of every registered algorithm and workload. Listing
  * them requires loading the algorithms, so the functions are asynchronous.
  */
-import type { Algorithm, Preset } from '../engine/protocol';
+import type { Algorithm, ScenarioPreset } from '../engine/protocol';
 import type { DifficultyLevel, ScenarioTopic } from './classifyScenario';
 import { getScenarioDifficulty, getScenarioTopic } from './classifyScenario';
 import type { Result, Scenario } from './types';
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import { loadWorkload, workloadRegistry } from '../workloads/registry';
-import type { WorkloadEntry } from '../workloads/registry';
+import type { WorkloadRegistryEntry } from '../workloads/registry';
 import { loadAlgorithmWithWorkload } from './loadWorkload';
-import { getAlgorithmPresets, getTextsWithPresets } from './algorithmPresets';
+import { getAlgorithmPresets, getAlgorithmAndPresetTexts } from './algorithmPresets';
 import { getPresetHighlightField } from './presetHighlights';
 import { parseAlgorithmId, validateScenario } from './validateScenario';
 
 /** A built-in scenario as listed in the library. */
-export interface LibraryEntry {
+export interface ScenarioLibraryEntry {
   /** Unique across the library, for example `raft/split-vote`. */
   readonly id: string;
   readonly algorithm: string;
@@ -34,7 +34,7 @@ export interface LibraryEntry {
 }
 
 function loadPreset(
-  { id, scenario: example }: Preset,
+  { id, scenario: example }: ScenarioPreset,
   owner: string,
   algorithm: Algorithm,
 ): Result<{ readonly scenario: Scenario; readonly algorithm: Algorithm }> {
@@ -45,11 +45,11 @@ function loadPreset(
   return { ok: true, value: { scenario: scenario.value, algorithm } };
 }
 
-function createEntry(owner: string, preset: Preset, algorithm: Algorithm): LibraryEntry {
+function createEntry(owner: string, preset: ScenarioPreset, algorithm: Algorithm): ScenarioLibraryEntry {
   // Skip validation: a test loads every preset, and validating them all here would cause a
   // noticeable delay.
   const scenario = preset.scenario as unknown as Scenario;
-  const texts = getTextsWithPresets(algorithm);
+  const texts = getAlgorithmAndPresetTexts(algorithm);
   const variant = scenario.params?.['variant'] ?? algorithm.variantNames[0];
   return {
     id: `${owner}/${preset.id}`,
@@ -65,7 +65,7 @@ function createEntry(owner: string, preset: Preset, algorithm: Algorithm): Libra
 }
 
 /** Returns an algorithm's built-in scenarios in declaration order. */
-export function getAlgorithmLibraryEntries(algorithm: Algorithm): readonly LibraryEntry[] {
+export function getAlgorithmLibraryEntries(algorithm: Algorithm): readonly ScenarioLibraryEntry[] {
   return getAlgorithmPresets(algorithm).map((preset) =>
     createEntry(algorithm.id, preset, algorithm),
   );
@@ -75,17 +75,17 @@ export function getAlgorithmLibraryEntries(algorithm: Algorithm): readonly Libra
  * A workload's built-in scenarios. `algorithm` has the workload attached and supplies the scenario
  * texts.
  */
-export interface WorkloadCatalog {
+export interface WorkloadScenarioCatalog {
   readonly kind: string;
   readonly name: string;
   readonly idea: string;
   readonly algorithm: Algorithm;
-  readonly entries: readonly LibraryEntry[];
+  readonly entries: readonly ScenarioLibraryEntry[];
 }
 
-async function loadWorkloadCatalog({ kind, name }: WorkloadEntry): Promise<WorkloadCatalog> {
+async function loadWorkloadCatalog({ kind, name }: WorkloadRegistryEntry): Promise<WorkloadScenarioCatalog> {
   const { idea, presets } = await loadWorkload(kind);
-  const entries: LibraryEntry[] = [];
+  const entries: ScenarioLibraryEntry[] = [];
   let first: Algorithm | null = null;
   for (const preset of presets) {
     const id = parseAlgorithmId(preset.scenario);
@@ -100,7 +100,7 @@ async function loadWorkloadCatalog({ kind, name }: WorkloadEntry): Promise<Workl
 }
 
 /** Loads the built-in scenarios of every workload, in registry order. */
-export function loadWorkloadCatalogs(): Promise<readonly WorkloadCatalog[]> {
+export function loadWorkloadCatalogs(): Promise<readonly WorkloadScenarioCatalog[]> {
   return Promise.all(workloadRegistry.map(loadWorkloadCatalog));
 }
 
@@ -108,7 +108,7 @@ export function loadWorkloadCatalogs(): Promise<readonly WorkloadCatalog[]> {
  * Loads all built-in scenarios in registry order: first those of the algorithms, then those of the
  * workloads.
  */
-export async function loadScenarioLibrary(): Promise<readonly LibraryEntry[]> {
+export async function loadScenarioLibrary(): Promise<readonly ScenarioLibraryEntry[]> {
   const loads = await Promise.all(algorithmRegistry.map((registryEntry) => registryEntry.load()));
   const catalogs = await loadWorkloadCatalogs();
   return [
@@ -121,7 +121,7 @@ export async function loadScenarioLibrary(): Promise<readonly LibraryEntry[]> {
  * Loads the scenarios of a single algorithm or workload. Returns an empty list for an unknown
  * `owner`.
  */
-async function loadOwnerEntries(owner: string): Promise<readonly LibraryEntry[]> {
+async function loadOwnerEntries(owner: string): Promise<readonly ScenarioLibraryEntry[]> {
   const algorithm = await loadAlgorithm(owner);
   if (algorithm !== null) return getAlgorithmLibraryEntries(algorithm);
   const workloadEntry = workloadRegistry.find(({ kind }) => kind === owner);
@@ -132,7 +132,7 @@ async function loadOwnerEntries(owner: string): Promise<readonly LibraryEntry[]>
  * Finds a built-in scenario by ID without loading the entire library. Returns null if there is
  * none.
  */
-export async function findLibraryEntry(id: string): Promise<LibraryEntry | null> {
+export async function findLibraryEntry(id: string): Promise<ScenarioLibraryEntry | null> {
   const entries = await loadOwnerEntries(id.slice(0, Math.max(0, id.indexOf('/'))));
   return entries.find((entry) => entry.id === id) ?? null;
 }
@@ -151,7 +151,7 @@ function serializeRun(scenario: Scenario): string {
  * Finds the built-in scenario that produces the same run as `scenario`. Returns null if there is
  * none.
  */
-export async function findEquivalentLibraryEntry(scenario: Scenario): Promise<LibraryEntry | null> {
+export async function findEquivalentLibraryEntry(scenario: Scenario): Promise<ScenarioLibraryEntry | null> {
   const { algorithm, workload, seed } = scenario;
   const owners = workload === undefined ? [algorithm] : [algorithm, workload.kind];
   for (const owner of owners) {

@@ -4,12 +4,12 @@
  * Command schemas and cross-field checks are in separate modules.
  */
 import * as z from 'zod/mini';
-import type { AnswerMetadata, LinkedRun, Scenario, Versions, WorkloadConfig } from './types';
-import { highlightFields } from './conditionSchema';
+import type { LessonAnswerMetadata, RunInShareLink, Scenario, SimulatorVersions, WorkloadConfig } from './types';
+import { highlightSchemaFields } from './conditionSchema';
 import type { FieldSchema } from './schemaCombinators';
 import type { ObjectSchemaFactory } from './sharedSchemas';
 import {
-  MAX_ABOUT_CODE_POINTS,
+  MAX_DESCRIPTION_CODE_POINTS,
   MAX_CLOCK_DRIFT_PPM,
   MAX_COMPARED_CLUSTERS,
   MAX_INITIAL_LOG_ENTRIES,
@@ -21,12 +21,12 @@ import {
   MAX_EVENTS_PER_RUN,
   MAX_SENTENCE_CODE_POINTS,
   MAX_TIME_MS,
-  MAX_WATCH_ENTRIES,
+  MAX_PLAYBACK_HINTS,
 } from './limits';
 import { createCommandListSchema } from './commandSchema';
 import {
   recordSchema,
-  dispatchSchema,
+  selectSchemaByValue,
   customSchema,
   listSchema,
   pairSchema,
@@ -45,10 +45,10 @@ import {
 import {
   anyJsonSchema,
   networkLinkNameSchema,
-  createLinkRuleFields,
+  createLinkSettingsSchemaFields,
   looseObjectSchema,
   optionalKey,
-  createKeyCollectingFactory,
+  createKeyCollectingSchemaFactory,
   ratioSchema,
   strictObjectSchema,
 } from './sharedSchemas';
@@ -58,7 +58,7 @@ function createNodesSchema(object: ObjectSchemaFactory): FieldSchema<Scenario['n
   const priority = optionalKey(integerSchema(0, MAX_DOCUMENT_INTEGER));
   const list = listSchema(object({ id: nodeIdSchema, priority }), 1, MAX_NODES, 'nodes');
   const count = integerSchema(1, MAX_NODES);
-  return dispatchSchema<Scenario['nodes']>((value) => (Array.isArray(value) ? list : count));
+  return selectSchemaByValue<Scenario['nodes']>((value) => (Array.isArray(value) ? list : count));
 }
 
 /** Workload parameters are validated by the compatibility check, once the workload is loaded. */
@@ -68,7 +68,7 @@ const workloadSchema = recordSchema(
 ) as unknown as FieldSchema<WorkloadConfig>;
 
 function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario> {
-  const rules = createLinkRuleFields(object);
+  const rules = createLinkSettingsSchemaFields(object);
   const clock = object({
     ppm: optionalKey(integerSchema(-MAX_CLOCK_DRIFT_PPM, MAX_CLOCK_DRIFT_PPM)),
     offsetMs: optionalKey(numberSchema({ min: -MAX_TIME_MS, max: MAX_TIME_MS, ms: true })),
@@ -79,7 +79,7 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
     MAX_INITIAL_LOG_ENTRIES,
     'terms',
   );
-  const pace = dispatchSchema<'auto' | number>((value) =>
+  const pace = selectSchemaByValue<'auto' | number>((value) =>
     typeof value === 'number'
       ? numberSchema({ min: MIN_PLAYBACK_SPEED, max: MAX_PLAYBACK_SPEED })
       : enumSchema(['auto']),
@@ -91,7 +91,7 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
   return object({
     v: z.literal(2),
     name: optionalKey(singleLineTextSchema()),
-    about: optionalKey(multilineTextSchema(MAX_ABOUT_CODE_POINTS)),
+    about: optionalKey(multilineTextSchema(MAX_DESCRIPTION_CODE_POINTS)),
     algorithm: singleLineTextSchema(),
     nodes: createNodesSchema(object),
     seed: optionalKey(singleLineTextSchema()),
@@ -121,8 +121,8 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
     commands: optionalKey(createCommandListSchema(object)),
     untilMs: optionalKey(numberSchema(POSITIVE_TIME_BOUNDS)),
     shiftMs: optionalKey(rangeSchema(TIME_BOUNDS)),
-    point: optionalKey(object(highlightFields)),
-    watch: optionalKey(listSchema(watchEntry, 0, MAX_WATCH_ENTRIES, '"watch" entries')),
+    point: optionalKey(object(highlightSchemaFields)),
+    watch: optionalKey(listSchema(watchEntry, 0, MAX_PLAYBACK_HINTS, '"watch" entries')),
     notes: optionalKey(multilineTextSchema(MAX_NOTES_CODE_POINTS)),
     view: optionalKey(
       object({
@@ -143,7 +143,7 @@ const keys = new Set<string>();
 
 /** The scenario schema that rejects unknown keys. */
 export const strictScenarioSchema: FieldSchema<Scenario> = createScenarioSchema(
-  createKeyCollectingFactory(keys),
+  createKeyCollectingSchemaFactory(keys),
 );
 /** All keys that can appear anywhere in a scenario, excluding node IDs and parameter names. */
 export const SCENARIO_KEYS: readonly string[] = [...keys];
@@ -151,13 +151,13 @@ export const SCENARIO_KEYS: readonly string[] = [...keys];
 export const looseScenarioSchema: FieldSchema<Scenario> = createScenarioSchema(looseObjectSchema);
 
 /** Schema for the simulator versions recorded in a link or a file (its `made` key). */
-export const versionsSchema: FieldSchema<Versions> = strictObjectSchema({
+export const versionsSchema: FieldSchema<SimulatorVersions> = strictObjectSchema({
   engine: integerSchema(1, MAX_DOCUMENT_INTEGER),
   algorithm: integerSchema(1, MAX_DOCUMENT_INTEGER),
   workload: optionalKey(integerSchema(1, MAX_DOCUMENT_INTEGER)),
 });
 
-export type UnvalidatedLinkRun = Omit<LinkedRun, 'scenario'> & { readonly scenario: unknown };
+export type UnvalidatedLinkRun = Omit<RunInShareLink, 'scenario'> & { readonly scenario: unknown };
 
 const linkRunFields = {
   scenario: z.unknown(),
@@ -177,7 +177,7 @@ const linkRunFields = {
 /** Strict schema for the contents of a share link. The scenarios in it are validated separately. */
 export const linkEnvelopeSchema: FieldSchema<
   UnvalidatedLinkRun & {
-    readonly answer?: AnswerMetadata;
+    readonly answer?: LessonAnswerMetadata;
     readonly beside?: readonly UnvalidatedLinkRun[];
   }
 > = strictObjectSchema({

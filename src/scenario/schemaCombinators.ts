@@ -4,7 +4,7 @@
  */
 import * as z from 'zod/mini';
 import type { PathSegment } from './validationProblems';
-import { MAX_REPORTED_PROBLEMS } from './limits';
+import { MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
 import { quoteValue } from './validationProblems';
 
 /**
@@ -80,7 +80,7 @@ export function customSchema<T>(
  * Creates a schema that delegates to the schema `pick` selects for the value. If none applies,
  * `pick` calls `report` and returns undefined.
  */
-export function dispatchSchema<T>(
+export function selectSchemaByValue<T>(
   pick: (value: unknown, report: ProblemReporter) => FieldSchema<T> | undefined,
 ): FieldSchema<T> {
   return createSchema<T>((value, report, issues) => {
@@ -112,7 +112,7 @@ export function listSchema<T>(
       return report(`There are too many ${what} (${value.length}).`, `Use at most ${max}.`);
     }
     const list: T[] = [];
-    for (let at = 0; at < value.length && issues.length <= MAX_REPORTED_PROBLEMS; at++) {
+    for (let at = 0; at < value.length && issues.length <= MAX_REPORTED_VALIDATION_PROBLEMS; at++) {
       const read = parseNested(item, value[at], issues, [at]);
       if (read !== undefined) list.push(read);
     }
@@ -123,7 +123,7 @@ export function listSchema<T>(
 /** Schema for a list of exactly two items. `what` is the plural noun used in error messages. */
 export function pairSchema<T>(item: FieldSchema<T>, what: string): FieldSchema<[T, T]> {
   const pair = z.tuple([item, item]);
-  return dispatchSchema<[T, T]>((value, report) =>
+  return selectSchemaByValue<[T, T]>((value, report) =>
     Array.isArray(value) && value.length === 2
       ? pair
       : report(`Expected a list of two ${what}.`, 'Use the form [first, second].'),

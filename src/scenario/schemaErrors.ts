@@ -6,9 +6,9 @@ import type * as z from 'zod/mini';
 import type { FieldSchema } from './schemaCombinators';
 import type { Problem, Result } from './types';
 import type { PathSegment } from './validationProblems';
-import { MAX_REPORTED_PROBLEMS } from './limits';
+import { MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
 import { formatDidYouMeanHint } from './fuzzyMatch';
-import { createProblem, quoteValue, failWithProblems } from './validationProblems';
+import { createValidationProblem, quoteValue, failWithProblems } from './validationProblems';
 
 /** Schema violations, with unknown keys listed separately. */
 export interface SchemaProblems {
@@ -72,23 +72,23 @@ export function convertZodIssues(issues: readonly z.core.$ZodIssue[]): SchemaPro
   for (const issue of issues) {
     const path = toProblemPath(issue.path);
     if (issue.code === 'unrecognized_keys') {
-      for (const key of issue.keys.slice(0, MAX_REPORTED_PROBLEMS)) {
+      for (const key of issue.keys.slice(0, MAX_REPORTED_VALIDATION_PROBLEMS)) {
         const hint = formatDidYouMeanHint(key, issue.message.split(' '), '') || UNKNOWN_KEY_HINT;
-        unknownKeys.push(createProblem([...path, key], `Unknown key ${quoteValue(key)}.`, hint));
+        unknownKeys.push(createValidationProblem([...path, key], `Unknown key ${quoteValue(key)}.`, hint));
       }
     } else if (issue.code === 'invalid_key') {
       // The key is already the last step of the path.
       for (const inner of issue.issues) {
         const { problem, hint } = describeIssue(inner);
-        problems.push(createProblem(path, problem, hint));
+        problems.push(createValidationProblem(path, problem, hint));
       }
     } else {
       const { problem, hint } = describeIssue(issue);
-      problems.push(createProblem(path, problem, hint));
+      problems.push(createValidationProblem(path, problem, hint));
     }
-    if (problems.length >= MAX_REPORTED_PROBLEMS) break;
+    if (problems.length >= MAX_REPORTED_VALIDATION_PROBLEMS) break;
   }
-  return { problems, unknownKeys: unknownKeys.slice(0, MAX_REPORTED_PROBLEMS) };
+  return { problems, unknownKeys: unknownKeys.slice(0, MAX_REPORTED_VALIDATION_PROBLEMS) };
 }
 
 /**

@@ -4,23 +4,23 @@
  * checked separately.
  */
 import type { NodeId } from '../engine/protocol';
-import type { Command, LinkRules, NetworkConfig, Problem, Scenario, CommandTargets } from './types';
+import type { Command, NetworkLinkSettings, NetworkConfig, Problem, Scenario, CommandTargets } from './types';
 import type { PathSegment } from './validationProblems';
-import { MAX_NODES, MAX_REPORTED_PROBLEMS } from './limits';
-import { formatAlternatives, createProblem, quoteValue } from './validationProblems';
-import { TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
+import { MAX_NODES, MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
+import { formatOrList, createValidationProblem, quoteValue } from './validationProblems';
+import { COMMAND_TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
 import { findConditionKeyProblem } from './conditionSchema';
 import { formatDidYouMeanHint } from './fuzzyMatch';
 import { parseMessageEndpoints } from './sharedSchemas';
 import { getCandidateIds, getCandidatePriorities } from './nodeList';
 
 /** Collects validation problems, up to the reporting limit. */
-export class ProblemCollector {
+export class ValidationProblemCollector {
   readonly problems: Problem[] = [];
 
   add(path: readonly PathSegment[], problem: string, hint: string): void {
-    if (this.problems.length < MAX_REPORTED_PROBLEMS)
-      this.problems.push(createProblem(path, problem, hint));
+    if (this.problems.length < MAX_REPORTED_VALIDATION_PROBLEMS)
+      this.problems.push(createValidationProblem(path, problem, hint));
   }
 }
 
@@ -37,13 +37,13 @@ class ScenarioChecker {
 
   constructor(
     private readonly scenario: Scenario,
-    private readonly found: ProblemCollector,
+    private readonly found: ValidationProblemCollector,
     private readonly otherNodes: readonly NodeId[] | null,
   ) {
     const ids = getCandidateIds(scenario.nodes);
     this.candidates = new Set(ids);
     this.known = new Set([...ids, ...(otherNodes ?? [])]);
-    this.hint = `Use ${formatAlternatives([...this.known])}.`;
+    this.hint = `Use ${formatOrList([...this.known])}.`;
   }
 
   checkAll(): void {
@@ -145,7 +145,7 @@ class ScenarioChecker {
     }
   }
 
-  private delayDistribution({ delayMs }: LinkRules, path: readonly PathSegment[]): void {
+  private delayDistribution({ delayMs }: NetworkLinkSettings, path: readonly PathSegment[]): void {
     if (typeof delayMs !== 'object' || !('dist' in delayMs)) return;
     const { p50, p99, min } = delayMs;
     if (p99 <= p50) {
@@ -293,7 +293,7 @@ class ScenarioChecker {
   }
 
   private target(target: string, path: readonly PathSegment[]): void {
-    const isRole = target === STORE_LEADER_ROLE || TARGET_ROLES.some((role) => role === target);
+    const isRole = target === STORE_LEADER_ROLE || COMMAND_TARGET_ROLES.some((role) => role === target);
     if (!isRole) this.node(target, path);
   }
 
@@ -304,14 +304,14 @@ class ScenarioChecker {
   private candidate(id: string | undefined, path: readonly PathSegment[]): void {
     if (id === undefined || this.candidates.has(id)) return;
     if (!this.known.has(id)) return this.node(id, path);
-    const hint = `Use a node that can be elected: ${formatAlternatives([...this.candidates])}.`;
+    const hint = `Use a node that can be elected: ${formatOrList([...this.candidates])}.`;
     this.found.add(path, `${id} cannot become the leader.`, hint);
   }
 
   private node(id: string | undefined, path: readonly PathSegment[]): void {
     if (id === undefined || this.known.has(id)) return;
     if (this.otherNodes === null && AUXILIARY_NODE_ID.test(id)) return;
-    const hint = formatDidYouMeanHint(id, [...this.known, ...TARGET_ROLES], this.hint);
+    const hint = formatDidYouMeanHint(id, [...this.known, ...COMMAND_TARGET_ROLES], this.hint);
     this.found.add(path, `There is no node ${quoteValue(id)}.`, hint);
   }
 }
@@ -322,7 +322,7 @@ class ScenarioChecker {
  */
 export function checkScenarioSemantics(
   scenario: Scenario,
-  found: ProblemCollector,
+  found: ValidationProblemCollector,
   otherNodes: readonly NodeId[] | null,
 ): void {
   new ScenarioChecker(scenario, found, otherNodes).checkAll();

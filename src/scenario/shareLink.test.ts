@@ -5,8 +5,8 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { LinkContent, Result, Scenario } from './types';
-import { SHARE_LINK_PREFIX, decodeLink, encodeLink, validateDecodedLink } from './shareLink';
+import type { ShareLinkContent, Result, Scenario } from './types';
+import { SHARE_LINK_PREFIX, decodeShareLink, encodeShareLink, validateDecodedLink } from './shareLink';
 import {
   arbitraryLinkContent,
   getPropertyTestRuns,
@@ -23,13 +23,13 @@ function createRawLink(text: string | Uint8Array): string {
   return SHARE_LINK_PREFIX + deflateRawSync(text).toString('base64url');
 }
 
-function open(url: string): Result<LinkContent> {
-  const decoded = decodeLink(url, KNOWN);
+function open(url: string): Result<ShareLinkContent> {
+  const decoded = decodeShareLink(url, KNOWN);
   return decoded.ok ? validateDecodedLink(decoded.value, fullStubAlgorithm) : decoded;
 }
 
-function encodeOrThrow(content: LinkContent): string {
-  const link = encodeLink(content);
+function encodeOrThrow(content: ShareLinkContent): string {
+  const link = encodeShareLink(content);
   if (!link.ok) throw new Error(JSON.stringify(link.problems));
   return link.value;
 }
@@ -50,12 +50,12 @@ describe('round trip', { timeout: getPropertyTestTimeoutMs(RUNS.numRuns) }, () =
   it('restores the content exactly and re-encodes it to the same link', () => {
     fc.assert(
       fc.property(arbitraryLinkContent, (content) => {
-        const link = encodeLink(content);
+        const link = encodeShareLink(content);
         // Skip random scenarios that are too long for a link. They are rejected, not truncated.
         fc.pre(link.ok);
         const opened = open(link.value);
         expect(opened).toStrictEqual({ ok: true, value: content });
-        expect(opened.ok && encodeLink(opened.value)).toStrictEqual(link);
+        expect(opened.ok && encodeShareLink(opened.value)).toStrictEqual(link);
       }),
       RUNS,
     );
@@ -123,24 +123,24 @@ describe('length', () => {
   });
 
   it('recommends a file above 2,000 characters', () => {
-    const link = encodeLink({ scenario: { ...SMALL, commands: commands(350) }, made: VERSIONS });
+    const link = encodeShareLink({ scenario: { ...SMALL, commands: commands(350) }, made: VERSIONS });
     expect(link.ok && link.value.length).toBeGreaterThan(2000);
     expect(link.ok && link.notes?.[0]?.hint).toBe('Sharing a file is more reliable.');
-    expect(encodeLink(CONTENT)).not.toHaveProperty('notes');
+    expect(encodeShareLink(CONTENT)).not.toHaveProperty('notes');
   });
 
   it('rejects links longer than 8,000 characters', () => {
-    const link = encodeLink({ scenario: { ...SMALL, commands: commands(2000) }, made: VERSIONS });
+    const link = encodeShareLink({ scenario: { ...SMALL, commands: commands(2000) }, made: VERSIONS });
     expect(link).toMatchObject({ ok: false, problems: [{ hint: 'Save a file instead.' }] });
   });
 
   it('does not encode invalid content', () => {
     const scenario = { ...SMALL, nodes: 0 };
-    expect(encodeLink({ scenario, made: VERSIONS })).toMatchObject({
+    expect(encodeShareLink({ scenario, made: VERSIONS })).toMatchObject({
       ok: false,
       problems: [{ path: 'nodes' }],
     });
-    expect(encodeLink({ ...CONTENT, at: { event: 1, hash: 'x' } }).ok).toBe(false);
+    expect(encodeShareLink({ ...CONTENT, at: { event: 1, hash: 'x' } }).ok).toBe(false);
   });
 });
 

@@ -4,18 +4,18 @@
  */
 import * as z from 'zod/mini';
 import type { Algorithm, Json } from '../engine/protocol';
-import type { AnswerMetadata, LinkContent, Versions, Problem, Result } from './types';
+import type { LessonAnswerMetadata, ShareLinkContent, SimulatorVersions, Problem, Result } from './types';
 import type { JsonObject } from './plainJson';
-import type { LinkKind } from './urlFragment';
+import type { ShareLinkKind } from './urlFragment';
 import {
   decodeJsonFragment,
-  packFragment,
+  compressToUrlFragment,
   encodeJsonFragment,
-  unpackFragment,
+  decompressUrlFragment,
 } from './urlFragment';
 import { convertZodIssues } from './schemaErrors';
-import { migrateAlgorithm, migrateSchema } from './migrations';
-import { createProblem, failWithProblems } from './validationProblems';
+import { migrateAlgorithmVersion, migrateSchemaVersion } from './migrations';
+import { createValidationProblem, failWithProblems } from './validationProblems';
 import { parseAlgorithmId, validateScenario } from './validateScenario';
 import type { UnvalidatedLinkRun } from './scenarioSchema';
 import { linkEnvelopeSchema } from './scenarioSchema';
@@ -28,18 +28,18 @@ export const SHARE_LINK_PREFIX = '#s=';
  */
 export const LOCAL_RUN_LINK_PREFIX = '#kept=';
 
-const SCENARIO_LINK: LinkKind = { prefix: SHARE_LINK_PREFIX, of: 'scenario' };
+const SCENARIO_LINK: ShareLinkKind = { prefix: SHARE_LINK_PREFIX, of: 'scenario' };
 
 /**
  * Encodes the content as a `#s=` URL fragment. Equal contents produce equal fragments. Adds a note
  * recommending a file above 2,000 characters, and fails above 8,000.
  */
-export function encodeLink(content: LinkContent): Result<string> {
+export function encodeShareLink(content: ShareLinkContent): Result<string> {
   const envelope = parseEnvelope(content);
   if (!envelope.ok) return envelope;
   const { beside = [], answer, ...first } = envelope.value;
   // Validate first, so that every generated link can be opened and has its keys in canonical order.
-  const runs = combineRunResults([first, ...beside].map(validateRun));
+  const runs = combineLinkRunValidations([first, ...beside].map(validateRun));
   if (!runs.ok) return runs;
   const [run, ...others] = runs.value;
   return encodeJsonFragment(SCENARIO_LINK, {
@@ -50,11 +50,11 @@ export function encodeLink(content: LinkContent): Result<string> {
 }
 
 /** Compresses text into a `#s=` fragment. Equal texts produce equal fragments. */
-export const packScenarioFragment = (text: string): string => packFragment(SCENARIO_LINK, text);
+export const packScenarioFragment = (text: string): string => compressToUrlFragment(SCENARIO_LINK, text);
 
 /** Decompresses a `#s=` fragment to text, without parsing it as JSON. */
 export const unpackScenarioFragment = (fragment: string): Result<string> =>
-  unpackFragment(SCENARIO_LINK, fragment);
+  decompressUrlFragment(SCENARIO_LINK, fragment);
 
 function validateRun(run: UnvalidatedLinkRun): Result<UnvalidatedLinkRun> {
   const scenario = validateScenario(run.scenario, null, 'link');
@@ -65,7 +65,7 @@ function validateRun(run: UnvalidatedLinkRun): Result<UnvalidatedLinkRun> {
  * Combines the results for all runs of a link, main run first. Problems in a comparison run get the
  * path prefix `beside[i]`.
  */
-export function combineRunResults<T>(results: readonly Result<T>[]): Result<readonly T[]> {
+export function combineLinkRunValidations<T>(results: readonly Result<T>[]): Result<readonly T[]> {
   const values: T[] = [];
   for (const [index, result] of results.entries()) {
     if (!result.ok)
@@ -80,21 +80,21 @@ export function combineRunResults<T>(results: readonly Result<T>[]): Result<read
 const prefixComparisonPath =
   (index: number) =>
   ({ path, problem, hint }: Problem): Problem =>
-    createProblem(`beside[${index}]${path === '' ? '' : `.${path}`}`, problem, hint);
+    createValidationProblem(`beside[${index}]${path === '' ? '' : `.${path}`}`, problem, hint);
 
 /** A run decoded from a link, before its algorithm is loaded and its scenario is validated. */
-export interface DecodedRun {
+export interface RunDecodedFromLink {
   /** The unvalidated scenario as stored in the link. */
   readonly document: JsonObject;
   /** The scenario's algorithm ID, verified to be a known one. */
   readonly algorithm: string;
-  readonly at?: NonNullable<LinkContent['at']>;
-  readonly made: Versions;
+  readonly at?: NonNullable<ShareLinkContent['at']>;
+  readonly made: SimulatorVersions;
 }
 
-export interface DecodedLink extends DecodedRun {
-  readonly answer?: AnswerMetadata;
-  readonly beside?: readonly DecodedRun[];
+export interface DecodedShareLink extends RunDecodedFromLink {
+  readonly answer?: LessonAnswerMetadata;
+  readonly beside?: readonly RunDecodedFromLink[];
 }
 
 type Envelope = z.output<typeof linkEnvelopeSchema>;
@@ -111,23 +111,23 @@ function parseEnvelope(value: unknown): Result<Envelope> {
  * Decodes a URL fragment or a full URL. Of the scenario, only the algorithm ID is checked, against
  * `known` (by default the registry). `validateDecodedLink` checks the rest.
  */
-export function decodeLink(url: string, known?: readonly string[]): Result<DecodedLink> {
+export function decodeShareLink(url: string, known?: readonly string[]): Result<DecodedShareLink> {
   const plain = decodeJsonFragment(SCENARIO_LINK, url);
   return plain.ok ? decodeLinkContent(plain.value, known) : plain;
 }
 
 /** Like `decodeLink`, for content that is already decompressed and parsed. */
-export function decodeLinkContent(content: Json, known?: readonly string[]): Result<DecodedLink> {
+export function decodeLinkContent(content: Json, known?: readonly string[]): Result<DecodedShareLink> {
   const envelope = parseEnvelope(content);
   if (!envelope.ok) return envelope;
   const { beside = [], answer, ...first } = envelope.value;
-  const runs = combineRunResults([first, ...beside].map((run) => decodeRun(run, known)));
+  const runs = combineLinkRunValidations([first, ...beside].map((run) => decodeRun(run, known)));
   if (!runs.ok) return runs;
   const [run, ...others] = runs.value;
   return {
     ok: true,
     value: {
-      ...(run as DecodedRun),
+      ...(run as RunDecodedFromLink),
       ...(answer && { answer }),
       ...(others.length > 0 && { beside: others }),
     },
@@ -137,7 +137,7 @@ export function decodeLinkContent(content: Json, known?: readonly string[]): Res
 function decodeRun(
   { scenario: document, at, made }: UnvalidatedLinkRun,
   known?: readonly string[],
-): Result<DecodedRun> {
+): Result<RunDecodedFromLink> {
   const algorithm = parseAlgorithmId(document, known);
   if (!algorithm.ok) return algorithm;
   // The cast is safe because `parseAlgorithmId` rejects anything but an object.
@@ -157,12 +157,12 @@ function decodeRun(
  * answer metadata.
  */
 export function validateDecodedLink(
-  { document, at, made, answer }: Omit<DecodedLink, 'beside'>,
+  { document, at, made, answer }: Omit<DecodedShareLink, 'beside'>,
   algorithm: Algorithm,
-): Result<Omit<LinkContent, 'beside'>> {
-  const current = migrateSchema(document);
+): Result<Omit<ShareLinkContent, 'beside'>> {
+  const current = migrateSchemaVersion(document);
   if (!current.ok) return current;
-  const migrated = migrateAlgorithm(current.value, made.algorithm, algorithm.version);
+  const migrated = migrateAlgorithmVersion(current.value, made.algorithm, algorithm.version);
   const scenario = validateScenario(migrated, algorithm, 'link');
   if (!scenario.ok) return scenario;
   const rest = { ...(at && { at }), made, ...(answer && { answer }) };

@@ -4,10 +4,10 @@
  */
 import * as z from 'zod/mini';
 import type { Json } from '../engine/protocol';
-import type { NetworkDelay, LinkRules } from './types';
+import type { NetworkDelay, NetworkLinkSettings } from './types';
 import type { FieldSchema } from './schemaCombinators';
 import { MAX_MESSAGE_NUMBER } from './limits';
-import { dispatchSchema, customSchema } from './schemaCombinators';
+import { selectSchemaByValue, customSchema } from './schemaCombinators';
 import {
   POSITIVE_TIME_BOUNDS,
   booleanSchema,
@@ -32,7 +32,7 @@ export const strictObjectSchema: ObjectSchemaFactory = (shape) =>
     error: ({ code }) => (code === 'unrecognized_keys' ? Object.keys(shape).join(' ') : undefined),
   });
 /** Returns a strict object factory that also adds every key it defines to `keys`. */
-export const createKeyCollectingFactory =
+export const createKeyCollectingSchemaFactory =
   (keys: Set<string>): ObjectSchemaFactory =>
   (shape) => {
     for (const key of Object.keys(shape)) keys.add(key);
@@ -103,8 +103,8 @@ export const messageNameSchema: FieldSchema<string> = customSchema((value, repor
 );
 
 /** Creates the schema fields for a network link's settings, all optional. */
-export function createLinkRuleFields(object: ObjectSchemaFactory): {
-  [K in keyof LinkRules]-?: z.ZodMiniExactOptional<FieldSchema<NonNullable<LinkRules[K]>>>;
+export function createLinkSettingsSchemaFields(object: ObjectSchemaFactory): {
+  [K in keyof NetworkLinkSettings]-?: z.ZodMiniExactOptional<FieldSchema<NonNullable<NetworkLinkSettings[K]>>>;
 } {
   const distribution = object({
     dist: enumSchema(['normal', 'longTail']),
@@ -113,7 +113,7 @@ export function createLinkRuleFields(object: ObjectSchemaFactory): {
     min: numberSchema(POSITIVE_TIME_BOUNDS),
   });
   const range = rangeSchema(POSITIVE_TIME_BOUNDS);
-  const delay = dispatchSchema<NetworkDelay>((value) =>
+  const delay = selectSchemaByValue<NetworkDelay>((value) =>
     typeof value === 'object' && value !== null && !Array.isArray(value) ? distribution : range,
   );
   return {

@@ -26,16 +26,16 @@ export type NetworkDelay =
     };
 
 /** Settings of a network link. `loss` and `duplicate` are probabilities from 0 to 1. */
-export interface LinkRules {
+export interface NetworkLinkSettings {
   readonly delayMs?: NetworkDelay;
   readonly loss?: number;
   readonly duplicate?: number;
   readonly fifo?: boolean;
 }
 
-export interface NetworkConfig extends LinkRules {
+export interface NetworkConfig extends NetworkLinkSettings {
   /** Overrides by directed link name, such as `n1>n2`. */
-  readonly links?: { readonly [link: string]: LinkRules };
+  readonly links?: { readonly [link: string]: NetworkLinkSettings };
   /**
    * Handling of messages that reach a crashed node. With `kept`, they are delivered after it
    * restarts.
@@ -153,9 +153,9 @@ export type CommandAction =
   /**
    * Changes the settings of all links, selected links or disks, or the parameters marked `live`.
    */
-  | { readonly do: 'set'; readonly network: LinkRules }
-  | { readonly do: 'set'; readonly link: LinkChange }
-  | { readonly do: 'set'; readonly disk: DiskChange }
+  | { readonly do: 'set'; readonly network: NetworkLinkSettings }
+  | { readonly do: 'set'; readonly link: LinkSettingsChange }
+  | { readonly do: 'set'; readonly disk: DiskSettingsChange }
   | { readonly do: 'set'; readonly params: { readonly [name: string]: Json } }
   /**
    * Holds due events until a `choose` or `unhold` command releases them. Defaults to all event
@@ -167,7 +167,7 @@ export type CommandAction =
       readonly nodes?: CommandTargets;
     }
   /** Releases one held event, immediately or as soon as it is due. */
-  | ({ readonly do: 'choose' } & ChosenEvent)
+  | ({ readonly do: 'choose' } & HeldEventToRelease)
   | { readonly do: 'unhold' };
 
 /** The kinds of event that can be held: message deliveries, timers and disk write completions. */
@@ -176,7 +176,7 @@ export type HeldEventKind = 'messages' | 'timers' | 'writes';
 /**
  * The event released by a `choose` command: a named message, a node's timer or a node's disk write.
  */
-export type ChosenEvent =
+export type HeldEventToRelease =
   | MessageSelector
   | { readonly node: CommandTargets; readonly timer: string; readonly key?: string }
   | { readonly node: CommandTargets; readonly write: true };
@@ -193,14 +193,14 @@ export interface MessageSelector {
 /**
  * New settings for the links from `from` to `to`, and for the reverse links unless `oneWay` is set.
  */
-export interface LinkChange extends LinkRules {
+export interface LinkSettingsChange extends NetworkLinkSettings {
   readonly from: CommandTargets;
   readonly to: CommandTargets;
   readonly oneWay?: boolean;
 }
 
 /** New disk settings for some nodes. While a disk is `stuck`, no write completes. */
-export interface DiskChange {
+export interface DiskSettingsChange {
   readonly node: CommandTargets;
   readonly writeMs?: NumberOrRange;
   readonly stuck?: boolean;
@@ -215,7 +215,7 @@ export interface DiskConfig {
 export type Command = CommandBase & CommandAction;
 
 /** The state in which a run starts, instead of an empty one. */
-export interface InitialConfig {
+export interface InitialStateConfig {
   /**
    * `fresh` starts every timer at 0 ms with its full timeout. `random` picks each first expiry
    * uniformly from [0, timeout].
@@ -316,7 +316,7 @@ export interface LibraryListing {
 }
 
 /** Saved view settings. They never affect the run or its identity. */
-export interface ViewHints {
+export interface SavedViewSettings {
   /** Playhead position, as the number of events handled when the scenario was copied. */
   readonly at?: number;
   /** Playback speed in virtual ms per wall-clock second, or `auto`. */
@@ -350,7 +350,7 @@ export interface Scenario {
   readonly clocks?: {
     readonly [node: NodeId]: { readonly ppm?: number; readonly offsetMs?: number };
   };
-  readonly initial?: InitialConfig;
+  readonly initial?: InitialStateConfig;
   readonly commands?: readonly Command[];
   readonly untilMs?: number;
   /** Delays all scripted commands and the end of the run by one offset, drawn once per seed. */
@@ -359,7 +359,7 @@ export interface Scenario {
   /** Hints shown during playback. Each appears after the key event whose number is `beat`. */
   readonly watch?: readonly { readonly beat: number; readonly say: string }[];
   readonly notes?: string;
-  readonly view?: ViewHints;
+  readonly view?: SavedViewSettings;
 }
 
 /** A validation problem: its location in the document, what is wrong and how to fix it. */
@@ -375,7 +375,7 @@ export type Result<T> =
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
 /** The versions that created a link or a file. Each integer increases whenever behavior changes. */
-export interface Versions {
+export interface SimulatorVersions {
   readonly engine: number;
   readonly algorithm: number;
   readonly workload?: number;
@@ -385,7 +385,7 @@ export interface Versions {
  * Metadata of a link submitted as the answer to a lesson task. Grading relies only on the run
  * itself.
  */
-export interface AnswerMetadata {
+export interface LessonAnswerMetadata {
   /** The titles of the task's scene and of its lesson. */
   readonly task: string;
   readonly lesson: string;
@@ -394,16 +394,16 @@ export interface AnswerMetadata {
 }
 
 /** A run as stored in a share link. */
-export interface LinkedRun {
+export interface RunInShareLink {
   readonly scenario: Scenario;
   /** The event count at which the link was copied, and the trace hash at that point. */
   readonly at?: { readonly event: number; readonly hash: string };
-  readonly made: Versions;
+  readonly made: SimulatorVersions;
 }
 
 /** The decoded contents of a share link. */
-export interface LinkContent extends LinkedRun {
-  readonly answer?: AnswerMetadata;
+export interface ShareLinkContent extends RunInShareLink {
+  readonly answer?: LessonAnswerMetadata;
   /** The runs shown next to the main run for comparison. */
-  readonly beside?: readonly LinkedRun[];
+  readonly beside?: readonly RunInShareLink[];
 }

@@ -4,11 +4,11 @@
  * command would affect all nodes. Such a command is marked instead, and the engine skips it.
  */
 import type { Json, NodeId } from '../engine/protocol';
-import { TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
-import { MAX_REPORTED_PROBLEMS } from './limits';
+import { COMMAND_TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
+import { MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
 import { isJsonObject } from './plainJson';
 import type { JsonObject } from './plainJson';
-import { createProblem, quoteValue } from './validationProblems';
+import { createValidationProblem, quoteValue } from './validationProblems';
 import type { PathSegment } from './validationProblems';
 import type { Command, Problem, Scenario } from './types';
 
@@ -69,21 +69,21 @@ const SETTING_FIXES = [
  * Marks each command that lost a node-restricting key when `document` was parsed, and adds a note
  * for it. A setting cannot be skipped, so its note warns that it applies to all nodes.
  */
-export function markUnsupportedTargets(
+export function markCommandsWithUnsupportedTargets(
   document: JsonObject,
   parsed: Scenario,
   nodes: readonly NodeId[],
 ): { readonly scenario: Scenario; readonly notes: readonly Problem[] } {
   const written = document['commands'] as readonly Json[];
   const names = new Set(
-    [...nodes, ...TARGET_ROLES, STORE_LEADER_ROLE].map((name) => name.toLowerCase()),
+    [...nodes, ...COMMAND_TARGET_ROLES, STORE_LEADER_ROLE].map((name) => name.toLowerCase()),
   );
   const notes: Problem[] = [];
   for (const [setting, fix] of SETTING_FIXES) {
     const [key] = findDroppedTarget(document[setting], parsed[setting] ?? {}, names) ?? [];
     if (key === undefined) continue;
     const problem = `The key ${quoteValue(key)} is ignored, so ${quoteValue(setting)} applies to all nodes.`;
-    notes.push(createProblem([setting, key], problem, fix));
+    notes.push(createValidationProblem([setting, key], problem, fix));
   }
   const commands = parsed.commands?.map((command, index) => {
     const fix = suggestFix(command);
@@ -91,11 +91,11 @@ export function markUnsupportedTargets(
     if (fix === null || keys === null) return command;
     const path: readonly PathSegment[] = ['commands', index, ...keys];
     const problem = `A ${quoteValue(command.do)} command cannot be restricted with ${quoteValue(keys.at(-1))}, so it is skipped.`;
-    notes.push(createProblem(path, problem, fix));
+    notes.push(createValidationProblem(path, problem, fix));
     return { ...command, unsupportedTarget: true as const };
   });
   return {
     scenario: { ...parsed, ...(commands && { commands }) },
-    notes: notes.slice(0, MAX_REPORTED_PROBLEMS),
+    notes: notes.slice(0, MAX_REPORTED_VALIDATION_PROBLEMS),
   };
 }

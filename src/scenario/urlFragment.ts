@@ -17,11 +17,11 @@ import {
   MAX_ENCODED_LINK_LENGTH,
 } from './limits';
 import { copyAsPlainJson } from './plainJson';
-import { createProblem, failWithProblems, failWithProblem } from './validationProblems';
+import { createValidationProblem, failWithProblems, failWithProblem } from './validationProblems';
 import type { Problem, Result } from './types';
 
 /** The type of document that a share link contains. */
-export interface LinkKind {
+export interface ShareLinkKind {
   /** The fragment's prefix, such as `#s=`. */
   readonly prefix: string;
   /** The noun used for the document in error messages. */
@@ -32,11 +32,11 @@ export interface LinkKind {
 const LINK_PATH = 'link';
 const CORRUPTED_MESSAGE = 'The link is corrupted or truncated.';
 
-const formatCopyAgainHint = ({ of }: LinkKind): string =>
+const formatCopyAgainHint = ({ of }: ShareLinkKind): string =>
   `Copy the entire link again, or ask for the ${of} as a file.`;
 
 /** Compresses text into a URL fragment. Equal texts produce equal fragments. */
-export function packFragment({ prefix }: LinkKind, text: string): string {
+export function compressToUrlFragment({ prefix }: ShareLinkKind, text: string): string {
   // Set `mem` explicitly. By default, the library derives it from a logarithm of the input length.
   return prefix + toBase64url(deflateSync(toUtf8(text), { level: 9, mem: 4 }));
 }
@@ -45,8 +45,8 @@ export function packFragment({ prefix }: LinkKind, text: string): string {
  * Encodes a value as a URL fragment, including the prefix. Equal values produce equal fragments.
  * Adds a note recommending a file above 2,000 characters, and fails above 8,000.
  */
-export function encodeJsonFragment(kind: LinkKind, value: unknown): Result<string> {
-  const fragment = packFragment(kind, JSON.stringify(value));
+export function encodeJsonFragment(kind: ShareLinkKind, value: unknown): Result<string> {
+  const fragment = compressToUrlFragment(kind, JSON.stringify(value));
   if (fragment.length > MAX_ENCODED_LINK_LENGTH) {
     const problem = `The link would be ${fragment.length} characters long, and many apps would truncate it.`;
     return failWithProblem(LINK_PATH, problem, 'Save a file instead.');
@@ -56,7 +56,7 @@ export function encodeJsonFragment(kind: LinkKind, value: unknown): Result<strin
   return {
     ok: true,
     value: fragment,
-    notes: [createProblem(LINK_PATH, problem, 'Sharing a file is more reliable.')],
+    notes: [createValidationProblem(LINK_PATH, problem, 'Sharing a file is more reliable.')],
   };
 }
 
@@ -64,8 +64,8 @@ export function encodeJsonFragment(kind: LinkKind, value: unknown): Result<strin
  * Decodes and decompresses a fragment to at most `bytesMax` bytes of text, without parsing it as
  * JSON.
  */
-export function unpackFragment(
-  kind: LinkKind,
+export function decompressUrlFragment(
+  kind: ShareLinkKind,
   fragment: string,
   bytesMax: number = MAX_INFLATED_BYTES,
 ): Result<string> {
@@ -110,16 +110,16 @@ function extractFragment(url: string): string {
  * Fails with the JSON problems of a link. Problems without a path are attributed to the link
  * itself.
  */
-function failWithLinkProblems(kind: LinkKind, problems: readonly Problem[]): Result<never> {
+function failWithLinkProblems(kind: ShareLinkKind, problems: readonly Problem[]): Result<never> {
   return failWithProblems(
     problems.map(({ path, problem }) =>
-      createProblem(path === '' ? LINK_PATH : path, problem, formatCopyAgainHint(kind)),
+      createValidationProblem(path === '' ? LINK_PATH : path, problem, formatCopyAgainHint(kind)),
     ),
   );
 }
 
 /** Decodes a URL fragment, or a full URL, to plain JSON. */
-export function decodeJsonFragment(kind: LinkKind, url: string): Result<Json> {
+export function decodeJsonFragment(kind: ShareLinkKind, url: string): Result<Json> {
   const { prefix, of } = kind;
   // Only the fragment is decoded, so the rest of the URL does not count toward the limit.
   const fragment = extractFragment(url);
@@ -131,7 +131,7 @@ export function decodeJsonFragment(kind: LinkKind, url: string): Result<Json> {
     const problem = `The link is ${fragment.length} characters long, but the limit is ${MAX_ACCEPTED_FRAGMENT_LENGTH}.`;
     return failWithProblem(LINK_PATH, problem, `Ask for the ${of} as a file.`);
   }
-  const text = unpackFragment(kind, fragment);
+  const text = decompressUrlFragment(kind, fragment);
   if (!text.ok) return text;
   const json = parseJson(text.value);
   return json.ok ? copyAsPlainJson(json.value) : failWithLinkProblems(kind, json.problems);

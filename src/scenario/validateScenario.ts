@@ -7,25 +7,25 @@ import type { Algorithm } from '../engine/protocol';
 import type { Problem, Result, Scenario } from './types';
 import { algorithmRegistry } from '../algorithms/registry';
 import { sortScenarioKeys } from './canonicalKeyOrder';
-import { getAuxiliaryNodeIds } from './buildRunSpec';
+import { getNonCandidateNodeIds } from './buildRunSpec';
 import { getParamWarnings } from './paramWarnings';
 import { checkAlgorithmCompatibility } from './algorithmCompatibility';
 import { parseWithSchema } from './schemaErrors';
 import type { ValidationMode } from './schemaErrors';
-import { ProblemCollector, checkScenarioSemantics } from './semanticChecks';
-import { migrateSchema } from './migrations';
+import { ValidationProblemCollector, checkScenarioSemantics } from './semanticChecks';
+import { migrateSchemaVersion } from './migrations';
 import { formatDidYouMeanHint } from './fuzzyMatch';
 import { isJsonObject, copyAsPlainJson } from './plainJson';
 import { getCandidateIds } from './nodeList';
 import {
-  formatAlternatives,
-  createProblem,
+  formatOrList,
+  createValidationProblem,
   quoteValue,
   failWithProblems,
   failWithProblem,
 } from './validationProblems';
 import { looseScenarioSchema, strictScenarioSchema } from './scenarioSchema';
-import { markUnsupportedTargets } from './unsupportedTargets';
+import { markCommandsWithUnsupportedTargets } from './unsupportedTargets';
 
 export type { ValidationMode };
 
@@ -49,7 +49,7 @@ export function parseAlgorithmId(
   const id: unknown = Object.hasOwn(document, 'algorithm')
     ? Reflect.get(document, 'algorithm')
     : undefined;
-  const hint = `Use ${formatAlternatives(known)}.`;
+  const hint = `Use ${formatOrList(known)}.`;
   if (id === undefined && Object.hasOwn(document, 'scenes')) {
     const lessonHint = 'Open the file in the app, or run it with the "lesson" subcommand.';
     return failWithProblem('', 'This is a lesson, not a scenario.', lessonHint);
@@ -84,19 +84,19 @@ export function validateScenario(
       hint,
     );
   }
-  const current = migrateSchema(plain.value);
+  const current = migrateSchemaVersion(plain.value);
   if (!current.ok) return current;
   const shape = parseWithSchema(strictScenarioSchema, looseScenarioSchema, current.value, mode);
   if (!shape.ok) return shape;
 
-  const found = new ProblemCollector();
-  const otherNodes = algorithm === null ? null : getAuxiliaryNodeIds(shape.value, algorithm);
+  const found = new ValidationProblemCollector();
+  const otherNodes = algorithm === null ? null : getNonCandidateNodeIds(shape.value, algorithm);
   checkScenarioSemantics(shape.value, found, otherNodes);
   let scenario = shape.value;
   let notes: Problem[] = [...(shape.notes ?? [])];
   if (notes.length > 0) {
     const nodes = [...getCandidateIds(scenario.nodes), ...(otherNodes ?? [])];
-    const marked = markUnsupportedTargets(current.value, scenario, nodes);
+    const marked = markCommandsWithUnsupportedTargets(current.value, scenario, nodes);
     scenario = marked.scenario;
     const others = notes.filter(({ path }) => !marked.notes.some((note) => note.path === path));
     notes = [...marked.notes, ...others];
@@ -114,7 +114,7 @@ export function validateScenario(
   }
   if (found.problems.length > 0) return failWithProblems(found.problems);
   for (const warning of algorithm === null ? [] : getParamWarnings(scenario, algorithm)) {
-    notes.push(createProblem('params', warning, 'The simulation will run anyway.'));
+    notes.push(createValidationProblem('params', warning, 'The simulation will run anyway.'));
   }
   return {
     ok: true,

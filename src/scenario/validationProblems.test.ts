@@ -2,21 +2,21 @@
 import { describe, expect, it } from 'vitest';
 import {
   truncateWithEllipsis,
-  formatAlternatives,
+  formatOrList,
   formatJsonPath,
-  createProblem,
+  createValidationProblem,
   quoteValue,
   failWithProblems,
-  sanitizeForMessage,
+  sanitizeForErrorMessage,
 } from './validationProblems';
 
 describe('createProblem', () => {
   it('limits the path, problem and hint to 300 characters in total', () => {
     const long = 'x'.repeat(1000);
-    const { path, problem, hint } = createProblem([long, 3, long], long, long);
+    const { path, problem, hint } = createValidationProblem([long, 3, long], long, long);
     expect(path.length + problem.length + hint.length).toBe(300);
     expect(problem.endsWith('…')).toBe(true);
-    expect(createProblem('v', 'Short.', 'Do it.')).toEqual({
+    expect(createValidationProblem('v', 'Short.', 'Do it.')).toEqual({
       path: 'v',
       problem: 'Short.',
       hint: 'Do it.',
@@ -24,7 +24,7 @@ describe('createProblem', () => {
   });
 
   it('reports at most 20 problems', () => {
-    const one = createProblem('', 'Wrong.', 'Mend it.');
+    const one = createValidationProblem('', 'Wrong.', 'Mend it.');
     const failure = failWithProblems(Array.from({ length: 30 }, () => one));
     expect(failure.ok ? [] : failure.problems).toHaveLength(20);
   });
@@ -32,9 +32,9 @@ describe('createProblem', () => {
 
 describe('quoting', () => {
   it('escapes invisible and text direction characters', () => {
-    expect(sanitizeForMessage('a\u202eb\u200bc\u0000')).toBe('a\\u{202e}b\\u{200b}c\\u{0}');
-    expect(sanitizeForMessage('\ud800')).toBe('\\u{d800}');
-    expect(sanitizeForMessage('käse 🗳')).toBe('käse 🗳');
+    expect(sanitizeForErrorMessage('a\u202eb\u200bc\u0000')).toBe('a\\u{202e}b\\u{200b}c\\u{0}');
+    expect(sanitizeForErrorMessage('\ud800')).toBe('\\u{d800}');
+    expect(sanitizeForErrorMessage('käse 🗳')).toBe('käse 🗳');
   });
 
   it('truncates long text without splitting a surrogate pair', () => {
@@ -67,9 +67,9 @@ describe('paths and lists', () => {
   });
 
   it('lists up to eight alternatives and indicates that there are more', () => {
-    expect(formatAlternatives(['a'])).toBe('a');
-    expect(formatAlternatives(['a', 'b', 'c'])).toBe('a, b or c');
-    expect(formatAlternatives([...'abcdefghij'])).toBe('a, b, c, d, e, f, g, h, among others');
-    expect(formatAlternatives([])).toBe('');
+    expect(formatOrList(['a'])).toBe('a');
+    expect(formatOrList(['a', 'b', 'c'])).toBe('a, b or c');
+    expect(formatOrList([...'abcdefghij'])).toBe('a, b, c, d, e, f, g, h, among others');
+    expect(formatOrList([])).toBe('');
   });
 });

@@ -3,7 +3,7 @@
  * Text quoted from a document is truncated, and its invisible characters are escaped.
  */
 import type { Problem, Result } from './types';
-import { MAX_PROBLEM_LENGTH, MAX_REPORTED_PROBLEMS } from './limits';
+import { MAX_VALIDATION_MESSAGE_LENGTH, MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
 
 const MAX_PATH_LENGTH = 60;
 const MAX_HINT_LENGTH = 100;
@@ -28,7 +28,7 @@ export function truncateWithEllipsis(text: string, max: number): string {
 const INVISIBLE_CHARACTER = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}]/gu;
 
 /** Truncates untrusted text and escapes its invisible characters, for use in an error message. */
-export function sanitizeForMessage(text: string): string {
+export function sanitizeForErrorMessage(text: string): string {
   const escaped = truncateWithEllipsis(text, MAX_QUOTE_LENGTH).replace(
     INVISIBLE_CHARACTER,
     (character) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`,
@@ -41,7 +41,7 @@ export function sanitizeForMessage(text: string): string {
  * objects are named by type.
  */
 export function quoteValue(value: unknown): string {
-  if (typeof value === 'string') return `"${sanitizeForMessage(value)}"`;
+  if (typeof value === 'string') return `"${sanitizeForErrorMessage(value)}"`;
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
   if (value === null) return 'null';
   if (value === undefined) return 'nothing';
@@ -57,7 +57,7 @@ export function formatJsonPath(path: readonly PathSegment[]): string {
   for (const step of path) {
     if (typeof step === 'number') text += `[${step}]`;
     else if (/^[A-Za-z][A-Za-z0-9_]{0,23}$/.test(step)) text += text === '' ? step : `.${step}`;
-    else text += `["${sanitizeForMessage(step)}"]`;
+    else text += `["${sanitizeForErrorMessage(step)}"]`;
   }
   return text;
 }
@@ -66,7 +66,7 @@ export function formatJsonPath(path: readonly PathSegment[]): string {
  * Creates a problem, truncated to the length limit. `problem` says what is wrong and `hint` how to
  * fix it.
  */
-export function createProblem(
+export function createValidationProblem(
   path: readonly PathSegment[] | string,
   problem: string,
   hint: string,
@@ -76,13 +76,13 @@ export function createProblem(
     MAX_PATH_LENGTH,
   );
   const advice = truncateWithEllipsis(hint, MAX_HINT_LENGTH);
-  const remainingLength = MAX_PROBLEM_LENGTH - where.length - advice.length;
+  const remainingLength = MAX_VALIDATION_MESSAGE_LENGTH - where.length - advice.length;
   return { path: where, problem: truncateWithEllipsis(problem, remainingLength), hint: advice };
 }
 
 /** Returns a failed result with at most `MAX_REPORTED_PROBLEMS` problems. */
 export function failWithProblems<T>(problems: readonly Problem[]): Result<T> {
-  return { ok: false, problems: problems.slice(0, MAX_REPORTED_PROBLEMS) };
+  return { ok: false, problems: problems.slice(0, MAX_REPORTED_VALIDATION_PROBLEMS) };
 }
 
 /** Returns a failed result with a single problem. */
@@ -91,12 +91,12 @@ export function failWithProblem<T>(
   problem: string,
   hint: string,
 ): Result<T> {
-  return failWithProblems([createProblem(path, problem, hint)]);
+  return failWithProblems([createValidationProblem(path, problem, hint)]);
 }
 
 /** Formats up to eight words as `a, b or c`, for use in hints. */
-export function formatAlternatives(words: readonly string[]): string {
-  const listed = words.slice(0, 8).map(sanitizeForMessage);
+export function formatOrList(words: readonly string[]): string {
+  const listed = words.slice(0, 8).map(sanitizeForErrorMessage);
   if (words.length > listed.length) return `${listed.join(', ')}, among others`;
   const last = listed.pop() ?? '';
   return listed.length === 0 ? last : `${listed.join(', ')} or ${last}`;

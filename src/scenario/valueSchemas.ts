@@ -15,7 +15,7 @@ import {
 } from './limits';
 import { customSchema } from './schemaCombinators';
 import { matchIgnoringCase } from './fuzzyMatch';
-import { formatAlternatives, quoteValue } from './validationProblems';
+import { formatOrList, quoteValue } from './validationProblems';
 
 /** Takes and returns milliseconds, rounded to three decimals. */
 export function roundToMicrosecond(ms: number): number {
@@ -108,7 +108,7 @@ export const booleanSchema: FieldSchema<boolean> = customSchema((value, report) 
 export function enumSchema<const W extends string>(words: readonly W[]): FieldSchema<W> {
   return customSchema((value, report) => {
     const word = typeof value === 'string' ? matchIgnoringCase(value, words) : null;
-    const hint = `Use ${formatAlternatives(words)}.`;
+    const hint = `Use ${formatOrList(words)}.`;
     return word ?? report(`${quoteValue(value)} is not a valid value.`, hint);
   });
 }
@@ -163,7 +163,7 @@ export function multilineTextSchema(max: number): FieldSchema<string> {
 }
 
 /** Roles that a command can target in place of a node ID. */
-export const TARGET_ROLES = ['leader', 'follower', 'any', 'crashed', 'rest'] as const;
+export const COMMAND_TARGET_ROLES = ['leader', 'follower', 'any', 'crashed', 'rest'] as const;
 /**
  * Targets the leading replica of the coordination service that the candidates use. Matches no node
  * if there is none.
@@ -171,7 +171,7 @@ export const TARGET_ROLES = ['leader', 'follower', 'any', 'crashed', 'rest'] as 
 export const STORE_LEADER_ROLE = 'store-leader';
 /** Role names and prototype keys cannot be used as node IDs. */
 const RESERVED_NODE_IDS: readonly string[] = [
-  ...TARGET_ROLES,
+  ...COMMAND_TARGET_ROLES,
   STORE_LEADER_ROLE,
   ...PROTOTYPE_POLLUTION_KEYS,
 ];
@@ -221,7 +221,7 @@ function parseTarget(
   }
   return report(
     `${quoteValue(value)} is not a valid node ID or role.`,
-    `Use a node ID such as n1, or a role: ${formatAlternatives(TARGET_ROLES)}.`,
+    `Use a node ID such as n1, or a role: ${formatOrList(COMMAND_TARGET_ROLES)}.`,
     path,
   );
 }

@@ -2,7 +2,7 @@
  * Describes an algorithm's variants for the parameter form: each variant's parameters and their
  * defaults, as read from the algorithm's definition.
  */
-import { applyVariant } from '../engine/variants';
+import { applyAlgorithmVariant } from '../engine/variants';
 import type { Algorithm, ParamSpec } from '../engine/protocol';
 
 /** The parameters and texts that the form shows for one variant. */
@@ -17,13 +17,13 @@ export interface VariantFormSpec {
  * variant.
  */
 export function getVariantFormSpec(algorithm: Algorithm, variant: string | null): VariantFormSpec {
-  const { params, presentation } = applyVariant(algorithm, variant);
+  const { params, presentation } = applyAlgorithmVariant(algorithm, variant);
   return { params, texts: { ...algorithm.presentation.texts.en, ...presentation.texts.en } };
 }
 
 /** Returns each variant's name and definition. Empty if the algorithm has no variants. */
-export function listAlgorithmVariants(
+export function listVariantsWithNames(
   algorithm: Algorithm,
 ): readonly { readonly name: string; readonly variant: Algorithm }[] {
-  return algorithm.variantNames.map((name) => ({ name, variant: applyVariant(algorithm, name) }));
+  return algorithm.variantNames.map((name) => ({ name, variant: applyAlgorithmVariant(algorithm, name) }));
 }

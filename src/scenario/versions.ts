@@ -3,11 +3,11 @@
  * increases with every change in behavior.
  */
 import type { Algorithm } from '../engine/protocol';
-import type { Scenario, Versions } from './types';
+import type { Scenario, SimulatorVersions } from './types';
 import { ENGINE_VERSION } from '../engine/runSpec';
 
 /** Returns the versions to record in a newly created link or file. */
-export function getCurrentVersions(algorithm: Algorithm): Versions {
+export function getCurrentVersions(algorithm: Algorithm): SimulatorVersions {
   const { version, workload } = algorithm;
   const made = { engine: ENGINE_VERSION, algorithm: version };
   return workload === undefined ? made : { ...made, workload: workload.version };
@@ -17,10 +17,10 @@ export function getCurrentVersions(algorithm: Algorithm): Versions {
  * Adds the current simulator versions (`made`) to a scenario for saving in a file or a lesson.
  * Loading removes them again because they are not part of the run.
  */
-export function withVersions(
+export function addVersionsToScenario(
   scenario: Scenario,
-  made: Versions,
-): Scenario & { readonly made: Versions } {
+  made: SimulatorVersions,
+): Scenario & { readonly made: SimulatorVersions } {
   return { ...scenario, made };
 }
 
@@ -28,7 +28,7 @@ export function withVersions(
  * True if `made` differs from the current versions, in which case the run may have a different
  * outcome.
  */
-export function hasDifferentVersions(made: Versions, algorithm: Algorithm): boolean {
+export function hasDifferentVersions(made: SimulatorVersions, algorithm: Algorithm): boolean {
   const now = getCurrentVersions(algorithm);
   return (
     made.engine !== now.engine || made.algorithm !== now.algorithm || made.workload !== now.workload

@@ -7,16 +7,16 @@ import type { NodeId } from '../engine/protocol';
 import { SMALL_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
 import { getExclusiveHitRadius } from './hitTest';
 import { formatBelief, formatTally } from './labelTexts';
-import { PILL_FONT_PX } from './messagePillSizes';
-import type { Box, NodeLabelMark, NodeMark, Scene } from './types';
+import { MESSAGE_PILL_FONT_PX } from './messagePillSizes';
+import type { Box, NodeLabelMark, NodeDrawingData, StageScene } from './types';
 
-export const NAME_FONT_PX = 18;
+export const NODE_NAME_FONT_PX = 18;
 export const BADGE_FONT_PX = 14;
 export const STATUS_FONT_PX = 13;
 export const LOG_CELL_FONT_PX = 13;
 export const LOG_CELL_SIZE = 17;
 /** Height of a label's first line, which holds the name. The badge line is below it. */
-export const NAME_LINE_HEIGHT = 22;
+export const NODE_NAME_LINE_HEIGHT = 22;
 const BADGE_LINE_HEIGHT = 20;
 /** Gap between two items on a label line, in px. */
 const ITEM_GAP = 6;
@@ -82,7 +82,7 @@ function createStatusItem(
  */
 function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly LabelItem[])[] {
   if (label.form === 'small') return [createTextItem('name', id, SMALL_NAME_FONT_PX)];
-  const name = createTextItem('name', id, NAME_FONT_PX, 0, true);
+  const name = createTextItem('name', id, NODE_NAME_FONT_PX, 0, true);
   if (label.form === 'name') return [name];
   const badge = createTextItem('badge', label.badge, BADGE_FONT_PX);
   const short = createStatusItem(label, true);
@@ -164,11 +164,11 @@ function getLineStartX({ box, align, stageWidth }: NodeLabelMark, width: number)
 }
 
 /** Returns the box of every item in a node's label, in reading order. */
-export function getNodeLabelBoxes(node: NodeMark): readonly SceneElementBox[] {
+export function getNodeLabelBoxes(node: NodeDrawingData): readonly SceneElementBox[] {
   const label = node.label;
   if (label === null) return [];
   const placed: SceneElementBox[] = [];
-  const first = label.form === 'small' ? label.box.h : NAME_LINE_HEIGHT;
+  const first = label.form === 'small' ? label.box.h : NODE_NAME_LINE_HEIGHT;
   buildLabelLines(node.id, label).forEach((row, index) => {
     let x = getLineStartX(label, getLineWidth(row));
     for (const item of row) {
@@ -182,7 +182,7 @@ export function getNodeLabelBoxes(node: NodeMark): readonly SceneElementBox[] {
 }
 
 /** Returns the box of every scene element that must not be covered or clipped. */
-export function getSceneBoundingBoxes(scene: Scene): SceneBoundingBoxes {
+export function getSceneBoundingBoxes(scene: StageScene): SceneBoundingBoxes {
   const boxes: SceneElementBox[] = [];
   for (const node of scene.nodes) {
     boxes.push({
@@ -201,7 +201,7 @@ export function getSceneBoundingBoxes(scene: Scene): SceneBoundingBoxes {
     boxes.push({
       what: 'pill',
       of: mark.name,
-      fontPx: PILL_FONT_PX,
+      fontPx: MESSAGE_PILL_FONT_PX,
       x: mark.x - mark.w / 2,
       y: mark.y - mark.h / 2,
       w: mark.w,

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildLegend } from './legend';
 import type { Session } from '../session/types';
-import { buildScene, createSceneCache } from './buildScene';
+import { buildStageScene, createSceneCache } from './buildScene';
 import {
   CRASH_AND_PARTITION_SCENARIO,
   createTestSession,
@@ -36,15 +36,15 @@ describe('buildScene', () => {
     walked.seekUs(0);
     for (const us of times) {
       walked.advanceTo(us, 1_000_000);
-      snapshots.set(us, JSON.stringify(buildScene(walked, view, cache)));
+      snapshots.set(us, JSON.stringify(buildStageScene(walked, view, cache)));
     }
     for (const us of [...times].reverse()) {
       walked.seekUs(us);
-      expect(JSON.stringify(buildScene(walked, view, cache))).toBe(snapshots.get(us));
+      expect(JSON.stringify(buildStageScene(walked, view, cache))).toBe(snapshots.get(us));
     }
     for (const us of times.filter((_, index) => index % 7 === 3)) {
       jumped.seekUs(us);
-      expect(JSON.stringify(buildScene(jumped, createTestViewOptions(), cache))).toBe(
+      expect(JSON.stringify(buildStageScene(jumped, createTestViewOptions(), cache))).toBe(
         snapshots.get(us),
       );
     }
@@ -55,8 +55,8 @@ describe('buildScene', () => {
     const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     session.seekUs(2_100_000);
     const hash = session.hashAt();
-    buildScene(session, createTestViewOptions(), cache);
-    buildScene(session, createTestViewOptions({ messages: 'all' }), cache);
+    buildStageScene(session, createTestViewOptions(), cache);
+    buildStageScene(session, createTestViewOptions({ messages: 'all' }), cache);
     expect(session.hashAt()).toBe(hash);
   });
 
@@ -72,13 +72,13 @@ describe('buildScene', () => {
       const half = Math.floor((sent.sentUs + sent.endedUs) / 2);
       session.seekUs(half);
       const flight = session.flights().find((one) => one.sent === sent.index);
-      const flying = buildScene(session, view, cache);
+      const flying = buildStageScene(session, view, cache);
       const mark = flying.messages.find((one) => one.sent === sent.index);
       expect(flight).toBeDefined();
       expect(mark).toBeDefined();
       expect(flying.breaks.some((one) => one.sent === sent.index)).toBe(false);
       session.seekUs(sent.endedUs);
-      const dropped = buildScene(session, view, cache);
+      const dropped = buildStageScene(session, view, cache);
       expect(dropped.messages.some((one) => one.sent === sent.index)).toBe(false);
       expect(dropped.breaks.find((one) => one.sent === sent.index)).toMatchObject({
         kind: 'loss',
@@ -98,11 +98,11 @@ describe('buildScene', () => {
     expect(cut.length).toBeGreaterThan(10);
     for (const sent of cut.slice(0, 10)) {
       session.seekUs(sent.endedUs - 1);
-      const scene = buildScene(session, createTestViewOptions({ messages: 'all' }), cache);
+      const scene = buildStageScene(session, createTestViewOptions({ messages: 'all' }), cache);
       const mark = scene.messages.find((one) => one.sent === sent.index);
       expect(mark?.held).toBe(true);
       session.seekUs(sent.endedUs);
-      const after = buildScene(session, createTestViewOptions(), cache);
+      const after = buildStageScene(session, createTestViewOptions(), cache);
       const dropped = after.breaks.find((one) => one.sent === sent.index);
       expect(dropped?.kind).toBe('tear');
       expect(Math.hypot(dropped!.x - mark!.x, dropped!.y - mark!.y)).toBeLessThan(90);
@@ -118,7 +118,7 @@ describe('buildScene', () => {
       (sent) => sent.fate === 'crashed',
     )!;
     session.seekUs(ended.endedUs);
-    const scene = buildScene(session, createTestViewOptions(), cache);
+    const scene = buildStageScene(session, createTestViewOptions(), cache);
     const mark = scene.breaks.find((one) => one.sent === ended.index)!;
     const node = scene.nodes.find((one) => one.id === ended.to)!;
     expect(mark.kind).toBe('rim');
@@ -140,10 +140,10 @@ describe('buildScene', () => {
       session.trace.sent(i),
     ).find((sent) => sent.from === leader.node && sent.sentUs > leader.sinceUs + 60_000)!;
     session.seekUs(heartbeat.sentUs + 1000);
-    const focus = buildScene(session, createTestViewOptions(), cache);
+    const focus = buildStageScene(session, createTestViewOptions(), cache);
     expect(focus.counts).toEqual({ shown: 0, quiet: 4, ticks: 4 });
     expect(focus.messages.map((mark) => mark.form)).toEqual(['tick', 'tick', 'tick', 'tick']);
-    const all = buildScene(session, createTestViewOptions({ messages: 'all' }), cache);
+    const all = buildStageScene(session, createTestViewOptions({ messages: 'all' }), cache);
     expect(all.counts).toEqual({ shown: 4, quiet: 0, ticks: 0 });
     expect(all.messages.every((mark) => mark.form === 'pill')).toBe(true);
   });
@@ -153,7 +153,7 @@ describe('buildScene', () => {
     const voteCounts: number[] = [];
     while (session.world.leaderships.length === 0) {
       expect(session.stepForward()).toBe(true);
-      for (const node of buildScene(session, createTestViewOptions(), cache).nodes) {
+      for (const node of buildStageScene(session, createTestViewOptions(), cache).nodes) {
         if (node.ring?.kind !== 'voters') continue;
         expect(node.ring.segments).toHaveLength(5);
         expect(node.ring.need).toBe(3);
@@ -163,7 +163,7 @@ describe('buildScene', () => {
     }
     expect(voteCounts[0]).toBe(1);
     expect(Math.max(...voteCounts)).toBe(2);
-    const seated = buildScene(session, createTestViewOptions(), cache).nodes.filter(
+    const seated = buildStageScene(session, createTestViewOptions(), cache).nodes.filter(
       (node) => node.seated,
     );
     expect(seated).toHaveLength(1);
@@ -173,7 +173,7 @@ describe('buildScene', () => {
   it('gives the next countdown to expire the shortest arc while there is no leader', async () => {
     const session = await createTestSession();
     session.seekUs(50_000);
-    const scene = buildScene(session, createTestViewOptions(), cache);
+    const scene = buildStageScene(session, createTestViewOptions(), cache);
     const rings = scene.nodes.map((node) => node.ring);
     expect(rings.every((ring) => ring?.kind === 'countdown' && ring.racing)).toBe(true);
     const shares = rings.map((ring) => (ring?.kind === 'countdown' ? ring.share : Infinity));
@@ -194,7 +194,7 @@ describe('buildScene', () => {
   ] as const)('uses the expected detail level for %i nodes', async (nodes, detail, idle) => {
     const session = await createTestSession({ nodes });
     session.seekUs(1_000_000);
-    const scene = buildScene(session, createTestViewOptions({ selected: 'n2' }), cache);
+    const scene = buildStageScene(session, createTestViewOptions({ selected: 'n2' }), cache);
     expect(scene.detail).toBe(detail);
     expect(scene.links.length > 0).toBe(idle);
     const named = scene.nodes.filter((node) => node.label !== null).map((node) => node.id);
@@ -208,7 +208,7 @@ describe('buildScene', () => {
       commands: [{ atMs: 3000, do: 'crash', node: 'leader' }],
     });
     session.seekUs(3_110_000);
-    const scene = buildScene(session, createTestViewOptions(), cache);
+    const scene = buildStageScene(session, createTestViewOptions(), cache);
     expect(scene.nodes.filter((node) => node.ring?.kind === 'window').length).toBeGreaterThan(1);
     expect(buildLegend(scene).legend).toContain('window');
   });

@@ -3,11 +3,11 @@
  * settings. The result is the same when playing forward, backward or after a seek: the cache holds
  * only values that would be recomputed identically.
  */
-import type { NodeId, NodeView, Decoration } from '../engine/protocol';
+import type { NodeId, NodeView, NodeDecoration } from '../engine/protocol';
 import { getRunHistory } from '../narration/runHistory';
 import { getCoordinationServers } from '../narration/coordinationService';
 import type { RunView } from '../session/types';
-import { getOwn } from '../lib/getOwn';
+import { getOwnProperty } from '../lib/getOwn';
 import { chooseNodeLayout, getClusterTopology } from './chooseLayout';
 import { buildMessageDropMarks } from './messageDropMarks';
 import type { MessageMarkCache } from './messageMarks';
@@ -15,8 +15,8 @@ import { getCurrentNetworkRules } from './networkRules';
 import { placeNodeLabels } from './labelPlacement';
 import type { LabelPlacement } from './labelPlacement';
 import { MessagePathCache } from './messagePaths';
-import { addConnectionMarks, buildRingEdges } from './connectionMarks';
-import { buildLinkMarks } from './linkMarks';
+import { appendConnectionLines, buildRingEdges } from './connectionMarks';
+import { buildNetworkLinkMarks } from './linkMarks';
 import { buildMessageMarks } from './messageMarks';
 import { createNodeMarkContext, buildNodeMark, getNodeDecorations } from './nodeMarks';
 import type { NodeMarkContext } from './nodeMarks';
@@ -26,13 +26,13 @@ import { previewPartitionStroke } from './partitionTool';
 import { chooseSteadyLayout } from './steadyLayout';
 import type {
   PartitionTintMark,
-  LinkMark,
-  NodeMark,
+  NetworkLinkMark,
+  NodeDrawingData,
   Point,
-  RingEdgeMark,
-  Scene,
+  RingSuccessorArrow,
+  StageScene,
   SceneViewOptions,
-  ConnectionMark,
+  ConnectionLineMark,
   StageZoom,
 } from './types';
 import {
@@ -55,7 +55,7 @@ interface CachedLinks {
   readonly positions: ReadonlyMap<NodeId, Point>;
   readonly cuts: object;
   readonly networkRules: object;
-  readonly marks: readonly LinkMark[];
+  readonly marks: readonly NetworkLinkMark[];
 }
 
 /** Intermediate results that a stage keeps from its last scene to speed up the next one. */
@@ -81,7 +81,7 @@ function getLayoutKey(topology: ClusterTopology, view: SceneViewOptions): string
   const groups = topology.groups.map((ids) => ids.join(' ')).join('|');
   let positions = '';
   for (const id of topology.ids) {
-    const given = getOwn(view.positions, id);
+    const given = getOwnProperty(view.positions, id);
     if (given !== undefined) positions += `${id}@${given.join(',')}`;
   }
   let places = '';
@@ -166,7 +166,7 @@ function getLinkMarks(
   positions: ReadonlyMap<NodeId, Point>,
   picked: SceneViewOptions['pickedLink'],
   cache: SceneCache,
-): readonly LinkMark[] {
+): readonly NetworkLinkMark[] {
   // The cut links and the network rules keep their object identity until a command changes them.
   const cuts = getRunHistory(run).cuts.after(run.playhead.event);
   const networkRules = getCurrentNetworkRules(run);
@@ -184,7 +184,7 @@ function getLinkMarks(
   const areClients = algorithm.workload === undefined && getCoordinationServers(run).length > 0;
   const strangers = (a: NodeId, b: NodeId): boolean =>
     areClients && world.node(a).candidate && world.node(b).candidate;
-  const marks = buildLinkMarks(world, plan, positions, { idle, strangers, networkRules, picked });
+  const marks = buildNetworkLinkMarks(world, plan, positions, { idle, strangers, networkRules, picked });
   cache.links = { key, positions, cuts, networkRules, marks };
   return marks;
 }
@@ -285,14 +285,14 @@ function buildGroupTints(
   });
 }
 
-const NO_RING_EDGES: readonly RingEdgeMark[] = [];
+const NO_RING_EDGES: readonly RingSuccessorArrow[] = [];
 
 /** Builds the stage's display list at the playhead. */
-export function buildScene(
+export function buildStageScene(
   run: RunView,
   view: SceneViewOptions,
   cache: SceneCache = createSceneCache(),
-): Scene {
+): StageScene {
   const layout = getCachedLayout(run, view, cache);
   const { cast: topology } = layout;
   const plan = applyZoom(layout, view, cache);
@@ -311,13 +311,13 @@ export function buildScene(
     places,
     cache.messages,
   );
-  const ties: ConnectionMark[] = [];
-  const nodeMarks: NodeMark[] = [];
+  const ties: ConnectionLineMark[] = [];
+  const nodeMarks: NodeDrawingData[] = [];
   for (const node of nodes) {
-    const decorations: readonly Decoration[] = getNodeDecorations(at, node);
+    const decorations: readonly NodeDecoration[] = getNodeDecorations(at, node);
     const point = positions.get(node.id) ?? plan.center;
     if (decorations.length > 0)
-      addConnectionMarks(ties, run.world, node.id, decorations, positions, plan);
+      appendConnectionLines(ties, run.world, node.id, decorations, positions, plan);
     nodeMarks.push(buildNodeMark(at, node, decorations, point, plan, places.get(node.id), view));
   }
   return {

@@ -5,7 +5,7 @@
 import type { Presentation, NodeKindPlacement, NodeId } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { NodeLabelSize } from './labelSizes';
-import { NARROW_STAGE_WIDTH_PX, getDetailLevel, getCandidateLabelSizes } from './labelSizes';
+import { NARROW_STAGE_WIDTH_PX, getDetailLevelForNodeCount, getLabelSizesToTry } from './labelSizes';
 import { countLabelConflicts, placeNodeLabels } from './labelPlacement';
 import { computeNodeLayout } from './nodeLayout';
 import type { ClusterTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
@@ -60,7 +60,7 @@ function getCandidateLayouts(
   label: NodeLabelSize,
 ): readonly NodeLayout[] {
   const width = stage.width - stage.reserveRight;
-  const hasFullLabels = getDetailLevel(topology.ids.length) === 'words';
+  const hasFullLabels = getDetailLevelForNodeCount(topology.ids.length) === 'words';
   const plan = (beside: boolean): NodeLayout => computeNodeLayout(topology, stage, label, beside);
   if (topology.layout === 'tiers') return [plan(true)];
   if (label.form === 'short' && hasFullLabels) return [plan(true)];
@@ -75,7 +75,7 @@ function getCandidateLayouts(
  * conflicts.
  */
 export function chooseNodeLayout(topology: ClusterTopology, stage: StageLayoutOptions): NodeLayout {
-  const detail = getDetailLevel(topology.ids.length);
+  const detail = getDetailLevelForNodeCount(topology.ids.length);
   const width = Math.max(1, stage.width - stage.reserveRight);
   const minRadius = MIN_CIRCLE_RADIUS_RATIO * Math.min(width, stage.height);
   // In a large cluster only a few nodes get a full label at a time, so testing a sample is enough.
@@ -85,7 +85,7 @@ export function chooseNodeLayout(topology: ClusterTopology, stage: StageLayoutOp
       : topology.ids;
   let best: NodeLayout | null = null;
   let bestPenalty = Infinity;
-  for (const label of getCandidateLabelSizes(detail, width, topology.ids.length)) {
+  for (const label of getLabelSizesToTry(detail, width, topology.ids.length)) {
     for (const plan of getCandidateLayouts(topology, stage, label)) {
       const places = placeNodeLabels(plan, sampledIds, width, stage.height);
       const conflicts = countLabelConflicts(plan, places, sampledIds, width, stage.height);

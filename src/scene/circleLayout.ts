@@ -5,7 +5,7 @@
 import type { NodeLabelSize } from './labelSizes';
 import { MIN_NODES_FOR_COMPACT_LAYOUT, MAX_NODES_FOR_FULL_LABELS } from './labelSizes';
 import { TAU, getPointOnEllipse, normalizeAngle } from './geometry';
-import type { Box, DetailLevel, Point, PartitionGapMark } from './types';
+import type { Box, LabelDetailLevel, Point, PartitionGapMark } from './types';
 
 const NODE_RADIUS_MAX = 34;
 /** Upper limit for the node radius on a large stage, where nodes grow with the circle. */
@@ -27,13 +27,13 @@ const MAX_GAP_ANGLE = (50 / 360) * TAU;
 const MAX_PARTITION_GAP_WIDTH = 30;
 
 /** Returns the radius that a node needs, including its ring. */
-export function getNodeClearance(nodeRadius: number): number {
+export function getNodeRadiusWithRing(nodeRadius: number): number {
   return nodeRadius + Math.max(4, nodeRadius * 0.36);
 }
 
 export function getNodeRadiusForSpacing(
   spacing: number,
-  detail: DetailLevel,
+  detail: LabelDetailLevel,
   limit = NODE_RADIUS_LARGE,
 ): number {
   const wanted = spacing * NODE_RADIUS_RATIO;
@@ -76,7 +76,7 @@ function sortAlongCircle(members: readonly number[], count: number): readonly nu
 }
 
 /** True if each group occupies one unbroken arc of a ring of `count` nodes. */
-export function areGroupsContiguous(
+export function arePartitionGroupsContiguous(
   groups: readonly (readonly number[])[],
   count: number,
 ): boolean {
@@ -90,7 +90,7 @@ export function areGroupsContiguous(
  * Returns each node's angle and the center angle of each gap, for partition groups given as node
  * indexes.
  */
-export function computePartitionedAngles(
+export function computePartitionedNodeAngles(
   groups: readonly (readonly number[])[],
   count: number,
 ): { readonly angles: readonly number[]; readonly gaps: readonly number[] } {
@@ -141,7 +141,7 @@ function getUnitChord(count: number): number {
  * px.
  */
 function getSidePadding(nodeRadius: number, beside: boolean, label: NodeLabelSize): number {
-  const clearance = getNodeClearance(nodeRadius);
+  const clearance = getNodeRadiusWithRing(nodeRadius);
   const sideways = beside || label.form === 'name' || label.form === 'small';
   return clearance + (sideways ? label.w : Math.max(0, label.w / 2 - clearance)) + STAGE_MARGIN;
 }
@@ -167,10 +167,10 @@ export function getCircleAspectRatio(
  * Returns the circle radius and node radius that fit a box, with labels either beside the circle or
  * above and below it.
  */
-export function fitCircle(
+export function fitNodeCircleInBox(
   { w, h }: Box,
   count: number,
-  detail: DetailLevel,
+  detail: LabelDetailLevel,
   beside: boolean,
   label: NodeLabelSize,
 ): CircleLayout {
@@ -179,7 +179,7 @@ export function fitCircle(
   let nodeRadius = NODE_RADIUS_MAX;
   let radius = 0;
   for (let round = 0; round < 4; round++) {
-    const clearance = getNodeClearance(nodeRadius);
+    const clearance = getNodeRadiusWithRing(nodeRadius);
     const padX = getSidePadding(nodeRadius, beside, label);
     const close = beside && count >= MIN_NODES_FOR_COMPACT_LAYOUT ? COMPACT_STAGE_MARGIN : 0;
     const padY = clearance + (beside ? close : label.h + 3 + many) + STAGE_MARGIN;

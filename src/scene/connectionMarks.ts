@@ -3,10 +3,10 @@
  * spaces the nodes of a large ring along an ellipse. Only ring algorithms and coordination services
  * use these.
  */
-import type { Presentation, NodeId, Decoration, WorldView } from '../engine/protocol';
+import type { Presentation, NodeId, NodeDecoration, WorldView } from '../engine/protocol';
 import { TAU, trimSegment } from './geometry';
 import type { ClusterTopology, NodeLayout } from './nodeLayout';
-import type { Point, RingEdgeMark, ConnectionMark } from './types';
+import type { Point, RingSuccessorArrow, ConnectionLineMark } from './types';
 
 /** Sideways bend of a watch line, as a fraction of its length and as a maximum in px. */
 const BEND_RATIO = 0.1;
@@ -16,11 +16,11 @@ const MAX_BEND = 26;
  * Appends one node's watch and connection lines to a list. Lines over a cut link are omitted, so
  * that the cut stays visible.
  */
-export function addConnectionMarks(
-  connections: ConnectionMark[],
+export function appendConnectionLines(
+  connections: ConnectionLineMark[],
   { linked }: WorldView,
   node: NodeId,
-  decorations: readonly Decoration[],
+  decorations: readonly NodeDecoration[],
   positions: ReadonlyMap<NodeId, Point>,
   plan: NodeLayout,
 ): void {
@@ -82,8 +82,8 @@ export function buildRingEdges(
   topology: ClusterTopology,
   positions: ReadonlyMap<NodeId, Point>,
   plan: NodeLayout,
-): readonly RingEdgeMark[] {
-  const steps: RingEdgeMark[] = [];
+): readonly RingSuccessorArrow[] {
+  const steps: RingSuccessorArrow[] = [];
   const bothWays = face.ring?.bothWays?.(world.params) ?? false;
   const up = (id: NodeId): boolean => world.node(id).up;
   topology.main.forEach((from, index) => {

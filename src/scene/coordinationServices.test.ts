@@ -8,10 +8,10 @@ import { buildLegend } from './legend';
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
-import { buildScene } from './buildScene';
+import { buildStageScene } from './buildScene';
 import { getNodeLabelBoxes } from './boundingBoxes';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
-import type { Scene } from './types';
+import type { StageScene } from './types';
 import { getAlgorithmPresets } from '../scenario/algorithmPresets';
 
 /** Creates a session from a preset, defaulting to the algorithm's first one. */
@@ -22,10 +22,10 @@ async function loadPresetSession(algorithm: string, id?: string): Promise<Sessio
   return createTestSession(preset.scenario as Partial<Scenario>);
 }
 
-function buildSceneAt(session: Session, ms: number): Scene {
+function buildSceneAt(session: Session, ms: number): StageScene {
   session.seekUs(ms * 1000);
   const texts = session.algorithm.presentation.texts.en;
-  return buildScene(session, createTestViewOptions({ words: (key) => texts[key] ?? key }));
+  return buildStageScene(session, createTestViewOptions({ words: (key) => texts[key] ?? key }));
 }
 
 /** For each service, a preset and a time in ms at which two nodes believe they lead. */

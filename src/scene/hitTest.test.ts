@@ -1,6 +1,6 @@
 /** Tests hit testing of nodes and messages, and the clamping of dragged nodes. */
 import { describe, expect, it } from 'vitest';
-import { buildScene } from './buildScene';
+import { buildStageScene } from './buildScene';
 import {
   NODE_HIT_RADIUS,
   getExclusiveHitRadius,
@@ -14,7 +14,7 @@ import { createTestSession, createTestViewOptions } from './testing/fixtures';
 async function buildTestScene(nodes = 5, us = 1_010_000) {
   const session = await createTestSession({ nodes });
   session.seekUs(us);
-  return buildScene(session, createTestViewOptions({ messages: 'all' }));
+  return buildStageScene(session, createTestViewOptions({ messages: 'all' }));
 }
 
 describe('findNodeAtPoint', () => {
@@ -59,7 +59,7 @@ describe('findMessageAtPoint', () => {
       session.stepForward();
     }
     session.advanceTo(session.playhead.us + 4000, 1000);
-    const picture = buildScene(session, createTestViewOptions());
+    const picture = buildStageScene(session, createTestViewOptions());
     expect(picture.messages.length).toBeGreaterThan(0);
     const top = picture.messages[picture.messages.length - 1]!;
     expect(findMessageAtPoint(picture, top)?.sent).toBe(top.sent);

@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../engine/protocol';
 import { distance } from './geometry';
-import type { LinkMark, MessageMark, Point, Scene } from './types';
+import type { NetworkLinkMark, MessageDrawingData, Point, StageScene } from './types';
 
 /**
  * A pointer within this many px of a node's center hits the node, unless another node is closer.
@@ -19,7 +19,7 @@ const LINK_HIT_DISTANCE = 12;
  * Returns the nearest node within the hit radius, or null. A disc larger than the hit radius can be
  * hit anywhere.
  */
-export function findNodeAtPoint(scene: Scene, point: Point): NodeId | null {
+export function findNodeAtPoint(scene: StageScene, point: Point): NodeId | null {
   let best: NodeId | null = null;
   let minDistance = Infinity;
   for (const node of scene.nodes) {
@@ -36,14 +36,14 @@ export function findNodeAtPoint(scene: Scene, point: Point): NodeId | null {
 }
 
 /** True if the point is on a node's disc, in which case the node wins over a nearby message. */
-export function isPointOnNode(scene: Scene, point: Point): boolean {
+export function isPointOnNode(scene: StageScene, point: Point): boolean {
   return scene.nodes.some((node) => distance(node, point) <= node.radius + 2);
 }
 
 /** Returns the topmost message under the pointer, or null. */
-export function findMessageAtPoint(scene: Scene, point: Point): MessageMark | null {
+export function findMessageAtPoint(scene: StageScene, point: Point): MessageDrawingData | null {
   for (let i = scene.messages.length - 1; i >= 0; i--) {
-    const mark = scene.messages[i] as MessageMark;
+    const mark = scene.messages[i] as MessageDrawingData;
     const reachX = Math.max(12, mark.w / 2) + MESSAGE_HIT_PADDING / 2;
     const reachY = Math.max(12, mark.h / 2) + MESSAGE_HIT_PADDING / 2;
     if (Math.abs(point.x - mark.x) <= reachX && Math.abs(point.y - mark.y) <= reachY) return mark;
@@ -59,8 +59,8 @@ function distanceToSegment({ x, y }: Point, a: Point, b: Point): number {
 }
 
 /** Returns the nearest visible link under the pointer, or null. */
-export function findLinkAtPoint(scene: Scene, point: Point): LinkMark | null {
-  let best: LinkMark | null = null;
+export function findLinkAtPoint(scene: StageScene, point: Point): NetworkLinkMark | null {
+  let best: NetworkLinkMark | null = null;
   let minDistance = LINK_HIT_DISTANCE;
   for (const link of scene.links) {
     const pointerDistance = distanceToSegment(point, link.from, link.to);
@@ -72,7 +72,7 @@ export function findLinkAtPoint(scene: Scene, point: Point): LinkMark | null {
 }
 
 /** Returns the radius of the largest circle around a node that lies within its own hit area. */
-export function getExclusiveHitRadius(scene: Scene, id: NodeId): number {
+export function getExclusiveHitRadius(scene: StageScene, id: NodeId): number {
   const node = scene.nodes.find((one) => one.id === id);
   if (node === undefined) return 0;
   let minDistance = NODE_HIT_RADIUS;

@@ -7,21 +7,21 @@ import { algorithmRegistry } from '../algorithms/registry';
 import { isFullTestRun, sampleTestCases } from '../lib/testing/testDepth';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
-import { buildScene } from './buildScene';
+import { buildStageScene } from './buildScene';
 import { buildLegend } from './legend';
 import { formatLegendEntry } from './legendText';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
-import type { Scene } from './types';
+import type { StageScene } from './types';
 
 const translate = (session: Session, key: string): string =>
   session.algorithm.presentation.texts.en[key] ?? key;
 
-function buildSceneAt(session: Session, us: number): Scene {
+function buildSceneAt(session: Session, us: number): StageScene {
   session.seekUs(us);
-  return buildScene(session, createTestViewOptions({ words: (key) => translate(session, key) }));
+  return buildStageScene(session, createTestViewOptions({ words: (key) => translate(session, key) }));
 }
 
-function formatTickEntry(session: Session, scene: Scene): string {
+function formatTickEntry(session: Session, scene: StageScene): string {
   return formatLegendEntry(
     'tick',
     buildLegend(scene),
@@ -60,7 +60,7 @@ describe('payments without a leader', () => {
     network: { delayMs: 10 },
     workload: { kind: 'payments', customers, elect: false },
   });
-  const listChips = (scene: Scene, id: string) =>
+  const listChips = (scene: StageScene, id: string) =>
     scene.nodes.find((node) => node.id === id)?.label?.chips.map(({ text }) => text);
 
   it('labels the order as an order', async () => {

@@ -2,7 +2,7 @@
  * Defines the detail levels (full labels up to 9 nodes, initials up to 15, dots above that) and the
  * node label sizes available at each level.
  */
-import type { DetailLevel } from './types';
+import type { LabelDetailLevel } from './types';
 
 /** The largest cluster sizes that get full labels and initials. Larger clusters get dots. */
 export const MAX_NODES_FOR_FULL_LABELS = 9;
@@ -26,7 +26,7 @@ export interface NodeLabelSize {
 }
 
 /** The preferred node label size at each level of detail, which depends on the cluster size. */
-export const LABEL_SIZE_BY_DETAIL: { readonly [D in DetailLevel]: NodeLabelSize } = {
+export const LABEL_SIZE_BY_DETAIL: { readonly [D in LabelDetailLevel]: NodeLabelSize } = {
   words: { form: 'rows', w: 108, h: 44 },
   initials: { form: 'short', w: 66, h: 42 },
   dots: { form: 'line', w: 92, h: 24 },
@@ -42,14 +42,14 @@ export const NAME_ONLY_LABEL_SIZE: NodeLabelSize = { form: 'name', w: 36, h: 22 
 /** A small, muted name for the nodes of a large cluster that have no notable role at the moment. */
 export const SMALL_LABEL_SIZE: NodeLabelSize = { form: 'small', w: 28, h: 16 };
 
-export function getDetailLevel(count: number): DetailLevel {
+export function getDetailLevelForNodeCount(count: number): LabelDetailLevel {
   if (count <= MAX_NODES_FOR_FULL_LABELS) return 'words';
   return count <= MAX_NODES_FOR_INITIALS ? 'initials' : 'dots';
 }
 
 /** Returns the label sizes to try, largest first. */
-export function getCandidateLabelSizes(
-  detail: DetailLevel,
+export function getLabelSizesToTry(
+  detail: LabelDetailLevel,
   width: number,
   count: number,
 ): readonly NodeLabelSize[] {

@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { buildLegend } from './legend';
-import { buildScene } from './buildScene';
+import { buildStageScene } from './buildScene';
 import { findSegmentIntersection, distance, isBoxWithinBounds, doBoxesOverlap } from './geometry';
 import { getSceneBoundingBoxes } from './boundingBoxes';
-import { findFirstGapCrossing } from './partitionGap';
+import { findFirstPartitionGapCrossing } from './partitionGap';
 import { findLayoutProblems } from './testing/layoutProblems';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
@@ -23,7 +23,7 @@ describe.each(STAGES)('$name stage', ({ name: _name, ...stage }) => {
   it.each(COUNTS)('lays out %i nodes without layout problems', async (nodes) => {
     const session = await createTestSession({ nodes });
     session.seekUs(900_000);
-    const scene = buildScene(session, createTestViewOptions({ ...stage, selected: 'n1' }));
+    const scene = buildStageScene(session, createTestViewOptions({ ...stage, selected: 'n1' }));
     expect(findLayoutProblems(scene, stage.width - stage.reserveRight)).toEqual([]);
   });
 
@@ -41,7 +41,7 @@ describe.each(STAGES)('$name stage', ({ name: _name, ...stage }) => {
       commands: [{ atMs: 500, do: 'partition', groups }],
     });
     session.seekUs(900_000);
-    const scene = buildScene(session, createTestViewOptions(stage));
+    const scene = buildStageScene(session, createTestViewOptions(stage));
     expect(scene.tear).not.toBeNull();
     expect(findLayoutProblems(scene, stage.width - stage.reserveRight)).toEqual([]);
   });
@@ -61,7 +61,7 @@ describe('message pills', () => {
     let pills = 0;
     for (let us = 3_040_000; us < 3_420_000; us += 1500) {
       session.seekUs(us);
-      const scene = buildScene(session, createTestViewOptions());
+      const scene = buildStageScene(session, createTestViewOptions());
       const { boxes } = getSceneBoundingBoxes(scene);
       const names = boxes.filter((box) => box.what === 'name');
       for (const pill of boxes.filter((box) => box.what === 'pill')) {
@@ -83,7 +83,7 @@ describe('partitioned network', () => {
       ],
     });
     session.seekUs(20_000);
-    const scene = buildScene(session, createTestViewOptions());
+    const scene = buildStageScene(session, createTestViewOptions());
     const groupOf = new Map(
       session.world.groups.flatMap((ids, group) => ids.map((id) => [id, group] as const)),
     );
@@ -103,7 +103,7 @@ describe('partitioned network', () => {
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
     });
     session.seekUs(20_000);
-    const scene = buildScene(session, createTestViewOptions({ positions: { n3: [0.3, 0.6] } }));
+    const scene = buildStageScene(session, createTestViewOptions({ positions: { n3: [0.3, 0.6] } }));
     expect(scene.tear).toBeNull();
     expect(scene.grounds).toHaveLength(5);
     expect(new Set(scene.grounds.map((ground) => ground.group)).size).toBe(2);
@@ -117,11 +117,11 @@ describe('partitioned network', () => {
     });
     session.seekUs(5000);
     const from = new Map(
-      buildScene(session, createTestViewOptions()).nodes.map((node) => [node.id, node] as const),
+      buildStageScene(session, createTestViewOptions()).nodes.map((node) => [node.id, node] as const),
     );
     session.seekUs(20_000);
-    const there = buildScene(session, createTestViewOptions());
-    const half = buildScene(session, createTestViewOptions({ glide: { from, progress: 0.5 } }));
+    const there = buildStageScene(session, createTestViewOptions());
+    const half = buildStageScene(session, createTestViewOptions({ glide: { from, progress: 0.5 } }));
     half.nodes.forEach((node, index) => {
       const goal = there.nodes[index]!;
       const start = from.get(node.id)!;
@@ -129,12 +129,12 @@ describe('partitioned network', () => {
         1e-6,
       );
     });
-    const end = buildScene(session, createTestViewOptions({ glide: { from, progress: 1 } }));
+    const end = buildStageScene(session, createTestViewOptions({ glide: { from, progress: 1 } }));
     expect(end.nodes).toEqual(there.nodes);
   });
 
   it('breaks a link at its midpoint if no partition gap crosses it', () => {
-    expect(findFirstGapCrossing(null, { x: 0, y: 0 }, { x: 9, y: 9 })).toBe(0.5);
+    expect(findFirstPartitionGapCrossing(null, { x: 0, y: 0 }, { x: 9, y: 9 })).toBe(0.5);
   });
 });
 
@@ -144,7 +144,7 @@ describe('single cut link', () => {
       commands: [{ atMs: 10, do: 'cut', from: 'n1', to: 'n3', oneWay: true }],
     });
     session.seekUs(20_000);
-    const scene = buildScene(session, createTestViewOptions());
+    const scene = buildStageScene(session, createTestViewOptions());
     const broken = scene.links.filter((link) => link.state !== 'whole');
     expect(broken).toHaveLength(1);
     expect(broken[0]).toMatchObject({ a: 'n3', b: 'n1', state: 'oneWay' });

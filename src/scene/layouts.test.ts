@@ -5,12 +5,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Presentation } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { buildScene } from './buildScene';
+import { buildStageScene } from './buildScene';
 import { distance } from './geometry';
 import { findLayoutProblems } from './testing/layoutProblems';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import { overrideProperties } from './testing/overrideProperties';
-import type { Scene } from './types';
+import type { StageScene } from './types';
 
 const STAGES = [
   ['desktop', 1280, 530, 360],
@@ -49,7 +49,7 @@ function withLayout(run: RunView, layout: Presentation['layout']): RunView {
 
 /** Ignores small hit areas when the stage is too cramped for any layout to avoid them. */
 function ignoreUnavoidable(
-  scene: Scene,
+  scene: StageScene,
   found: readonly string[],
   isCramped: boolean,
 ): readonly string[] {
@@ -57,7 +57,7 @@ function ignoreUnavoidable(
 }
 
 /** Describes each pair of nodes whose discs touch. */
-function findTouchingNodes(scene: Scene): readonly string[] {
+function findTouchingNodes(scene: StageScene): readonly string[] {
   const found: string[] = [];
   scene.nodes.forEach((a, index) => {
     for (const b of scene.nodes.slice(index + 1)) {
@@ -80,7 +80,7 @@ describe.each(STAGES)('%s stage', (_, width, height, reserveRight) => {
         selected: 'n1',
         named: [`n${nodes}`],
       });
-      const scene = buildScene(run, view);
+      const scene = buildStageScene(run, view);
       const isCramped = nodes > 15 && (width < 600 || height < 300);
       expect(
         ignoreUnavoidable(scene, findLayoutProblems(scene, width - reserveRight), isCramped),
@@ -102,7 +102,7 @@ describe.each(STAGES)('%s stage', (_, width, height, reserveRight) => {
   it('labels as many of 25 nodes as the stage allows', async () => {
     const session = await createTestSession({ nodes: 25 });
     session.seekUs(0);
-    const scene = buildScene(session, createTestViewOptions({ width, height, reserveRight }));
+    const scene = buildStageScene(session, createTestViewOptions({ width, height, reserveRight }));
     const named = scene.nodes.filter((node) => node.label !== null).length;
     expect(named).toBeGreaterThan(height > 300 ? 24 : 8);
   });
@@ -112,13 +112,13 @@ describe('grid layout', () => {
   it('replaces the circle when the nodes do not fit on it', async () => {
     const session = await createTestSession({ nodes: 50 });
     session.seekUs(0);
-    const phone = buildScene(
+    const phone = buildStageScene(
       session,
       createTestViewOptions({ width: 390, height: 390, reserveRight: 0 }),
     );
     expect(phone.table.radius).toBe(0);
     expect(new Set(phone.nodes.map((node) => Math.round(node.y))).size).toBeLessThan(10);
-    const desktop = buildScene(session, createTestViewOptions());
+    const desktop = buildStageScene(session, createTestViewOptions());
     expect(desktop.table.radius).toBeGreaterThan(150);
   });
 
@@ -128,7 +128,7 @@ describe('grid layout', () => {
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n2', 'n3'], ['rest']] }],
     });
     session.seekUs(20_000);
-    const scene = buildScene(
+    const scene = buildStageScene(
       session,
       createTestViewOptions({ width: 390, height: 390, reserveRight: 0 }),
     );
@@ -141,7 +141,7 @@ describe('labels in a large cluster', () => {
   it('are full-size for nodes in the caption and small for the others', async () => {
     const session = await createTestSession({ nodes: 25 });
     session.seekUs(0);
-    const scene = buildScene(session, createTestViewOptions({ named: ['n21'] }));
+    const scene = buildStageScene(session, createTestViewOptions({ named: ['n21'] }));
     for (const node of scene.nodes) {
       expect(node.label?.form, node.id).toBe(node.id === 'n21' ? 'line' : 'small');
     }

@@ -6,33 +6,33 @@ import { describe, expect, it } from 'vitest';
 import { buildLegend } from './legend';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
-import { buildScene } from './buildScene';
+import { buildStageScene } from './buildScene';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
-import type { NodeMark, Scene } from './types';
+import type { NodeDrawingData, StageScene } from './types';
 
 const PARTITIONED: Partial<Scenario> = {
   seed: '3',
   commands: [{ atMs: 1200, do: 'partition', groups: [['leader', 'any'], ['rest']] }],
 };
 
-function getCrownedNodes(scene: Scene): readonly NodeMark[] {
+function getCrownedNodes(scene: StageScene): readonly NodeDrawingData[] {
   return scene.nodes.filter(({ glyph }) => glyph === 'crown');
 }
 
-const describeLeaders = (scene: Scene): readonly string[] =>
+const describeLeaders = (scene: StageScene): readonly string[] =>
   getCrownedNodes(scene).map(
     ({ seated, label }) =>
       `${seated ? 'leads' : 'claims'} ${label?.tally ? `${label.tally.have}/${label.tally.need}` : ''}`,
   );
 
 /** Yields the scene after each event in a time range. */
-function* scenesBetween(session: Session, fromUs: number, toUs: number): Generator<Scene> {
+function* scenesBetween(session: Session, fromUs: number, toUs: number): Generator<StageScene> {
   session.seekUs(toUs);
   const last = session.playhead.event;
   session.seekUs(fromUs);
   for (let event = session.playhead.event; event <= last; event++) {
     session.seekEvent(event);
-    yield buildScene(session, createTestViewOptions());
+    yield buildStageScene(session, createTestViewOptions());
   }
 }
 
@@ -40,7 +40,7 @@ describe('leader crown', () => {
   it('shows no tally while all nodes are reachable and agree', async () => {
     const session = await createTestSession(PARTITIONED);
     session.seekUs(1_199_000);
-    expect(describeLeaders(buildScene(session, createTestViewOptions()))).toEqual(['leads ']);
+    expect(describeLeaders(buildStageScene(session, createTestViewOptions()))).toEqual(['leads ']);
   });
 
   it('marks a paused leader as superseded once a majority follows another', async () => {
@@ -49,7 +49,7 @@ describe('leader crown', () => {
     });
     const supersededAt = (us: number) => {
       session.seekUs(us);
-      return getCrownedNodes(buildScene(session, createTestViewOptions())).filter(
+      return getCrownedNodes(buildStageScene(session, createTestViewOptions())).filter(
         ({ superseded }) => superseded,
       );
     };
@@ -60,10 +60,10 @@ describe('leader crown', () => {
   it('shows reachable supporters out of the majority needed, except for a newly elected leader', async () => {
     const session = await createTestSession(PARTITIONED);
     session.seekUs(1_200_000);
-    const partitioned = buildScene(session, createTestViewOptions());
+    const partitioned = buildStageScene(session, createTestViewOptions());
     expect(describeLeaders(partitioned)).toEqual(['claims 2/3']);
     const narrow = createTestViewOptions({ width: 390, height: 420, reserveRight: 0 });
-    expect(buildLegend(buildScene(session, narrow)).legend).toContain('agreed');
+    expect(buildLegend(buildStageScene(session, narrow)).legend).toContain('agreed');
     const seen = new Set(
       [...scenesBetween(session, 1_200_000, 1_600_000)].flatMap(describeLeaders),
     );
@@ -93,7 +93,7 @@ describe('leader crown', () => {
     expect(seen).toContain('claims , leads 2/2');
     expect(seen).toContain('leads 3/3, leads 2/2');
     session.seekUs(2_400_000);
-    const split = buildScene(session, createTestViewOptions());
+    const split = buildStageScene(session, createTestViewOptions());
     expect(getCrownedNodes(split).map((node) => node.split)).toEqual([true, true]);
     expect(buildLegend(split).legend).toContain('split');
     for (const line of seen) {
@@ -134,7 +134,7 @@ it('routes messages around unrelated nodes in a 25-node cluster', async () => {
   let near = 0;
   for (let us = 1_310_000; us < 1_345_000; us += 1700) {
     session.seekUs(us);
-    const { nodes, messages } = buildScene(session, createTestViewOptions());
+    const { nodes, messages } = buildStageScene(session, createTestViewOptions());
     for (const { x, y, from, to, form } of messages) {
       if (form !== 'dot') continue;
       for (const node of nodes) {

@@ -3,9 +3,9 @@
  * keys and any algorithm-specific text keys. The UI translates them.
  */
 import { getNodeLabelBoxes } from './boundingBoxes';
-import { isNumberPlateVisible } from './nodeDecorations';
+import { isNodeNumberVisible } from './nodeDecorations';
 import type { LegendKey } from './legendKey';
-import type { MessageMark, NodeMark, NodeRingMark, Scene } from './types';
+import type { MessageDrawingData, NodeDrawingData, NodeRingMark, StageScene } from './types';
 
 /** The symbols that the legend explains for one frame of the cluster view. */
 export interface LegendContent {
@@ -58,7 +58,7 @@ class LegendCollector {
  * Adds a message to the legend. An unlabeled message is listed under its name, unless messages with
  * other names have the same shape.
  */
-function collectMessage(collector: LegendCollector, mark: MessageMark): void {
+function collectMessage(collector: LegendCollector, mark: MessageDrawingData): void {
   // All routine messages are drawn as identical ticks, so one legend entry lists all their types.
   if (mark.form === 'tick') return collector.add('tick', mark.word);
   const key = mark.shape;
@@ -96,12 +96,12 @@ function collectRing(collector: LegendCollector, ring: NodeRingMark): void {
   }
 }
 
-function getCrownLegendKey({ seated, superseded, elected, split }: NodeMark): LegendKey {
+function getCrownLegendKey({ seated, superseded, elected, split }: NodeDrawingData): LegendKey {
   if (seated && !superseded) return split ? 'split' : 'leader';
   return elected ? 'elected' : 'claims';
 }
 
-function collectNode(collector: LegendCollector, node: NodeMark): void {
+function collectNode(collector: LegendCollector, node: NodeDrawingData): void {
   if (node.heldTimer) collector.add('held');
   if (node.clock !== null) collector.add(node.clock);
   if (node.wiped) collector.add('wiped');
@@ -117,7 +117,7 @@ function collectNode(collector: LegendCollector, node: NodeMark): void {
   if (node.kindWord !== '' && node.glyph === 'plain')
     collector.add(`kind.${node.kind}`, node.kindWord);
   if (node.ring !== null) collectRing(collector, node.ring);
-  if (node.plate !== null && isNumberPlateVisible(node, node.radius)) {
+  if (node.plate !== null && isNodeNumberVisible(node, node.radius)) {
     collector.add(node.plate.what, node.plate.word);
     if (node.plate.spent) collector.add('spent');
     if (node.plate.what === 'token') collector.initials.token ??= node.plate.text;
@@ -126,7 +126,7 @@ function collectNode(collector: LegendCollector, node: NodeMark): void {
   collectLabel(collector, node);
 }
 
-function collectLabel(collector: LegendCollector, node: NodeMark): void {
+function collectLabel(collector: LegendCollector, node: NodeDrawingData): void {
   if (node.label === null) return;
   if (node.label.cells !== null) collector.add('cells');
   for (const chip of node.label.chips)
@@ -140,13 +140,13 @@ function collectLabel(collector: LegendCollector, node: NodeMark): void {
 }
 
 /** Lists the kinds of mark in a scene, in legend order. */
-export function buildLegend(scene: Scene): LegendContent {
+export function buildLegend(scene: StageScene): LegendContent {
   const collector = new LegendCollector();
   if (scene.tear !== null) collector.add('tear');
   for (const { apart } of scene.grounds) collector.add(apart ? 'apart' : 'ground');
   for (const link of scene.links) {
     if (link.state === 'oneWay') collector.add('oneWay');
-    else if (link.state === 'cut' && !link.torn) collector.add('cut');
+    else if (link.state === 'cut' && !link.crossesPartition) collector.add('cut');
     if (link.altered) collector.add('altered');
   }
   for (const step of scene.ring) collector.add(step.closed ? 'closed' : 'ringStep');

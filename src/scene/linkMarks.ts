@@ -3,36 +3,36 @@
  * break at the partition, and one-way links show their working direction.
  */
 import type { NodeId, WorldView } from '../engine/protocol';
-import type { NetworkRules } from '../narration/networkRules';
+import type { NetworkSettingsState } from '../narration/networkRules';
 import { hasModifiedLinkRules } from './networkRules';
 import { trimSegment } from './geometry';
 import { areInDifferentPartitions } from './nodeLayout';
 import type { NodeLayout } from './nodeLayout';
-import { findFirstGapCrossing, findLastGapCrossing } from './partitionGap';
-import type { LinkMark, Point, SceneViewOptions } from './types';
+import { findFirstPartitionGapCrossing, findLastPartitionGapCrossing } from './partitionGap';
+import type { NetworkLinkMark, Point, SceneViewOptions } from './types';
 
 /** Individually cut links are drawn even in clusters of more than 9 nodes, up to this many. */
 const MAX_CUT_LINKS = 80;
 
 /** Inputs other than node positions and cuts that affect how links are drawn. */
-export interface LinkMarkOptions {
+export interface NetworkLinkMarkOptions {
   /** True for node pairs that normally communicate. */
   readonly idle: (a: NodeId, b: NodeId) => boolean;
   /** True for node pairs that never communicate. */
   readonly strangers: (a: NodeId, b: NodeId) => boolean;
-  readonly networkRules: NetworkRules;
+  readonly networkRules: NetworkSettingsState;
   readonly picked: SceneViewOptions['pickedLink'];
 }
 
 /** Returns one mark for each node pair whose link should be drawn. */
-export function buildLinkMarks(
+export function buildNetworkLinkMarks(
   world: WorldView,
   plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
-  { idle, strangers, networkRules, picked }: LinkMarkOptions,
-): readonly LinkMark[] {
+  { idle, strangers, networkRules, picked }: NetworkLinkMarkOptions,
+): readonly NetworkLinkMark[] {
   const ids = world.ids;
-  const marks: LinkMark[] = [];
+  const marks: NetworkLinkMark[] = [];
   const isCutOff = (id: NodeId): boolean =>
     ids.every((to) => to === id || !(world.linked(id, to) || world.linked(to, id)));
   let cutCount = 0;
@@ -63,9 +63,9 @@ export function buildLinkMarks(
         from,
         to,
         state,
-        partitionLineAt: isUp ? 0.5 : findFirstGapCrossing(plan.tear, from, to),
-        tearEnd: isUp ? 0.5 : findLastGapCrossing(plan.tear, from, to),
-        torn: apart && plan.tear !== null,
+        partitionLineAt: isUp ? 0.5 : findFirstPartitionGapCrossing(plan.tear, from, to),
+        partitionLineEnd: isUp ? 0.5 : findLastPartitionGapCrossing(plan.tear, from, to),
+        crossesPartition: apart && plan.tear !== null,
         altered: hasModifiedLinkRules(networkRules, a, b),
         picked: isPicked,
       });

@@ -54,7 +54,7 @@ function getRunCache(run: RunView): Map<number, MessageAppearance> {
 }
 
 /** Returns an in-flight message's appearance and caches it for use after delivery. */
-export function getInFlightAppearance(run: RunView, flight: InFlightMessage): MessageAppearance {
+export function getInFlightMessageAppearance(run: RunView, flight: InFlightMessage): MessageAppearance {
   const found = getMessageAppearance(run, flight.message);
   getRunCache(run).set(flight.sent, found);
   return found;
@@ -75,6 +75,6 @@ export function getSentMessageAppearance(run: RunView, sent: number): MessageApp
  * True if a routine message is drawn as a short stroke. Routine requests are drawn, and their
  * replies are hidden.
  */
-export function isDrawnAsTick(appearance: MessageAppearance): boolean {
+export function isRoutineMessageDrawn(appearance: MessageAppearance): boolean {
   return appearance.face.shape !== 'answer' && appearance.face.shape !== 'grant';
 }

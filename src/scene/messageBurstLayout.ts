@@ -10,18 +10,18 @@ import type { InFlightMessage, RunView } from '../session/types';
 import type {
   RoutedMessage,
   BurstMessage,
-  RouteAssignment,
+  MessageRouteAssignment,
   PillDetailLevel,
 } from './messageCollisions';
-import { NEVER_DUE_US, doMessagesCollide } from './messageCollisions';
+import { HELD_MESSAGE_DUE_US, doMessagesCollide } from './messageCollisions';
 import { getSentMessageAppearance } from './messageAppearance';
 import type { MessageAppearance } from './messageAppearance';
 import type { MessageLabelOptions } from './messagePillSizes';
-import { measurePill, formatPillText } from './messagePillSizes';
+import { measureMessagePill, formatMessagePillText } from './messagePillSizes';
 import type { MessageQueueLayout } from './messageQueueLayout';
 import type { MessageRoute, MessageRouteFinder } from './messageRoutes';
 import { getDistanceToLeadingEdge, getHalfExtentAcrossPath } from './messageRoutes';
-import type { DetailLevel, SceneViewOptions } from './types';
+import type { LabelDetailLevel, SceneViewOptions } from './types';
 
 /** With more messages than this in flight at once, all are drawn as dots. */
 export const MAX_MESSAGE_PILLS = 60;
@@ -37,9 +37,9 @@ const MAX_ROUTE_ATTEMPTS = 300;
 const YIELD_FRACTION = 0.15;
 
 export interface MessageBurstLayout {
-  readonly detail: DetailLevel;
+  readonly detail: LabelDetailLevel;
   /** Routes of the messages drawn as pills, by send index. */
-  readonly runs: ReadonlyMap<number, RouteAssignment>;
+  readonly runs: ReadonlyMap<number, MessageRouteAssignment>;
 }
 
 const PLACEHOLDER_APPEARANCE: MessageAppearance = {
@@ -61,7 +61,7 @@ function heldObstacles(
       from,
       to,
       sentUs: 0,
-      dueUs: NEVER_DUE_US,
+      dueUs: HELD_MESSAGE_DUE_US,
       sentBy: 0,
       look: PLACEHOLDER_APPEARANCE,
     };
@@ -149,8 +149,8 @@ class RouteSolver {
 
   private getRoutes(member: BurstMessage, detail = this.detail): readonly MessageRoute[] {
     const { face } = member.look;
-    const text = formatPillText(member.look, detail, this.naming);
-    const { w, h } = measurePill(face.shape, text, detail);
+    const text = formatMessagePillText(member.look, detail, this.naming);
+    const { w, h } = measureMessagePill(face.shape, text, detail);
     return this.routes.getRoutes(this.routes.paths.get(member.from, member.to), w, h);
   }
 
@@ -162,7 +162,7 @@ class RouteSolver {
     const choices = this.getRoutes(member);
     const oncoming = flying.filter(
       (other) =>
-        other.member.dueUs < NEVER_DUE_US &&
+        other.member.dueUs < HELD_MESSAGE_DUE_US &&
         other.member.from === member.to &&
         other.member.to === member.from,
     );
@@ -289,7 +289,7 @@ export interface CachedBurstLayout {
 export function layoutMessageBurst(
   run: RunView,
   view: SceneViewOptions,
-  maxDetail: DetailLevel,
+  maxDetail: LabelDetailLevel,
   all: boolean,
   routes: MessageRouteFinder,
   queues: MessageQueueLayout,
@@ -317,7 +317,7 @@ export function layoutMessageBurst(
 }
 
 /** Returns a message's route at a given time, easing from its previous route to its new one. */
-export function interpolateRoute(run: RouteAssignment, us: Micros): MessageRoute {
+export function interpolateMessageRoute(run: MessageRouteAssignment, us: Micros): MessageRoute {
   const share = Math.max(0, Math.min(1, (us - run.sinceUs) / run.overUs));
   if (share >= 1) return run.route;
   const ease = (a: number, b: number): number => a + (b - a) * share;

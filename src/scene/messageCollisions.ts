@@ -6,15 +6,15 @@ import type { NodeId, Micros } from '../engine/protocol';
 import type { MessageAppearance } from './messageAppearance';
 import type { MessageRoute } from './messageRoutes';
 import { getMessageCenter } from './messageRoutes';
-import type { DetailLevel, Point } from './types';
+import type { LabelDetailLevel, Point } from './types';
 
 /** Pill corners may overlap by this many px, so that outlines can touch but text cannot. */
 const ALLOWED_OVERLAP_X = 7;
 const ALLOWED_OVERLAP_Y = 4;
 /** The due time of a message that is held until the user releases it. */
-export const NEVER_DUE_US = Number.MAX_SAFE_INTEGER;
+export const HELD_MESSAGE_DUE_US = Number.MAX_SAFE_INTEGER;
 
-export type PillDetailLevel = Exclude<DetailLevel, 'dots'>;
+export type PillDetailLevel = Exclude<LabelDetailLevel, 'dots'>;
 
 /** A message to lay out, described only by what was known when it was sent. */
 export interface BurstMessage {
@@ -32,7 +32,7 @@ export interface BurstMessage {
  * A message's route. Starting at `sinceUs`, the message moves from `before` to `route` over
  * `overUs`.
  */
-export interface RouteAssignment {
+export interface MessageRouteAssignment {
   /** Whether the pill shows a full label or an initial. */
   readonly detail: PillDetailLevel;
   readonly route: MessageRoute;
@@ -41,7 +41,7 @@ export interface RouteAssignment {
   readonly overUs: Micros;
 }
 
-export interface RoutedMessage extends RouteAssignment {
+export interface RoutedMessage extends MessageRouteAssignment {
   readonly member: BurstMessage;
 }
 
@@ -72,7 +72,7 @@ function findOverlapInterval(
 /** True if two pills overlap at any time when both are scheduled to be in flight. */
 export function doMessagesCollide(a: RoutedMessage, b: RoutedMessage): boolean {
   // A moving message stops behind held messages on its own path, so it cannot collide with them.
-  const isEitherHeld = a.member.dueUs === NEVER_DUE_US || b.member.dueUs === NEVER_DUE_US;
+  const isEitherHeld = a.member.dueUs === HELD_MESSAGE_DUE_US || b.member.dueUs === HELD_MESSAGE_DUE_US;
   if (isEitherHeld && a.member.from === b.member.from && a.member.to === b.member.to) return false;
   const from = Math.max(a.member.sentUs, b.member.sentUs);
   const to = Math.min(a.member.dueUs, b.member.dueUs);

@@ -3,34 +3,34 @@
  * playback directions, and never early.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { SendRecord } from '../engine/protocol';
+import type { SentMessageRecord } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { getDropMarkDurationUs } from './messageDropMarks';
-import { buildScene, createSceneCache } from './buildScene';
+import { buildStageScene, createSceneCache } from './buildScene';
 import { doesSegmentIntersectBox } from './geometry';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
-import type { MessageDropMark, MessageMark, Point, Scene } from './types';
+import type { MessageDropMark, MessageDrawingData, Point, StageScene } from './types';
 
 /** All tests share one cache, as the scenes of a real stage do. */
 const cache = createSceneCache();
 
 const VIEW = createTestViewOptions({ messages: 'all' });
 
-function getSentMessages(session: Session): readonly SendRecord[] {
+function getSentMessages(session: Session): readonly SentMessageRecord[] {
   return Array.from({ length: session.trace.sends }, (_, index) => session.trace.sent(index));
 }
 
-function buildSceneAt(session: Session, us: number): Scene {
+function buildSceneAt(session: Session, us: number): StageScene {
   session.seekUs(us);
-  return buildScene(session, VIEW, cache);
+  return buildStageScene(session, VIEW, cache);
 }
 
-function findDropMark(scene: Scene, sent: SendRecord): MessageDropMark | undefined {
+function findDropMark(scene: StageScene, sent: SentMessageRecord): MessageDropMark | undefined {
   return scene.breaks.find((one) => one.sent === sent.index);
 }
 
-function findMessageMark(scene: Scene, sent: SendRecord): MessageMark | undefined {
+function findMessageMark(scene: StageScene, sent: SentMessageRecord): MessageDrawingData | undefined {
   return scene.messages.find((one) => one.sent === sent.index);
 }
 
@@ -38,7 +38,7 @@ function distanceBetween(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
-function getNode(scene: Scene, id: string): Point & { readonly radius: number } {
+function getNode(scene: StageScene, id: string): Point & { readonly radius: number } {
   const node = scene.nodes.find((one) => one.id === id);
   if (node === undefined) throw new Error(`no node ${id}`);
   return node;
@@ -60,7 +60,7 @@ const CUT = { atMs: 600, do: 'partition', groups: [['n1', 'n2'], ['rest']] } as 
 
 describe('message on a cut link', () => {
   let session: Session;
-  let cut: readonly SendRecord[];
+  let cut: readonly SentMessageRecord[];
   beforeAll(async () => {
     session = await runUntil({ ...SLOW, commands: [CUT] }, 1_000_000);
     cut = getSentMessages(session).filter((sent) => sent.fate === 'cut');
@@ -202,7 +202,7 @@ describe('other message drops', () => {
     const mark = findMessageMark(buildSceneAt(session, us), sent)!;
     session.act({ do: 'drop', message: sent.name });
     session.seekUs(us + 1);
-    const drop = buildScene(session, VIEW, cache).breaks.find((one) => one.sent === sent.index)!;
+    const drop = buildStageScene(session, VIEW, cache).breaks.find((one) => one.sent === sent.index)!;
     expect(drop.kind).toBe('loss');
     expect(distanceBetween(drop, mark)).toBeLessThan(60);
   });
@@ -212,7 +212,7 @@ describe('partition gap', () => {
   it.each([4, 5, 7, 9, 12])('covers no label with %i nodes', async (nodes) => {
     const session = await runUntil({ nodes, commands: [{ ...CUT, atMs: 300 }] }, 400_000);
     for (const size of [{}, { width: 390, height: 390, reserveRight: 0 }]) {
-      const scene = buildScene(session, createTestViewOptions(size), cache);
+      const scene = buildStageScene(session, createTestViewOptions(size), cache);
       const tear = scene.tear!;
       expect(tear.width).toBeGreaterThanOrEqual(16);
       for (const node of scene.nodes) {
@@ -229,11 +229,11 @@ describe('partition gap', () => {
       { commands: [{ atMs: 300, do: 'cut', from: 'n2', to: 'n4', oneWay: true }] },
       400_000,
     );
-    const link = buildScene(session, VIEW, cache).links.find((one) => one.state === 'oneWay')!;
+    const link = buildStageScene(session, VIEW, cache).links.find((one) => one.state === 'oneWay')!;
     expect([link.a, link.b]).toEqual(['n4', 'n2']);
     const [from, to] = [
-      getNode(buildScene(session, VIEW, cache), 'n4'),
-      getNode(buildScene(session, VIEW, cache), 'n2'),
+      getNode(buildStageScene(session, VIEW, cache), 'n4'),
+      getNode(buildStageScene(session, VIEW, cache), 'n2'),
     ];
     expect(distanceBetween(link.from, from)).toBeLessThan(distanceBetween(link.from, to));
   });

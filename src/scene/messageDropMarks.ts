@@ -3,7 +3,7 @@
  * mid-link for a random loss. The trace is read backward from the playhead, so a drop is never
  * shown early.
  */
-import type { MessageFate, NodeId, Micros } from '../engine/protocol';
+import type { MessageDeliveryStatus, NodeId, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { getPointOnPath } from './messagePaths';
 import type { MessagePathCache } from './messagePaths';
@@ -17,7 +17,7 @@ const VISIBLE_DELAY_FACTOR = 1.2;
 const MAX_EVENTS_SCANNED = 2000;
 const MAX_DROP_MARKS = 120;
 
-function getDropKind(fate: MessageFate, isAtPartition: boolean): MessageDropKind | null {
+function getDropKind(fate: MessageDeliveryStatus, isAtPartition: boolean): MessageDropKind | null {
   switch (fate) {
     case 'lost':
     case 'byHand':
@@ -39,7 +39,7 @@ interface DroppedMessage {
   readonly sentUs: Micros;
   readonly dueUs: Micros;
   readonly endedUs: Micros;
-  readonly fate: MessageFate;
+  readonly fate: MessageDeliveryStatus;
 }
 
 /** Returns how far a message had traveled when it was dropped, as a fraction of its path. */

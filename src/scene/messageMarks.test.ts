@@ -5,11 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import { isNotableMessage } from '../narration/notableEvents';
 import type { Session } from '../session/types';
-import { buildScene, createSceneCache } from './buildScene';
+import { buildStageScene, createSceneCache } from './buildScene';
 import { getSceneBoundingBoxes } from './boundingBoxes';
 import { distanceToBox, getOverlapArea } from './geometry';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
-import type { MessageMark, NodeMark, Scene, SceneViewOptions } from './types';
+import type { MessageDrawingData, NodeDrawingData, StageScene, SceneViewOptions } from './types';
 import { sampleTestCases } from '../lib/testing/testDepth';
 
 /** All tests share one cache, as the scenes of a real stage do. */
@@ -27,7 +27,7 @@ function createTranslatedView(
   return createTestViewOptions({ words: (key) => texts[key] ?? key, ...more });
 }
 
-function getNode(scene: Scene, id: string): NodeMark {
+function getNode(scene: StageScene, id: string): NodeDrawingData {
   const node = scene.nodes.find((one) => one.id === id);
   if (node === undefined) throw new Error(`no node ${id}`);
   return node;
@@ -78,7 +78,7 @@ describe('message direction', () => {
       session.seekUs(400_000);
       for (let us = 140_000; us < 400_000; us += 3000) {
         session.seekUs(us);
-        const scene = buildScene(
+        const scene = buildStageScene(
           session,
           createTranslatedView(session, { positions, messages: 'all' }),
           cache,
@@ -112,7 +112,7 @@ describe('message direction', () => {
       const session = await createTestSession({ seed, params: { electionTimeoutMs: [150, 152] } });
       for (let us = 150_000; us < 175_000; us += 400) {
         session.seekUs(us);
-        const pills = buildScene(session, createTranslatedView(session), cache).messages.filter(
+        const pills = buildStageScene(session, createTranslatedView(session), cache).messages.filter(
           isPill,
         );
         for (const one of pills) {
@@ -128,16 +128,16 @@ describe('message direction', () => {
   });
 });
 
-function isPill(mark: MessageMark): boolean {
+function isPill(mark: MessageDrawingData): boolean {
   return mark.form === 'pill';
 }
 
-function getBox(mark: MessageMark): { x: number; y: number; w: number; h: number } {
+function getBox(mark: MessageDrawingData): { x: number; y: number; w: number; h: number } {
   return { x: mark.x - mark.w / 2, y: mark.y - mark.h / 2, w: mark.w, h: mark.h };
 }
 
 /** True if two pills overlap by more than a corner. */
-function overlapsPill(one: MessageMark, other: MessageMark): boolean {
+function overlapsPill(one: MessageDrawingData, other: MessageDrawingData): boolean {
   const a = getBox(one);
   const b = getBox(other);
   const x = Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x);
@@ -146,7 +146,7 @@ function overlapsPill(one: MessageMark, other: MessageMark): boolean {
 }
 
 /** Describes every pill that is clipped or that covers a node, a label or another pill. */
-function findOverlaps(scene: Scene): readonly string[] {
+function findOverlaps(scene: StageScene): readonly string[] {
   const faults: string[] = [];
   const { boxes } = getSceneBoundingBoxes(scene);
   const words = boxes.filter(({ what }) => what !== 'node' && what !== 'pill');
@@ -183,7 +183,7 @@ describe('message overlaps', () => {
           for (const messages of ['focus', 'all'] as const) {
             for (const us of sample(instants, 24)) {
               session.seekUs(us);
-              const scene = buildScene(
+              const scene = buildStageScene(
                 session,
                 createTranslatedView(session, { ...size, messages }),
                 cache,
@@ -225,7 +225,7 @@ describe('message display form', () => {
           const { event } = session.playhead;
           const sends =
             event < session.trace.length ? session.trace.event(event).sends[0] : Infinity;
-          for (const mark of buildScene(session, createTranslatedView(session, size), cache)
+          for (const mark of buildStageScene(session, createTranslatedView(session, size), cache)
             .messages) {
             const rank = RANK[mark.form];
             const before = last.get(mark.sent);
@@ -251,7 +251,7 @@ describe('message display form', () => {
     let all = 0;
     for (const us of instants) {
       session.seekUs(us);
-      for (const mark of buildScene(session, createTranslatedView(session), cache).messages) {
+      for (const mark of buildStageScene(session, createTranslatedView(session), cache).messages) {
         if (mark.form === 'tick') continue;
         // The longer RequestVoteReply is abbreviated at this size.
         if (session.message(mark.sent).type !== 'RequestVote') continue;
@@ -264,7 +264,7 @@ describe('message display form', () => {
     let dots = 0;
     for (const us of sample(storm.instants, 60)) {
       storm.session.seekUs(us);
-      const scene = buildScene(storm.session, createTranslatedView(storm.session), cache);
+      const scene = buildStageScene(storm.session, createTranslatedView(storm.session), cache);
       if (scene.counts.shown <= 60) continue;
       dots++;
       expect(scene.messages.every((mark) => mark.form !== 'pill')).toBe(true);
@@ -282,7 +282,7 @@ describe('message display form', () => {
       const { session, instants } = await runElection(algorithm, nodes, '3');
       for (const us of sample(instants, 80)) {
         session.seekUs(us);
-        const { messages } = buildScene(session, createTranslatedView(session), cache);
+        const { messages } = buildStageScene(session, createTranslatedView(session), cache);
         const pills = messages.filter(({ form, heldBack }) => form === 'pill' && !heldBack);
         if (new Set(pills.map(({ h }) => h)).size > 1) mixed++;
       }
@@ -293,10 +293,10 @@ describe('message display form', () => {
   it('moves smoothly, without jumps between frames', async () => {
     const { session, instants } = await runElection('bully', 5, '3');
     const from = instants[Math.floor(instants.length / 2)] as number;
-    const last = new Map<number, MessageMark>();
+    const last = new Map<number, MessageDrawingData>();
     for (let us = from; us < from + 120_000; us += 200) {
       session.seekUs(us);
-      for (const mark of buildScene(session, createTranslatedView(session), cache).messages) {
+      for (const mark of buildStageScene(session, createTranslatedView(session), cache).messages) {
         const before = last.get(mark.sent);
         if (before?.w === mark.w && before.form === mark.form) {
           expect(Math.hypot(mark.x - before.x, mark.y - before.y)).toBeLessThan(25);
@@ -317,7 +317,7 @@ describe('message counts', () => {
       session.seekUs(us);
       const flights = session.flights();
       const significantCount = flights.filter((flight) => isNotableMessage(session, flight)).length;
-      const scene = buildScene(session, createTranslatedView(session), cache);
+      const scene = buildStageScene(session, createTranslatedView(session), cache);
       const ticks = scene.messages.filter((mark) => mark.form === 'tick').length;
       expect(scene.counts).toEqual({
         shown: significantCount,
@@ -325,7 +325,7 @@ describe('message counts', () => {
         ticks,
       });
       expect(scene.messages.filter((mark) => mark.form !== 'tick')).toHaveLength(significantCount);
-      const all = buildScene(session, createTranslatedView(session, { messages: 'all' }), cache);
+      const all = buildStageScene(session, createTranslatedView(session, { messages: 'all' }), cache);
       expect(all.counts).toEqual({ shown: flights.length, quiet: 0, ticks: 0 });
       shown += significantCount;
       quiet += flights.length - significantCount;
@@ -340,7 +340,7 @@ describe('duplicated message', () => {
     let copies = 0;
     for (let us = 100_000; us < 300_000; us += 5000) {
       session.seekUs(us);
-      for (const mark of buildScene(
+      for (const mark of buildStageScene(
         session,
         createTranslatedView(session, { messages: 'all' }),
         cache,

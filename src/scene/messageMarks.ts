@@ -5,26 +5,26 @@
 import type { NodeId, Micros } from '../engine/protocol';
 import { isNotableMessage } from '../narration/notableEvents';
 import type { InFlightMessage, RunView } from '../session/types';
-import { layoutMessageBurst, interpolateRoute } from './messageBurstLayout';
+import { layoutMessageBurst, interpolateMessageRoute } from './messageBurstLayout';
 import type { MessageBurstLayout, CachedBurstLayout } from './messageBurstLayout';
 import type { LabelPlacement } from './labelPlacement';
 import type { MessagePath } from './messagePaths';
 import { MessagePathCache, getPointOnPath } from './messagePaths';
-import { getInFlightAppearance, isDrawnAsTick } from './messageAppearance';
+import { getInFlightMessageAppearance, isRoutineMessageDrawn } from './messageAppearance';
 import type { MessageAppearance } from './messageAppearance';
 import {
   MESSAGE_TICK_SIZE,
   getMessageDotSize,
-  measurePill,
-  formatPillText,
+  measureMessagePill,
+  formatMessagePillText,
 } from './messagePillSizes';
-import { getStopBehindQueue, layoutMessageQueues } from './messageQueueLayout';
+import { getDistanceToQueueEnd, layoutMessageQueues } from './messageQueueLayout';
 import type { MessageQueueLayout, WaitingMessage } from './messageQueueLayout';
 import type { MessageRoute } from './messageRoutes';
 import {
   MessageRouteFinder,
   getDistanceAlongRoute,
-  createDotRoute,
+  createMessageDotRoute,
   getDistanceToLeadingEdge,
   getMessageCenter,
   moveRouteToPath,
@@ -34,10 +34,10 @@ import { getCutLinksChanges, computeMessageProgress } from './messageProgress';
 import type { CutLinksChange } from './messageProgress';
 import type {
   Box,
-  DetailLevel,
+  LabelDetailLevel,
   MessageCounts,
   MessageDisplayForm,
-  MessageMark,
+  MessageDrawingData,
   SceneViewOptions,
 } from './types';
 
@@ -45,7 +45,7 @@ import type {
 export const MAX_MESSAGE_MARKS = 1500;
 
 export interface MessageMarks {
-  readonly marks: readonly MessageMark[];
+  readonly marks: readonly MessageDrawingData[];
   readonly counts: MessageCounts;
 }
 
@@ -117,12 +117,12 @@ function selectVisibleMessages(
   let quiet = 0;
   for (const flight of run.flights()) {
     if (flight.from === flight.to) continue;
-    const look = getInFlightAppearance(run, flight);
+    const look = getInFlightMessageAppearance(run, flight);
     const picked = flight.sent === pickedMessage;
     const isSignificant = all || picked || isNotableMessage(run, flight);
     if (isSignificant) shown++;
     else quiet++;
-    if (isSignificant || isDrawnAsTick(look)) {
+    if (isSignificant || isRoutineMessageDrawn(look)) {
       chosen.push({ flight, look, story: isSignificant, picked, bare: null });
     }
   }
@@ -177,10 +177,10 @@ class MessageMarkBuilder {
    */
   private placeStandalonePill(
     { flight, look }: VisibleMessage,
-    detail: Exclude<DetailLevel, 'dots'>,
+    detail: Exclude<LabelDetailLevel, 'dots'>,
   ): MessagePlacement | null {
-    const text = formatPillText(look, detail, this.view);
-    const { w, h } = measurePill(look.face.shape, text, detail);
+    const text = formatMessagePillText(look, detail, this.view);
+    const { w, h } = measureMessagePill(look.face.shape, text, detail);
     const [route] = this.routes.getRoutes(this.paths.get(flight.from, flight.to), w, h);
     return route === undefined ? null : { form: 'pill', route, text, along: null };
   }
@@ -197,8 +197,8 @@ class MessageMarkBuilder {
     const { detail, runs } = this.burst;
     const planned = runs.get(flight.sent);
     if (detail !== 'dots' && planned !== undefined) {
-      const text = formatPillText(look, planned.detail, this.view);
-      return { form: 'pill', route: interpolateRoute(planned, this.us), text, along: null };
+      const text = formatMessagePillText(look, planned.detail, this.view);
+      return { form: 'pill', route: interpolateMessageRoute(planned, this.us), text, along: null };
     }
     const lone =
       visible.picked && detail !== 'dots' ? this.placeStandalonePill(visible, detail) : null;
@@ -208,7 +208,7 @@ class MessageMarkBuilder {
 
   private getDotRoute(visible: VisibleMessage): MessageRoute {
     const path = (): MessagePath => this.paths.get(visible.flight.from, visible.flight.to);
-    visible.bare ??= createDotRoute(path(), visible.story ? this.dot : MESSAGE_TICK_SIZE.w);
+    visible.bare ??= createMessageDotRoute(path(), visible.story ? this.dot : MESSAGE_TICK_SIZE.w);
     return visible.bare;
   }
 
@@ -216,7 +216,7 @@ class MessageMarkBuilder {
    * Fast path for a dot or tick when no message is waiting and no link was ever cut. This covers
    * most marks, and all of them in a message storm.
    */
-  private buildSimpleMark(visible: VisibleMessage): MessageMark {
+  private buildSimpleMark(visible: VisibleMessage): MessageDrawingData {
     const { flight, look } = visible;
     const route = this.getDotRoute(visible);
     const { path } = route;
@@ -261,7 +261,7 @@ class MessageMarkBuilder {
     return form === 'pill' && detail === 'words';
   }
 
-  buildMark(visible: VisibleMessage): MessageMark {
+  buildMark(visible: VisibleMessage): MessageDrawingData {
     const { flight, look } = visible;
     const isBare = !visible.story || this.burst.detail === 'dots';
     if (isBare && this.changes.length === 0 && this.queues.places.size === 0)
@@ -274,7 +274,7 @@ class MessageMarkBuilder {
     const route =
       queued === undefined
         ? fullRoute
-        : { ...fullRoute, last: getStopBehindQueue(this.queues, queued, fullRoute) };
+        : { ...fullRoute, last: getDistanceToQueueEnd(this.queues, queued, fullRoute) };
     const progress =
       along === null
         ? computeMessageProgress(
@@ -349,7 +349,7 @@ function getRouteFinder(
 export function buildMessageMarks(
   run: RunView,
   view: SceneViewOptions,
-  maxDetail: DetailLevel,
+  maxDetail: LabelDetailLevel,
   paths: MessagePathCache,
   places: ReadonlyMap<NodeId, LabelPlacement>,
   cache: MessageMarkCache,

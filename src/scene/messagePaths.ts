@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../engine/protocol';
 import type { NodeLayout } from './nodeLayout';
-import { getStopBeforeGap } from './partitionGap';
+import { getStopBeforePartitionGap } from './partitionGap';
 import type { Point } from './types';
 
 /**
@@ -65,7 +65,7 @@ export interface MessagePath {
  * traffic uses the link's right edge and leftward traffic its left edge, so pills that fan out from
  * a node or meet on a link lean away from each other.
  */
-export function getLaneNormal(ux: number, uy: number): Point {
+export function getMessageLaneNormal(ux: number, uy: number): Point {
   const rightward = ux > 1e-9 || (ux >= -1e-9 && uy > 0);
   const descends = rightward ? uy >= 0 : -uy >= 0;
   const side = rightward === descends ? 1 : -1;
@@ -75,7 +75,7 @@ export function getLaneNormal(ux: number, uy: number): Point {
 }
 
 /** Returns the distance of a lane from the link's center line in this layout, in px. */
-export function getLaneOffset(plan: NodeLayout): number {
+export function getMessageLaneOffset(plan: NodeLayout): number {
   const preferred =
     plan.detail === 'dots' ? LANE_OFFSET_DOTS : plan.crowded ? LANE_OFFSET_COMPACT : LANE_OFFSET;
   return Math.min(preferred, plan.clearance * MAX_LANE_OFFSET_RATIO);
@@ -123,8 +123,8 @@ export class MessagePathCache {
     const whole = Math.hypot(dx, dy) || 1;
     const ux = dx / whole;
     const uy = dy / whole;
-    const out = getLaneNormal(ux, uy);
-    const side = getLaneOffset(plan);
+    const out = getMessageLaneNormal(ux, uy);
+    const side = getMessageLaneOffset(plan);
     const offset = side + this.computeDetour(from, to, { ux, uy, whole }, out, side);
     const leave = Math.min(Math.sqrt(getNodeKeepOutRadius(plan) ** 2 - offset * offset), whole / 2);
     const point = (along: number): Point => ({
@@ -146,7 +146,7 @@ export class MessagePathCache {
       side,
       length: Math.max(1, whole - 2 * leave),
       bow: plan.detail === 'dots' ? this.computeBend(from, to, { ux, uy, whole }, out, offset) : 0,
-      partitionLineAt: getStopBeforeGap(plan.tear, start, end),
+      partitionLineAt: getStopBeforePartitionGap(plan.tear, start, end),
     };
   }
 

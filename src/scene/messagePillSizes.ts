@@ -6,13 +6,13 @@ import type { MessageShape } from '../engine/protocol';
 import { estimateTextWidth } from './fontMetrics';
 import type { MessageAppearance } from './messageAppearance';
 import { formatMessageName } from '../narration/messageName';
-import type { DetailLevel, SceneViewOptions } from './types';
+import type { LabelDetailLevel, SceneViewOptions } from './types';
 
-export const PILL_FONT_PX = 14;
+export const MESSAGE_PILL_FONT_PX = 14;
 /** A value shown on a pill is truncated to this many characters. */
 const MAX_PAYLOAD_CHARS = 4;
 
-type PillDetailLevel = Exclude<DetailLevel, 'dots'>;
+type PillDetailLevel = Exclude<LabelDetailLevel, 'dots'>;
 
 const PILL_HEIGHT: { readonly [D in PillDetailLevel]: number } = { words: 24, initials: 20 };
 
@@ -33,7 +33,7 @@ export const MESSAGE_TICK_SIZE = { w: 9, h: 4 } as const;
  * Returns the size of a message dot in px. Dots are larger in small clusters, where nodes are
  * larger too.
  */
-export function getMessageDotSize(detail: DetailLevel): number {
+export function getMessageDotSize(detail: LabelDetailLevel): number {
   return detail === 'dots' ? 11 : 16;
 }
 
@@ -45,7 +45,7 @@ export interface Size {
 /** The view settings that determine how messages are labeled. */
 export type MessageLabelOptions = Pick<SceneViewOptions, 'words' | 'plainLabels'>;
 
-export function formatPillText(
+export function formatMessagePillText(
   { face, type }: MessageAppearance,
   detail: PillDetailLevel,
   labelOptions: MessageLabelOptions,
@@ -58,12 +58,12 @@ export function formatPillText(
   return `${labelOptions.words(face.word)} ${payload}`.trimEnd();
 }
 
-export function measurePill(shape: MessageShape, text: string, detail: PillDetailLevel): Size {
+export function measureMessagePill(shape: MessageShape, text: string, detail: PillDetailLevel): Size {
   const h = PILL_HEIGHT[detail];
   return {
     w: Math.max(
       h,
-      Math.ceil(estimateTextWidth(text, PILL_FONT_PX)) + HORIZONTAL_PADDING[detail][shape],
+      Math.ceil(estimateTextWidth(text, MESSAGE_PILL_FONT_PX)) + HORIZONTAL_PADDING[detail][shape],
     ),
     h,
   };

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
-import { buildScene, createSceneCache } from './buildScene';
+import { buildStageScene, createSceneCache } from './buildScene';
 import type { CutLinksChange } from './messageProgress';
 import { getCutLinksChanges, computeMessageProgress } from './messageProgress';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
@@ -103,7 +103,7 @@ describe('cut that selects nodes by role', () => {
     expect(delivered.length).toBeGreaterThan(100);
     for (const { index, endedUs } of delivered) {
       session.seekUs(endedUs - 1);
-      const scene = buildScene(session, createTestViewOptions({ messages: 'all' }), cache);
+      const scene = buildStageScene(session, createTestViewOptions({ messages: 'all' }), cache);
       const mark = scene.messages.find(({ sent }) => sent === index);
       expect(mark?.held, `${mark?.name} at ${endedUs} us`).toBe(false);
     }

@@ -4,21 +4,21 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../scenario/types';
-import { buildScene } from './buildScene';
+import { buildStageScene } from './buildScene';
 import { distanceToBox, getOverlapArea } from './geometry';
 import { getNodeLabelBoxes } from './boundingBoxes';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
-import type { Scene, SceneViewOptions } from './types';
+import type { StageScene, SceneViewOptions } from './types';
 
 async function buildSceneAt(
   scenario: Partial<Scenario>,
   us: number,
   size: Partial<SceneViewOptions>,
-): Promise<Scene> {
+): Promise<StageScene> {
   const session = await createTestSession(scenario);
   session.seekUs(us);
   const texts = session.algorithm.presentation.texts.en;
-  return buildScene(
+  return buildStageScene(
     session,
     createTestViewOptions({ words: (key) => texts[key] ?? key, messages: 'all', ...size }),
   );

@@ -8,10 +8,10 @@ import { doBoxesOverlap } from './geometry';
 import type { MessagePath, MessagePathCache } from './messagePaths';
 import type { MessageAppearance } from './messageAppearance';
 import type { MessageLabelOptions } from './messagePillSizes';
-import { getMessageDotSize, measurePill, formatPillText } from './messagePillSizes';
+import { getMessageDotSize, measureMessagePill, formatMessagePillText } from './messagePillSizes';
 import type { MessageRoute, MessageRouteFinder } from './messageRoutes';
-import { PILL_ARROW_TIP_LENGTH, createDotRoute, getMessageCenter } from './messageRoutes';
-import type { Box, DetailLevel } from './types';
+import { PILL_ARROW_TIP_LENGTH, createMessageDotRoute, getMessageCenter } from './messageRoutes';
+import type { Box, LabelDetailLevel } from './types';
 
 export interface WaitingMessage {
   readonly flight: InFlightMessage;
@@ -29,7 +29,7 @@ export interface MessageQueueLayout {
    * How the waiting messages are labeled: in full, with initials or as dots. If none is waiting,
    * this is the most detailed level allowed.
    */
-  readonly detail: DetailLevel;
+  readonly detail: LabelDetailLevel;
   /** Positions by send index. */
   readonly places: ReadonlyMap<number, QueuedMessagePosition>;
 }
@@ -67,7 +67,7 @@ function getPillSpacing({ path, w, h }: MessageRoute, before: MessageRoute): num
 function layoutQueue(
   queue: readonly WaitingMessage[],
   path: MessagePath,
-  detail: Exclude<DetailLevel, 'dots'>,
+  detail: Exclude<LabelDetailLevel, 'dots'>,
   routes: MessageRouteFinder,
   labelOptions: MessageLabelOptions,
   choice: number,
@@ -75,8 +75,8 @@ function layoutQueue(
   const places = new Map<number, QueuedMessagePosition>();
   let last: QueuedMessagePosition | null = null;
   for (const { flight, look } of queue) {
-    const text = formatPillText(look, detail, labelOptions);
-    const { w, h } = measurePill(look.face.shape, text, detail);
+    const text = formatMessagePillText(look, detail, labelOptions);
+    const { w, h } = measureMessagePill(look.face.shape, text, detail);
     const route = routes.getRoutes(path, w, h)[choice];
     if (route === undefined) return null;
     const along: number =
@@ -125,7 +125,7 @@ class OccupiedSpace {
 /** Lays out every queue as pills at one detail level. Returns null if any queue does not fit. */
 function layoutAsPills(
   lines: ReadonlyMap<MessagePath, readonly WaitingMessage[]>,
-  detail: Exclude<DetailLevel, 'dots'>,
+  detail: Exclude<LabelDetailLevel, 'dots'>,
   routes: MessageRouteFinder,
   labelOptions: MessageLabelOptions,
 ): ReadonlyMap<number, QueuedMessagePosition> | null {
@@ -150,7 +150,7 @@ function layoutAsDots(
 ): OccupiedSpace {
   const occupied = new OccupiedSpace(DOT_BOX_RATIO);
   for (const [path, queue] of lines) {
-    const route = createDotRoute(path, size);
+    const route = createMessageDotRoute(path, size);
     const available = route.last - route.first;
     const step = Math.min(size + 2, available / Math.max(1, queue.length - 1));
     const at = (back: number): ReadonlyMap<number, QueuedMessagePosition> =>
@@ -173,7 +173,7 @@ function layoutAsDots(
  * Returns how far along its path a moving message can go before it reaches the end of the queue, in
  * px.
  */
-export function getStopBehindQueue(
+export function getDistanceToQueueEnd(
   { places }: MessageQueueLayout,
   sent: ReadonlySet<number>,
   route: MessageRoute,
@@ -190,7 +190,7 @@ export function getStopBehindQueue(
  */
 export function layoutMessageQueues(
   waiting: readonly WaitingMessage[],
-  limit: DetailLevel,
+  limit: LabelDetailLevel,
   routes: MessageRouteFinder,
   labelOptions: MessageLabelOptions,
 ): MessageQueueLayout {

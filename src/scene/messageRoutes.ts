@@ -95,7 +95,7 @@ export function getDistanceAlongRoute(route: MessageRoute, share: number, isCut:
 }
 
 /** Creates the route for a dot or tick, which runs from rim to rim with no sideways shift. */
-export function createDotRoute(path: MessagePath, size: number): MessageRoute {
+export function createMessageDotRoute(path: MessagePath, size: number): MessageRoute {
   const margin = Math.min(size / 2, path.length / 2);
   return {
     path,

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { buildLegend } from './legend';
 import type { CommandAction } from '../scenario/types';
 import type { Session } from '../session/types';
-import { buildScene } from './buildScene';
+import { buildStageScene } from './buildScene';
 import {
   getBlockedMessageTypes,
   getEffectiveLinkRules,
@@ -37,11 +37,11 @@ describe('link settings', () => {
   it('mark the link as modified only after the command', async () => {
     const session = await runCommands({ do: 'set', link: { from: 'n1', to: 'n2', loss: 0.5 } });
     const altered = (): readonly string[] =>
-      buildScene(session, createTestViewOptions())
+      buildStageScene(session, createTestViewOptions())
         .links.filter((link) => link.altered)
         .map(({ a, b }) => `${a}-${b}`);
     expect(altered()).toEqual(['n1-n2']);
-    expect(buildLegend(buildScene(session, createTestViewOptions())).legend).toContain('altered');
+    expect(buildLegend(buildStageScene(session, createTestViewOptions())).legend).toContain('altered');
     session.stepBack();
     expect(altered()).toEqual([]);
     expect(hasModifiedLinkRules(getCurrentNetworkRules(session), 'n1', 'n2')).toBe(false);
@@ -67,7 +67,7 @@ describe('message blocks', () => {
 
 describe('fault marks in the scene', () => {
   const getNodeMark = (session: Session, id: string) =>
-    buildScene(session, createTestViewOptions()).nodes.find((node) => node.id === id);
+    buildStageScene(session, createTestViewOptions()).nodes.find((node) => node.id === id);
 
   it('marks drifting clocks, and a wiped disk until its node restarts', async () => {
     const session = await runCommands(
@@ -78,7 +78,7 @@ describe('fault marks in the scene', () => {
     expect(getNodeMark(session, 'n1')?.clock).toBe('fast');
     expect(getNodeMark(session, 'n2')?.clock).toBe('slow');
     expect(getNodeMark(session, 'n3')?.wiped).toBe(true);
-    expect(buildLegend(buildScene(session, createTestViewOptions())).legend).toEqual(
+    expect(buildLegend(buildStageScene(session, createTestViewOptions())).legend).toEqual(
       expect.arrayContaining(['fast', 'slow', 'wiped']),
     );
     session.act({ do: 'restart', node: 'n3' });
@@ -89,13 +89,13 @@ describe('fault marks in the scene', () => {
     const session = await runCommands();
     while (session.flights().length === 0) session.stepForward();
     session.act({ do: 'hold' });
-    const flying = buildScene(session, createTestViewOptions()).messages;
+    const flying = buildStageScene(session, createTestViewOptions()).messages;
     expect(flying.every((mark) => mark.form === 'pill' && !mark.heldBack)).toBe(true);
     const timer = session.pending().findLast(({ what }) => what === 'timer');
     if (timer?.what !== 'timer') throw new Error('no timer');
     session.act({ do: 'choose', node: timer.node, timer: timer.timer.name });
     session.seekUs(timer.dueUs);
-    const scene = buildScene(session, createTestViewOptions());
+    const scene = buildStageScene(session, createTestViewOptions());
     const held = scene.messages.filter((mark) => mark.heldBack);
     expect(held.length).toBe(flying.length);
     expect(buildLegend(scene).legend).toContain('held');

@@ -4,18 +4,18 @@
  */
 import type { BlockedMessages, NodeId } from '../engine/protocol';
 import { getRunHistory } from '../narration/runHistory';
-import type { NetworkRules } from '../narration/networkRules';
-import type { LinkRules } from '../scenario/types';
+import type { NetworkSettingsState } from '../narration/networkRules';
+import type { NetworkLinkSettings } from '../scenario/types';
 import type { RunView } from '../session/types';
 
 /** Returns the same object until a command changes the rules. */
-export function getCurrentNetworkRules(run: RunView): NetworkRules {
+export function getCurrentNetworkRules(run: RunView): NetworkSettingsState {
   return getRunHistory(run).rules.after(run.playhead.event);
 }
 
 /** True if a command has changed the link's settings in either direction since the run began. */
 export function hasModifiedLinkRules(
-  { everywhere, links }: NetworkRules,
+  { everywhere, links }: NetworkSettingsState,
   a: NodeId,
   b: NodeId,
 ): boolean {
@@ -26,7 +26,7 @@ export function hasModifiedLinkRules(
  * Returns the settings of one direction of a link at the playhead: the scenario's values,
  * overridden by later commands.
  */
-export function getEffectiveLinkRules(run: RunView, from: NodeId, to: NodeId): LinkRules {
+export function getEffectiveLinkRules(run: RunView, from: NodeId, to: NodeId): NetworkLinkSettings {
   const { links, ...all } = run.scenario.network ?? {};
   const { everywhere, links: set } = getCurrentNetworkRules(run);
   const { delayMs, loss, duplicate, fifo } = {
@@ -49,7 +49,7 @@ export function doesBlockApplyToLink({ from, to }: BlockedMessages, a: NodeId, b
 
 /** Returns the message types that are blocked from one node to another. */
 export function getBlockedMessageTypes(
-  { blocked }: NetworkRules,
+  { blocked }: NetworkSettingsState,
   from: NodeId,
   to: NodeId,
 ): readonly string[] {

@@ -2,16 +2,16 @@
  * Converts the values that an algorithm shows on a node into the number inside the node's disc and
  * the small boxes (chips) beside its name.
  */
-import type { Decoration } from '../engine/protocol';
-import { findDecoration } from './nodeRingMarks';
-import type { LabelChipMark, NodeMark, NodeNumberPlateMark } from './types';
+import type { NodeDecoration } from '../engine/protocol';
+import { findNodeDecoration } from './nodeRingMarks';
+import type { LabelChipMark, NodeDrawingData, NodeNumberPlateMark } from './types';
 
 /** Maximum number of characters in the number inside a node or in a value beside its name. */
 const MAX_PLATE_CHARS = 4;
 const NO_CHIPS: readonly LabelChipMark[] = [];
 
 /** Truncates a number or ID to fit inside a node's disc. */
-export function truncatePlateText(value: number | string): string {
+export function truncateNodeNumberText(value: number | string): string {
   return String(value).slice(0, MAX_PLATE_CHARS);
 }
 
@@ -19,38 +19,38 @@ export function truncatePlateText(value: number | string): string {
  * Returns the number shown in a node's disc: a resource's fencing number, else the node's token,
  * else its sequence number in a queue.
  */
-export function buildNodeNumberPlate(
-  decorations: readonly Decoration[],
+export function buildNodeNumberMark(
+  decorations: readonly NodeDecoration[],
 ): NodeNumberPlateMark | null {
   if (decorations.length === 0) return null;
-  const door = findDecoration(decorations, 'door');
+  const door = findNodeDecoration(decorations, 'door');
   if (door !== undefined && door.number !== null) {
-    return { what: 'door', text: truncatePlateText(door.number), word: door.label ?? '' };
+    return { what: 'door', text: truncateNodeNumberText(door.number), word: door.label ?? '' };
   }
-  const token = findDecoration(decorations, 'token');
+  const token = findNodeDecoration(decorations, 'token');
   if (token !== undefined) {
     const { value, spent, label = '' } = token;
-    return { what: 'token', text: truncatePlateText(value), spent, word: label };
+    return { what: 'token', text: truncateNodeNumberText(value), spent, word: label };
   }
-  const queue = findDecoration(decorations, 'queue');
+  const queue = findNodeDecoration(decorations, 'queue');
   if (queue?.number === undefined) return null;
-  return { what: 'queue', text: truncatePlateText(queue.number), word: queue.label ?? '' };
+  return { what: 'queue', text: truncateNodeNumberText(queue.number), word: queue.label ?? '' };
 }
 
 /** A disc with a smaller radius (px) fits a glyph or a number, but not both. */
-export const MIN_RADIUS_FOR_GLYPH_AND_PLATE = 19;
+export const MIN_RADIUS_FOR_ICON_AND_NUMBER = 19;
 
 /** In a small disc, a role glyph takes priority over the number. */
-export function isNumberPlateVisible({ up, glyph }: NodeMark, radius: number): boolean {
-  return up && (radius >= MIN_RADIUS_FOR_GLYPH_AND_PLATE || glyph === 'plain' || glyph === 'keeps');
+export function isNodeNumberVisible({ up, glyph }: NodeDrawingData, radius: number): boolean {
+  return up && (radius >= MIN_RADIUS_FOR_ICON_AND_NUMBER || glyph === 'plain' || glyph === 'keeps');
 }
 
 /**
  * Builds the chips for counters, votes and rejected numbers, in the order that the algorithm lists
  * them.
  */
-export function buildLabelChips(
-  decorations: readonly Decoration[],
+export function buildNodeLabelChips(
+  decorations: readonly NodeDecoration[],
   translate: (key: string) => string,
 ): readonly LabelChipMark[] {
   let chips: LabelChipMark[] | null = null;
@@ -64,9 +64,9 @@ export function buildLabelChips(
     } else if (decoration.kind === 'backs') {
       add({ what: 'backs', text: decoration.node, alarm: false, word: decoration.label ?? '' });
     } else if (decoration.kind === 'token' && decoration.swallowed !== undefined) {
-      add({ what: 'swallowed', text: truncatePlateText(decoration.swallowed), alarm: false });
+      add({ what: 'swallowed', text: truncateNodeNumberText(decoration.swallowed), alarm: false });
     } else if (decoration.kind === 'door' && decoration.refused !== undefined) {
-      add({ what: 'refused', text: truncatePlateText(decoration.refused), alarm: true });
+      add({ what: 'refused', text: truncateNodeNumberText(decoration.refused), alarm: true });
     }
   }
   return chips ?? NO_CHIPS;

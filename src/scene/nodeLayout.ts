@@ -4,19 +4,19 @@
  * stage and label size, and transitions are applied afterward.
  */
 import type { Presentation, NodeKindPlacement, NodeId } from '../engine/protocol';
-import { getOwn } from '../lib/getOwn';
+import { getOwnProperty } from '../lib/getOwn';
 import { getPartitionSides } from '../lib/partitionSides';
 import type { NodeLabelSize } from './labelSizes';
-import { MIN_NODES_FOR_COMPACT_LAYOUT, NARROW_STAGE_WIDTH_PX, getDetailLevel } from './labelSizes';
+import { MIN_NODES_FOR_COMPACT_LAYOUT, NARROW_STAGE_WIDTH_PX, getDetailLevelForNodeCount } from './labelSizes';
 import { TAU, getPointOnEllipse } from './geometry';
 import {
   getDefaultNodeAngle,
-  getNodeClearance,
-  fitCircle,
+  getNodeRadiusWithRing,
+  fitNodeCircleInBox,
   getCircleNodeSpacing,
-  areGroupsContiguous,
+  arePartitionGroupsContiguous,
   buildPartitionGapMark,
-  computePartitionedAngles,
+  computePartitionedNodeAngles,
   getCircleAspectRatio,
 } from './circleLayout';
 import type { CircleLayout } from './circleLayout';
@@ -30,7 +30,7 @@ import type { RowLayout } from './rowLayout';
 import { distributePointsOnEllipse } from './connectionMarks';
 import type {
   Box,
-  DetailLevel,
+  LabelDetailLevel,
   Point,
   SceneViewOptions,
   ClusterCircleMark,
@@ -95,7 +95,7 @@ export interface ClusterTopology {
 
 /** The final node positions and sizes of a layout, without any transition applied. */
 export interface NodeLayout {
-  readonly detail: DetailLevel;
+  readonly detail: LabelDetailLevel;
   readonly center: Point;
   /** Radius of the cluster circle. For tiers and grids, half of the stage's shorter side. */
   readonly radius: number;
@@ -217,14 +217,14 @@ const ELLIPSE_NODE_RADIUS_RATIO = 0.4;
 function computeCircularLayout(
   topology: ClusterTopology,
   box: Box,
-  detail: DetailLevel,
+  detail: LabelDetailLevel,
   label: NodeLabelSize,
   beside: boolean,
   present: boolean,
 ): CircularLayout | null {
   if (topology.layout === 'tiers') return null;
   const count = topology.main.length;
-  const circle = fitCircle(box, count, detail, beside, label);
+  const circle = fitNodeCircleInBox(box, count, detail, beside, label);
   const center = { x: box.x + box.w / 2, y: box.y + box.h / 2 };
   const close =
     count >= MIN_NODES_FOR_GRID && getCircleNodeSpacing(circle, count) < MIN_CIRCLE_SPACING;
@@ -252,7 +252,7 @@ function computeRowLayouts(
   topology: ClusterTopology,
   regions: Regions,
   round: CircularLayout | null,
-  detail: DetailLevel,
+  detail: LabelDetailLevel,
   label: NodeLabelSize,
 ): readonly RowLayout[] {
   const rows: RowLayout[] = [];
@@ -322,7 +322,7 @@ export function computeNodeLayout(
   label: NodeLabelSize,
   beside: boolean,
 ): NodeLayout {
-  const detail = getDetailLevel(topology.ids.length);
+  const detail = getDetailLevelForNodeCount(topology.ids.length);
   const width = Math.max(1, stage.width - stage.reserveRight);
   const regions = computeRegions(
     topology,
@@ -346,14 +346,14 @@ export function computeNodeLayout(
   const groupOf = new Map<NodeId, number>();
   const { sides, between } = getPartitionSides(topology.groups);
   sides.forEach((members, group) => members.forEach((id) => groupOf.set(id, group)));
-  const hasManualPositions = topology.ids.some((id) => getOwn(stage.positions, id) !== undefined);
+  const hasManualPositions = topology.ids.some((id) => getOwnProperty(stage.positions, id) !== undefined);
   const indexed = sides.map((members) => members.map((id) => indexOf.get(id) ?? 0));
   const keepsOrder =
-    topology.layout === 'ring' ? areGroupsContiguous(indexed, topology.main.length) : true;
+    topology.layout === 'ring' ? arePartitionGroupsContiguous(indexed, topology.main.length) : true;
   const canMoveApart =
     topology.layout !== 'tiers' && round !== null && rows.length === 0 && !hasManualPositions;
   const showsGap = sides.length > 1 && between.length === 0 && canMoveApart && keepsOrder;
-  const partitioned = showsGap ? computePartitionedAngles(indexed, topology.main.length) : null;
+  const partitioned = showsGap ? computePartitionedNodeAngles(indexed, topology.main.length) : null;
 
   const positions = new Map<NodeId, Point>(topology.ids.map((id) => [id, { x: 0, y: 0 }]));
   const outward = new Map<NodeId, Point>();
@@ -366,7 +366,7 @@ export function computeNodeLayout(
     }
   }
   for (const id of topology.ids) {
-    const given = getOwn(stage.positions, id);
+    const given = getOwnProperty(stage.positions, id);
     if (given !== undefined) {
       positions.set(id, { x: given[0] * width, y: given[1] * stage.height });
     }
@@ -380,7 +380,7 @@ export function computeNodeLayout(
     center,
     radius,
     nodeRadius,
-    clearance: getNodeClearance(nodeRadius),
+    clearance: getNodeRadiusWithRing(nodeRadius),
     narrow: !beside,
     crowded: width < NARROW_STAGE_WIDTH_PX || radius < MIN_RADIUS_FOR_MESSAGE_LABELS_PX,
     label,

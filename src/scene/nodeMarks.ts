@@ -8,7 +8,7 @@ import type {
   NodeId,
   VoterGroups,
   NodeView,
-  Decoration,
+  NodeDecoration,
   TimerView,
   Micros,
   WorldView,
@@ -20,15 +20,15 @@ import { hasBeenLeader } from '../narration/statePhrase';
 import type { RunView } from '../session/types';
 import type { NodeLabelFormat } from './labelSizes';
 import type { LabelPlacement } from './labelPlacement';
-import { buildLabelChips, buildNodeNumberPlate } from './nodeDecorations';
-import { findDecoration, buildNodeRing } from './nodeRingMarks';
+import { buildNodeLabelChips, buildNodeNumberMark } from './nodeDecorations';
+import { findNodeDecoration, buildNodeTimerOrVoteRing } from './nodeRingMarks';
 import type { NodeLayout } from './nodeLayout';
 import type {
   LogCellsMark,
   BeliefMark,
   NodeLabelMark,
-  NodeGlyph,
-  NodeMark,
+  NodeRoleIcon,
+  NodeDrawingData,
   Point,
   SceneViewOptions,
   TallyMark,
@@ -138,7 +138,7 @@ export function isDiskWiped(run: RunView, { id, up }: NodeView): boolean {
   return !up && getRunHistory(run).node(id).wiped.after(run.playhead.event);
 }
 
-export function getNodeGlyph(context: NodeMarkContext, node: NodeView): NodeGlyph {
+export function getNodeGlyph(context: NodeMarkContext, node: NodeView): NodeRoleIcon {
   return node.up ? (context.face.roles[node.role]?.glyph ?? 'plain') : 'crashed';
 }
 
@@ -152,9 +152,9 @@ export function buildBeliefMark(context: NodeMarkContext, node: NodeView): Belie
 
 export function buildLogCells(
   node: NodeView,
-  decorations: readonly Decoration[],
+  decorations: readonly NodeDecoration[],
 ): LogCellsMark | null {
-  const log = findDecoration(decorations, 'log');
+  const log = findNodeDecoration(decorations, 'log');
   if (log === undefined || log.cells.length === 0 || !node.up) return null;
   const skipped = Math.max(0, log.cells.length - MAX_LOG_CELLS);
   return {
@@ -165,7 +165,7 @@ export function buildLogCells(
 }
 
 /** Returns whether a live node's clock runs fast or slow, or null if it is accurate. */
-export function getClockDrift({ up, clock }: NodeView): NodeMark['clock'] {
+export function getClockDriftDirection({ up, clock }: NodeView): NodeDrawingData['clock'] {
   if (!up || clock.ppm === 0) return null;
   return clock.ppm > 0 ? 'fast' : 'slow';
 }
@@ -179,13 +179,13 @@ export function hasHeldTimer({ world, us }: NodeMarkContext, node: NodeView): bo
 /** Smallest node radius, in px, at which names on the vote ring are readable. */
 const MIN_RADIUS_FOR_VOTER_NAMES = 25;
 
-const NO_DECORATIONS: readonly Decoration[] = [];
+const NO_DECORATIONS: readonly NodeDecoration[] = [];
 
 /** Returns the decorations that the algorithm gives a node. A crashed node has none. */
 export function getNodeDecorations(
   context: NodeMarkContext,
   node: NodeView,
-): readonly Decoration[] {
+): readonly NodeDecoration[] {
   return node.up ? context.face.decorations(node.state, context.world, node.id) : NO_DECORATIONS;
 }
 
@@ -275,8 +275,8 @@ function isMultiline(form: NodeLabelFormat): boolean {
  * True if the node has voted for a candidate. Such a node has no leader yet, but its label shows
  * the vote instead.
  */
-function hasVoted(decorations: readonly Decoration[]): boolean {
-  return findDecoration(decorations, 'backs') !== undefined;
+function hasVoted(decorations: readonly NodeDecoration[]): boolean {
+  return findNodeDecoration(decorations, 'backs') !== undefined;
 }
 
 /** Builds a node's label with as much content as its format allows. */
@@ -286,7 +286,7 @@ function buildLabelMark(
   point: Point,
   place: LabelPlacement,
   words: { readonly badge: string; readonly tally: TallyMark | null },
-  decorations: readonly Decoration[],
+  decorations: readonly NodeDecoration[],
   view: SceneViewOptions,
 ): NodeLabelMark {
   const { form } = place;
@@ -306,22 +306,22 @@ function buildLabelMark(
         : buildBeliefMark(context, node),
     tally: nameOnly ? null : words.tally,
     cells: form === 'rows' ? buildLogCells(node, decorations) : null,
-    chips: rows ? buildLabelChips(decorations, view.words) : [],
+    chips: rows ? buildNodeLabelChips(decorations, view.words) : [],
   };
 }
 
 export function buildNodeMark(
   context: NodeMarkContext,
   node: NodeView,
-  decorations: readonly Decoration[],
+  decorations: readonly NodeDecoration[],
   point: Point,
   plan: NodeLayout,
   place: LabelPlacement | undefined,
   view: SceneViewOptions,
-): NodeMark {
+): NodeDrawingData {
   const badge = formatBadge(context, node, view);
   const named = plan.detail === 'words' && plan.nodeRadius >= MIN_RADIUS_FOR_VOTER_NAMES;
-  const ring = buildNodeRing(context, node, decorations, named);
+  const ring = buildNodeTimerOrVoteRing(context, node, decorations, named);
   const elected = node.up && isNewlyElected(context, node);
   const omitsTally = !node.up || elected;
   const tally =
@@ -331,7 +331,7 @@ export function buildNodeMark(
         ? null
         : countSupport(context, node);
   const kind = context.face.kinds?.[node.kind];
-  const queue = findDecoration(decorations, 'queue');
+  const queue = findNodeDecoration(decorations, 'queue');
   const role = context.face.roles[node.role];
   const roleWord = role?.word ?? '';
   return {
@@ -352,14 +352,14 @@ export function buildNodeMark(
     up: node.up,
     paused: node.up && node.paused,
     writing: node.up && node.writingUntilUs !== null,
-    clock: getClockDrift(node),
+    clock: getClockDriftDirection(node),
     diskStuck: node.up && node.diskStuck,
     heldTimer: hasHeldTimer(context, node),
     wiped: isDiskWiped(context.run, node),
     belief: node.up ? node.belief.leader : null,
     badge,
     ring,
-    plate: buildNodeNumberPlate(decorations),
+    plate: buildNodeNumberMark(decorations),
     place: queue?.place ?? 0,
     label:
       place === undefined

@@ -3,7 +3,7 @@
  * countdown. Remaining time is measured on the clock that the timer runs on, using only the state
  * at the playhead.
  */
-import type { NodeView, Decoration, TimerView, Micros } from '../engine/protocol';
+import type { NodeView, NodeDecoration, TimerView, Micros } from '../engine/protocol';
 import { getRemainingUs, findNodeTimer } from '../narration/remainingTime';
 import { TAU } from './geometry';
 import type { NodeMarkContext } from './nodeMarks';
@@ -16,11 +16,11 @@ const TOP_ANGLE = -0.25 * TAU;
  */
 const MIN_DANGER_FRACTION = 0.004;
 
-type DecorationOfKind<K extends Decoration['kind']> = Extract<Decoration, { kind: K }>;
+type DecorationOfKind<K extends NodeDecoration['kind']> = Extract<NodeDecoration, { kind: K }>;
 
 /** Returns the first decoration of the given kind. */
-export function findDecoration<K extends Decoration['kind']>(
-  decorations: readonly Decoration[],
+export function findNodeDecoration<K extends NodeDecoration['kind']>(
+  decorations: readonly NodeDecoration[],
   kind: K,
 ): DecorationOfKind<K> | undefined {
   return decorations.find((one): one is DecorationOfKind<K> => one.kind === kind);
@@ -120,7 +120,7 @@ function buildArcRing(
 function buildDecorationRing(
   context: NodeMarkContext,
   node: NodeView,
-  decoration: Decoration,
+  decoration: NodeDecoration,
   named: boolean,
 ): NodeRingMark | null {
   switch (decoration.kind) {
@@ -148,10 +148,10 @@ function buildTakeoverDelayRing(context: NodeMarkContext, node: NodeView): NodeR
 const RING_PRIORITY = ['voters', 'lease', 'window', 'arc'] as const;
 
 /** Returns the ring to draw around a node at the playhead, or null. */
-export function buildNodeRing(
+export function buildNodeTimerOrVoteRing(
   context: NodeMarkContext,
   node: NodeView,
-  decorations: readonly Decoration[],
+  decorations: readonly NodeDecoration[],
   named: boolean,
 ): NodeRingMark | null {
   if (!node.up) return null;

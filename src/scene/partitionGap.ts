@@ -9,20 +9,20 @@ import type { Point, PartitionGapMark } from './types';
  * A cut link breaks at its midpoint if no partition gap crosses it, as with single cuts or nodes
  * that stay in place.
  */
-export const DEFAULT_CUT_FRACTION = 0.5;
+export const DEFAULT_LINK_CUT_FRACTION = 0.5;
 
 /**
  * Returns where a line first crosses the partition gap, as a fraction from `from`. Defaults to the
  * midpoint.
  */
-export function findFirstGapCrossing(gap: PartitionGapMark | null, from: Point, to: Point): number {
-  if (gap === null) return DEFAULT_CUT_FRACTION;
+export function findFirstPartitionGapCrossing(gap: PartitionGapMark | null, from: Point, to: Point): number {
+  if (gap === null) return DEFAULT_LINK_CUT_FRACTION;
   let first: number | null = null;
   for (const [a, b] of gap.lines) {
     const share = findSegmentIntersection(from, to, a, b);
     if (share !== null && (first === null || share < first)) first = share;
   }
-  return first ?? DEFAULT_CUT_FRACTION;
+  return first ?? DEFAULT_LINK_CUT_FRACTION;
 }
 
 /** Slightly more than half the width of the gap in a single cut link, in px. */
@@ -31,11 +31,11 @@ const CUT_LINK_MARGIN = 13;
 const JAG_DEPTH = 7;
 
 /** Returns the fraction of a path at which a blocked message stops, just before the gap. */
-export function getStopBeforeGap(gap: PartitionGapMark | null, from: Point, to: Point): number {
+export function getStopBeforePartitionGap(gap: PartitionGapMark | null, from: Point, to: Point): number {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = Math.hypot(dx, dy) || 1;
-  let stop = DEFAULT_CUT_FRACTION - CUT_LINK_MARGIN / length;
+  let stop = DEFAULT_LINK_CUT_FRACTION - CUT_LINK_MARGIN / length;
   let first = Infinity;
   for (const [a, b] of gap?.lines ?? []) {
     const share = findSegmentIntersection(from, to, a, b);
@@ -52,8 +52,8 @@ export function getStopBeforeGap(gap: PartitionGapMark | null, from: Point, to: 
  * Returns where a line last crosses the partition gap, which is where the far half of a cut link
  * ends.
  */
-export function findLastGapCrossing(gap: PartitionGapMark | null, from: Point, to: Point): number {
-  return 1 - findFirstGapCrossing(gap, to, from);
+export function findLastPartitionGapCrossing(gap: PartitionGapMark | null, from: Point, to: Point): number {
+  return 1 - findFirstPartitionGapCrossing(gap, to, from);
 }
 
 /**

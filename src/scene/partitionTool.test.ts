@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   createIsolateGroupCommand,
-  getCommandForStroke,
+  getPartitionCommandForStroke,
   findConnectedGroups,
   previewPartitionStroke,
 } from './partitionTool';
@@ -33,7 +33,7 @@ describe('previewPartitionStroke', () => {
       ['n1', 'n4'],
       ['n2', 'n3'],
     ]);
-    expect(getCommandForStroke(fullyConnected, mark)).toEqual({
+    expect(getPartitionCommandForStroke(fullyConnected, mark)).toEqual({
       do: 'partition',
       groups: mark.groups,
     });
@@ -46,7 +46,7 @@ describe('previewPartitionStroke', () => {
     ]);
     expect(mark.groups).toBeNull();
     expect(mark.pairs).toHaveLength(1);
-    const command = getCommandForStroke(fullyConnected, mark);
+    const command = getPartitionCommandForStroke(fullyConnected, mark);
     expect(command).toMatchObject({ do: 'cut' });
     if (command?.do !== 'cut') throw new Error('not a cut');
     expect([command.from, command.to].flat().sort()).toEqual(['n1', 'n2']);
@@ -58,7 +58,7 @@ describe('previewPartitionStroke', () => {
       { x: -50, y: 100 },
     ]);
     expect(mark.pairs).toEqual([]);
-    expect(getCommandForStroke(fullyConnected, mark)).toBeNull();
+    expect(getPartitionCommandForStroke(fullyConnected, mark)).toBeNull();
   });
 
   it('ignores links that are already cut', () => {
@@ -73,7 +73,7 @@ describe('previewPartitionStroke', () => {
     const partlyCut = { ids, linked: (a: string, b: string) => !(a === 'n1' && b === 'n4') };
     const mark = previewPartitionStroke(partlyCut, square, verticalStroke);
     expect(mark.groups).toBeNull();
-    expect(getCommandForStroke(partlyCut, mark)).toMatchObject({ do: 'cut' });
+    expect(getPartitionCommandForStroke(partlyCut, mark)).toMatchObject({ do: 'cut' });
   });
 });
 

@@ -111,7 +111,7 @@ export function previewPartitionStroke(
 /**
  * Returns the `partition` or `cut` command for a finished stroke, or null if it crossed no link.
  */
-export function getCommandForStroke(
+export function getPartitionCommandForStroke(
   world: Connectivity,
   mark: PartitionStrokePreview,
 ): CommandAction | null {

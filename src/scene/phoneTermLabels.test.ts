@@ -3,7 +3,7 @@
  * distinguishes them.
  */
 import { expect, it } from 'vitest';
-import { buildScene } from './buildScene';
+import { buildStageScene } from './buildScene';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
 it.each([3, 4, 5, 6, 7, 8, 9])("shows both leaders' terms with %i nodes", async (nodes) => {
@@ -14,7 +14,7 @@ it.each([3, 4, 5, 6, 7, 8, 9])("shows both leaders' terms with %i nodes", async 
   });
   run.seekUs(2.5e6);
   const view = createTestViewOptions({ width: 390, height: 390, reserveRight: 0 });
-  const { nodes: marks } = buildScene(run, view);
+  const { nodes: marks } = buildStageScene(run, view);
   const leading = marks.filter(({ id, belief }) => belief === id);
   expect(leading).toHaveLength(2);
   for (const { id, label } of leading) expect(label?.badge, id).toMatch(/^term \d+$/);

@@ -3,20 +3,20 @@
  * its label or a message's path, at every stage size.
  */
 import { describe, expect, it } from 'vitest';
-import { buildScene } from './buildScene';
+import { buildStageScene } from './buildScene';
 import { distanceToBox, doBoxesOverlap, doesSegmentIntersectBox } from './geometry';
 import { getNodeLabelBoxes } from './boundingBoxes';
 import {
   POPOVER_GAP_PX,
   isPopoverPositionValid,
-  createLinkAnchor,
-  createMessageAnchor,
-  createNodeAnchor,
+  createLinkPopoverAnchor,
+  createMessagePopoverAnchor,
+  createNodePopoverAnchor,
   placePopover,
   placeScrollablePopover,
 } from './popoverPlacement';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
-import type { Box, NodeMark, Scene } from './types';
+import type { Box, NodeDrawingData, StageScene } from './types';
 
 const STAGES = [
   { width: 1280, height: 525, reserveRight: 360 },
@@ -26,16 +26,16 @@ const STAGES = [
 ];
 const MENU = { w: 200, h: 380 };
 
-async function buildTestScene(nodes: number, stage: (typeof STAGES)[number]): Promise<Scene> {
+async function buildTestScene(nodes: number, stage: (typeof STAGES)[number]): Promise<StageScene> {
   const session = await createTestSession({
     nodes,
     commands: [{ atMs: 900, do: 'crash', node: 'leader' }],
   });
   session.seekUs(1_000_000);
-  return buildScene(session, createTestViewOptions({ ...stage, messages: 'all' }));
+  return buildStageScene(session, createTestViewOptions({ ...stage, messages: 'all' }));
 }
 
-function covers(box: Box, node: NodeMark): boolean {
+function covers(box: Box, node: NodeDrawingData): boolean {
   return (
     distanceToBox(node, box) < node.radius ||
     getNodeLabelBoxes(node).some((label) => doBoxesOverlap(box, label))
@@ -43,7 +43,7 @@ function covers(box: Box, node: NodeMark): boolean {
 }
 
 /** Returns the distance from a box to a node or its label, whichever is closer. */
-function getGapToNode(box: Box, node: NodeMark): number {
+function getGapToNode(box: Box, node: NodeDrawingData): number {
   const getBoxDistance = (a: Box, b: Box): number =>
     Math.hypot(
       Math.max(b.x - a.x - a.w, 0, a.x - b.x - b.w),
@@ -62,11 +62,11 @@ describe('placePopover', () => {
         for (const node of picture.nodes) {
           const box = {
             w: MENU.w,
-            ...placeScrollablePopover(picture, createNodeAnchor(picture, node.id), MENU, bounds),
+            ...placeScrollablePopover(picture, createNodePopoverAnchor(picture, node.id), MENU, bounds),
           };
           expect(covers(box, node), node.id).toBe(false);
           expect(getGapToNode(box, node), node.id).toBeLessThanOrEqual(POPOVER_GAP_PX + 20);
-          expect(isPopoverPositionValid(createNodeAnchor(picture, node.id), box, bounds)).toBe(
+          expect(isPopoverPositionValid(createNodePopoverAnchor(picture, node.id), box, bounds)).toBe(
             true,
           );
         }
@@ -78,7 +78,7 @@ describe('placePopover', () => {
     const picture = await buildTestScene(5, STAGES[0]!);
     for (const { a, b, from, to } of picture.links) {
       const at = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
-      const anchor = createLinkAnchor(picture, a, b, at);
+      const anchor = createLinkPopoverAnchor(picture, a, b, at);
       const size = { w: 200, h: 350 };
       const box = {
         w: 200,
@@ -100,11 +100,11 @@ describe('placePopover', () => {
       session.stepForward();
     }
     session.advanceTo(session.playhead.us + 4000, 1000);
-    const picture = buildScene(session, createTestViewOptions(STAGES[0]!));
+    const picture = buildStageScene(session, createTestViewOptions(STAGES[0]!));
     expect(picture.messages.length).toBeGreaterThan(0);
     const size = { w: 240, h: 300 };
     for (const mark of picture.messages) {
-      const anchor = createMessageAnchor(picture, mark, mark.from, mark.to);
+      const anchor = createMessagePopoverAnchor(picture, mark, mark.from, mark.to);
       const box = { ...placePopover(picture, anchor, size, { width: 1236, height: 525 }), ...size };
       const ends = picture.nodes.filter(({ id }) => id === mark.from || id === mark.to);
       for (const end of ends) expect(covers(box, end), mark.name).toBe(false);

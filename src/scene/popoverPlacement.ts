@@ -4,7 +4,7 @@
  */
 import { distanceToBox, getOverlapArea, doesSegmentIntersectBox } from './geometry';
 import { getNodeLabelBoxes } from './boundingBoxes';
-import type { Box, MessageMark, NodeMark, Point, Scene } from './types';
+import type { Box, MessageDrawingData, NodeDrawingData, Point, StageScene } from './types';
 
 const GRID_STEP = 12;
 const MARGIN = 8;
@@ -62,7 +62,7 @@ interface Size {
   readonly h: number;
 }
 
-const getNodeDisc = ({ x, y, radius }: NodeMark): Disc => ({
+const getNodeDisc = ({ x, y, radius }: NodeDrawingData): Disc => ({
   x,
   y,
   r: radius * RING_RADIUS_FACTOR,
@@ -79,7 +79,7 @@ function padTextBox({ x, y, w, h }: Box): Box {
 }
 
 /** Returns the shapes of a node, including its ring and its label. */
-function getNodeShapes(node: NodeMark): PopoverAnchor['clear'] {
+function getNodeShapes(node: NodeDrawingData): PopoverAnchor['clear'] {
   return { discs: [getNodeDisc(node)], boxes: getNodeLabelBoxes(node).map(padTextBox) };
 }
 
@@ -89,7 +89,7 @@ function mergeShapes(a: PopoverAnchor['clear'], b: PopoverAnchor['clear']): Popo
 
 const NO_SHAPES: PopoverAnchor['clear'] = { discs: [], boxes: [] };
 
-function getShapesById(scene: Scene, id: string): PopoverAnchor['clear'] {
+function getShapesById(scene: StageScene, id: string): PopoverAnchor['clear'] {
   const node = scene.nodes.find((one) => one.id === id);
   return node === undefined ? NO_SHAPES : getNodeShapes(node);
 }
@@ -98,20 +98,20 @@ function getBoxAround({ x, y }: Point, half = 8): Box {
   return { x: x - half, y: y - half, w: 2 * half, h: 2 * half };
 }
 
-export function createNodeAnchor(scene: Scene, id: string): PopoverAnchor {
+export function createNodePopoverAnchor(scene: StageScene, id: string): PopoverAnchor {
   const shape = getShapesById(scene, id);
   return { near: shape, clear: shape, ways: [], ...ADJACENT };
 }
 
 /** Anchors a popover to the given point on a link, or to the link's midpoint if `at` is null. */
-export function createLinkAnchor(
-  scene: Scene,
+export function createLinkPopoverAnchor(
+  scene: StageScene,
   from: string,
   to: string,
   at: Point | null,
 ): PopoverAnchor {
   const [a, b] = [from, to].map((id) => scene.nodes.find((one) => one.id === id));
-  if (a === undefined || b === undefined) return createPointAnchor(at ?? scene.table);
+  if (a === undefined || b === undefined) return createPointPopoverAnchor(at ?? scene.table);
   const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
   const near = { discs: [], boxes: [getBoxAround(at ?? middle)] };
   const ends = mergeShapes(getNodeShapes(a), getNodeShapes(b));
@@ -122,9 +122,9 @@ export function createLinkAnchor(
  * Anchors a popover to a message. The path to the receiver stays clear, because the message takes
  * effect there.
  */
-export function createMessageAnchor(
-  scene: Scene,
-  mark: MessageMark | Point,
+export function createMessagePopoverAnchor(
+  scene: StageScene,
+  mark: MessageDrawingData | Point,
   from: string,
   to: string,
 ): PopoverAnchor {
@@ -140,7 +140,7 @@ export function createMessageAnchor(
   };
 }
 
-export function createPointAnchor(at: Point): PopoverAnchor {
+export function createPointPopoverAnchor(at: Point): PopoverAnchor {
   const near = { discs: [], boxes: [getBoxAround(at, 1)] };
   return { near, clear: near, ways: [], ...ADJACENT };
 }
@@ -168,7 +168,7 @@ function getAnchorOverlap({ clear }: PopoverAnchor, box: Box): number {
 }
 
 interface PlacementContext {
-  readonly scene: Scene;
+  readonly scene: StageScene;
   readonly belongs: PopoverAnchor;
   readonly names: readonly Box[];
 }
@@ -236,7 +236,7 @@ export function isPopoverPositionValid(
 
 /** Returns the best top-left corner for a popover of the given size. */
 export function placePopover(
-  scene: Scene,
+  scene: StageScene,
   anchor: PopoverAnchor,
   size: Size,
   room: PopoverBounds,
@@ -277,7 +277,7 @@ const HEIGHT_OPTIONS = [
  * to its anchor.
  */
 export function placeScrollablePopover(
-  scene: Scene,
+  scene: StageScene,
   anchor: PopoverAnchor,
   size: Size,
   room: PopoverBounds,

@@ -6,8 +6,8 @@
 import type { NodeId } from '../engine/protocol';
 import type { NodeLabelSize } from './labelSizes';
 import { MAX_NODES_FOR_FULL_LABELS } from './labelSizes';
-import { getNodeClearance, getNodeRadiusForSpacing } from './circleLayout';
-import type { Box, DetailLevel, Point } from './types';
+import { getNodeRadiusWithRing, getNodeRadiusForSpacing } from './circleLayout';
+import type { Box, LabelDetailLevel, Point } from './types';
 
 const STAGE_MARGIN = 6;
 /** Minimum spacing of nodes in a row, in px. Nodes that would be closer wrap to another row. */
@@ -48,7 +48,7 @@ const UP: Point = { x: 0, y: -1 };
 const DOWN: Point = { x: 0, y: 1 };
 
 /** Returns the largest node radius that fits the available size and the spacing between nodes. */
-function fitNodeRadius(available: number, spacing: number, detail: DetailLevel): number {
+function fitNodeRadius(available: number, spacing: number, detail: LabelDetailLevel): number {
   const byHeight = Math.max(RADIUS_MIN, (available / 2) * RADIUS_PER_CLEARANCE);
   return Math.min(getNodeRadiusForSpacing(spacing, detail), byHeight);
 }
@@ -61,7 +61,7 @@ export function layoutNodeTier(
   ids: readonly NodeId[],
   box: Box,
   up: boolean,
-  detail: DetailLevel,
+  detail: LabelDetailLevel,
   label: NodeLabelSize,
 ): RowLayout {
   const wanted = Math.ceil((ids.length * MIN_NODE_SPACING) / box.w);
@@ -76,7 +76,7 @@ export function layoutNodeTier(
       : Math.min(MAX_CURVE, free * CURVE_RATIO);
   const curve = rows > 1 || perLine < 3 ? 0 : curveDepth;
   const nodeRadius = fitNodeRadius(free - curve, spacing, detail);
-  const clearance = getNodeClearance(nodeRadius);
+  const clearance = getNodeRadiusWithRing(nodeRadius);
   const away = STAGE_MARGIN + label.h + 8 + clearance;
   const positions = ids.map((id, index): RowNodePosition => {
     const row = Math.floor(index / perLine);
@@ -94,7 +94,7 @@ export function layoutNodeTier(
 export function layoutCompactNodeRow(
   ids: readonly NodeId[],
   box: Box,
-  detail: DetailLevel,
+  detail: LabelDetailLevel,
 ): RowLayout {
   const spacing = box.w / (ids.length + 1);
   const positions = ids.map((id, index): RowNodePosition => {
@@ -108,7 +108,7 @@ export function layoutCompactNodeRow(
 export function layoutNodeColumn(
   ids: readonly NodeId[],
   box: Box,
-  detail: DetailLevel,
+  detail: LabelDetailLevel,
   label: NodeLabelSize,
 ): RowLayout {
   const columns = Math.max(1, Math.ceil((ids.length * MIN_NODE_SPACING) / box.h));
@@ -134,7 +134,7 @@ export function layoutNodeColumn(
 export function layoutNodeGrid(
   ids: readonly NodeId[],
   box: Box,
-  detail: DetailLevel,
+  detail: LabelDetailLevel,
   label: NodeLabelSize,
 ): RowLayout {
   const columns = Math.max(1, Math.ceil(Math.sqrt((ids.length * box.w) / box.h)));
@@ -151,7 +151,7 @@ export function layoutNodeGrid(
     return {
       id,
       x: box.x + columnWidth * (index - row * columns + 0.5),
-      y: box.y + rowHeight * row + 2 + getNodeClearance(nodeRadius),
+      y: box.y + rowHeight * row + 2 + getNodeRadiusWithRing(nodeRadius),
       out: DOWN,
     };
   });

@@ -3,7 +3,7 @@
  * text size.
  */
 import { describe, expect, it } from 'vitest';
-import { buildScene } from './buildScene';
+import { buildStageScene } from './buildScene';
 import { toUnzoomedPoint } from './stageZoom';
 import { getSceneBoundingBoxes } from './boundingBoxes';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
@@ -16,7 +16,7 @@ const POINT = { x: 500, y: 300 };
 async function buildZoomedScene(nodes: number, zoom: StageZoom | null) {
   const session = await createTestSession({ nodes });
   session.seekUs(900_000);
-  return buildScene(session, createTestViewOptions({ ...STAGE, zoom }));
+  return buildStageScene(session, createTestViewOptions({ ...STAGE, zoom }));
 }
 
 describe('zoomAroundPoint', () => {

@@ -3,8 +3,8 @@
  * same size, so that a large cluster gets more space. Positions scale exactly, so the point under
  * the pointer stays in place. Gestures and easing are handled in the UI.
  */
-import { LABEL_SIZE_BY_DETAIL, NARROW_STAGE_WIDTH_PX, getDetailLevel } from './labelSizes';
-import { getNodeClearance } from './circleLayout';
+import { LABEL_SIZE_BY_DETAIL, NARROW_STAGE_WIDTH_PX, getDetailLevelForNodeCount } from './labelSizes';
+import { getNodeRadiusWithRing } from './circleLayout';
 import type { NodeLayout } from './nodeLayout';
 import { MIN_RADIUS_FOR_MESSAGE_LABELS_PX } from './nodeLayout';
 import type { Point, SceneViewOptions, StageZoom } from './types';
@@ -69,7 +69,7 @@ function scaleLayout(
   // Zooming never raises a large cluster to full detail, because drawing every link would be
   // unreadable at any scale.
   const step = ZOOM_STEPS[getZoomStep(scale)] as number;
-  const zoomedDetail = getDetailLevel(Math.ceil(count / step));
+  const zoomedDetail = getDetailLevelForNodeCount(Math.ceil(count / step));
   const detail = plan.detail === 'words' || zoomedDetail === 'dots' ? plan.detail : 'initials';
   const hasSpaceForLabels =
     plan.detail !== detail || (detail !== 'dots' && width * step >= NARROW_STAGE_WIDTH_PX);
@@ -79,7 +79,7 @@ function scaleLayout(
     center: scalePoint(plan.center, scale),
     radius: plan.radius * scale,
     nodeRadius,
-    clearance: getNodeClearance(nodeRadius),
+    clearance: getNodeRadiusWithRing(nodeRadius),
     narrow: plan.narrow && !hasSpaceForLabels,
     crowded:
       width * scale < NARROW_STAGE_WIDTH_PX ||

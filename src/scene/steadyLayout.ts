@@ -4,10 +4,10 @@
  */
 import type { NodeId } from '../engine/protocol';
 import { chooseNodeLayout } from './chooseLayout';
-import { areGroupsContiguous, getDefaultNodeAngle, getNodeClearance } from './circleLayout';
+import { arePartitionGroupsContiguous, getDefaultNodeAngle, getNodeRadiusWithRing } from './circleLayout';
 import { getPointOnEllipse } from './geometry';
 import { countLabelConflicts, placeNodeLabels } from './labelPlacement';
-import { getCandidateLabelSizes } from './labelSizes';
+import { getLabelSizesToTry } from './labelSizes';
 import type { ClusterTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
 import { computeNodeLayout } from './nodeLayout';
 import type { PartitionGapMark } from './types';
@@ -42,10 +42,10 @@ function enlargeNodes(topology: ClusterTopology, stage: StageLayoutOptions): Nod
   const { ids } = topology;
   const { height } = stage;
   const width = stage.width - stage.reserveRight;
-  const clearance = getNodeClearance(MIN_NODE_RADIUS);
+  const clearance = getNodeRadiusWithRing(MIN_NODE_RADIUS);
   let best: NodeLayout | null = null;
   let fewestConflicts = Infinity;
-  for (const label of getCandidateLabelSizes('words', width, ids.length)) {
+  for (const label of getLabelSizesToTry('words', width, ids.length)) {
     const usual = computeNodeLayout(topology, stage, label, true);
     if (usual.detail === 'dots') return null;
     const enlarged = { ...usual, nodeRadius: MIN_NODE_RADIUS, clearance };
@@ -132,7 +132,7 @@ function buildGapBetweenNeighbors(
   const groups = main.map((id) => groupOf.get(id));
   const indexes = [...groups.keys()];
   const members = [...new Set(groups)].map((group) => indexes.filter((at) => groups[at] === group));
-  if (!areGroupsContiguous(members, main.length)) return null;
+  if (!arePartitionGroupsContiguous(members, main.length)) return null;
   const lines = indexes
     .filter((at) => groups[at] !== groups[(at + 1) % main.length])
     .map((at) => {

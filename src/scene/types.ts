@@ -4,7 +4,7 @@
  * axis. Marks carry color roles, which the style sheet maps to colors.
  */
 import type {
-  ColorRole,
+  SemanticColor,
   NodeKindGlyph,
   MessageShape,
   NodeId,
@@ -76,7 +76,7 @@ export interface SceneViewOptions {
 }
 
 /** The amount of text shown: full labels up to 9 nodes, initials up to 15, and dots above that. */
-export type DetailLevel = 'words' | 'initials' | 'dots';
+export type LabelDetailLevel = 'words' | 'initials' | 'dots';
 
 /** The circle on which the nodes are arranged. */
 export interface ClusterCircleMark {
@@ -114,7 +114,7 @@ export interface PartitionTintMark {
  * The link between two nodes. Its `state` is `whole` (up), `cut` (down in both directions) or
  * `oneWay` (up only from `a` to `b`).
  */
-export interface LinkMark {
+export interface NetworkLinkMark {
   readonly a: NodeId;
   readonly b: NodeId;
   readonly from: Point;
@@ -122,16 +122,16 @@ export interface LinkMark {
   readonly state: 'whole' | 'cut' | 'oneWay';
   /** Start and end of the break in the link, as fractions of the distance from `from` to `to`. */
   readonly partitionLineAt: number;
-  readonly tearEnd: number;
+  readonly partitionLineEnd: number;
   /** True if the partition gap shows the break. Otherwise the link draws its own gap. */
-  readonly torn: boolean;
+  readonly crossesPartition: boolean;
   /** True if a command changed the link's settings in either direction during the run. */
   readonly altered: boolean;
   readonly picked: boolean;
 }
 
 /** The icon in a node's disc: its role's glyph, or `crashed` while it is down. */
-export type NodeGlyph = RoleGlyph | 'crashed';
+export type NodeRoleIcon = RoleGlyph | 'crashed';
 
 /** One voter's segment of a vote ring, between two angles. */
 export interface VoteSegmentMark {
@@ -260,7 +260,7 @@ export interface LogCellsMark {
 }
 
 /** A persistent line between two nodes: a watch (`sight`) or a client connection (`tie`). */
-export interface ConnectionMark {
+export interface ConnectionLineMark {
   readonly kind: 'sight' | 'tie';
   readonly from: NodeId;
   readonly to: NodeId;
@@ -273,7 +273,7 @@ export interface ConnectionMark {
 }
 
 /** An arrow from a node to its successor in a ring. */
-export interface RingEdgeMark {
+export interface RingSuccessorArrow {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly start: Point;
@@ -283,12 +283,12 @@ export interface RingEdgeMark {
   readonly closed: boolean;
 }
 
-export interface NodeMark {
+export interface NodeDrawingData {
   readonly id: NodeId;
   readonly x: number;
   readonly y: number;
   readonly radius: number;
-  readonly glyph: NodeGlyph;
+  readonly glyph: NodeRoleIcon;
   readonly kind: NodeKindGlyph;
   /** Text key for the node's kind. Empty if the algorithm has only one kind of node. */
   readonly kindWord: string;
@@ -341,7 +341,7 @@ export interface NodeMark {
  */
 export type MessageDisplayForm = 'pill' | 'dot' | 'tick';
 
-export interface MessageMark {
+export interface MessageDrawingData {
   /** The message's unique name, such as `n1>n2#14`. */
   readonly name: string;
   readonly sent: number;
@@ -349,7 +349,7 @@ export interface MessageMark {
   readonly to: NodeId;
   readonly form: MessageDisplayForm;
   readonly shape: MessageShape;
-  readonly color: ColorRole;
+  readonly color: SemanticColor;
   /** The pill's label or initial. Empty for dots and ticks. */
   readonly text: string;
   /** Center of the mark. */
@@ -418,19 +418,19 @@ export interface PartitionStrokePreview {
   readonly groups: readonly (readonly NodeId[])[] | null;
 }
 
-export interface Scene {
+export interface StageScene {
   readonly us: Micros;
   readonly width: number;
   readonly height: number;
-  readonly detail: DetailLevel;
+  readonly detail: LabelDetailLevel;
   readonly table: ClusterCircleMark;
   readonly tear: PartitionGapMark | null;
   readonly grounds: readonly PartitionTintMark[];
-  readonly links: readonly LinkMark[];
-  readonly ring: readonly RingEdgeMark[];
-  readonly ties: readonly ConnectionMark[];
-  readonly nodes: readonly NodeMark[];
-  readonly messages: readonly MessageMark[];
+  readonly links: readonly NetworkLinkMark[];
+  readonly ring: readonly RingSuccessorArrow[];
+  readonly ties: readonly ConnectionLineMark[];
+  readonly nodes: readonly NodeDrawingData[];
+  readonly messages: readonly MessageDrawingData[];
   readonly breaks: readonly MessageDropMark[];
   readonly stroke: PartitionStrokePreview | null;
   readonly counts: MessageCounts;

@@ -1,15 +1,15 @@
 /** Helpers for recording and displaying the conditions of rules. */
-import type { Context, RuleCondition, Json, Step, ConditionValues } from '../engine/protocol';
+import type { Context, RuleCondition, Json, Step, RuleConditionValues } from '../engine/protocol';
 
 /**
  * Records one condition for each of several rules, as `ctx.given` does for a single rule, and
  * returns whether it holds.
  */
-export function givenAll(
+export function recordConditionForRules(
   ctx: Pick<Context, 'given'>,
   rules: readonly string[],
   holds: boolean,
-  values?: ConditionValues,
+  values?: RuleConditionValues,
 ): boolean {
   for (const id of rules) ctx.given(id, holds, values);
   return holds;

@@ -1,16 +1,16 @@
 /** Builds a complete algorithm from its handlers. See docs/adding-an-algorithm.md. */
 import type {
   Algorithm,
-  ElectionChecks,
+  ElectionPropertyChecks,
   ElectionMessages,
   Presentation,
   Step,
 } from '../engine/protocol';
 import { findEffectiveLeader } from './effectiveLeader';
-import { createParamResolver, createParamSpecs, inferPeriods } from './params';
-import { createPresentation } from './presentation';
+import { createParamResolver, createParamSpecs, inferHeartbeatAndDetectionTimes } from './params';
+import { createDefaultPresentation } from './presentation';
 import { createProtocolLayer, mapValues } from './protocolLayer';
-import { buildGuards, buildPseudocode } from './ruleTable';
+import { buildRuleConditionEvaluators, buildPseudocode } from './ruleTable';
 import type {
   AlgorithmDefinition,
   AnyDefinition,
@@ -25,14 +25,14 @@ export type { NodeContext, NodeState } from './types';
 const TIME_LIMIT_FACTOR = 10;
 
 /** The defaults are the properties that every election algorithm should have. */
-function createChecks({ checks }: AnyDefinition, periods: Presentation['periods']): ElectionChecks {
+function createChecks({ checks }: AnyDefinition, periods: Presentation['periods']): ElectionPropertyChecks {
   return {
     properties: ['eventualLeader', 'agreement', 'stability'],
     timeLimitUs: (params) => TIME_LIMIT_FACTOR * periods(params).detectionUs,
     // By default, assume that a message round trip is no longer than the algorithm's shortest
     // periodic interval.
     maxDelayUs: (params) => periods(params).routineUs / 2,
-    ...(checks as Partial<ElectionChecks> | undefined),
+    ...(checks as Partial<ElectionPropertyChecks> | undefined),
   };
 }
 
@@ -77,7 +77,7 @@ export function defineAlgorithm<
     getParamWarnings,
   } = definition;
   const params = createParamSpecs(definition.params ?? {});
-  const presentation = createPresentation(definition, inferPeriods(params));
+  const presentation = createDefaultPresentation(definition, inferHeartbeatAndDetectionTimes(params));
   return {
     id,
     version: definition.version ?? 1,
@@ -91,7 +91,7 @@ export function defineAlgorithm<
     authority: definition.authority ?? findEffectiveLeader,
     electionMessages: definition.electionMessages ?? inferElectionMessages(definition),
     rules: buildPseudocode(rules),
-    guards: buildGuards(rules),
+    guards: buildRuleConditionEvaluators(rules),
     presentation,
     checks: createChecks(definition, presentation.periods),
     ...(recovers === false && { recovers }),

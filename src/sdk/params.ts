@@ -39,7 +39,7 @@ export function createParamSpecs(params: ParamDefinitions): readonly ParamSpec[]
 }
 
 /** The help text and optional label of each parameter, by text key. */
-export function createParamTexts(params: ParamDefinitions): { [key: string]: string } {
+export function createParamHelpTexts(params: ParamDefinitions): { [key: string]: string } {
   return Object.fromEntries(
     Object.entries(params).flatMap(([name, param]): [string, string][] => {
       const { help = `The value of ${name}.`, label } = getDetails(param);
@@ -65,7 +65,7 @@ export function createParamResolver(specs: readonly ParamSpec[]): Algorithm['res
 }
 
 /** Takes the shortest duration as the heartbeat interval, and the longest as the failure detection time. */
-export function inferPeriods(specs: readonly ParamSpec[]): Algorithm['presentation']['periods'] {
+export function inferHeartbeatAndDetectionTimes(specs: readonly ParamSpec[]): Algorithm['presentation']['periods'] {
   const names = specs
     .map(({ name }) => name)
     .filter(isDuration)

@@ -1,8 +1,8 @@
 /** The default presentation of an algorithm, derived from the names in its definition. */
 /* oxlint-disable conclave/no-restricted-syntax -- key order affects only what is displayed, never a run */
 import type { AnyMessage, Presentation, Json, MessageStyle, LayerState } from '../engine/protocol';
-import { createParamTexts } from './params';
-import { getFailureTimer, getTerm, mapValues } from './protocolLayer';
+import { createParamHelpTexts } from './params';
+import { getFailureDetectionTimerName, getNodeTerm, mapValues } from './protocolLayer';
 import { buildCaptionFunctions, buildCaptionTexts } from './ruleTable';
 import type { AnyDefinition } from './types';
 
@@ -65,7 +65,7 @@ function listVariables({ stable, ...volatile }: LayerState): ReturnType<Presenta
 }
 
 function getTermBadge(state: LayerState): ReturnType<Presentation['badge']> {
-  const term = getTerm(state);
+  const term = getNodeTerm(state);
   return term === undefined ? null : { word: 'badge.term', value: term };
 }
 
@@ -77,7 +77,7 @@ function numberTexts(prefix: string, sentences: readonly string[]): Texts {
   return Object.fromEntries(sentences.map((text, index) => [`${prefix}.${index + 1}`, text]));
 }
 
-export function createPresentation(
+export function createDefaultPresentation(
   definition: AnyDefinition,
   periods: Presentation['periods'],
 ): Presentation {
@@ -104,7 +104,7 @@ export function createPresentation(
     ...style,
   }));
   const waits = mapValues(onTimer, (_, name) => {
-    const detection = name === getFailureTimer(definition);
+    const detection = name === getFailureDetectionTimerName(definition);
     return {
       word: `wait.${name}`,
       until: `wait.${name}`,
@@ -122,7 +122,7 @@ export function createPresentation(
     ...createTexts('word', onMessage),
     ...createTexts('wait', onTimer, formatTimerName),
     ...createTexts('action', actions),
-    ...createParamTexts(params),
+    ...createParamHelpTexts(params),
     ...buildCaptionTexts(rules),
     ...assumptions,
     ...differences,

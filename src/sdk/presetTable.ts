@@ -3,7 +3,7 @@
  * scenario together.
  */
 /* oxlint-disable conclave/no-restricted-syntax -- the order of the examples is that of the library; it decides no run */
-import type { Json, Preset } from '../engine/protocol';
+import type { Json, ScenarioPreset } from '../engine/protocol';
 
 export interface PresetDefinition {
   readonly title: string;
@@ -15,7 +15,7 @@ export interface PresetDefinition {
 
 export type PresetTable = { readonly [id: string]: PresetDefinition };
 
-export function buildPresets(table: PresetTable): readonly Preset[] {
+export function buildPresets(table: PresetTable): readonly ScenarioPreset[] {
   return Object.entries(table).map(([id, { title, scenario }]) => ({
     id,
     title: `preset.${id}.title`,

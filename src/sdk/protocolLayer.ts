@@ -33,13 +33,13 @@ function copyShallow(state: LayerState): LayerState {
 }
 
 /** A term that must survive a crash is kept in `stable`. */
-export function getTerm(state: Pick<ElectionState, 'term' | 'stable'>): number | undefined {
+export function getNodeTerm(state: Pick<ElectionState, 'term' | 'stable'>): number | undefined {
   return state.term ?? (state.stable as Pick<ElectionState, 'term'> | undefined)?.term;
 }
 
 function readStatus(state: State, ctx: Context) {
   const { leader, role = leader === ctx.self ? 'leader' : 'follower' } = state;
-  return { leader, role, term: getTerm(state) };
+  return { leader, role, term: getNodeTerm(state) };
 }
 
 type Status = ReturnType<typeof readStatus>;
@@ -62,7 +62,7 @@ function reportChanges(before: Status | null, after: Status, cause: string, ctx:
   }
 }
 
-export function getFailureTimer({ failureTimer, onTimer = {} }: AnyDefinition): string {
+export function getFailureDetectionTimerName({ failureTimer, onTimer = {} }: AnyDefinition): string {
   return failureTimer ?? Object.keys(onTimer)[0] ?? '';
 }
 
@@ -88,12 +88,12 @@ export function createProtocolLayer(definition: AnyDefinition): ProtocolLayer {
   return {
     messages: mapValues(onMessage, (_, type) => messages?.[type] ?? ANY_FIELDS),
     timers: Object.keys(onTimer),
-    suspect: getFailureTimer(definition),
+    suspect: getFailureDetectionTimerName(definition),
     init: (env) => {
       const state = { leader: null, stable: {}, ...initialState?.(env as never) };
       if (
         checks?.properties?.includes('oneLeaderPerTerm') === true &&
-        getTerm(state) === undefined
+        getNodeTerm(state) === undefined
       ) {
         throw new Error(`${id} checks oneLeaderPerTerm, but its initial state has no term.`);
       }

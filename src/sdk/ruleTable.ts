@@ -11,16 +11,16 @@ import type {
   RuleCondition as Guard,
   RuleConditionTable,
   Json,
-  Phrase,
-  RuleDecision,
+  TranslatablePhrase,
+  RuleConditionResult,
   PseudocodeRule,
   Step,
-  ConditionValues,
+  RuleConditionValues,
 } from '../engine/protocol';
 import { formatPseudocodeValue } from './conditions';
 
 /** The step in which a rule was applied, passed to functions that compute caption values. */
-export interface RuleContext<S, P> {
+export interface RuleCaptionContext<S, P> {
   readonly step: Step;
   readonly before: S;
   readonly after: S;
@@ -28,7 +28,7 @@ export interface RuleContext<S, P> {
   /** The message that was handled; an empty object if there was none. */
   readonly message: Omit<AnyMessage, 'type'>;
   /** The values that the handler recorded. */
-  readonly values: ConditionValues;
+  readonly values: RuleConditionValues;
 }
 
 /** Alternative captions. The value named by `by` selects one, and `other` is the fallback. */
@@ -43,10 +43,10 @@ export interface CaptionVariants {
  */
 export type RuleCondition =
   | string
-  | ((values: ConditionValues, step: Step) => Omit<Guard, 'holds'>);
+  | ((values: RuleConditionValues, step: Step) => Omit<Guard, 'holds'>);
 
 /** One rule. `S` is the state of the layer that applies it, and `P` is the resolved parameters. */
-export interface Rule<S = object, P = object> {
+export interface RuleDefinition<S = object, P = object> {
   /**
    * The heading under which the rule is listed in the pseudocode, usually the name of a handler.
    */
@@ -90,11 +90,11 @@ export interface Rule<S = object, P = object> {
    * Computes caption values that the handler cannot record, such as the state after the step, a
    * manual action or a reformatted value.
    */
-  readonly getValues?: { bivariant(context: RuleContext<S, P>): ConditionValues }['bivariant'];
+  readonly getValues?: { bivariant(context: RuleCaptionContext<S, P>): RuleConditionValues }['bivariant'];
 }
 
 /** Use with `satisfies` to check a table while keeping its literal rule IDs. */
-export type TypedRuleTable<S, P> = { readonly [id: string]: Rule<S, P> };
+export type TypedRuleTable<S, P> = { readonly [id: string]: RuleDefinition<S, P> };
 export type RuleTable = TypedRuleTable<never, never>;
 
 const toArray = <T extends RuleCondition>(items: T | readonly T[] = []): readonly T[] =>
@@ -105,7 +105,7 @@ function buildPseudocodeLines({
   if: conditions,
   do: actions = [],
   lines,
-}: Rule): readonly string[] {
+}: RuleDefinition): readonly string[] {
   if (lines !== undefined) return lines;
   if (conditions === undefined) return toArray(actions);
   const head = `if ${toArray(conditions).join(' and ')}:`;
@@ -117,7 +117,7 @@ function buildPseudocodeLines({
 export function buildPseudocode(table: RuleTable): readonly PseudocodeRule[] {
   return Object.entries(table).map(([id, rule]) => {
     const { source, group } = rule;
-    return { id, source, group, lines: buildPseudocodeLines(rule as Rule) };
+    return { id, source, group, lines: buildPseudocodeLines(rule as RuleDefinition) };
   });
 }
 
@@ -126,8 +126,8 @@ export function buildPseudocode(table: RuleTable): readonly PseudocodeRule[] {
  * Returns the reasons recorded for a rule in a step: from the evaluation that applied it, or else
  * the last one. Null if the step never reached the rule or reasons were not recorded.
  */
-function findRuleReasons({ reasons = [] }: Step, id: string): readonly RuleDecision[] | null {
-  let last: RuleDecision[] | null = null;
+function findRuleReasons({ reasons = [] }: Step, id: string): readonly RuleConditionResult[] | null {
+  let last: RuleConditionResult[] | null = null;
   let isOver = true;
   for (const reason of reasons) {
     if (reason.rule !== id) continue;
@@ -164,7 +164,7 @@ const formatTuple = (values: readonly number[], format: ValueFormatter): string 
  * Formats a condition's recorded values: as a relation if the condition is a comparison, otherwise
  * as a list.
  */
-function found(text: string, values: ConditionValues, format: ValueFormatter): string {
+function found(text: string, values: RuleConditionValues, format: ValueFormatter): string {
   const all = Object.entries(values);
   const found = Object.values(values);
   if (COMPARISON.test(text) && isEvenNumberList(found)) {
@@ -179,18 +179,18 @@ function found(text: string, values: ConditionValues, format: ValueFormatter): s
 /**
  * Builds, for each rule, a function that explains why the rule was or was not applied in a step.
  */
-export function buildGuards(
+export function buildRuleConditionEvaluators(
   table: RuleTable,
   format: ValueFormatter = formatPseudocodeValue,
 ): RuleConditionTable {
-  const toGuard = (condition: RuleCondition, { holds, values }: RuleDecision, step: Step): Guard =>
+  const toGuard = (condition: RuleCondition, { holds, values }: RuleConditionResult, step: Step): Guard =>
     typeof condition === 'string'
       ? { text: condition, value: found(condition, values, format), holds }
       : { ...condition(values, step), holds };
 
   const toNamedGuard = (
-    named: NonNullable<Rule['ifNamed']>,
-    reason: RuleDecision,
+    named: NonNullable<RuleDefinition['ifNamed']>,
+    reason: RuleConditionResult,
     step: Step,
   ): Guard => {
     const [name = '', value] = Object.entries(reason.values)[0] ?? [];
@@ -200,7 +200,7 @@ export function buildGuards(
       : toGuard(condition, reason, step);
   };
 
-  const inherit = (branch: NonNullable<Rule['else']>, step: Step): readonly Guard[] => {
+  const inherit = (branch: NonNullable<RuleDefinition['else']>, step: Step): readonly Guard[] => {
     const guards = explain(branch.of, step) ?? [];
     const last = findRuleReasons(step, branch.of)?.at(-1);
     if (last?.as !== 'when') return guards;
@@ -249,7 +249,7 @@ export function buildCaptionTexts(table: RuleTable): { readonly [key: string]: s
 function selectCaptionKey(
   id: string,
   caption: string | CaptionVariants,
-  values: ConditionValues,
+  values: RuleConditionValues,
 ): string | null {
   if (typeof caption === 'string') return `say.${id}`;
   const chosen = String(values[caption.by]);
@@ -258,7 +258,7 @@ function selectCaptionKey(
   return caption['other'] === undefined ? null : `say.${id}.other`;
 }
 
-function pickPlaceholderValues(values: ConditionValues): NonNullable<Phrase['values']> {
+function pickPlaceholderValues(values: RuleConditionValues): NonNullable<TranslatablePhrase['values']> {
   const isPrintable = (value: Json): value is string | number =>
     typeof value === 'string' || typeof value === 'number';
   return Object.fromEntries(
@@ -267,8 +267,8 @@ function pickPlaceholderValues(values: ConditionValues): NonNullable<Phrase['val
 }
 
 /** Computes values that every caption of an algorithm may use, in addition to `node` and `from`. */
-export type CommonValuesGetter = {
-  bivariant(context: RuleContext<never, never>): ConditionValues;
+export type CommonCaptionValuesGetter = {
+  bivariant(context: RuleCaptionContext<never, never>): RuleConditionValues;
 }['bivariant'];
 
 /**
@@ -278,15 +278,15 @@ function buildRuleCaption(
   table: RuleTable,
   id: string,
   step: Step,
-  common?: CommonValuesGetter,
-): Phrase | null {
-  const rule = table[id] as Rule | undefined;
+  common?: CommonCaptionValuesGetter,
+): TranslatablePhrase | null {
+  const rule = table[id] as RuleDefinition | undefined;
   const { node, before, after, message, params, reasons = [] } = step;
   const last = findRuleReasons(step, id)?.at(-1);
   if (rule?.caption === undefined || node === null || after === null || last === undefined)
     return null;
   const known = reasons.slice(0, reasons.indexOf(last) + 1).map(({ values }) => values);
-  const recorded = Object.assign({}, ...known) as ConditionValues;
+  const recorded = Object.assign({}, ...known) as RuleConditionValues;
   const context = {
     step,
     before: before ?? after,
@@ -311,8 +311,8 @@ function buildRuleCaption(
 function selectStepCaption(
   table: RuleTable,
   step: Step,
-  common?: CommonValuesGetter,
-): { readonly id: string; readonly phrase: Phrase } | null {
+  common?: CommonCaptionValuesGetter,
+): { readonly id: string; readonly phrase: TranslatablePhrase } | null {
   const getPriority = (id: string): number => table[id]?.priority ?? 0;
   const applied = step.effects.flatMap((effect) => (effect.do === 'rule' ? [effect.id] : []));
   const ranked = applied.reverse().sort((a, b) => getPriority(b) - getPriority(a));
@@ -326,7 +326,7 @@ function selectStepCaption(
 /** Builds a caption function for each rule. For any step, at most one of them returns a caption. */
 export function buildCaptionFunctions(
   table: RuleTable,
-  common?: CommonValuesGetter,
+  common?: CommonCaptionValuesGetter,
 ): Presentation['sentences'] {
   const caption = (id: string) => (step: Step) => {
     const context = selectStepCaption(table, step, common);

@@ -3,10 +3,10 @@ import type {
   Algorithm,
   AnyMessage,
   Context,
-  ElectionChecks,
+  ElectionPropertyChecks,
   NodeEnv,
   Presentation,
-  FieldsOf,
+  MessageFieldsOf,
   Json,
   MessageStyle as MessageFace,
   MessageOf,
@@ -37,7 +37,7 @@ export type Schemas = { readonly [type: string]: MessageSchema };
 
 /** The fields of each message type. A type without a schema may have any JSON fields. */
 export type Messages<Type extends string, M> = {
-  [K in Type]: K extends keyof M ? FieldsOf<M[K]> : { readonly [field: string]: Json };
+  [K in Type]: K extends keyof M ? MessageFieldsOf<M[K]> : { readonly [field: string]: Json };
 };
 
 type ParamValue = number | boolean | string | readonly [min: number, max: number];
@@ -184,7 +184,7 @@ export interface AlgorithmDefinition<S, Type extends string, M, Timer extends st
    * Selects the correctness properties to check. The defaults are `eventualLeader`, `agreement` and
    * `stability`.
    */
-  readonly checks?: Partial<ElectionChecks<Params<NoInfer<P>>>>;
+  readonly checks?: Partial<ElectionPropertyChecks<Params<NoInfer<P>>>>;
 }
 
 /** A definition whose inferred types have been erased. */

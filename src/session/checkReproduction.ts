@@ -5,20 +5,20 @@
 import { Kernel } from '../engine/kernel';
 import type { Algorithm } from '../engine/protocol';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import type { LinkContent, Scenario } from '../scenario/types';
+import type { ShareLinkContent, Scenario } from '../scenario/types';
 
 /** `ended` means that the local run has fewer events than the link expects. */
-export type ReproductionResult = 'reproduced' | 'diverged' | 'ended';
+export type RunReproductionResult = 'reproduced' | 'diverged' | 'ended';
 
 /**
  * Runs a share link's scenario up to the event at which the link was copied. An error in a handler
  * ends the run.
  */
-export function checkReproduction(
+export function checkLinkReproducesRun(
   scenario: Scenario,
   algorithm: Algorithm,
-  at: NonNullable<LinkContent['at']>,
-): ReproductionResult {
+  at: NonNullable<ShareLinkContent['at']>,
+): RunReproductionResult {
   const kernel = new Kernel(buildRunSpec(scenario, algorithm));
   try {
     while (kernel.events < at.event && kernel.step());

@@ -90,7 +90,7 @@ export function countScriptedCommands(records: readonly Pick<CommandRecord, 'ori
  * Returns the earliest time at which a command that differs between the lists can run, or null if
  * the lists are equal.
  */
-export function findFirstChangeUs(
+export function findFirstCommandDifferenceUs(
   before: readonly Command[],
   after: readonly Command[],
 ): Micros | null {

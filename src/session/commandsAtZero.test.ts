@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
 import { getSummaryExitCode, buildRunSummary } from './summary';
 import type { Summary } from './summary';
-import { loadVariants, runDocument } from './testing/runDocument';
+import { loadAllAlgorithmVariants, runScenarioDocument } from './testing/runDocument';
 
-const variants = await loadVariants();
+const variants = await loadAllAlgorithmVariants();
 const variantsWithInitialLeader = variants.filter(({ algorithm }) =>
   supportsInitialState(algorithm),
 );
@@ -20,7 +20,7 @@ describe('a command at 0 ms', () => {
       for (const writeMs of [0, 2]) {
         const commands = [{ atMs: 0, do: 'crash', node: 'leader' }];
         const setup = { nodes: 3, initial: { leader: 'n3' }, disk: { writeMs }, untilMs: 100 };
-        const summary = buildRunSummary(await runDocument({ ...base, ...setup, commands }));
+        const summary = buildRunSummary(await runScenarioDocument({ ...base, ...setup, commands }));
         expect(summary.commands).toMatchObject([{ effect: 'done', target: ['n3'] }]);
         expect(summary.elections).toMatchObject([{ startMs: 0 }]);
         expect(listBugs(summary)).toEqual([]);
@@ -37,7 +37,7 @@ describe('a command at 0 ms', () => {
     { do: 'timeout', node: 'follower' },
   ])('reports the one election that follows $do', async (command) => {
     const { elections, reigns } = buildRunSummary(
-      await runDocument({ ...RAFT, commands: [{ atMs: 0, ...command }] }),
+      await runScenarioDocument({ ...RAFT, commands: [{ atMs: 0, ...command }] }),
     );
     expect(reigns.at(-1)?.leader).not.toBe('n1');
     expect(elections).toMatchObject([{ winner: reigns.at(-1)?.leader }]);
@@ -46,7 +46,7 @@ describe('a command at 0 ms', () => {
   it('starts no election by crashing a follower, and never picks the initial leader as one', async () => {
     for (const seed of ['1', '2', '3', '4', '5', '6', '7', '8']) {
       const commands = [{ atMs: 0, do: 'crash', node: 'follower' }];
-      const summary = buildRunSummary(await runDocument({ ...RAFT, nodes: 3, seed, commands }));
+      const summary = buildRunSummary(await runScenarioDocument({ ...RAFT, nodes: 3, seed, commands }));
       expect(summary.commands[0]?.target).not.toEqual(['n1']);
       expect(summary.elections).toEqual([]);
     }
@@ -59,7 +59,7 @@ describe('a command at 0 ms', () => {
     )) {
       const commands = [{ atMs: 0, do: 'timeout', node: 'n1' }];
       const setup = { nodes: 3, initial, disk: { writeMs }, untilMs: 5 };
-      const session = await runDocument({ ...base, ...setup, commands });
+      const session = await runScenarioDocument({ ...base, ...setup, commands });
       const steps = Array.from({ length: session.trace.length }, (_, at) => session.step(at));
       const forced = steps.filter(({ event, byHand }) => event.kind === 'timer' && byHand);
       expect(forced.map(({ node }) => node)).toEqual(['n1']);
@@ -78,7 +78,7 @@ describe('a command at 0 ms', () => {
             { atMs: 400, do: 'restart', node },
           ];
           const summary = buildRunSummary(
-            await runDocument({ ...base, nodes: 3, initial, commands, untilMs: 1500 }),
+            await runScenarioDocument({ ...base, nodes: 3, initial, commands, untilMs: 1500 }),
           );
           expect(
             getSummaryExitCode(summary),
@@ -98,7 +98,7 @@ describe('a command at 0 ms', () => {
           { atMs, do: 'crash', node: ['n1', 'n2'] },
           { atMs: 20, do: 'restart', node: ['n1', 'n2'] },
         ];
-        return runDocument({ ...base, nodes: 3, initial, commands, untilMs });
+        return runScenarioDocument({ ...base, nodes: 3, initial, commands, untilMs });
       };
       const [before, after] = [await crashAt(0, 10), await crashAt(0.001, 10)];
       expect(before.world.node('n2').durable).toEqual(after.world.node('n2').durable);
@@ -108,7 +108,7 @@ describe('a command at 0 ms', () => {
 
   it.each(variants)('pauses a node after its start: $name', async ({ base }) => {
     const commands = [{ atMs: 0, do: 'pause', node: 'n1', forMs: 50 }];
-    const session = await runDocument({ ...base, nodes: 3, commands, untilMs: 200 });
+    const session = await runScenarioDocument({ ...base, nodes: 3, commands, untilMs: 200 });
     expect(session.facts).toContainEqual(expect.objectContaining({ fact: 'resumed', us: 50_000 }));
     expect(listBugs(buildRunSummary(session))).toEqual([]);
   });
@@ -120,7 +120,7 @@ it('fires a timeout issued at the same time as a restart', async () => {
     do: commandName,
     node: 'n2',
   }));
-  const { facts } = await runDocument({ ...RAFT, commands });
+  const { facts } = await runScenarioDocument({ ...RAFT, commands });
   expect(facts).toContainEqual(
     expect.objectContaining({ fact: 'attempt', node: 'n2', us: 90_000 }),
   );

@@ -38,7 +38,7 @@ function electLeader({ scenario, algorithm }: ComparedCluster, seed: string): No
 }
 
 /** The scenario's initial leader if the algorithm can elect it, and otherwise a node that it does elect. */
-export function findReachableLeader(cluster: ComparedCluster): NodeId | undefined {
+export function findElectableLeader(cluster: ComparedCluster): NodeId | undefined {
   const wanted = cluster.scenario.initial?.leader;
   if (wanted === undefined) return undefined;
   let winner: NodeId | undefined;
@@ -53,19 +53,19 @@ export function findReachableLeader(cluster: ComparedCluster): NodeId | undefine
  * The scenario of `other` with an initial leader that its algorithm can elect. The new leader takes over the log, clock,
  * disk and links of the old one. Commands are left to `findLeaderSwap`.
  */
-export function makeStartReachable(other: ComparedCluster, first: ComparedCluster): Scenario {
+export function withElectableInitialLeader(other: ComparedCluster, first: ComparedCluster): Scenario {
   const { scenario } = other;
   const { leader, ...initial } = scenario.initial ?? {};
   if (leader === undefined) return scenario;
   // The highest ID is on a different node in every seed, so the cluster has to elect its leader.
   if (scenario.params?.['placement'] === 'random') return { ...scenario, initial };
-  const reachable = findReachableLeader(other) ?? leader;
+  const reachable = findElectableLeader(other) ?? leader;
   if (reachable === leader) return scenario;
   // Two setups of one algorithm keep a start that the author chose on purpose, such as a low leader in Bully.
   const isSameStart =
     first.algorithm.id === other.algorithm.id &&
     first.scenario.initial?.leader === leader &&
-    findReachableLeader(first) === reachable;
+    findElectableLeader(first) === reachable;
   return isSameStart ? scenario : swapNodesInSetup(scenario, [leader, reachable]);
 }
 
@@ -80,7 +80,7 @@ function findLeaderAt(cluster: ComparedCluster, us: Micros): NodeId | undefined 
  * The leaders of the two clusters when the first command of `first` fires. Swapping them in the commands of `other`
  * makes a fault hit the same role in both. Null if the commands need no change.
  */
-export function findLeaderSwap(other: ComparedCluster, first: ComparedCluster): NodeSwap | null {
+export function findLeaderSwapBetweenClusters(other: ComparedCluster, first: ComparedCluster): NodeSwap | null {
   const { commands = [], nodes } = other.scenario;
   const text = JSON.stringify(commands);
   const ids = getCandidateIds(nodes);
@@ -95,9 +95,9 @@ export function findLeaderSwap(other: ComparedCluster, first: ComparedCluster): 
 }
 
 /** The scenario of `other`, whose commands were written for `first`, with the two leaders swapped in them. */
-export function retargetFaults(other: ComparedCluster, first: ComparedCluster): Scenario {
+export function retargetFaultsToClusterLeader(other: ComparedCluster, first: ComparedCluster): Scenario {
   const { scenario } = other;
-  const swap = findLeaderSwap(other, first);
+  const swap = findLeaderSwapBetweenClusters(other, first);
   if (swap === null) return scenario;
   return { ...scenario, commands: swapNodesInCommands(scenario.commands ?? [], swap) };
 }

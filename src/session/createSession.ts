@@ -17,13 +17,13 @@ import { getLoadedProperties } from '../properties/registry';
 import { LeadershipHistory } from '../properties/leadershipHistory';
 import type { PropertyResult, Property } from '../properties/types';
 import { buildRunSpec, buildCommandSpecs } from '../scenario/buildRunSpec';
-import { getScenarioShiftUs } from '../scenario/commandTimeShift';
+import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import { getCurrentVersions } from '../scenario/versions';
-import type { Command, CommandAction, LinkContent, Scenario } from '../scenario/types';
+import type { Command, CommandAction, ShareLinkContent, Scenario } from '../scenario/types';
 import {
   CommandLog,
   createManualCommand,
-  findFirstChangeUs,
+  findFirstCommandDifferenceUs,
   countScriptedCommands,
   splitCommandsAtEvent,
 } from './commandLog';
@@ -32,13 +32,13 @@ import { RunRecorder, getRunDelayBounds } from './runRecorder';
 import { findQueueOrder } from './queueOrder';
 import { ReplayKernel } from './replay';
 import type {
-  ActionResult,
+  UserActionResult,
   UndoableChange,
   CommandRecord,
   Election,
   Playhead,
   LeadershipPeriod,
-  RunEnd,
+  RunEndInfo,
   LeadershipClaim,
   Session,
   TraceView,
@@ -134,7 +134,7 @@ class SessionImpl implements Session {
 
   /** Switches to a new command list from `event` onward. Earlier events are unchanged. */
   private fork(event: number, us: Micros, commands: readonly Command[]): void {
-    const specs = buildCommandSpecs(commands, getScenarioShiftUs(this.document));
+    const specs = buildCommandSpecs(commands, getScenarioTimeShiftUs(this.document));
     this.recorder.fork(event, us, specs);
     this.log = new CommandLog(commands, this.recorder.kernel.commandTimes());
     this.viewer.setCommands(specs);
@@ -173,7 +173,7 @@ class SessionImpl implements Session {
   get facts(): RunRecorder['facts'] {
     return this.recorder.facts;
   }
-  get ended(): RunEnd | null {
+  get ended(): RunEndInfo | null {
     return this.recorder.ended;
   }
   get reigns(): readonly LeadershipPeriod[] {
@@ -276,7 +276,7 @@ class SessionImpl implements Session {
     this.moveHead(this.recorder.trace.countAt(targetUs), targetUs);
   }
 
-  act(action: CommandAction): ActionResult {
+  act(action: CommandAction): UserActionResult {
     const { event, us } = this.head;
     const { kernel } = this.viewer;
     const before = this.version();
@@ -289,7 +289,7 @@ class SessionImpl implements Session {
     while (this.commands[index]?.outcome === null && this.stepForward());
     // The node accepts or refuses in a separate event, and the caller needs that outcome.
     if (action.do === 'request' || action.do === 'act') this.recorder.reach(us, Infinity);
-    this.remember({ kind: 'act', deed: action }, before, event);
+    this.remember({ kind: 'act', action }, before, event);
     return { index, dropped };
   }
 
@@ -297,13 +297,13 @@ class SessionImpl implements Session {
     const before = this.version();
     const { commands, playhead, frontierUs } = before;
     const changed = [...commands.slice(0, countScriptedCommands(this.commands)), ...manualCommands];
-    const fromUs = findFirstChangeUs(commands, changed);
+    const fromUs = findFirstCommandDifferenceUs(commands, changed);
     if (fromUs === null) return false;
     const event = this.recorder.trace.countAt(fromUs - 1);
     this.fork(event, this.timeAt(event), changed);
     this.recorder.reach(frontierUs, MAX_RECOMPUTED_EVENTS);
     this.seekUs(Math.min(playhead.us, this.recorder.reachedUs));
-    this.remember({ kind: 'act', deed: null }, before, event);
+    this.remember({ kind: 'act', action: null }, before, event);
     return true;
   }
 
@@ -311,7 +311,7 @@ class SessionImpl implements Session {
     const before = this.version();
     this.start(scenario, algorithm, scenario.commands ?? []);
     if (at !== undefined) this.seekEvent(at);
-    this.remember({ kind: 'edit', deed: null }, before, -1);
+    this.remember({ kind: 'edit', action: null }, before, -1);
   }
 
   private version(): RunVersion {
@@ -379,7 +379,7 @@ class SessionImpl implements Session {
     return commands.length === 0 ? rest : { ...rest, commands };
   }
 
-  toLink(): LinkContent {
+  toLink(): ShareLinkContent {
     const { event } = this.head;
     return {
       scenario: this.toScenario(),

@@ -3,7 +3,7 @@
  * action and its targets, but not its consequences.
  */
 import type { Fact, Json, NodeId } from '../engine/protocol';
-import type { Command, CommandAction, LinkRules, CommandTargets } from '../scenario/types';
+import type { Command, CommandAction, NetworkLinkSettings, CommandTargets } from '../scenario/types';
 import { getPartitionSides } from '../lib/partitionSides';
 import type { CommandRecord, Session } from './types';
 
@@ -22,7 +22,7 @@ function formatMessage(session: Session, message: string, sent: number | undefin
   return sent === undefined ? message : `${message} (${session.trace.sent(sent).type})`;
 }
 
-function formatLinkSettings({ delayMs, loss, duplicate, fifo }: LinkRules): string {
+function formatLinkSettings({ delayMs, loss, duplicate, fifo }: NetworkLinkSettings): string {
   const parts: string[] = [];
   if (delayMs !== undefined) {
     const isDistribution = typeof delayMs === 'object' && 'dist' in delayMs;

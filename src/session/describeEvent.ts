@@ -3,10 +3,10 @@
  * leader`.
  */
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from './eventConditionKinds';
-import type { ConditionSource } from './eventConditionKinds';
+import type { RunDataForConditions } from './eventConditionKinds';
 
 /** Lists every condition that the event matches, or else gives its kind and node. */
-export function describeEventAt(run: ConditionSource, event: number): string {
+export function describeEventAt(run: RunDataForConditions, event: number): string {
   const { trace, world } = run;
   const descriptions: string[] = [];
   for (const name of EVENT_CONDITION_NAMES) {

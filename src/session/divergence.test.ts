@@ -12,9 +12,9 @@ import { createSession } from './createSession';
 import {
   toComparableRecording,
   toComparableSession,
-  formatDivergence,
+  formatRunDivergence,
   findFirstDivergence,
-  recordRun,
+  recordRunHashes,
 } from './divergence';
 import type { RecordedRun } from './divergence';
 
@@ -60,12 +60,12 @@ function findDivergenceLinearly(a: RecordedRun, b: RecordedRun): number {
 describe('an engine with a corrupted random draw', () => {
   it('is detected at the first event that the draw changes', () => {
     const spec = buildRunSpec(SCENARIO, raft);
-    const original = recordRun(spec);
+    const original = recordRunHashes(spec);
     const found = new Set<number>();
     // Try many draws, because most have no effect (such as a loss draw for a message that is not
     // lost).
     for (let wrong = 1; wrong < 400; wrong += 13) {
-      const broken = withWrongDraw(wrong, () => recordRun(spec));
+      const broken = withWrongDraw(wrong, () => recordRunHashes(spec));
       const divergence = findFirstDivergence(
         toComparableRecording(original),
         toComparableRecording(broken),
@@ -83,15 +83,15 @@ describe('an engine with a corrupted random draw', () => {
   it("is reported with each run's description of the event", () => {
     const spec = buildRunSpec(SCENARIO, raft);
     // The first draw sets n1's first election timeout.
-    const broken = withWrongDraw(1, () => recordRun(spec));
+    const broken = withWrongDraw(1, () => recordRunHashes(spec));
     const divergence = findFirstDivergence(
-      toComparableRecording(recordRun(spec)),
+      toComparableRecording(recordRunHashes(spec)),
       toComparableRecording(broken),
     );
     expect(divergence?.event).toBe(0);
     expect(divergence?.a).toMatch(/^0 ms n1 start: .*sets timer election for [\d.]+ ms/);
     expect(divergence?.b).toMatch(/^0 ms n1 start: .*sets timer election for [\d.]+ ms/);
-    expect(divergence === null ? '' : formatDivergence(divergence)).toMatch(
+    expect(divergence === null ? '' : formatRunDivergence(divergence)).toMatch(
       /^The runs first differ at event 0\.\n {2}first: {2}0 ms n1 .*\n {2}second: 0 ms n1 /,
     );
   });
@@ -101,7 +101,7 @@ describe('two runs', () => {
   it('do not diverge if they are identical', () => {
     for (const algorithm of [raft, bully]) {
       const spec = buildRunSpec({ ...SCENARIO, algorithm: algorithm.id }, algorithm);
-      const [a, b] = [recordRun(spec), recordRun(spec)];
+      const [a, b] = [recordRunHashes(spec), recordRunHashes(spec)];
       expect(a.lines.length).toBeGreaterThan(50);
       expect(a.hashes.length).toBe(a.lines.length + 1);
       expect(findFirstDivergence(toComparableRecording(a), toComparableRecording(b))).toBeNull();
@@ -110,8 +110,8 @@ describe('two runs', () => {
 
   it('diverge where the shorter one ends', () => {
     const spec = buildRunSpec(SCENARIO, raft);
-    const full = recordRun(spec);
-    const partial = recordRun(spec, 200);
+    const full = recordRunHashes(spec);
+    const partial = recordRunHashes(spec, 200);
     expect(
       findFirstDivergence(toComparableRecording(full), toComparableRecording(partial)),
     ).toEqual({
@@ -124,8 +124,8 @@ describe('two runs', () => {
   it('diverge at the start if their scenarios differ', () => {
     const [a, b] = [buildRunSpec(SCENARIO, raft), buildRunSpec({ ...SCENARIO, nodes: 4 }, raft)];
     const divergence = findFirstDivergence(
-      toComparableRecording(recordRun(a)),
-      toComparableRecording(recordRun(b)),
+      toComparableRecording(recordRunHashes(a)),
+      toComparableRecording(recordRunHashes(b)),
     );
     expect(divergence?.event).toBeLessThanOrEqual(4);
   });
@@ -147,8 +147,8 @@ describe('two runs', () => {
     );
     // A command is hashed only by its index, so the runs may not differ until its effects appear.
     expect(divergence?.event).toBeGreaterThanOrEqual(one.at);
-    const a = recordRun(buildRunSpec(one.session.toScenario(), raft), one.session.trace.length);
-    const b = recordRun(buildRunSpec(other.session.toScenario(), raft), other.session.trace.length);
+    const a = recordRunHashes(buildRunSpec(one.session.toScenario(), raft), one.session.trace.length);
+    const b = recordRunHashes(buildRunSpec(other.session.toScenario(), raft), other.session.trace.length);
     expect(divergence?.event).toBe(findDivergenceLinearly(a, b));
     expect(divergence?.a).toBe(a.lines[divergence?.event ?? -1]);
     expect(divergence?.b).toBe(b.lines[divergence?.event ?? -1]);

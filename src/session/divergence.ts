@@ -3,7 +3,7 @@
  * compares trace hashes, so it detects any difference that the hash covers.
  */
 import { Kernel } from '../engine/kernel';
-import type { Effect, Step, Micros } from '../engine/protocol';
+import type { StepEffect, Step, Micros } from '../engine/protocol';
 import type { RunSpec } from '../engine/runSpec';
 import { Trace } from '../engine/trace';
 import type { Session, TraceView } from './types';
@@ -19,7 +19,7 @@ export interface ComparableRun {
 }
 
 /** The first event that differs. */
-export interface Divergence {
+export interface RunDivergence {
   readonly event: number;
   /** Each run's description of the event; null if that run had already ended. */
   readonly a: string | null;
@@ -47,7 +47,7 @@ function formatTimerName(name: string, key: string): string {
  * Describes an effect that contributes to the hash. Returns null for rules, notes and other
  * unhashed effects.
  */
-function formatEffect(effect: Effect): string | null {
+function formatEffect(effect: StepEffect): string | null {
   switch (effect.do) {
     case 'send': {
       const { type, ...fields } = effect.message;
@@ -85,7 +85,7 @@ function formatStep(step: Step, trace: TraceView): string {
 }
 
 /** Runs to the end, or for at most `eventsMax` events, and records each hash and step. */
-export function recordRun(spec: RunSpec, eventsMax = Infinity): RecordedRun {
+export function recordRunHashes(spec: RunSpec, eventsMax = Infinity): RecordedRun {
   const kernel = new Kernel(spec);
   const trace = new Trace(spec.actors.map(({ id }) => id));
   const lines: string[] = [];
@@ -117,7 +117,7 @@ export function toComparableSession(session: Session): ComparableRun {
 /**
  * Returns the first event at which two runs differ, or null if they are identical and equally long.
  */
-export function findFirstDivergence(a: ComparableRun, b: ComparableRun): Divergence | null {
+export function findFirstDivergence(a: ComparableRun, b: ComparableRun): RunDivergence | null {
   const shared = Math.min(a.events, b.events);
   const isSame = (events: number): boolean => a.hashAt(events) === b.hashAt(events);
   let event = shared;
@@ -139,6 +139,6 @@ export function findFirstDivergence(a: ComparableRun, b: ComparableRun): Diverge
   return { event, a: describeEventIn(a), b: describeEventIn(b) };
 }
 
-export function formatDivergence({ event, a, b }: Divergence): string {
+export function formatRunDivergence({ event, a, b }: RunDivergence): string {
   return `The runs first differ at event ${event}.\n  first:  ${a ?? 'already ended'}\n  second: ${b ?? 'already ended'}`;
 }

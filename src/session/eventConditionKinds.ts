@@ -5,11 +5,11 @@
  */
 import type { EventKind, Fact, NodeId } from '../engine/protocol';
 import type { EventConditionName } from '../scenario/types';
-import { hasGrantMessages, isGrantMessage } from './grantMessages';
+import { hasVoteGrantMessages, isVoteGrantMessage } from './grantMessages';
 import type { RunView } from './types';
 
 /** The run data needed to search for event conditions. */
-export type ConditionSource = Pick<
+export type RunDataForConditions = Pick<
   RunView,
   | 'trace'
   | 'facts'
@@ -33,7 +33,7 @@ interface EventFilter {
 }
 
 /** Returns the first matching event in [from, to), or -1 if there is none. */
-type EventFinder = (run: ConditionSource, filter: EventFilter, from: number, to: number) => number;
+type EventFinder = (run: RunDataForConditions, filter: EventFilter, from: number, to: number) => number;
 
 interface EventConditionKind {
   /** Label for the condition on any node. */
@@ -79,7 +79,7 @@ function findFirstFactIndex(facts: readonly Fact[], event: number): number {
 }
 
 function findFactEvent(
-  { facts }: ConditionSource,
+  { facts }: RunDataForConditions,
   from: number,
   to: number,
   isMet: (fact: Fact) => boolean,
@@ -96,7 +96,7 @@ type NodeFact = Extract<Fact, { readonly node: NodeId }>;
 
 /** Creates a finder for facts about a single node. */
 function createNodeFactFinder(
-  isMet: (fact: NodeFact, run: ConditionSource) => boolean,
+  isMet: (fact: NodeFact, run: RunDataForConditions) => boolean,
 ): EventFinder {
   return (run, filter, from, to) =>
     findFactEvent(
@@ -111,7 +111,7 @@ function createNodeFactFinder(
 const CANDIDATE_GLYPHS: ReadonlySet<string> = new Set(['hand', 'electing']);
 
 /** True if another running node believed it was the leader before this node did, and still does. */
-function hasConflictingLeader({ selfBeliefs }: ConditionSource, { node, us }: NodeFact): boolean {
+function hasConflictingLeader({ selfBeliefs }: RunDataForConditions, { node, us }: NodeFact): boolean {
   const own = selfBeliefs.findLastIndex((one) => one.node === node && one.fromUs <= us);
   return selfBeliefs.some(
     (one, at) => at < own && one.node !== node && (one.toUs === null || one.toUs > us),
@@ -164,7 +164,7 @@ const findGrant: EventFinder = (run, filter, from, to) => {
   for (let event = from; event < to; event++) {
     const [first, end] = run.trace.event(event).sends;
     for (let sent = first; sent < end; sent++) {
-      if (matchesNode(filter, run.trace.sent(sent).from) && isGrantMessage(run, sent)) return event;
+      if (matchesNode(filter, run.trace.sent(sent).from) && isVoteGrantMessage(run, sent)) return event;
     }
   }
   return -1;
@@ -216,7 +216,7 @@ const KINDS = {
     any: 'a node grants a vote or a promise',
     does: 'grants a vote or a promise',
     find: findGrant,
-    happens: hasGrantMessages,
+    happens: hasVoteGrantMessages,
   },
   stands: {
     any: 'a node becomes a candidate',

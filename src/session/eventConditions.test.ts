@@ -5,7 +5,7 @@ import { loadProperties } from '../properties/registry';
 import { findLibraryEntry } from '../scenario/scenarioLibrary';
 import type { Scenario } from '../scenario/types';
 import type { EventCondition } from './eventConditions';
-import { findFirstMatch, isConditionApplicable } from './eventConditions';
+import { findFirstMatchingEvent, isConditionApplicable } from './eventConditions';
 import { createSession } from './createSession';
 import type { Session } from './types';
 
@@ -34,7 +34,7 @@ describe('raft', () => {
     run = await runScenario(CRASH);
   });
   const findMatch = (one: EventCondition, from = 0): number =>
-    findFirstMatch(run, [one], from, run.trace.length)?.event ?? -1;
+    findFirstMatchingEvent(run, [one], from, run.trace.length)?.event ?? -1;
 
   it('matches each time a leader is established or loses leadership', () => {
     const [first, second] = run.reigns;
@@ -129,14 +129,14 @@ describe('raft', () => {
   it('returns the earliest match, and the first listed condition on a tie', () => {
     const crash = findMatch({ when: 'crashes' });
     const both: readonly EventCondition[] = [{ when: 'election' }, { when: 'crashes' }];
-    expect(findFirstMatch(run, both, crash, run.trace.length)).toEqual({
+    expect(findFirstMatchingEvent(run, both, crash, run.trace.length)).toEqual({
       condition: both[0],
       event: crash,
     });
-    expect(findFirstMatch(run, [...both].reverse(), crash, crash + 1)?.condition.when).toBe(
+    expect(findFirstMatchingEvent(run, [...both].reverse(), crash, crash + 1)?.condition.when).toBe(
       'crashes',
     );
-    expect(findFirstMatch(run, both, crash, crash)).toBeNull();
+    expect(findFirstMatchingEvent(run, both, crash, crash)).toBeNull();
   });
 
   it('matches any of several nodes', () => {
@@ -155,12 +155,12 @@ describe('raft', () => {
     const twice: EventCondition = { when: 'seated', nth: 2 };
     expect(findMatch(twice)).toBe(second?.fromEvent);
     for (let event = 0; event < length; event++) {
-      const found = findFirstMatch(run, [twice], event, event + 1);
+      const found = findFirstMatchingEvent(run, [twice], event, event + 1);
       expect(found?.event).toBe(event === second?.fromEvent ? event : undefined);
     }
     const after = first!.fromEvent + 1;
-    expect(findFirstMatch(run, [twice], after, length, after)).toBeNull();
-    expect(findFirstMatch(run, [{ when: 'seated', nth: 1 }], after, length, after)?.event).toBe(
+    expect(findFirstMatchingEvent(run, [twice], after, length, after)).toBeNull();
+    expect(findFirstMatchingEvent(run, [{ when: 'seated', nth: 1 }], after, length, after)?.event).toBe(
       second?.fromEvent,
     );
     expect(findMatch({ when: 'seated', nth: 3 })).toBe(-1);
@@ -186,14 +186,14 @@ it("does not treat a bank's reply as a vote", async () => {
   await loadProperties(algorithm.id, algorithm.workload?.id);
   const run = createSession(scenario, algorithm);
   run.seekUs(2_000_000);
-  const charged = findFirstMatch(
+  const charged = findFirstMatchingEvent(
     run,
     [{ when: 'delivered', type: 'ChargeReply' }],
     0,
     run.trace.length,
   );
   expect(charged).not.toBeNull();
-  expect(findFirstMatch(run, [{ when: 'grants' }], 0, run.trace.length)).toBeNull();
+  expect(findFirstMatchingEvent(run, [{ when: 'grants' }], 0, run.trace.length)).toBeNull();
 });
 
 describe('bully', () => {
@@ -210,7 +210,7 @@ describe('bully', () => {
       untilMs: 6000,
     });
     expect(isConditionApplicable(run, { when: 'grants' })).toBe(false);
-    const event = findFirstMatch(run, [{ when: 'rivals' }], 0, run.trace.length)!.event;
+    const event = findFirstMatchingEvent(run, [{ when: 'rivals' }], 0, run.trace.length)!.event;
     const { us } = run.trace.event(event);
     const getClaimsAt = (at: number) =>
       run.selfBeliefs.filter(({ fromUs, toUs }) => fromUs <= at && (toUs ?? Infinity) > at);
@@ -235,7 +235,7 @@ describe('bully', () => {
       .flatMap(({ breach: violation }) => (violation === null ? [] : [violation.event]));
     expect(events.length).toBeGreaterThan(0);
     const first = Math.min(...events);
-    expect(findFirstMatch(run, [{ when: 'broken' }], 0, run.trace.length)?.event).toBe(first);
-    expect(findFirstMatch(run, [{ when: 'broken' }], 0, first)).toBeNull();
+    expect(findFirstMatchingEvent(run, [{ when: 'broken' }], 0, run.trace.length)?.event).toBe(first);
+    expect(findFirstMatchingEvent(run, [{ when: 'broken' }], 0, first)).toBeNull();
   });
 });

@@ -7,13 +7,13 @@ import type { NodeId } from '../engine/protocol';
 import { msToUs } from '../scenario/buildRunSpec';
 import type { EventCondition } from '../scenario/types';
 import { EVENT_CONDITIONS } from './eventConditionKinds';
-import type { ConditionSource } from './eventConditionKinds';
+import type { RunDataForConditions } from './eventConditionKinds';
 import type { RunView } from './types';
 
 export type { EventCondition };
 
 /** A condition and the event that matched it. */
-export interface ConditionMatch {
+export interface EventConditionMatch {
   readonly condition: EventCondition;
   readonly event: number;
 }
@@ -22,14 +22,14 @@ export interface ConditionMatch {
  * Returns the first event in [from, to) that matches any condition; ties go to the first condition
  * listed. `nth` counts from event `since`.
  */
-export function findFirstMatch(
-  run: ConditionSource,
+export function findFirstMatchingEvent(
+  run: RunDataForConditions,
   conditions: readonly EventCondition[],
   from: number,
   to: number,
   since = 0,
-): ConditionMatch | null {
-  let best: ConditionMatch | null = null;
+): EventConditionMatch | null {
+  let best: EventConditionMatch | null = null;
   for (const condition of conditions) {
     const event = findMatchingEvent(run, condition, from, best?.event ?? to, since);
     if (event >= 0) best = { condition, event };
@@ -46,7 +46,7 @@ export function getConditionNodes({
 }
 
 function findMatchingEvent(
-  run: ConditionSource,
+  run: RunDataForConditions,
   condition: EventCondition,
   from: number,
   to: number,

@@ -3,9 +3,9 @@
  * bounded number of events.
  */
 import { describe, expect, it } from 'vitest';
-import { getAuxiliaryNodeIds } from '../scenario/buildRunSpec';
+import { getNonCandidateNodeIds } from '../scenario/buildRunSpec';
 import { MAX_NODES, MIN_TIME_MS } from '../scenario/limits';
-import { loadVariants, openDocument } from './testing/runDocument';
+import { loadAllAlgorithmVariants, openScenarioDocument } from './testing/runDocument';
 
 /** A few seconds of work with all properties checked. */
 const MAX_EVENTS = 200_000;
@@ -26,15 +26,15 @@ const FAILOVER = [
   { atMs: 3100, do: 'restart', node: 'crashed' },
 ];
 
-describe.each(await loadVariants())('$name', ({ base, algorithm }) => {
-  const nodesMax = MAX_NODES - getAuxiliaryNodeIds({ v: 2, ...base, nodes: 1 }, algorithm).length;
+describe.each(await loadAllAlgorithmVariants())('$name', ({ base, algorithm }) => {
+  const nodesMax = MAX_NODES - getNonCandidateNodeIds({ v: 2, ...base, nodes: 1 }, algorithm).length;
 
   it.each([1, 2, 5, nodesMax])(
     'with %i nodes ends or stops at a limit',
     { timeout: 120_000 },
     async (nodes) => {
       for (const network of NETWORKS) {
-        const session = await openDocument({
+        const session = await openScenarioDocument({
           ...base,
           nodes,
           network,

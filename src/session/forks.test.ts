@@ -10,11 +10,11 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm } from '../engine/protocol';
 import { Trace } from '../engine/trace';
 import type { Command, CommandAction, Scenario } from '../scenario/types';
-import { createManualCommandAtMs, sortCommandsByTime, moveCommandTo } from './manualCommands';
+import { createManualCommandAtMs, sortCommandsByTime, rescheduleCommand } from './manualCommands';
 import { createSession } from './createSession';
 import { KeyframeStore } from './keyframes';
 import { ReplayKernel } from './replay';
-import { SessionModel } from './testing/sessionModel';
+import { ReferenceSessionModel } from './testing/sessionModel';
 import type { Session } from './types';
 import { isFullTestRun } from '../lib/testing/testDepth';
 
@@ -57,10 +57,10 @@ const actionArbitrary = fc.constantFrom<CommandAction>(
   { do: 'set', network: { delayMs: [1, 60], loss: 0 } },
 );
 
-type Move = fc.Command<SessionModel, Session>;
+type Move = fc.Command<ReferenceSessionModel, Session>;
 
 /** Asserts that the session's position, hash, commands and undo state match the model's. */
-function compare(model: SessionModel, session: Session): void {
+function compare(model: ReferenceSessionModel, session: Session): void {
   const { commands, event, us } = model.position;
   const found = {
     ...session.playhead,
@@ -83,7 +83,7 @@ function compare(model: SessionModel, session: Session): void {
 }
 
 /** Asserts that the records up to the frontier match those of a fresh run. */
-function compareRecords(model: SessionModel, session: Session): void {
+function compareRecords(model: ReferenceSessionModel, session: Session): void {
   const { hashes, times, facts } = model.referenceRun;
   const { event } = session.frontier;
   expect(event).toBeGreaterThanOrEqual(model.position.event);
@@ -109,9 +109,9 @@ function compareRecords(model: SessionModel, session: Session): void {
  */
 function createMove(
   name: string,
-  onModel: (model: SessionModel) => void,
+  onModel: (model: ReferenceSessionModel) => void,
   onSession: (session: Session) => void,
-  canRun: (model: SessionModel) => boolean = () => true,
+  canRun: (model: ReferenceSessionModel) => boolean = () => true,
 ): Move {
   return {
     check: canRun,
@@ -164,7 +164,7 @@ function createMoveSequences(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>>
           return sortCommandsByTime([...manual, createManualCommandAtMs(action, atMs)]);
         const at = place % manual.length;
         if (how === 'remove') return manual.toSpliced(at, 1);
-        return sortCommandsByTime(manual.with(at, moveCommandTo(manual[at]!, atMs)));
+        return sortCommandsByTime(manual.with(at, rescheduleCommand(manual[at]!, atMs)));
       };
       return createMove(
         `${how} ${place} ${atMs} ${JSON.stringify(action)}`,
@@ -257,7 +257,7 @@ function checkSequences(algorithm: Algorithm, numRuns: number): { made: number; 
   let made = 0;
   const details = fc.check(
     fc.property(createMoveSequences(algorithm), (sequence) => {
-      const model = new SessionModel(algorithm, scenario);
+      const model = new ReferenceSessionModel(algorithm, scenario);
       const real = createSession(scenario, algorithm, undefined, () => []);
       fc.modelRun(() => ({ model, real }), sequence);
       compareRecords(model, real);

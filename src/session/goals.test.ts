@@ -9,7 +9,7 @@ import { loadProperties } from '../properties/registry';
 import type { Goal } from '../scenario/types';
 import { createSession } from './createSession';
 import { RUN_METRICS, getMetricAt, listMetricNames, getMetricOverRange } from './runMetrics';
-import { isAwaitableGoal, evaluateGoal, watchGoal } from './goals';
+import { isAwaitableGoal, evaluateGoal, createGoalWatcher } from './goals';
 import { buildRunSummary } from './summary';
 import type { Playhead, Session } from './types';
 
@@ -229,7 +229,7 @@ describe('a watcher queried repeatedly as the run grows', () => {
 
   it.each(GOALS)('%j is always met at the same position and never earlier', (goal) => {
     const expected = evaluateGoal(bully, goal, START, bully.playhead).at;
-    const watch = watchGoal(goal, START);
+    const watch = createGoalWatcher(goal, START);
     let found: Playhead | null = null;
     for (let event = 1; event <= bully.trace.length; event += 7) {
       const to = { event, us: bully.trace.timeUs(event - 1) };

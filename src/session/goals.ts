@@ -6,15 +6,15 @@
 import type { Micros } from '../engine/protocol';
 import { msToUs } from '../scenario/buildRunSpec';
 import type { EventCondition, MetricGoal, Goal, StateCondition } from '../scenario/types';
-import { findFirstMatch, getConditionNodes } from './eventConditions';
+import { findFirstMatchingEvent, getConditionNodes } from './eventConditions';
 import { isCumulativeMetric, getMetricAt, getMetricOverRange } from './runMetrics';
-import type { MetricSource } from './runMetrics';
-import type { ConditionSource } from './eventConditionKinds';
-import { findStateRanges } from './lastingStates';
+import type { RunDataForMetrics } from './runMetrics';
+import type { RunDataForConditions } from './eventConditionKinds';
+import { findTimeRangesOfState } from './lastingStates';
 import type { Playhead, RunView } from './types';
 
 /** The run data needed to evaluate goals. */
-export type GoalSource = ConditionSource & MetricSource;
+export type RunDataForGoals = RunDataForConditions & RunDataForMetrics;
 
 /** The result of evaluating a goal over a time range. */
 export interface GoalResult {
@@ -35,13 +35,13 @@ export interface GoalWatcher {
    * Returns the position, up to `to`, at which the goal was met. Null if it is not met by then, or
    * can be decided only at the end.
    */
-  metBy(run: GoalSource, to: Playhead): Playhead | null;
+  metBy(run: RunDataForGoals, to: Playhead): Playhead | null;
   /** True if the goal holds for the range that ends at `to`. */
-  holds(run: GoalSource, to: Playhead): boolean;
+  holds(run: RunDataForGoals, to: Playhead): boolean;
 }
 
 /** True if the goal is a state that must last for a duration, rather than a single event. */
-export function isLastingGoal(goal: EventCondition | StateCondition): goal is StateCondition {
+export function isDurationGoal(goal: EventCondition | StateCondition): goal is StateCondition {
   return 'forMs' in goal;
 }
 
@@ -66,7 +66,7 @@ const isBefore = (a: Playhead, b: Playhead): boolean =>
  * finds.
  */
 function createLatchingWatcher(
-  search: (run: GoalSource, to: Playhead) => Playhead | null,
+  search: (run: RunDataForGoals, to: Playhead) => Playhead | null,
 ): GoalWatcher {
   let found: Playhead | null = null;
   const metBy: GoalWatcher['metBy'] = (run, to) => {
@@ -80,7 +80,7 @@ function watchCondition(condition: EventCondition, from: Playhead): GoalWatcher 
   let seen = from.event;
   return createLatchingWatcher((run, to) => {
     if (to.event <= seen) return null;
-    const met = findFirstMatch(run, [condition], seen, to.event, from.event);
+    const met = findFirstMatchingEvent(run, [condition], seen, to.event, from.event);
     seen = to.event;
     return met && { event: met.event + 1, us: run.trace.timeUs(met.event) };
   });
@@ -89,7 +89,7 @@ function watchCondition(condition: EventCondition, from: Playhead): GoalWatcher 
 function watchLasting(goal: StateCondition, from: Playhead): GoalWatcher {
   const forUs = msToUs(goal.forMs);
   return createLatchingWatcher((run, to) => {
-    for (const span of findStateRanges(run, goal.when, getConditionNodes(goal), to.us)) {
+    for (const span of findTimeRangesOfState(run, goal.when, getConditionNodes(goal), to.us)) {
       const us = Math.max(span.fromUs, from.us) + forUs;
       if (us <= Math.min(span.toUs, to.us)) {
         return { event: Math.min(run.trace.countAt(us), to.event), us };
@@ -118,7 +118,7 @@ function findLowestMatch(low: number, high: number, isMet: (value: number) => bo
  * position may lie between two events.
  */
 function findMetricThreshold(
-  run: GoalSource,
+  run: RunDataForGoals,
   metric: string,
   wanted: number,
   from: Playhead,
@@ -163,10 +163,10 @@ function watchSequence(goals: readonly Goal[], from: Playhead): GoalWatcher {
   /**
    * Returns the position at which the first `count` goals had been met, or null if they have not.
    */
-  const findPrefixEnd = (count: number, run: GoalSource, to: Playhead): Playhead | null => {
+  const findPrefixEnd = (count: number, run: RunDataForGoals, to: Playhead): Playhead | null => {
     let position: Playhead | null = from;
     for (let at = 0; at < count; at++) {
-      const watch: GoalWatcher = (watches[at] ??= watchGoal(goals[at] as Goal, position));
+      const watch: GoalWatcher = (watches[at] ??= createGoalWatcher(goals[at] as Goal, position));
       position = watch.metBy(run, to);
       if (position === null) return null;
     }
@@ -178,13 +178,13 @@ function watchSequence(goals: readonly Goal[], from: Playhead): GoalWatcher {
       const last = goals.length - 1;
       const position = findPrefixEnd(last, run, to);
       if (position === null) return false;
-      return (watches[last] ??= watchGoal(goals[last] as Goal, position)).holds(run, to);
+      return (watches[last] ??= createGoalWatcher(goals[last] as Goal, position)).holds(run, to);
     },
   };
 }
 
 function watchAll(goals: readonly Goal[], from: Playhead): GoalWatcher {
-  const watches = goals.map((goal) => watchGoal(goal, from));
+  const watches = goals.map((goal) => createGoalWatcher(goal, from));
   return {
     metBy: (run, to) => {
       let latest: Playhead | null = from;
@@ -200,7 +200,7 @@ function watchAll(goals: readonly Goal[], from: Playhead): GoalWatcher {
 }
 
 function watchAny(goals: readonly Goal[], from: Playhead): GoalWatcher {
-  const watches = goals.map((goal) => watchGoal(goal, from));
+  const watches = goals.map((goal) => createGoalWatcher(goal, from));
   return {
     metBy: (run, to) => {
       let first: Playhead | null = null;
@@ -215,20 +215,20 @@ function watchAny(goals: readonly Goal[], from: Playhead): GoalWatcher {
 }
 
 /** Creates a watcher for a goal, starting at `from`. */
-export function watchGoal(goal: Goal, from: Playhead): GoalWatcher {
+export function createGoalWatcher(goal: Goal, from: Playhead): GoalWatcher {
   if ('all' in goal) return watchAll(goal.all, from);
   if ('any' in goal) return watchAny(goal.any, from);
   if ('then' in goal) return watchSequence(goal.then, from);
   if ('not' in goal) {
-    const watch = watchGoal(goal.not, from);
+    const watch = createGoalWatcher(goal.not, from);
     return { metBy: () => null, holds: (run, to) => !watch.holds(run, to) };
   }
   if ('figure' in goal) return watchMetric(goal, from);
-  return isLastingGoal(goal) ? watchLasting(goal, from) : watchCondition(goal, from);
+  return isDurationGoal(goal) ? watchLasting(goal, from) : watchCondition(goal, from);
 }
 
 /** Returns a watcher's result for the range that ends at `to`. */
-export function evaluateWatcher(watch: GoalWatcher, run: GoalSource, to: Playhead): GoalResult {
+export function evaluateGoalWatcher(watch: GoalWatcher, run: RunDataForGoals, to: Playhead): GoalResult {
   const at = watch.metBy(run, to);
   return { met: at !== null || watch.holds(run, to), at };
 }
@@ -237,10 +237,10 @@ export function evaluateWatcher(watch: GoalWatcher, run: GoalSource, to: Playhea
  * Evaluates a goal over the range from `from` to `to`. The run must already be computed that far.
  */
 export function evaluateGoal(
-  run: GoalSource,
+  run: RunDataForGoals,
   goal: Goal,
   from: Playhead,
   to: Playhead,
 ): GoalResult {
-  return evaluateWatcher(watchGoal(goal, from), run, to);
+  return evaluateGoalWatcher(createGoalWatcher(goal, from), run, to);
 }

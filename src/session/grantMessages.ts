@@ -60,7 +60,7 @@ function probeMessageStyle(
 }
 
 /** True if the send with this index grants a vote or a promise. */
-export function isGrantMessage(
+export function isVoteGrantMessage(
   run: Pick<RunView, 'algorithm' | 'trace' | 'message'>,
   sent: number,
 ): boolean {
@@ -72,7 +72,7 @@ export function isGrantMessage(
 }
 
 /** True if the algorithm has any message that can grant a vote or a promise. */
-export function hasGrantMessages(run: Pick<RunView, 'algorithm'>): boolean {
+export function hasVoteGrantMessages(run: Pick<RunView, 'algorithm'>): boolean {
   return Object.keys(run.algorithm.presentation.messages).some(
     (type) => getGrantInfo(run, type).grants,
   );

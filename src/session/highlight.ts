@@ -2,8 +2,8 @@
  * Finds a run's highlight: the event that its scenario is meant to demonstrate (the scenario's
  * `point`).
  */
-import { getScenarioShiftUs } from '../scenario/commandTimeShift';
-import { findFirstMatch, isConditionApplicable } from './eventConditions';
+import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
+import { findFirstMatchingEvent, isConditionApplicable } from './eventConditions';
 import type { RunView } from './types';
 
 interface HighlightSearch {
@@ -32,9 +32,9 @@ export function findHighlightEvent(run: RunView): number {
     searchCache.set(run, search);
   }
   if (search.isApplicable && search.event < 0 && search.seen < trace.length) {
-    const afterMs = (point.afterMs ?? 0) + getScenarioShiftUs(scenario) / 1000;
+    const afterMs = (point.afterMs ?? 0) + getScenarioTimeShiftUs(scenario) / 1000;
     search.event =
-      findFirstMatch(run, [{ ...point, afterMs }], search.seen, trace.length)?.event ?? -1;
+      findFirstMatchingEvent(run, [{ ...point, afterMs }], search.seen, trace.length)?.event ?? -1;
     search.seen = trace.length;
   }
   return search.event;

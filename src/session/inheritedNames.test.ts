@@ -9,13 +9,13 @@ import { formatPhrase } from '../narration/phraseFormat';
 import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
 import { findLibraryEntry } from '../scenario/scenarioLibrary';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { buildScene } from '../scene/buildScene';
+import { buildStageScene } from '../scene/buildScene';
 import { createTestViewOptions } from '../scene/testing/fixtures';
 import { getSummaryExitCode, buildRunSummary } from './summary';
-import { loadVariants, openDocument, runDocument } from './testing/runDocument';
+import { loadAllAlgorithmVariants, openScenarioDocument, runScenarioDocument } from './testing/runDocument';
 import type { Session } from './types';
 
-const variants = await loadVariants();
+const variants = await loadAllAlgorithmVariants();
 const NAMES = ['toString', 'valueOf', 'hasOwnProperty', 'isPrototypeOf', 'toLocaleString'];
 const KEYS = [...NAMES, 'constructor', '__proto__'];
 
@@ -27,7 +27,7 @@ function inspect(session: Session): void {
     describeEvent(session, count);
     if (count % 40 !== 0) continue;
     describeClusterState(session, session.playhead.us);
-    buildScene(session, createTestViewOptions());
+    buildStageScene(session, createTestViewOptions());
     const [first = ''] = session.world.candidates;
     session.algorithm.presentation.variables(session.world.node(first).state);
   }
@@ -70,7 +70,7 @@ describe('a node name', () => {
         commands: [{ atMs: 300, do: 'crash', node: 'toLocaleString' }],
         untilMs: 1500,
       };
-      const session = await openDocument(document);
+      const session = await openScenarioDocument(document);
       inspect(session);
       session.seekUs(1_500_000);
       expect(getSummaryExitCode(buildRunSummary(session))).toBe(0);
@@ -82,7 +82,7 @@ describe('a node name', () => {
     { timeout: 120_000 },
     async () => {
       const sessions = await Promise.all(
-        sampleTestCases(GOLDEN_SCENARIOS).map(({ scenario }) => openDocument(scenario)),
+        sampleTestCases(GOLDEN_SCENARIOS).map(({ scenario }) => openScenarioDocument(scenario)),
       );
       const names = new Set(sessions.flatMap(({ world }) => world.candidates));
       const reads = findInheritedReads([...names], () => {
@@ -111,7 +111,7 @@ describe('a key in a request', () => {
         })),
       );
       const setup = { params, nodes: 3, initial: { leader: 'n1' }, untilMs: 1500 };
-      const summary = buildRunSummary(await runDocument({ ...base, ...setup, commands }));
+      const summary = buildRunSummary(await runScenarioDocument({ ...base, ...setup, commands }));
       expect(summary.commands.filter(({ effect }) => effect !== 'done')).toEqual([]);
       expect(getSummaryExitCode(summary)).toBe(0);
     },
@@ -119,7 +119,7 @@ describe('a key in a request', () => {
 
   it('is shown as written, even if it starts with @', async () => {
     const commands = [{ atMs: 0, do: 'request', node: 'n1', op: { get: '@role.leader' } }];
-    const session = await runDocument({ algorithm: 'raft', nodes: 1, commands, untilMs: 1 });
+    const session = await runScenarioDocument({ algorithm: 'raft', nodes: 1, commands, untilMs: 1 });
     expect(formatPhrase(describeEvent(session, 0), (_, values) => String(values['item']))).toBe(
       '@role.leader',
     );

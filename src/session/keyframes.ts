@@ -4,7 +4,7 @@
  * dropped and the spacing doubles.
  */
 import type { KernelSnapshot } from '../engine/kernel';
-import type { PropertyMonitorMark } from '../properties/propertyMonitor';
+import type { PropertyMonitorSnapshot } from '../properties/propertyMonitor';
 
 export const MAX_KEYFRAMES = 512;
 export const INITIAL_KEYFRAME_SPACING = 256;
@@ -18,7 +18,7 @@ const MAX_RETAINED_MESSAGES = 200_000;
 export interface Keyframe {
   readonly events: number;
   readonly snapshot: KernelSnapshot;
-  readonly mark: PropertyMonitorMark;
+  readonly mark: PropertyMonitorSnapshot;
 }
 
 export class KeyframeStore {

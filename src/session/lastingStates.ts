@@ -10,7 +10,7 @@ import type { TimeSpan } from './leaderlessTime';
 import type { RunView } from './types';
 
 /** The run data needed to find lasting states. */
-export type LastingStateSource = Pick<
+export type RunDataForStateRanges = Pick<
   RunView,
   'algorithm' | 'facts' | 'reigns' | 'selfBeliefs' | 'world'
 >;
@@ -78,7 +78,7 @@ function countBestConnected(nodes: readonly NodeId[], cuts: ReadonlySet<LinkName
  * Returns the nodes that form a quorum: the candidates, or the store's replicas if the algorithm
  * uses a store.
  */
-function getVoters({ algorithm, world }: LastingStateSource): readonly NodeId[] {
+function getVoters({ algorithm, world }: RunDataForStateRanges): readonly NodeId[] {
   if (algorithm.storeLeader === undefined) return world.candidates;
   // A workload's own nodes host only the `app` layer.
   const isReplica = (kind: string): boolean =>
@@ -91,7 +91,7 @@ function getVoters({ algorithm, world }: LastingStateSource): readonly NodeId[] 
  * Returns the time ranges in which no voter can reach a majority of voters that are up and not
  * paused.
  */
-function findMajorityLossRanges(run: LastingStateSource, endUs: Micros): readonly TimeSpan[] {
+function findMajorityLossRanges(run: RunDataForStateRanges, endUs: Micros): readonly TimeSpan[] {
   const { facts } = run;
   const voters = getVoters(run);
   const quorum = (voters.length >> 1) + 1;
@@ -133,14 +133,14 @@ interface LastingState {
    * be involved.
    */
   readonly spans: (
-    run: LastingStateSource,
+    run: RunDataForStateRanges,
     named: readonly NodeId[] | null,
     endUs: Micros,
   ) => readonly TimeSpan[];
 }
 
 /** The lasting states that goals can use, in the order in which the UI offers them. */
-export const LASTING_STATES: Readonly<Record<StateCondition['when'], LastingState>> = {
+export const CLUSTER_STATE_CONDITIONS: Readonly<Record<StateCondition['when'], LastingState>> = {
   rivals: {
     ...SPLIT_BRAIN_LABELS,
     spans: ({ selfBeliefs }, named, endUs) => {
@@ -172,14 +172,14 @@ export const LASTING_STATES: Readonly<Record<StateCondition['when'], LastingStat
   },
 };
 
-export const LASTING_STATE_NAMES = Object.keys(LASTING_STATES) as readonly StateCondition['when'][];
+export const CLUSTER_STATE_CONDITION_NAMES = Object.keys(CLUSTER_STATE_CONDITIONS) as readonly StateCondition['when'][];
 
 /** Returns the sorted, disjoint time ranges before `endUs` in which the state holds. */
-export function findStateRanges(
-  run: LastingStateSource,
+export function findTimeRangesOfState(
+  run: RunDataForStateRanges,
   when: StateCondition['when'],
   named: readonly NodeId[] | null,
   endUs: Micros,
 ): readonly TimeSpan[] {
-  return LASTING_STATES[when].spans(run, named, endUs);
+  return CLUSTER_STATE_CONDITIONS[when].spans(run, named, endUs);
 }

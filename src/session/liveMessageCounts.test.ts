@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { CountsByType } from './liveMessageCounts';
 import { LiveMessageCounts } from './liveMessageCounts';
 import { buildRunSummary, countSendsBetween } from './summary';
-import { loadVariants, openDocument, runDocument } from './testing/runDocument';
+import { loadAllAlgorithmVariants, openScenarioDocument, runScenarioDocument } from './testing/runDocument';
 import type { Session } from './types';
 
 const toObject = (counts: CountsByType): object => Object.fromEntries(counts);
@@ -27,13 +27,13 @@ function listProtocolCounts(
 const summarize = (session: Session): object[] =>
   buildRunSummary(session).elections.map(({ protocolMessages }) => protocolMessages);
 
-describe.each(await loadVariants())('$name', ({ base }) => {
+describe.each(await loadAllAlgorithmVariants())('$name', ({ base }) => {
   it('matches the summary while the run grows, and after going back', async () => {
     const commands = [
       { atMs: 9000, do: 'crash', node: 'leader' },
       { atMs: 14_000, do: 'restart', node: 'crashed' },
     ];
-    const session = await openDocument({ ...base, nodes: 3, commands });
+    const session = await openScenarioDocument({ ...base, nodes: 3, commands });
     const counts = new LiveMessageCounts(session);
     const seen = [20, 200, 8000, 9200, 14_010, 16_000].map((ms) => {
       session.seekUs(ms * 1000);
@@ -54,7 +54,7 @@ it('counts a TimeoutNow toward the election that it starts only once that electi
   const commands = [
     { atMs: 1000, do: 'act', node: 'leader', action: 'transfer', args: { to: 'n2' } },
   ];
-  const session = await runDocument({
+  const session = await runScenarioDocument({
     algorithm: 'raft',
     nodes: 3,
     seed: '3',
@@ -69,7 +69,7 @@ it('counts a TimeoutNow toward the election that it starts only once that electi
 });
 
 it('reports every other send once, across checkpoints and without network duplicates', async () => {
-  const session = await runDocument({
+  const session = await runScenarioDocument({
     algorithm: 'raft',
     nodes: 5,
     network: { duplicate: 0.1 },

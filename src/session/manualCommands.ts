@@ -24,7 +24,7 @@ export function sortCommandsByTime(commands: readonly Command[]): readonly Comma
 }
 
 /** Returns the command rescheduled to `atMs`, before all other events at that time. */
-export function moveCommandTo(command: Command, atMs: number): Command {
+export function rescheduleCommand(command: Command, atMs: number): Command {
   const { after: _after, ...rest } = command;
   return { ...rest, atMs };
 }

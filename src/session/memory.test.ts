@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm } from '../engine/protocol';
-import type { PropertyMonitorMark } from '../properties/propertyMonitor';
+import type { PropertyMonitorSnapshot } from '../properties/propertyMonitor';
 import { loadProperties, getLoadedProperties } from '../properties/registry';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { MAX_KEYFRAMES } from './keyframes';
@@ -42,7 +42,7 @@ describe.each([
     expect(recorder.facts.length).toBe(facts);
     const { keyframes, events } = recorder;
     expect(keyframes.size).toBeLessThanOrEqual(MAX_KEYFRAMES);
-    const { checkers } = keyframes.before(events).mark as PropertyMonitorMark;
+    const { checkers } = keyframes.before(events).mark as PropertyMonitorSnapshot;
     const maxPosition = Math.max(...collectUndoPositions(checkers));
     const marks = Math.ceil(events / keyframes.spacing) + 1;
     expect(events).toBeGreaterThan(3000);

@@ -2,8 +2,8 @@
  * Counts the messages of each election as textbooks do: only election and announcement messages, up
  * to the last one. The CLI's summary and the Overview panel both use this counter.
  */
-import type { Fact, NodeId, SendRecord } from '../engine/protocol';
-import { countAtMost } from '../lib/countAtMost';
+import type { Fact, NodeId, SentMessageRecord } from '../engine/protocol';
+import { countSortedValuesAtMost } from '../lib/countAtMost';
 import { findCause } from './markElectionMessages';
 import type { RunView } from './types';
 
@@ -55,14 +55,14 @@ export class ProtocolMessageCounter {
     const counts = new Map<string, number>();
     for (const tally of [this.openings[election], this.tallies[election], ...trailing]) {
       for (const [type, sends] of tally ?? []) {
-        const count = countAtMost(sends, events - 1) - countAtMost(sends, fromEvent - 1);
+        const count = countSortedValuesAtMost(sends, events - 1) - countSortedValuesAtMost(sends, fromEvent - 1);
         if (count > 0) counts.set(type, (counts.get(type) ?? 0) + count);
       }
     }
     return counts;
   }
 
-  private add(sent: SendRecord): void {
+  private add(sent: SentMessageRecord): void {
     const tally = this.findTally(sent);
     this.tallyOfSend.set(sent.index, tally);
     if (this.run.trace.isCopy(sent.index)) return;
@@ -71,7 +71,7 @@ export class ProtocolMessageCounter {
     tally.set(sent.type, sends);
   }
 
-  private findTally({ from, sentBy }: SendRecord): Tally {
+  private findTally({ from, sentBy }: SentMessageRecord): Tally {
     this.advanceTo(sentBy);
     const latest = this.tallies.at(-1);
     const endEvent =
@@ -121,7 +121,7 @@ export class ProtocolMessageCounter {
 }
 
 /** For each election of the run, its election messages by type. */
-export function countProtocolMessages(run: RunView): readonly ReadonlyMap<string, number>[] {
+export function countElectionProtocolMessages(run: RunView): readonly ReadonlyMap<string, number>[] {
   const counter = new ProtocolMessageCounter(run);
   counter.scanTo(run.trace.sends);
   return run.elections.map((_, election) => counter.count(election, run.trace.length));

@@ -1,11 +1,11 @@
 /** Describes why a run ended, and determines the time up to which its metrics are computed. */
 import type { Micros } from '../engine/protocol';
 import { getRunEndUs } from '../scenario/commandTimeShift';
-import type { RunEnd, RunView } from './types';
+import type { RunEndInfo, RunView } from './types';
 
 export { RUN_LIMIT_TEXT, isRunLimitReason } from '../engine/runLimits';
 
-const END_REASON_TEXT: Readonly<Record<RunEnd['reason'], string>> = {
+const END_REASON_TEXT: Readonly<Record<RunEndInfo['reason'], string>> = {
   until: 'the scenario reached its end time',
   quiet: 'no events were left to process',
   held: 'all remaining events were on hold',
@@ -15,7 +15,7 @@ const END_REASON_TEXT: Readonly<Record<RunEnd['reason'], string>> = {
   error: 'the simulator encountered an internal error',
 };
 
-export function describeEndReason(reason: RunEnd['reason']): string {
+export function describeRunEndReason(reason: RunEndInfo['reason']): string {
   return END_REASON_TEXT[reason];
 }
 
@@ -25,7 +25,7 @@ export function describeEndReason(reason: RunEnd['reason']): string {
  * if the scenario has no end time.
  */
 export function getMetricsEndUs(
-  ended: Pick<RunEnd, 'reason' | 'us'>,
+  ended: Pick<RunEndInfo, 'reason' | 'us'>,
   untilUs: Micros | null,
   reachedUs: Micros,
 ): Micros {

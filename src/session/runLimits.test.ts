@@ -5,14 +5,14 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { RUN_LIMITS, RUN_LIMIT_TEXT } from '../engine/runLimits';
-import { runBatch } from '../lab/batch';
-import { findDeadEnd } from '../narration/deadEnd';
+import { runScenarioBatch } from '../lab/batch';
+import { findWhyRunIsStuck } from '../narration/deadEnd';
 import { narrationTexts } from '../narration/narrationTexts';
 import { loadProperties } from '../properties/registry';
 import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';
 import { getSummaryExitCode, buildRunSummary } from './summary';
-import { runDocument } from './testing/runDocument';
+import { runScenarioDocument } from './testing/runDocument';
 import type { Session } from './types';
 
 const DEFAULT_LIMITS = { ...RUN_LIMITS };
@@ -82,7 +82,7 @@ describe('the event limit', () => {
     expect(session.playhead).toEqual({ event: 5000, us: lastUs });
     expect(session.frontier).toEqual(session.playhead);
     expect(session.stepForward()).toBe(false);
-    expect(findDeadEnd(session)?.phrase.key).toMatch(/endGuardEvents$/);
+    expect(findWhyRunIsStuck(session)?.phrase.key).toMatch(/endGuardEvents$/);
     expect(getSummaryExitCode(buildRunSummary(session))).toBe(15);
   });
 
@@ -130,10 +130,10 @@ describe('the limit on messages in flight', () => {
     ],
   ])('counts messages %s', async (_, document) => {
     Object.assign(RUN_LIMITS, { messagesInFlight: 200 });
-    const session = await runDocument(document);
+    const session = await runScenarioDocument(document);
     expect(session.ended?.reason).toBe('guardMessages');
     expect(session.flights().length).toBeGreaterThanOrEqual(200);
-    expect(findDeadEnd(session)?.phrase.key).toMatch(/endGuardMessages$/);
+    expect(findWhyRunIsStuck(session)?.phrase.key).toMatch(/endGuardMessages$/);
     expect(getSummaryExitCode(buildRunSummary(session))).toBe(15);
     session.stepBack();
     expect(session.flights().length).toBeLessThan(200);
@@ -146,13 +146,13 @@ describe('the limit on messages in flight', () => {
       { atMs: 1500, do: 'crash', node: 'n2' },
     ];
     const network = { loss: 0.2, duplicate: 0.5 };
-    expect((await runDocument({ ...RAFT, network, commands })).ended?.reason).toBe('until');
+    expect((await runScenarioDocument({ ...RAFT, network, commands })).ended?.reason).toBe('until');
   });
 
   it('is reported for each seed of a batch', async () => {
     Object.assign(RUN_LIMITS, { messagesInFlight: 200 });
-    const { scenario, algorithm } = await runDocument(STORM);
-    const { stopped } = runBatch({ scenario, firstSeed: 1, runs: 2, election: 'last' }, algorithm);
+    const { scenario, algorithm } = await runScenarioDocument(STORM);
+    const { stopped } = runScenarioBatch({ scenario, firstSeed: 1, runs: 2, election: 'last' }, algorithm);
     expect(stopped).toEqual(['1', '2'].map((seed) => ({ seed, reason: 'guardMessages' })));
   });
 });

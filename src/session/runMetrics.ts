@@ -4,11 +4,11 @@
  */
 import type { Micros } from '../engine/protocol';
 import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
-import { computeSplitAuthorityUs, computeSplitBrainUs } from './summary';
+import { computeMultipleEffectiveLeadersUs, computeSplitBrainUs } from './summary';
 import type { Playhead, RunView, TraceView } from './types';
 
 /** The run data needed to compute metrics. */
-export type MetricSource = Pick<
+export type RunDataForMetrics = Pick<
   RunView,
   | 'algorithm'
   | 'facts'
@@ -27,7 +27,7 @@ interface RunMetric {
   /** The text that follows a value, as in `20 messages` or `500 ms without a leader`. */
   readonly amount: string;
   /** Computes the metric from the start of the run to the given position. */
-  readonly at: (run: MetricSource, position: Playhead) => number;
+  readonly at: (run: RunDataForMetrics, position: Playhead) => number;
 }
 
 /** Returns the records that start before `us`, with their ends clamped to `us`. */
@@ -54,7 +54,7 @@ interface DuplicateIndex {
 
 const duplicateCache = new WeakMap<TraceView, DuplicateIndex>();
 
-function countDuplicatesBefore({ trace, revision }: MetricSource, end: number): number {
+function countDuplicatesBefore({ trace, revision }: RunDataForMetrics, end: number): number {
   let cached = duplicateCache.get(trace);
   if (cached?.revision !== revision)
     duplicateCache.set(trace, (cached = { revision, sent: [], seen: 0 }));
@@ -66,7 +66,7 @@ function countDuplicatesBefore({ trace, revision }: MetricSource, end: number): 
 }
 
 /** Counts the messages that nodes sent, excluding duplicates made by the network. */
-function countSendsBefore(run: MetricSource, { event }: Playhead): number {
+function countSendsBefore(run: RunDataForMetrics, { event }: Playhead): number {
   const end = event === 0 ? 0 : run.trace.event(event - 1).sends[1];
   return end - countDuplicatesBefore(run, end);
 }
@@ -88,7 +88,7 @@ export const RUN_METRICS = {
     words: 'time during which two or more leaders could both act',
     amount: 'with two active leaders',
     at: ({ reigns, algorithm }, { us }) =>
-      computeSplitAuthorityUs(clipRecordsTo(reigns, us), algorithm.leadershipRule, us) / 1000,
+      computeMultipleEffectiveLeadersUs(clipRecordsTo(reigns, us), algorithm.leadershipRule, us) / 1000,
   },
   elections: {
     words: 'elections started',
@@ -111,7 +111,7 @@ const isRunMetric = (name: string): name is RunMetricName => Object.hasOwn(RUN_M
 
 /** Returns all workload metrics at a position, or an empty object if there is no workload. */
 function getWorkloadMetricsAt(
-  run: MetricSource,
+  run: RunDataForMetrics,
   { event, us }: Playhead,
 ): { readonly [name: string]: number } {
   const { workload } = run.algorithm;
@@ -125,7 +125,7 @@ function getWorkloadMetricsAt(
 }
 
 /** Returns the names of all the run's metrics, built-in metrics first. */
-export function listMetricNames(run: MetricSource): readonly string[] {
+export function listMetricNames(run: RunDataForMetrics): readonly string[] {
   return [
     ...Object.keys(RUN_METRICS),
     ...Object.keys(getWorkloadMetricsAt(run, { event: 0, us: 0 })),
@@ -135,7 +135,7 @@ export function listMetricNames(run: MetricSource): readonly string[] {
 /**
  * Returns a metric's value from the start of the run to a position, or null for an unknown name.
  */
-export function getMetricAt(run: MetricSource, name: string, position: Playhead): number | null {
+export function getMetricAt(run: RunDataForMetrics, name: string, position: Playhead): number | null {
   if (isRunMetric(name)) return RUN_METRICS[name].at(run, position);
   const metrics = getWorkloadMetricsAt(run, position);
   return Object.hasOwn(metrics, name) ? (metrics[name] ?? null) : null;
@@ -148,7 +148,7 @@ export function isCumulativeMetric(run: Pick<RunView, 'algorithm'>, name: string
 
 /** Returns a counter's increase over the range, or a gauge's value at its end. */
 export function getMetricOverRange(
-  run: MetricSource,
+  run: RunDataForMetrics,
   name: string,
   from: Playhead,
   to: Playhead,

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, ProtocolLayer } from '../engine/protocol';
-import { createTestSpec } from '../engine/testing/clusterDriver';
+import { createTestRunSpec } from '../engine/testing/clusterDriver';
 import { createFaultyToySpec } from '../engine/testing/toyRuns';
 import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import type { ToyState } from '../engine/testing/toyAlgorithm';
@@ -12,7 +12,7 @@ import type { Property } from '../properties/types';
 import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';
 import { MAX_KEYFRAMES, KeyframeStore, INITIAL_KEYFRAME_SPACING } from './keyframes';
-import { RunRecorder, buildRunFacts } from './runRecorder';
+import { RunRecorder, buildCheckerRunInfo } from './runRecorder';
 import { runFromStart, serializeWorld, serializeKernelWorld } from './testing/freshRunOracle';
 
 /** Creates a toy algorithm whose nodes throw after receiving `limit` messages. */
@@ -126,8 +126,8 @@ describe('observers', () => {
 describe('keyframes', () => {
   it('stay within the limit by doubling the spacing, and keep the first keyframe', () => {
     const frames = new KeyframeStore();
-    const snapshot = new Kernel(createTestSpec(toyAlgorithm, { nodes: 1 })).snapshot();
-    const run = buildRunFacts(createTestSpec(toyAlgorithm, { nodes: 1 }));
+    const snapshot = new Kernel(createTestRunSpec(toyAlgorithm, { nodes: 1 })).snapshot();
+    const run = buildCheckerRunInfo(createTestRunSpec(toyAlgorithm, { nodes: 1 }));
     const mark = new PropertyMonitor(run, [], [], new Trace([])).mark();
     for (let events = 0; events <= 1_000_000; events += 16) {
       if (frames.wants(events)) frames.add({ events, snapshot, mark });

@@ -8,10 +8,10 @@ import type { CommandSpec, RunSpec } from '../engine/runSpec';
 import { getDelayBounds } from '../engine/networkDelay';
 import { Trace } from '../engine/trace';
 import { PropertyMonitor } from '../properties/propertyMonitor';
-import type { PropertyResult, Property, RunInfo } from '../properties/types';
+import type { PropertyResult, Property, CheckerRunInfo } from '../properties/types';
 import { KeyframeStore } from './keyframes';
 import { markElectionMessages } from './markElectionMessages';
-import type { TriggeredDeviation, RunEnd } from './types';
+import type { TriggeredModelDeviation, RunEndInfo } from './types';
 
 /** Returns the minimum, typical and maximum one-way delay over a run's links. */
 export function getRunDelayBounds({ link, links }: RunSpec): {
@@ -28,7 +28,7 @@ export function getRunDelayBounds({ link, links }: RunSpec): {
 }
 
 /** Returns the static information about a run that checkers may use. */
-export function buildRunFacts(spec: RunSpec): RunInfo {
+export function buildCheckerRunInfo(spec: RunSpec): CheckerRunInfo {
   const { link, links } = spec;
   const ranks = new Map(spec.actors.map((actor) => [actor.id, actor.priority]));
   return {
@@ -43,13 +43,13 @@ export function buildRunFacts(spec: RunSpec): RunInfo {
 }
 
 /** Creates the monitor that runs all checkers. `trace` must be the trace that the run writes to. */
-export function createRunMonitor(
+export function createPropertyMonitorForRun(
   spec: RunSpec,
   properties: readonly Property[],
   trace: Trace,
 ): PropertyMonitor {
   const clockPpm = [...spec.clocks.values()].map((clock) => clock.ppm);
-  return new PropertyMonitor(buildRunFacts(spec), clockPpm, properties, trace);
+  return new PropertyMonitor(buildCheckerRunInfo(spec), clockPpm, properties, trace);
 }
 
 /** An error that ended the run. The event in which it occurred is discarded. */
@@ -62,7 +62,7 @@ export class RunRecorder {
   readonly kernel: Kernel;
   readonly trace: Trace;
   readonly facts: Fact[] = [];
-  deviations: readonly TriggeredDeviation[] = [];
+  deviations: readonly TriggeredModelDeviation[] = [];
   readonly keyframes = new KeyframeStore();
   /** The virtual time up to which the run has been computed. It can lie between two events. */
   reachedUs: Micros = 0;
@@ -75,7 +75,7 @@ export class RunRecorder {
   ) {
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map((actor) => actor.id));
-    this.monitor = createRunMonitor(spec, properties, this.trace);
+    this.monitor = createPropertyMonitorForRun(spec, properties, this.trace);
     this.kernel.observe({
       trace: this.trace,
       facts: this.facts,
@@ -93,7 +93,7 @@ export class RunRecorder {
   }
 
   /** The reason the run has ended; null while it can continue. */
-  get ended(): RunEnd | null {
+  get ended(): RunEndInfo | null {
     if (this.failed !== null) return { reason: 'error', ...this.failed };
     const ended = this.kernel.ended;
     return ended === null ? null : { ...ended, detail: '' };

@@ -1,14 +1,14 @@
 /** Tests that a command with no effect is reported as skipped, with the reason. */
 import { describe, expect, it } from 'vitest';
-import { SKIP_REASONS } from '../engine/skipReasons';
-import type { SkipReason } from '../engine/skipReasons';
+import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
+import type { CommandSkipReason } from '../engine/skipReasons';
 import { getKeyEvents } from '../narration/keyEventList';
 import { getActionNames, supportsClientRequests } from '../scenario/algorithmCompatibility';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import { buildRunSummary } from './summary';
-import { loadVariants, runDocument } from './testing/runDocument';
+import { loadAllAlgorithmVariants, runScenarioDocument } from './testing/runDocument';
 
-const variants = await loadVariants();
+const variants = await loadAllAlgorithmVariants();
 const RAFT = { algorithm: 'raft', nodes: 4, initial: { leader: 'n1' }, untilMs: 300 };
 const PUT = { do: 'request', op: { put: ['color', 'red'] } };
 
@@ -16,7 +16,7 @@ const act = (node: string, action: string, args: unknown) => ({ do: 'act', node,
 const at100 = (commands: readonly object[]) => commands.map((one) => ({ atMs: 100, ...one }));
 
 describe('a refused request or action', () => {
-  it.each<[SkipReason, ...object[]]>([
+  it.each<[CommandSkipReason, ...object[]]>([
     ['notLeader', { ...PUT, node: 'n2' }],
     ['notLeader', act('n2', 'remove', 'n3')],
     ['notLeader', act('n2', 'transfer', 'n3')],
@@ -30,16 +30,16 @@ describe('a refused request or action', () => {
     ['changePending', act('n1', 'remove', 'n4'), act('n1', 'remove', 'n3')],
     ['transferPending', act('n1', 'transfer', 'n2'), { ...PUT, node: 'n1' }],
   ])('is skipped in Raft: %s', async (why, ...commands) => {
-    const session = await runDocument({ ...RAFT, commands: at100(commands) });
+    const session = await runScenarioDocument({ ...RAFT, commands: at100(commands) });
     const reported = buildRunSummary(session).commands;
     expect(reported.at(-1)).toMatchObject({
       effect: 'missed',
       did: '',
-      why: SKIP_REASONS[why].brief,
+      why: COMMAND_SKIP_REASONS[why].brief,
     });
     expect(reported.slice(0, -1).every(({ effect }) => effect === 'done')).toBe(true);
     const keyEvent = getKeyEvents(session).all.find(({ kind }) => kind === 'missed');
-    expect(keyEvent?.phrase.values).toMatchObject({ why: SKIP_REASONS[why].brief });
+    expect(keyEvent?.phrase.values).toMatchObject({ why: COMMAND_SKIP_REASONS[why].brief });
   });
 
   it.each(variants.filter(({ algorithm }) => supportsClientRequests(algorithm)))(
@@ -50,9 +50,9 @@ describe('a refused request or action', () => {
         { ...PUT, node: ['n1', 'n2'] },
       ]);
       expect(
-        buildRunSummary(await runDocument({ ...RAFT, ...base, commands })).commands,
+        buildRunSummary(await runScenarioDocument({ ...RAFT, ...base, commands })).commands,
       ).toMatchObject([
-        { effect: 'missed', why: SKIP_REASONS.notLeader.brief },
+        { effect: 'missed', why: COMMAND_SKIP_REASONS.notLeader.brief },
         { effect: 'done', target: ['n1'] },
       ]);
     },
@@ -67,7 +67,7 @@ describe('a refused request or action', () => {
         node: 'rest',
         action,
       }));
-      const session = await runDocument({ ...base, nodes: 3, commands, untilMs: 1 });
+      const session = await runScenarioDocument({ ...base, nodes: 3, commands, untilMs: 1 });
       expect(buildRunSummary(session).commands.map(({ effect }) => effect)).toEqual(
         commands.map(() => 'missed'),
       );
@@ -80,15 +80,15 @@ describe('a refused request or action', () => {
       { atMs: 20, ...PUT, node: 'n1' },
       { atMs: 30, do: 'crash', node: 'n1' },
     ];
-    const summary = buildRunSummary(await runDocument({ ...RAFT, commands }));
+    const summary = buildRunSummary(await runScenarioDocument({ ...RAFT, commands }));
     expect(summary.commands[1]).toMatchObject({
       effect: 'missed',
-      why: SKIP_REASONS.crashedFirst.brief,
+      why: COMMAND_SKIP_REASONS.crashedFirst.brief,
     });
   });
 
   it('is reported as skipped as soon as the user issues it', async () => {
-    const session = await runDocument(RAFT);
+    const session = await runScenarioDocument(RAFT);
     session.seekUs(100_000);
     const { index } = session.act({ do: 'request', node: 'n2', op: { get: 'color' } });
     expect(session.commands[index]?.outcome).toMatchObject({ effect: 'missed', why: 'notLeader' });
@@ -111,19 +111,19 @@ describe('a command with an unsupported target key', () => {
     { do: 'heal', from: 'n1', to: 'n2' },
   ])('is skipped, even after saving and reloading: %j', async (command) => {
     const document = { v: 2, ...RAFT, commands: at100([command]) };
-    const { scenario, commands, traceHash } = buildRunSummary(await runDocument(document));
+    const { scenario, commands, traceHash } = buildRunSummary(await runScenarioDocument(document));
     expect(commands).toMatchObject([
-      { effect: 'missed', why: SKIP_REASONS.unsupportedTarget.brief },
+      { effect: 'missed', why: COMMAND_SKIP_REASONS.unsupportedTarget.brief },
     ]);
     const loaded = await loadScenarioDocument(document, 'file');
     expect(loaded.ok && loaded.notes?.[0]?.problem).toContain('so it is skipped');
     expect(await loadScenarioDocument(scenario, 'link')).toMatchObject({ ok: true });
-    expect(buildRunSummary(await runDocument(scenario)).traceHash).toBe(traceHash);
+    expect(buildRunSummary(await runScenarioDocument(scenario)).traceHash).toBe(traceHash);
   });
 
   it('still runs if the unknown key is only a comment', async () => {
     const commands = at100([{ do: 'set', params, comment: 'n3', reason: 'faster failover' }]);
-    expect(buildRunSummary(await runDocument({ ...RAFT, commands })).commands[0]?.effect).toBe(
+    expect(buildRunSummary(await runScenarioDocument({ ...RAFT, commands })).commands[0]?.effect).toBe(
       'done',
     );
   });

@@ -13,7 +13,7 @@ import { runToEnd } from './runToEnd';
 import {
   getSummaryExitCode,
   computeOverlapUs,
-  computeSplitAuthorityUs,
+  computeMultipleEffectiveLeadersUs,
   computeSplitBrainUs,
   buildRunSummary,
 } from './summary';
@@ -249,7 +249,7 @@ describe('overlap time', () => {
       { leader: 'n1', fromUs: 0, toUs: 10 },
       { leader: 'n2', fromUs: 4, toUs: null },
     ] as unknown as readonly LeadershipPeriod[];
-    expect(computeSplitAuthorityUs(reigns, 'component', 30)).toBe(6);
-    expect(computeSplitAuthorityUs(reigns, 'majority', 30)).toBe(0);
+    expect(computeMultipleEffectiveLeadersUs(reigns, 'component', 30)).toBe(6);
+    expect(computeMultipleEffectiveLeadersUs(reigns, 'majority', 30)).toBe(0);
   });
 });

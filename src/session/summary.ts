@@ -3,26 +3,26 @@
  * values come from the same records that the UI shows.
  */
 import type { LeadershipRule, NodeId, Micros } from '../engine/protocol';
-import type { Verdict } from '../properties/types';
-import type { Scenario, Versions } from '../scenario/types';
+import type { PropertyVerdict } from '../properties/types';
+import type { Scenario, SimulatorVersions } from '../scenario/types';
 import { getCurrentVersions } from '../scenario/versions';
 import type {
   CommandRecord,
   LeadershipPeriod,
-  RunEnd,
+  RunEndInfo,
   LeadershipClaim,
   Session,
   TraceView,
 } from './types';
 import { DEFAULT_SEED } from '../scenario/defaults';
 import { isRunLimitReason } from '../engine/runLimits';
-import { SKIP_REASONS } from '../engine/skipReasons';
+import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
 import { describeCommandOutcome } from './describeCommand';
 import { computeElectionMetrics } from './electionMetrics';
 import type { ElectionMetrics } from './electionMetrics';
 import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
-import { countProtocolMessages } from './protocolMessages';
-import { getRunMetricsEndUs, describeEndReason } from './runEnd';
+import { countElectionProtocolMessages } from './protocolMessages';
+import { getRunMetricsEndUs, describeRunEndReason } from './runEnd';
 
 /** Number of sends, by wire name. */
 export type MessageCounts = { readonly [type: string]: number };
@@ -30,7 +30,7 @@ export type MessageCounts = { readonly [type: string]: number };
 export interface Summary {
   readonly scenario: Scenario;
   /** The versions that computed this run. */
-  readonly made: Versions;
+  readonly made: SimulatorVersions;
   readonly algorithm: string;
   readonly seed: string;
   /**
@@ -39,7 +39,7 @@ export interface Summary {
    */
   readonly endMs: number;
   /** The reason the run ended. */
-  readonly ended: RunEnd['reason'];
+  readonly ended: RunEndInfo['reason'];
   /** The end reason in plain English. */
   readonly endedWhy: string;
   /** Time of the last event; 0 if there were no events. */
@@ -86,7 +86,7 @@ export interface Summary {
   readonly properties: readonly {
     readonly id: string;
     readonly kind: string;
-    readonly verdict: Verdict;
+    readonly verdict: PropertyVerdict;
     readonly assumed: boolean;
     readonly atMs?: number;
     readonly why: string;
@@ -166,7 +166,7 @@ export function computeSplitBrainUs(
  * `majority` and `granted` rules only one can, even while a stale leader is still established.
  * Under the `component` rule, every established leader can.
  */
-export function computeSplitAuthorityUs(
+export function computeMultipleEffectiveLeadersUs(
   reigns: readonly LeadershipPeriod[],
   leadershipRule: LeadershipRule,
   endUs: Micros,
@@ -215,9 +215,9 @@ function countMessages(trace: TraceView): Summary['messages'] {
 }
 
 /** Returns a short reason why a command had no effect, or an empty string if it took effect. */
-export function describeSkipReason(outcome: CommandRecord['outcome']): string {
+export function describeCommandSkipReason(outcome: CommandRecord['outcome']): string {
   if (outcome === null) return 'the run ended first';
-  return outcome.why === '' ? '' : SKIP_REASONS[outcome.why].brief;
+  return outcome.why === '' ? '' : COMMAND_SKIP_REASONS[outcome.why].brief;
 }
 
 /** Summarizes the computed part of a run. */
@@ -226,7 +226,7 @@ export function buildRunSummary(session: Session): Summary {
   const endUs = getRunMetricsEndUs(session);
   const leaderless = findLeaderlessSpans(reigns, endUs);
   session.seekEvent(session.frontier.event);
-  const protocolMessages = countProtocolMessages(session);
+  const protocolMessages = countElectionProtocolMessages(session);
   const { world } = session;
   const { workload } = session.algorithm;
   const ended = session.ended?.reason ?? 'until';
@@ -237,7 +237,7 @@ export function buildRunSummary(session: Session): Summary {
     seed: session.scenario.seed ?? DEFAULT_SEED,
     endMs: ms(endUs),
     ended,
-    endedWhy: describeEndReason(ended),
+    endedWhy: describeRunEndReason(ended),
     lastEventMs: trace.length === 0 ? 0 : ms(trace.timeUs(trace.length - 1)),
     events: trace.length,
     traceHash: session.hashAt(),
@@ -256,7 +256,7 @@ export function buildRunSummary(session: Session): Summary {
     messages: countMessages(trace),
     leaderlessMs: ms(sumSpansInRange(leaderless, 0, endUs)),
     splitBrainMs: ms(computeSplitBrainUs(selfBeliefs, endUs)),
-    splitAuthorityMs: ms(computeSplitAuthorityUs(reigns, session.algorithm.leadershipRule, endUs)),
+    splitAuthorityMs: ms(computeMultipleEffectiveLeadersUs(reigns, session.algorithm.leadershipRule, endUs)),
     commands: session.commands.map((record) => {
       const { index, us, outcome } = record;
       return {
@@ -265,7 +265,7 @@ export function buildRunSummary(session: Session): Summary {
         target: outcome?.targets ?? [],
         effect: outcome?.effect ?? 'pending',
         did: describeCommandOutcome(session, record),
-        why: describeSkipReason(outcome),
+        why: describeCommandSkipReason(outcome),
       };
     }),
     properties: session

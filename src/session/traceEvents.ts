@@ -2,7 +2,7 @@
  * Converts a run to JSON Lines records, one per event, with its node, cause and effects. Times are
  * in milliseconds. A record contains only information known at that time.
  */
-import type { AnyMessage, Effect, EventKind, Micros, NodeId } from '../engine/protocol';
+import type { AnyMessage, StepEffect, EventKind, Micros, NodeId } from '../engine/protocol';
 import type { RunView } from './types';
 
 function toMs(us: Micros): number {
@@ -16,7 +16,7 @@ function toMessageJson(run: RunView, sent: number, message: AnyMessage | null): 
   return { name, from, to, type, fields };
 }
 
-function toEffectJson(run: RunView, effect: Effect): object {
+function toEffectJson(run: RunView, effect: StepEffect): object {
   switch (effect.do) {
     case 'send':
       // A node's message to itself uses no link and has no name.

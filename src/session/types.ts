@@ -11,20 +11,20 @@ import type {
   EventKind,
   EventRecord,
   Fact,
-  MessageFate,
+  MessageDeliveryStatus,
   InFlightMessage,
   NodeId,
   PendingEvent,
-  SendRecord,
+  SentMessageRecord,
   Step,
   LeadershipEndReason,
   Micros,
   WorldView,
 } from '../engine/protocol';
 import type { RunLimitReason } from '../engine/runLimits';
-import type { SkipReason } from '../engine/skipReasons';
+import type { CommandSkipReason } from '../engine/skipReasons';
 import type { PropertyResult } from '../properties/types';
-import type { Command, CommandAction, LinkContent, Scenario } from '../scenario/types';
+import type { Command, CommandAction, ShareLinkContent, Scenario } from '../scenario/types';
 
 /** A position in a run: the number of events handled, and a time at or after the last of them. */
 export interface Playhead {
@@ -42,7 +42,7 @@ export interface TraceView {
   timeUs(event: number): Micros;
   kind(event: number): EventKind;
   event(event: number): EventRecord;
-  sent(index: number): SendRecord;
+  sent(index: number): SentMessageRecord;
   /** Returns the message type of a send. Cheaper than `sent`. */
   typeOf(sent: number): string;
   /** True for the second copy of a duplicated message. */
@@ -103,7 +103,7 @@ export interface CommandRecord {
     readonly us: Micros;
     readonly targets: readonly NodeId[];
     readonly effect: 'done' | 'missed';
-    readonly why: SkipReason | '';
+    readonly why: CommandSkipReason | '';
     /** For a command on a single message, the index of that message's send. */
     readonly message?: number;
   } | null;
@@ -156,11 +156,11 @@ export interface RunView {
    * Set once the run cannot continue, for example at its end time, at a run limit or after an
    * error.
    */
-  readonly ended: RunEnd | null;
+  readonly ended: RunEndInfo | null;
 }
 
 /** The reason and time at which a run ended. */
-export interface RunEnd {
+export interface RunEndInfo {
   /** `quiet` means that no events are left. `held` means that all remaining events are on hold. */
   readonly reason: 'until' | RunLimitReason | 'quiet' | 'held' | 'error';
   readonly us: Micros;
@@ -169,7 +169,7 @@ export interface RunEnd {
 }
 
 /** The first event of a run at which a documented difference from the real system took effect. */
-export interface TriggeredDeviation {
+export interface TriggeredModelDeviation {
   readonly key: string;
   readonly text: string;
   readonly isRoutine: boolean;
@@ -178,7 +178,7 @@ export interface TriggeredDeviation {
 }
 
 /** The result of `Session.act`. */
-export interface ActionResult {
+export interface UserActionResult {
   /** Index in the command log. */
   readonly index: number;
   /** The later user commands that were dropped because this action changed the past. */
@@ -188,7 +188,7 @@ export interface ActionResult {
 /** Describes one change to the run, for the undo and redo labels. */
 export interface UndoableChange {
   readonly kind: 'act' | 'edit';
-  readonly deed: CommandAction | null;
+  readonly action: CommandAction | null;
 }
 
 /** A run that the user can play, seek and modify. All times are virtual. */
@@ -197,7 +197,7 @@ export interface Session extends RunView {
    * The documented differences from the real system that have affected the run so far, in event
    * order.
    */
-  readonly deviations: readonly TriggeredDeviation[];
+  readonly deviations: readonly TriggeredModelDeviation[];
   /** Replaces the run with a new scenario. Undo restores the previous run. */
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void;
   /**
@@ -226,7 +226,7 @@ export interface Session extends RunView {
    * Executes a command at the playhead. Later manual commands are dropped, and scripted commands
    * are kept.
    */
-  act(action: CommandAction): ActionResult;
+  act(action: CommandAction): UserActionResult;
   /**
    * The later manual commands that the last `act` dropped. Cleared by any other change to the run.
    */
@@ -245,7 +245,7 @@ export interface Session extends RunView {
   hashAt(event?: number): string;
   /** Returns the scenario including all commands so far, as stored in a share link or file. */
   toScenario(): Scenario;
-  toLink(): LinkContent;
+  toLink(): ShareLinkContent;
 }
 
-export type { MessageFate, InFlightMessage };
+export type { MessageDeliveryStatus, InFlightMessage };

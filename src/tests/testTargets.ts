@@ -9,4 +9,4 @@ export const ALGORITHM_AND_WORKLOAD_IDS: readonly string[] = [
 ];
 
 /** The IDs of the algorithms and workloads that must have golden runs. */
-export const COMPLETE_SUBJECTS: readonly string[] = [...COMPLETE_ALGORITHMS, ...workloadKinds];
+export const IDS_REQUIRING_GOLDEN_RUNS: readonly string[] = [...COMPLETE_ALGORITHMS, ...workloadKinds];

@@ -4,16 +4,16 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
-import { listVariants } from '../engine/variants';
+import { listAlgorithmVariants } from '../engine/variants';
 import { Kernel } from '../engine/kernel';
-import type { Algorithm, Fact, Phrase } from '../engine/protocol';
+import type { Algorithm, Fact, TranslatablePhrase } from '../engine/protocol';
 import type { RunSpec } from '../engine/runSpec';
 import { freezeDeep } from '../engine/testing/freezeDeep';
 import { Trace } from '../engine/trace';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import { getMessageWireNames } from '../scenario/algorithmCompatibility';
+import { listMessageTypeNames } from '../scenario/algorithmCompatibility';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { withWorkload } from './withWorkload';
+import { addWorkloadToAlgorithm } from './withWorkload';
 import { loadWorkload, workloadKinds } from './registry';
 
 const COMMANDS = [
@@ -44,7 +44,7 @@ async function createRunSpec(algorithm: string, kind: string, rest: object = {})
   return buildRunSpec(loaded.value.scenario, loaded.value.algorithm);
 }
 
-function play(spec: RunSpec, see: (kernel: Kernel, phrases: readonly Phrase[]) => void): Kernel {
+function play(spec: RunSpec, see: (kernel: Kernel, phrases: readonly TranslatablePhrase[]) => void): Kernel {
   const kernel = new Kernel(spec);
   const facts: Fact[] = [];
   const trace = new Trace(spec.actors.map(({ id }) => id));
@@ -111,8 +111,8 @@ describe.each(workloadKinds)('%s', (kind) => {
         ...Object.values(workload.kinds).map(({ parts }) => parts['app']?.messages),
       ),
     });
-    for (const variant of listVariants(algorithm)) {
-      expect(getMessageWireNames(variant).filter((name) => own.includes(name))).toEqual([]);
+    for (const variant of listAlgorithmVariants(algorithm)) {
+      expect(listMessageTypeNames(variant).filter((name) => own.includes(name))).toEqual([]);
       expect(own.filter((name) => Object.hasOwn(variant.presentation.messages, name))).toEqual([]);
       const { presentation } = workload;
       for (const [mine, others] of [
@@ -124,7 +124,7 @@ describe.each(workloadKinds)('%s', (kind) => {
         expect(taken).toEqual([]);
       }
     }
-    expect(withWorkload(algorithm, workload)).toBe(withWorkload(algorithm, workload));
+    expect(addWorkloadToAlgorithm(algorithm, workload)).toBe(addWorkloadToAlgorithm(algorithm, workload));
   });
 
   it('lists all its message types for hiding from the algorithm’s checkers', async () => {

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, LeaderBeliefChange, ProtocolLayer } from '../engine/protocol';
-import { createTestSpec } from '../engine/testing/clusterDriver';
+import { createTestRunSpec } from '../engine/testing/clusterDriver';
 import { loadAlgorithm } from '../algorithms/registry';
 
 interface ProbeState {
@@ -64,7 +64,7 @@ async function createHostAlgorithm(): Promise<Algorithm> {
 }
 
 async function runProbe(): Promise<{ kernel: Kernel; facts: readonly Fact[]; types: string[] }> {
-  const spec = createTestSpec(await createHostAlgorithm(), {
+  const spec = createTestRunSpec(await createHostAlgorithm(), {
     nodes: 3,
     leader: 'n1',
     timers: true,

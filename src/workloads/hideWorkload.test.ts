@@ -2,7 +2,7 @@
  * An algorithm's checkers must not mistake a workload's steps on the same node for the algorithm's.
  */
 import { describe, expect, it } from 'vitest';
-import { summarizeDocument } from './testing/runSummary';
+import { runScenarioAndSummarize } from './testing/runSummary';
 
 /**
  * The leaseholder is writing to disk for the register when it pauses for longer than it may lead.
@@ -24,7 +24,7 @@ function createPausedHolderScenario(seed: string): object {
 describe('an algorithm’s checkers under a workload', () => {
   it('ignore the completion of a disk write that the workload started', async () => {
     for (const seed of ['1', '2']) {
-      const { properties } = await summarizeDocument(createPausedHolderScenario(seed));
+      const { properties } = await runScenarioAndSummarize(createPausedHolderScenario(seed));
       expect(properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
     }
   });

@@ -7,14 +7,14 @@ export interface WorkloadModule {
 }
 
 /** `kind` is the value of `workload.kind` in a scenario, and `name` is the display name. */
-export interface WorkloadEntry {
+export interface WorkloadRegistryEntry {
   readonly kind: string;
   readonly name: string;
   readonly load: () => Promise<WorkloadModule>;
 }
 
 /** All workloads, in display order. */
-export const workloadRegistry: readonly WorkloadEntry[] = [
+export const workloadRegistry: readonly WorkloadRegistryEntry[] = [
   { kind: 'payments', name: 'Payments', load: () => import('./payments/index') },
   { kind: 'orchestrator', name: 'Orchestrator', load: () => import('./orchestrator/index') },
   { kind: 'register', name: 'Register', load: () => import('./register/index') },

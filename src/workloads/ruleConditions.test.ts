@@ -7,7 +7,7 @@ import type { RuleConditionTable, Step } from '../engine/protocol';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 import { doesRuleApply } from '../sdk/conditions';
 import { loadWorkload, workloadKinds } from './registry';
-import { runDocument } from './testing/workloadTrace';
+import { runScenarioDocument } from './testing/workloadTrace';
 
 const COMMANDS = [
   { atMs: 1000, do: 'crash', node: 'leader' },
@@ -70,10 +70,10 @@ describe('workload rule conditions', () => {
           disk: { writeMs: [0, index] },
           workload: { kind, ...given },
         };
-        await runDocument(document, (step) => assertGuardsMatchStep(guards, step, held));
+        await runScenarioDocument(document, (step) => assertGuardsMatchStep(guards, step, held));
         if (index > 0) continue;
         const alone = { ...document, nodes: 1, disk: { writeMs: 3 }, commands: [] };
-        await runDocument(alone, (step) => assertGuardsMatchStep(guards, step, held));
+        await runScenarioDocument(alone, (step) => assertGuardsMatchStep(guards, step, held));
       }
     }
     expect(rules.map(({ id }) => id).filter((id) => !held.has(id))).toEqual([]);

@@ -10,12 +10,12 @@ import type {
   LeadershipRule,
   NodeId,
   NodeKind,
-  RunningWorkload,
-  Decoration,
+  WorkloadRuntimeInfo,
+  NodeDecoration,
   ProtocolLayer,
   LayerState,
-  Phrase,
-  Preset,
+  TranslatablePhrase,
+  ScenarioPreset,
   PseudocodeRule,
   WorldView,
 } from '../engine/protocol';
@@ -44,12 +44,12 @@ export interface WorkloadPresentation {
   /** Captions by engine rule ID: `app:PY1` on candidates, `PB1` on the workload's own nodes. */
   readonly sentences: Presentation['sentences'];
   /** Returns the decorations shown on a candidate in addition to the algorithm's. */
-  readonly onCandidate: (app: LayerState, world: WorldView, node: NodeId) => readonly Decoration[];
+  readonly onCandidate: (app: LayerState, world: WorldView, node: NodeId) => readonly NodeDecoration[];
   /**
    * Describes an unusual situation under the current leader. Takes precedence over the algorithm's
    * caption.
    */
-  readonly underLeader?: (app: LayerState, world: WorldView, leader: NodeId) => Phrase | null;
+  readonly underLeader?: (app: LayerState, world: WorldView, leader: NodeId) => TranslatablePhrase | null;
   /**
    * Returns the text key for what a paused candidate will do when it resumes, or null if nothing.
    */
@@ -60,7 +60,7 @@ export interface WorkloadPresentation {
 }
 
 /** A workload definition, as loaded from the registry. */
-export interface Workload extends RunningWorkload {
+export interface Workload extends WorkloadRuntimeInfo {
   /** The purpose of the workload, in one sentence. */
   readonly idea: string;
   /**
@@ -82,7 +82,7 @@ export interface Workload extends RunningWorkload {
   /** The conditions of the workload's rules, shown in the UI's Why panel. */
   readonly guards: RuleConditionTable;
   readonly presentation: WorkloadPresentation;
-  readonly presets: readonly Preset[];
+  readonly presets: readonly ScenarioPreset[];
 }
 
 /** The shape of `params` in a workload's handlers. */

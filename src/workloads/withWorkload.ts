@@ -13,7 +13,7 @@ import type {
 import type { ScenarioParams, Workload } from './types';
 
 /** The name of the workload's protocol layer, on candidates and on the workload's own nodes. */
-export const WORKLOAD_LAYER = 'app';
+export const WORKLOAD_LAYER_NAME = 'app';
 
 /** Returns a value for every workload parameter: the scenario's value, or the default. */
 export function fillWorkloadDefaults(
@@ -54,14 +54,14 @@ function mergePresentations(
       if (isOwnKind(kind)) return own.decorations(state, world, node);
       const marks = presentation.decorations(state, world, node);
       return candidate
-        ? [...marks, ...own.onCandidate(world.part(node, WORKLOAD_LAYER), world, node)]
+        ? [...marks, ...own.onCandidate(world.part(node, WORKLOAD_LAYER_NAME), world, node)]
         : marks;
     },
     underLeader: (world, leader) =>
-      own.underLeader?.(world.part(leader, WORKLOAD_LAYER), world, leader) ??
+      own.underLeader?.(world.part(leader, WORKLOAD_LAYER_NAME), world, leader) ??
       presentation.underLeader?.(world, leader) ??
       null,
-    onWaking: (world, node) => own.onWaking?.(world.part(node, WORKLOAD_LAYER), world) ?? null,
+    onWaking: (world, node) => own.onWaking?.(world.part(node, WORKLOAD_LAYER_NAME), world) ?? null,
     texts: { en: { ...presentation.texts.en, ...own.texts.en } },
   };
 }
@@ -75,8 +75,8 @@ function buildVariantOverrides(algorithm: Algorithm, workload: Workload): Varian
   if (taken !== undefined)
     throw new Error(`${algorithm.id} already has a node kind named ${taken}`);
   const host: NodeKind = {
-    parts: { ...kind.parts, [WORKLOAD_LAYER]: workload.app },
-    order: [...kind.order, WORKLOAD_LAYER],
+    parts: { ...kind.parts, [WORKLOAD_LAYER_NAME]: workload.app },
+    order: [...kind.order, WORKLOAD_LAYER_NAME],
   };
   return {
     kinds: { ...kinds, [candidates]: host, ...workload.kinds },
@@ -119,7 +119,7 @@ const cache = new WeakMap<Algorithm, Map<Workload, Algorithm>>();
  * Adds the workload to every variant of the algorithm. Cached, so the same pair always gives the
  * same object.
  */
-export function withWorkload(algorithm: Algorithm, workload: Workload): Algorithm {
+export function addWorkloadToAlgorithm(algorithm: Algorithm, workload: Workload): Algorithm {
   let byWorkload = cache.get(algorithm);
   if (byWorkload === undefined) cache.set(algorithm, (byWorkload = new Map()));
   let combined = byWorkload.get(workload);

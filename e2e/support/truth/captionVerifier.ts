@@ -4,21 +4,21 @@
  * and deep into a run.
  */
 import { existsSync } from 'node:fs';
-import { isCompleteAlgorithm } from '../../../src/algorithms/testing/completeAlgorithms';
+import { isFullFeaturedAlgorithm } from '../../../src/algorithms/testing/completeAlgorithms';
 import { Kernel } from '../../../src/engine/kernel';
 import type { Algorithm, Fact, Step } from '../../../src/engine/protocol';
 import { Trace } from '../../../src/engine/trace';
-import { selectVariant } from '../../../src/engine/variants';
-import type { CaptionClaim, ClaimContext } from '../../../src/narration/testing/captionClaim';
-import { verifyClaims } from '../../../src/narration/testing/captionClaim';
-import { createGenericStepClaims } from '../../../src/narration/testing/genericStepClaims';
+import { selectAlgorithmVariant } from '../../../src/engine/variants';
+import type { CaptionClaim, CaptionCheckContext } from '../../../src/narration/testing/captionClaim';
+import { verifyCaptionClaims } from '../../../src/narration/testing/captionClaim';
+import { createGenericStepCaptionClaims } from '../../../src/narration/testing/genericStepClaims';
 import { generalCaptionClaims } from '../../../src/narration/testing/generalCaptionClaims';
 import { IndependentRunRecord } from '../../../src/narration/testing/independentRunRecord';
 import { buildRunSpec } from '../../../src/scenario/buildRunSpec';
 import type { Scenario } from '../../../src/scenario/types';
 import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
 import type { PageSnapshot } from './pageSnapshot';
-import { splitCaption } from './splitCaption';
+import { splitCaptionIntoEventAndStatus } from './splitCaption';
 
 /** Loads the caption checks for an algorithm's variant, or else for the algorithm. */
 async function loadAlgorithmClaims(
@@ -31,7 +31,7 @@ async function loadAlgorithmClaims(
     const { claims } = (await import(file)) as { readonly claims: readonly CaptionClaim[] };
     return claims;
   }
-  if (!isCompleteAlgorithm(id)) return [];
+  if (!isFullFeaturedAlgorithm(id)) return [];
   throw new Error(`nobody has written down what the sentences of ${id} claim`);
 }
 
@@ -64,7 +64,7 @@ export class CaptionVerifier {
   static async of(scenario: Scenario): Promise<CaptionVerifier> {
     const algorithm = await loadAlgorithmWithWorkload(scenario.algorithm, scenario.workload?.kind);
     if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
-    const variantName = selectVariant(algorithm, scenario.params);
+    const variantName = selectAlgorithmVariant(algorithm, scenario.params);
     const variant = String(scenario.params?.['variant'] ?? algorithm.variantNames[0]);
     return new CaptionVerifier(
       scenario,
@@ -94,7 +94,7 @@ export class CaptionVerifier {
   }
 
   /** Returns the false statements in a caption that describes event number `events`. */
-  lies(text: string, events: number): readonly string[] {
+  findErrors(text: string, events: number): readonly string[] {
     this.runTo(events);
     const step = this.last;
     const twoLeaders = TWO_LEADERS_SENTENCE.exec(text);
@@ -104,7 +104,7 @@ export class CaptionVerifier {
         ...this.denied(text.slice(twoLeaders.index), events, events, null),
       ];
     }
-    const { event, standing } = splitCaption(text);
+    const { event, standing } = splitCaptionIntoEventAndStatus(text);
     return [
       ...this.denied(event, events, events - 1, step),
       ...this.denied(standing, events, events, null),
@@ -114,7 +114,7 @@ export class CaptionVerifier {
   /**
    * Returns the errors in a caption about the current status, or about an event at `ms` if given.
    */
-  liesInPlay(text: string, events: number, ms: number | null): readonly string[] {
+  findPlaybackErrors(text: string, events: number, ms: number | null): readonly string[] {
     this.runTo(events);
     if (ms === null) return this.denied(text, events, Math.max(0, events - 1), null);
     const { after } = this.witness;
@@ -154,7 +154,7 @@ export class CaptionVerifier {
     const now = witness.after[events];
     if (was === undefined || now === undefined) throw new Error(`nothing is known of ${events}`);
     const { view } = kernel;
-    const context: ClaimContext = {
+    const context: CaptionCheckContext = {
       record: witness,
       was,
       now,
@@ -163,9 +163,9 @@ export class CaptionVerifier {
       ids: view.candidates,
       rank: (id) => view.node(id).priority,
     };
-    const single = createGenericStepClaims(() => this.trace.sent(step?.event.message ?? 0).fate);
+    const single = createGenericStepCaptionClaims(() => this.trace.sent(step?.event.message ?? 0).fate);
     const results = [generalCaptionClaims, ...(step === null ? [] : [single, this.own])]
-      .map((claims) => verifyClaims(claims, text, context))
+      .map((claims) => verifyCaptionClaims(claims, text, context))
       .filter(({ found }) => found > 0);
     const isConfirmed = results.some(({ wrong }) => wrong.length === 0);
     return isConfirmed ? [] : results.flatMap(({ wrong }) => wrong);
@@ -175,7 +175,7 @@ export class CaptionVerifier {
 /**
  * Captions past this point are not verified, because the whole run would have to be recorded again.
  */
-export const MAX_VERIFIED_EVENTS = 3000;
+export const MAX_CAPTION_VERIFIED_EVENTS = 3000;
 
 /** Returns the errors in the caption and the Why panel for the current event. */
 export function findCaptionErrors(
@@ -183,9 +183,9 @@ export function findCaptionErrors(
   verifier: CaptionVerifier,
 ): readonly string[] {
   const events = Number(event.replaceAll(/\D/g, ''));
-  if (events === 0 || events > MAX_VERIFIED_EVENTS) return [];
+  if (events === 0 || events > MAX_CAPTION_VERIFIED_EVENTS) return [];
   return [
-    ...verifier.lies(caption.text, events).map((error) => `caption: ${error}`),
-    ...(marks.why === '' ? [] : verifier.lies(marks.why, events).map((error) => `why: ${error}`)),
+    ...verifier.findErrors(caption.text, events).map((error) => `caption: ${error}`),
+    ...(marks.why === '' ? [] : verifier.findErrors(marks.why, events).map((error) => `why: ${error}`)),
   ];
 }

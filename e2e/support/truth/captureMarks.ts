@@ -18,7 +18,7 @@ export interface VoteRingSnapshot {
   readonly names: readonly string[];
 }
 
-export interface MarksSnapshot {
+export interface StageMarksSnapshot {
   readonly votes: { readonly [node: string]: VoteRingSnapshot };
   /** The count shown next to each node, such as `1 of 3` or `has 1, needs 3`. */
   readonly tallies: { readonly [node: string]: string };
@@ -48,7 +48,7 @@ export interface MarksSnapshot {
  * Reads the vote rings, leader flags, message outlines, links and legend from the DOM. Runs in the
  * page.
  */
-export function captureMarks(): MarksSnapshot {
+export function captureStageMarks(): StageMarksSnapshot {
   const all = (selector: string, within: ParentNode = document): Element[] => [
     ...within.querySelectorAll(selector),
   ];

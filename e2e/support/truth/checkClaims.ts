@@ -2,33 +2,33 @@
  * Compares what the page shows about a run (its claims) with the expected state, and describes each
  * mismatch.
  */
-import type { UiClaim, LaneStyle } from './uiClaims';
-import { formatClaim } from './uiClaims';
-import type { LeadershipClaim, LeadershipContext } from './leadershipClaims';
-import { isLeadershipClaim, checkLeadershipClaim } from './leadershipClaims';
-import type { ExpectedFlight, ExpectedNode, ExpectedState } from './referenceRun';
+import type { UiClaim, TimelineLaneStyle } from './uiClaims';
+import { formatUiClaim } from './uiClaims';
+import type { LeadershipUiClaim, ExpectedLeadershipContext } from './leadershipClaims';
+import { isLeadershipUiClaim, checkLeadershipUiClaim } from './leadershipClaims';
+import type { ExpectedInFlightMessage, ExpectedNodeState, ExpectedRunState } from './referenceRun';
 
 /** Something that the page shows and that contradicts the expected state of the run. */
-export interface Mismatch {
+export interface UiClaimMismatch {
   readonly claim: UiClaim;
   /** The failure message, with the UI area, the claim and the actual value. */
   readonly said: string;
 }
 
-export function findFalseClaims(
+export function findFalseUiClaims(
   claims: readonly UiClaim[],
-  expected: ExpectedState,
-): readonly Mismatch[] {
+  expected: ExpectedRunState,
+): readonly UiClaimMismatch[] {
   return claims.flatMap((claim) => {
     const actual = checkClaim(claim, expected);
     if (actual === null) return [];
-    return [{ claim, said: `${claim.by}: ${formatClaim(claim)}. In truth: ${actual}` }];
+    return [{ claim, said: `${claim.by}: ${formatUiClaim(claim)}. In truth: ${actual}` }];
   });
 }
 
 /** Returns the actual value, or null if the claim is true. */
-function checkClaim(claim: UiClaim, expected: ExpectedState): string | null {
-  if (isLeadershipClaim(claim)) return checkLeadershipClaim(claim, getLeadershipContext(expected));
+function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
+  if (isLeadershipUiClaim(claim)) return checkLeadershipUiClaim(claim, getLeadershipContext(expected));
   if ('node' in claim) {
     const node = expected.nodes.get(claim.node);
     if (node === undefined) return 'there is no such node';
@@ -61,7 +61,7 @@ function checkClaim(claim: UiClaim, expected: ExpectedState): string | null {
     case 'sending': {
       const { from, to, word } = claim;
       const same = expected.flights.filter(
-        (one) => one.from === from && one.to === to && one.told === word,
+        (one) => one.from === from && one.to === to && one.accessibleLabel === word,
       );
       // Routine messages may only be counted, even if another message with the same label is
       // listed.
@@ -93,14 +93,14 @@ function checkClaim(claim: UiClaim, expected: ExpectedState): string | null {
   }
 }
 
-type NodeClaim = Exclude<Extract<UiClaim, { readonly node: string }>, LeadershipClaim>;
+type NodeClaim = Exclude<Extract<UiClaim, { readonly node: string }>, LeadershipUiClaim>;
 
 function getLeadershipContext({
   standing,
   heard,
   setup,
   flights,
-}: ExpectedState): LeadershipContext {
+}: ExpectedRunState): ExpectedLeadershipContext {
   return {
     standing,
     heard,
@@ -116,8 +116,8 @@ function getLeadershipContext({
 
 function checkNodeClaim(
   claim: NodeClaim,
-  node: ExpectedNode,
-  { flights, us }: ExpectedState,
+  node: ExpectedNodeState,
+  { flights, us }: ExpectedRunState,
 ): string | null {
   switch (claim.on) {
     case 'up':
@@ -180,18 +180,18 @@ function actualUnless(isTrue: boolean, actual: string | number | null): string |
 }
 
 function filterNodes(
-  expected: ExpectedState,
-  predicate: (node: ExpectedNode, id: string) => boolean,
+  expected: ExpectedRunState,
+  predicate: (node: ExpectedNodeState, id: string) => boolean,
 ): readonly string[] {
   return [...expected.nodes].flatMap(([id, node]) => (predicate(node, id) ? [id] : []));
 }
 
 /** True for a running node that believes it is the leader but is not established. */
-function isUnestablishedLeader({ up, seated, believes }: ExpectedNode, id: string): boolean {
+function isUnestablishedLeader({ up, seated, believes }: ExpectedNodeState, id: string): boolean {
   return up && !seated && believes === id;
 }
 
-function getLaneStyle({ up, seated, glyph, believes }: ExpectedNode, id: string): LaneStyle {
+function getLaneStyle({ up, seated, glyph, believes }: ExpectedNodeState, id: string): TimelineLaneStyle {
   if (!up) return 'down';
   if (seated) return 'leads';
   if (glyph === 'crown' || believes === id) return 'claims';
@@ -211,18 +211,18 @@ function checkNodeSet(
   return isTrue ? null : actualIds.length === 0 ? 'none' : actualIds.join(', ');
 }
 
-const hasLabel = ({ written, short }: ExpectedFlight, text: string): boolean =>
+const hasLabel = ({ written, short }: ExpectedInFlightMessage, text: string): boolean =>
   text === written || text === short;
 
 /** Checks that each label matches a message in flight, and that no required message is missing. */
 function checkMessageLabels(
   words: readonly string[],
   some: boolean,
-  flights: readonly ExpectedFlight[],
+  flights: readonly ExpectedInFlightMessage[],
 ): string | null {
   // Match non-routine messages first, so that only optional ones are left over.
   const unmatched = [...flights].sort((a, b) => Number(a.routine) - Number(b.routine));
-  const take = (isIt: (flight: ExpectedFlight) => boolean): boolean => {
+  const take = (isIt: (flight: ExpectedInFlightMessage) => boolean): boolean => {
     const at = unmatched.findIndex(isIt);
     if (at >= 0) unmatched.splice(at, 1);
     return at >= 0;
@@ -233,6 +233,6 @@ function checkMessageLabels(
   return unmatched.every(({ routine }) => some && routine) ? null : formatFlights(flights);
 }
 
-function formatFlights(flights: readonly ExpectedFlight[]): string {
+function formatFlights(flights: readonly ExpectedInFlightMessage[]): string {
   return flights.map(({ from, to, written }) => `“${written}” ${from}>${to}`).join(', ') || 'none';
 }

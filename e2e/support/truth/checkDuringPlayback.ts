@@ -7,20 +7,20 @@ import { findTimeMs } from '../displayedTime';
 import { capturePageSnapshot } from './pageSnapshot';
 import type { PageSnapshot } from './pageSnapshot';
 import type { Page } from 'playwright/test';
-import { findFalseClaims } from './checkClaims';
-import type { Mismatch } from './checkClaims';
-import { readLeadershipMarks } from './readLeadership';
-import { readNodeNames, readStage } from './readStage';
+import { findFalseUiClaims } from './checkClaims';
+import type { UiClaimMismatch } from './checkClaims';
+import { readStageLeadershipClaims } from './readLeadership';
+import { readNodeAriaLabelClaims, readStageClaims } from './readStage';
 import type { CaptionVerifier } from './captionVerifier';
-import { MAX_VERIFIED_EVENTS } from './captionVerifier';
-import { readNodeStateList, readRunSummary } from './readTexts';
-import { readCaptionLeaders } from './readCaptionLeaders';
-import type { ReferenceRun, ExpectedState } from './referenceRun';
+import { MAX_CAPTION_VERIFIED_EVENTS } from './captionVerifier';
+import { readNodeStateListClaims, readRunSummaryClaims } from './readTexts';
+import { readCaptionLeaderClaims } from './readCaptionLeaders';
+import type { ReferenceSimulation, ExpectedRunState } from './referenceRun';
 
 /** Wall-clock playback time before the snapshot is taken. */
 const PLAYBACK_MS = 700;
 
-export async function captureDuringPlayback(page: Page): Promise<PageSnapshot> {
+export async function capturePageDuringPlayback(page: Page): Promise<PageSnapshot> {
   await page.keyboard.press(' ');
   await page.clock.runFor(PLAYBACK_MS);
   const snapshot = await capturePageSnapshot(page);
@@ -29,9 +29,9 @@ export async function captureDuringPlayback(page: Page): Promise<PageSnapshot> {
 }
 
 /** Returns null if playback has already stopped. */
-export function findPlaybackMismatches(
+export function findUiMismatchesInPlayback(
   snapshot: PageSnapshot,
-  run: ReferenceRun,
+  run: ReferenceSimulation,
   verifier: CaptionVerifier,
 ): readonly string[] | null {
   if (!snapshot.playing) return null;
@@ -41,17 +41,17 @@ export function findPlaybackMismatches(
   const stateAtTick = run.after(events, findTimeMs(time) ?? 0);
   const { when, text } = snapshot.caption;
   const frame = findFewestMismatches(run.at(snapshot.us), (state) =>
-    findFalseClaims(
-      [readStage, readNodeNames, readLeadershipMarks].flatMap((read) => read(snapshot)),
+    findFalseUiClaims(
+      [readStageClaims, readNodeAriaLabelClaims, readStageLeadershipClaims].flatMap((read) => read(snapshot)),
       state,
     ),
   );
-  const standing = when === '' ? readCaptionLeaders(snapshot) : [];
-  const words = [...readNodeStateList(snapshot), ...readRunSummary(snapshot), ...standing];
-  const tick = findFalseClaims(words, stateAtTick);
+  const standing = when === '' ? readCaptionLeaderClaims(snapshot) : [];
+  const words = [...readNodeStateListClaims(snapshot), ...readRunSummaryClaims(snapshot), ...standing];
+  const tick = findFalseUiClaims(words, stateAtTick);
   const since = findTimeMs(when);
   const captionErrors =
-    events > MAX_VERIFIED_EVENTS ? [] : verifier.liesInPlay(text, events, since);
+    events > MAX_CAPTION_VERIFIED_EVENTS ? [] : verifier.findPlaybackErrors(text, events, since);
   return [
     ...[...frame, ...tick].map((mismatch) => mismatch.said),
     ...captionErrors.map((mismatch) => `caption: ${mismatch}`),
@@ -59,9 +59,9 @@ export function findPlaybackMismatches(
 }
 
 function findFewestMismatches(
-  states: readonly ExpectedState[],
-  lies: (state: ExpectedState) => readonly Mismatch[],
-): readonly Mismatch[] {
+  states: readonly ExpectedRunState[],
+  lies: (state: ExpectedRunState) => readonly UiClaimMismatch[],
+): readonly UiClaimMismatch[] {
   const [best = []] = states.map((state) => lies(state)).sort((a, b) => a.length - b.length);
   return best;
 }

@@ -161,10 +161,10 @@ function getCutLinks({ ids, linked }: WorldView): ReadonlySet<string> {
  * Classifies a reply by its content, or returns null if the message is not a reply. A vote
  * notification is `either`, because it may or may not match the receiver's own vote.
  */
-export function classifyReply(message: AnyMessage): 'yes' | 'no' | 'either' | null {
+export function classifyVoteReply(message: AnyMessage): 'yes' | 'no' | 'either' | null {
   const type = getBaseType(message);
   if (type === 'NOTIFICATION') return 'either';
-  if (isRejection(message)) return 'no';
+  if (isRejectionMessage(message)) return 'no';
   const result = message['granted'] ?? message['success'] ?? message['done'];
   return result === true || ACCEPTANCE_TYPES.has(type) ? 'yes' : null;
 }
@@ -176,7 +176,7 @@ const getBaseType = ({ type }: AnyMessage): string => type.slice(type.indexOf('/
  * True if the message rejects a request or closes a connection, judged by its content rather than
  * its style.
  */
-export function isRejection(message: AnyMessage): boolean {
+export function isRejectionMessage(message: AnyMessage): boolean {
   const type = getBaseType(message);
   if ([message['granted'], message['success'], message['done']].includes(false)) return true;
   if (type === 'PrepareReply') {
@@ -225,7 +225,7 @@ const ACCEPTANCE_TYPES: ReadonlySet<string> = new Set([
 /**
  * Records the replies that each node received, to check that every drawn vote has actually arrived.
  */
-export class ReplyLog {
+export class ReceivedVoteLog {
   /** The event, link and verdict of each reply. */
   private readonly heard: {
     readonly event: number;
@@ -238,7 +238,7 @@ export class ReplyLog {
   see({ event, message, from, node, after, effects }: Step): void {
     if (event.number <= this.seen || node === null) return;
     this.seen = event.number;
-    const says = message === null || after === null ? null : classifyReply(message);
+    const says = message === null || after === null ? null : classifyVoteReply(message);
     if (says !== null) this.heard.push({ event: event.number, way: `${from}>${node}`, says });
     if (effects.some((effect) => effect.do === 'attempt')) {
       this.asked.push({ event: event.number, node });

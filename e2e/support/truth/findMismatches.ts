@@ -3,42 +3,42 @@
  * that are false.
  */
 import type { UiClaim } from './uiClaims';
-import type { Mismatch } from './checkClaims';
-import { findFalseClaims } from './checkClaims';
+import type { UiClaimMismatch } from './checkClaims';
+import { findFalseUiClaims } from './checkClaims';
 import {
-  readLeadershipMarks,
-  readLegend,
-  readLinkDescriptions,
-  readHeader,
+  readStageLeadershipClaims,
+  readLegendClaims,
+  readCutLinkTextClaims,
+  readPageHeaderClaims,
 } from './readLeadership';
-import { readCaptionLeaders } from './readCaptionLeaders';
-import { readTimeline } from './readTimeline';
+import { readCaptionLeaderClaims } from './readCaptionLeaders';
+import { readTimelineClaims } from './readTimeline';
 import type { PageSnapshot } from './pageSnapshot';
-import { readCaption } from './readCaption';
-import { readNodeNames, readStage } from './readStage';
-import { readLeaderBar, readLeaderBarText } from './readLeaderBar';
-import { readClock, readNodePanel, readNodeStateList, readRunSummary } from './readTexts';
-import type { ExpectedState } from './referenceRun';
+import { readCaptionClaims } from './readCaption';
+import { readNodeAriaLabelClaims, readStageClaims } from './readStage';
+import { readLeaderBarClaims, readLeaderBarTextClaims } from './readLeaderBar';
+import { readClockClaims, readNodePanelClaims, readNodeStateListClaims, readRunSummaryClaims } from './readTexts';
+import type { ExpectedRunState } from './referenceRun';
 
 const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
-  readStage,
-  readNodeNames,
-  readLeaderBar,
-  readLeaderBarText,
-  readTimeline,
-  readNodePanel,
-  readCaption,
-  readNodeStateList,
-  readRunSummary,
-  readClock,
-  readLeadershipMarks,
-  readLegend,
-  readLinkDescriptions,
-  readHeader,
-  readCaptionLeaders,
+  readStageClaims,
+  readNodeAriaLabelClaims,
+  readLeaderBarClaims,
+  readLeaderBarTextClaims,
+  readTimelineClaims,
+  readNodePanelClaims,
+  readCaptionClaims,
+  readNodeStateListClaims,
+  readRunSummaryClaims,
+  readClockClaims,
+  readStageLeadershipClaims,
+  readLegendClaims,
+  readCutLinkTextClaims,
+  readPageHeaderClaims,
+  readCaptionLeaderClaims,
 ];
 
-export function readAllClaims(snapshot: PageSnapshot): readonly UiClaim[] {
+export function readAllUiClaims(snapshot: PageSnapshot): readonly UiClaim[] {
   return READERS.flatMap((read) => read(snapshot));
 }
 
@@ -46,14 +46,14 @@ export function readAllClaims(snapshot: PageSnapshot): readonly UiClaim[] {
  * If several events share a timestamp, the page may show the state after any of them, but all areas
  * must show the same one.
  */
-export function findMismatches(
+export function findUiMismatches(
   snapshot: PageSnapshot,
-  states: readonly ExpectedState[],
-): readonly Mismatch[] {
-  const claims = readAllClaims(snapshot);
-  let fewest: readonly Mismatch[] | null = null;
+  states: readonly ExpectedRunState[],
+): readonly UiClaimMismatch[] {
+  const claims = readAllUiClaims(snapshot);
+  let fewest: readonly UiClaimMismatch[] | null = null;
   for (const state of states) {
-    const found = findFalseClaims(claims, state);
+    const found = findFalseUiClaims(claims, state);
     if (fewest === null || found.length < fewest.length) fewest = found;
   }
   return fewest ?? [];

@@ -3,7 +3,7 @@
  * node kinds and variant-specific labels.
  */
 import type { UiArea } from './uiClaims';
-import type { InjectedError } from './injectedErrors';
+import type { InjectedSnapshotError } from './injectedErrors';
 import type { PageSnapshot } from './pageSnapshot';
 
 const NUMBER = /\d+/;
@@ -13,7 +13,7 @@ const changeId = (text: string): string => String((Number(text) % 9) + 1);
  * Returns copies of a page snapshot with wrong IDs on nodes and messages. The snapshot must show a
  * ring algorithm in mid-election.
  */
-export function injectIdErrors(painted: PageSnapshot): readonly InjectedError[] {
+export function injectWrongRingIds(painted: PageSnapshot): readonly InjectedSnapshotError[] {
   const { nodes, pills, twin, twinMessages, caption } = painted;
   const [pill, ...others] = pills;
   const [node, ...rest] = nodes;
@@ -23,7 +23,7 @@ export function injectIdErrors(painted: PageSnapshot): readonly InjectedError[] 
   if (!isComplete || firstState === undefined || !NUMBER.test(pill.text) || node.plate === '') {
     throw new Error('nothing to lie about');
   }
-  const inject = (by: UiArea, lie: string, changes: Partial<PageSnapshot>): InjectedError => ({
+  const inject = (by: UiArea, lie: string, changes: Partial<PageSnapshot>): InjectedSnapshotError => ({
     by,
     lie,
     painted: { ...painted, ...changes },
@@ -57,14 +57,14 @@ export function injectIdErrors(painted: PageSnapshot): readonly InjectedError[] 
  * Returns copies of a page snapshot with wrong node kinds. The snapshot must show a service and its
  * clients, with the Node panel open for a client.
  */
-export function injectNodeKindErrors(painted: PageSnapshot): readonly InjectedError[] {
+export function injectWrongNodeKinds(painted: PageSnapshot): readonly InjectedSnapshotError[] {
   const { nodes, panel, twin } = painted;
   const client = nodes.find(({ id }) => id === panel?.node);
   const server = nodes.find(({ id }) => id[0] !== client?.id[0]);
   if (panel === null || client === undefined || server === undefined) {
     throw new Error('nothing to lie about');
   }
-  const inject = (by: UiArea, lie: string, changes: Partial<PageSnapshot>): InjectedError => ({
+  const inject = (by: UiArea, lie: string, changes: Partial<PageSnapshot>): InjectedSnapshotError => ({
     by,
     lie,
     painted: { ...painted, ...changes },

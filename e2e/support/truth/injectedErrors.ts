@@ -5,7 +5,7 @@
 import type { UiArea } from './uiClaims';
 import type { PageSnapshot } from './pageSnapshot';
 
-export interface InjectedError {
+export interface InjectedSnapshotError {
   readonly lie: string;
   readonly by: UiArea;
   readonly painted: PageSnapshot;
@@ -15,14 +15,14 @@ export interface InjectedError {
  * Returns copies of a page snapshot, each with one injected error. The snapshot must show an
  * established leader, a follower, a message and an open timeline.
  */
-export function injectGeneralErrors(painted: PageSnapshot): readonly InjectedError[] {
+export function injectGeneralSnapshotErrors(painted: PageSnapshot): readonly InjectedSnapshotError[] {
   const { nodes, strip, timeline, panel, caption } = painted;
   const leader = nodes.find(({ classes }) => classes.includes('is-seated'));
   const other = nodes.find(({ classes }) => !classes.includes('is-seated'));
   if (leader === undefined || other === undefined || timeline === null || panel === null) {
     throw new Error('nothing to lie about');
   }
-  const inject = (by: UiArea, lie: string, changes: Partial<PageSnapshot>): InjectedError => ({
+  const inject = (by: UiArea, lie: string, changes: Partial<PageSnapshot>): InjectedSnapshotError => ({
     by,
     lie,
     painted: { ...painted, ...changes },

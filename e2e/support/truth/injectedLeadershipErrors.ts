@@ -1,26 +1,26 @@
 /** Injects errors about leaders, votes and reasons, so that one UI area contradicts the others. */
 import { parseBelief } from './readLeadership';
 import type { UiArea } from './uiClaims';
-import type { InjectedError } from './injectedErrors';
-import type { MarksSnapshot } from './captureMarks';
+import type { InjectedSnapshotError } from './injectedErrors';
+import type { StageMarksSnapshot } from './captureMarks';
 import type { PageSnapshot } from './pageSnapshot';
 
 const createMarkInjector =
   (painted: PageSnapshot) =>
-  (by: UiArea, lie: string, changes: Partial<MarksSnapshot>): InjectedError => ({
+  (by: UiArea, lie: string, changes: Partial<StageMarksSnapshot>): InjectedSnapshotError => ({
     by,
     lie,
     painted: { ...painted, marks: { ...painted.marks, ...changes } },
   });
 
-const injectCaption = (painted: PageSnapshot, lie: string, text: string): InjectedError => ({
+const injectCaption = (painted: PageSnapshot, lie: string, text: string): InjectedSnapshotError => ({
   by: 'caption',
   lie,
   painted: { ...painted, caption: { ...painted.caption, text } },
 });
 
 /** The snapshot must show two nodes that claim leadership on opposite sides of a partition. */
-export function injectLeaderErrors(painted: PageSnapshot): readonly InjectedError[] {
+export function injectLeaderDisplayErrors(painted: PageSnapshot): readonly InjectedSnapshotError[] {
   const { nodes, marks } = painted;
   const { links, flags, tallies, legend } = marks;
   const crowned = nodes.filter(({ glyph }) => glyph === 'crown');
@@ -33,7 +33,7 @@ export function injectLeaderErrors(painted: PageSnapshot): readonly InjectedErro
     throw new Error('nothing to lie about');
   }
   const inject = createMarkInjector(painted);
-  const withNodeClasses = (id: string, classes: readonly string[]): InjectedError['painted'] => ({
+  const withNodeClasses = (id: string, classes: readonly string[]): InjectedSnapshotError['painted'] => ({
     ...painted,
     nodes: nodes.map((node) => (node.id === id ? { ...node, classes } : node)),
   });
@@ -91,7 +91,7 @@ export function injectLeaderErrors(painted: PageSnapshot): readonly InjectedErro
 }
 
 /** The snapshot must show a rejected vote while a candidate is counting votes. */
-export function injectVoteErrors(painted: PageSnapshot): readonly InjectedError[] {
+export function injectVoteDisplayErrors(painted: PageSnapshot): readonly InjectedSnapshotError[] {
   const { marks, caption, nodes } = painted;
   const { votes, outlines } = marks;
   const [candidate, ring] = Object.entries(votes)[0] ?? [];
@@ -103,7 +103,7 @@ export function injectVoteErrors(painted: PageSnapshot): readonly InjectedError[
     throw new Error(`nothing to lie about: ${caption.text}`);
   }
   const inject = createMarkInjector(painted);
-  const outline = (change: Partial<(typeof outlines)[number]>): Partial<MarksSnapshot> => ({
+  const outline = (change: Partial<(typeof outlines)[number]>): Partial<StageMarksSnapshot> => ({
     outlines: outlines.map((pill, at) => (at === refusal ? { ...pill, ...change } : pill)),
   });
   return [

@@ -8,9 +8,9 @@ import type { LeaderStatus, ExpectedLeadership } from './expectedLeadership';
  * How a link is drawn: up (`whole`), down in both directions (`cut`) or up in one direction
  * (`open`).
  */
-export type LinkStyle = 'whole' | 'cut' | 'open';
+export type DrawnLinkState = 'whole' | 'cut' | 'open';
 
-export type LeadershipClaim =
+export type LeadershipUiClaim =
   /** The node believes it is the leader, and its leader status is one of `among`. */
   | { readonly on: 'crown'; readonly node: string; readonly among: readonly LeaderStatus[] }
   /** The legend explains exactly these leader statuses. */
@@ -40,7 +40,7 @@ export type LeadershipClaim =
        */
       readonly count: number;
     }
-  | { readonly on: 'link'; readonly from: string; readonly to: string; readonly is: LinkStyle }
+  | { readonly on: 'link'; readonly from: string; readonly to: string; readonly is: DrawnLinkState }
   /** Whether any link is drawn as cut. */
   | { readonly on: 'torn'; readonly is: boolean }
   /**
@@ -55,20 +55,20 @@ export type LeadershipClaim =
   /** The algorithm and node count shown in the header. */
   | { readonly on: 'setup'; readonly is: readonly string[] };
 
-const LEADERSHIP_CLAIM_TYPES: ReadonlySet<string> = new Set<LeadershipClaim['on']>([
+const LEADERSHIP_CLAIM_TYPES: ReadonlySet<string> = new Set<LeadershipUiClaim['on']>([
   ...(['crown', 'crowns', 'ballot', 'gauge', 'backers', 'odd', 'refusal', 'link'] as const),
   ...(['torn', 'cuts', 'step', 'asked', 'setup'] as const),
 ]);
 
-export function isLeadershipClaim<T extends { readonly on: string }>(
+export function isLeadershipUiClaim<T extends { readonly on: string }>(
   claim: T,
-): claim is T & LeadershipClaim {
+): claim is T & LeadershipUiClaim {
   return LEADERSHIP_CLAIM_TYPES.has(claim.on);
 }
 
 const formatList = (all: readonly string[]): string => all.join(', ') || 'none';
 
-export function formatLeadershipClaim(claim: LeadershipClaim): string {
+export function formatLeadershipUiClaim(claim: LeadershipUiClaim): string {
   switch (claim.on) {
     case 'crown':
       return `the crown of ${claim.node}: ${claim.among.join(' or ')}`;
@@ -100,7 +100,7 @@ export function formatLeadershipClaim(claim: LeadershipClaim): string {
 }
 
 /** The expected state needed to check leadership claims. */
-export interface LeadershipContext {
+export interface ExpectedLeadershipContext {
   readonly standing: ExpectedLeadership;
   /** The messages in flight, with their labels and whether each is a rejection or a request. */
   readonly flights: readonly {
@@ -121,9 +121,9 @@ export interface LeadershipContext {
 const GAUGE_TOLERANCE = 0.008;
 
 /** Returns the actual value, or null if the claim is true. */
-export function checkLeadershipClaim(
-  claim: LeadershipClaim,
-  context: LeadershipContext,
+export function checkLeadershipUiClaim(
+  claim: LeadershipUiClaim,
+  context: ExpectedLeadershipContext,
 ): string | null {
   const { standing, flights, setup } = context;
   switch (claim.on) {
@@ -212,7 +212,7 @@ function getNodesBetween(order: readonly string[], from: string, to: string): re
 function checkVotes(
   node: string,
   painted: readonly string[],
-  { standing, heard }: LeadershipContext,
+  { standing, heard }: ExpectedLeadershipContext,
 ): string | null {
   const votes = standing.ballots.get(node)?.votes ?? [];
   const isNamed = painted.some((vote) => vote.includes(' '));

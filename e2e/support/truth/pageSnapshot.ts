@@ -4,15 +4,15 @@
  */
 import type { Page } from 'playwright/test';
 import type { CanvasCall } from './canvasRecorder';
-import type { MarksSnapshot } from './captureMarks';
-import { captureMarks } from './captureMarks';
+import type { StageMarksSnapshot } from './captureMarks';
+import { captureStageMarks } from './captureMarks';
 
 export interface HorizontalSpan {
   readonly x: number;
   readonly width: number;
 }
 
-export interface NodeSnapshot {
+export interface RenderedNodeSnapshot {
   readonly id: string;
   readonly classes: readonly string[];
   /** The class of the node's icon, without the `glyph-` prefix. */
@@ -26,7 +26,7 @@ export interface NodeSnapshot {
   readonly y: number;
 }
 
-export interface PillSnapshot {
+export interface MessagePillSnapshot {
   readonly text: string;
   readonly x: number;
   readonly y: number;
@@ -36,14 +36,14 @@ export interface PageSnapshot {
   /** The simulated time that the cluster view shows. */
   readonly us: number;
   readonly playing: boolean;
-  readonly nodes: readonly NodeSnapshot[];
+  readonly nodes: readonly RenderedNodeSnapshot[];
   readonly labels: readonly {
     readonly id: string;
     readonly name: string;
     readonly badge: string;
     readonly flag: string;
   }[];
-  readonly pills: readonly PillSnapshot[];
+  readonly pills: readonly MessagePillSnapshot[];
   /** Paths that draw many small messages at once. */
   readonly small: readonly { readonly look: string; readonly d: string }[];
   readonly messages: 'focus' | 'all';
@@ -84,12 +84,12 @@ export interface PageSnapshot {
     readonly lines: readonly string[];
   } | null;
   readonly lead: string;
-  readonly marks: MarksSnapshot;
+  readonly marks: StageMarksSnapshot;
 }
 
 /** The run must be paused, or the frame loop stopped. */
 export async function capturePageSnapshot(page: Page): Promise<PageSnapshot> {
-  return page.evaluate<PageSnapshot>(`({ ...(${capturePage})(), marks: (${captureMarks})() })`);
+  return page.evaluate<PageSnapshot>(`({ ...(${capturePage})(), marks: (${captureStageMarks})() })`);
 }
 
 /** Runs in the page and reads only what is rendered. */
@@ -135,7 +135,7 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
   const lead = normalizeColor(root.getPropertyValue('--lead'));
 
   const stage = document.querySelector('svg[data-us]');
-  const nodes = all('[data-node]', stage ?? document).map((node): NodeSnapshot => {
+  const nodes = all('[data-node]', stage ?? document).map((node): RenderedNodeSnapshot => {
     const glyph = node.querySelector('[class*="glyph-"]');
     const disc = node.querySelector('.node-disc');
     const [x, y] = getTranslation(node);
@@ -160,7 +160,7 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     }));
   const pills = all('[data-mark="pill"]', stage ?? document)
     .filter((pill) => isShown(pill))
-    .map((pill): PillSnapshot => {
+    .map((pill): MessagePillSnapshot => {
       const [x, y] = getTranslation(pill);
       return { text: text(pill.querySelector('.pill-word')), x, y };
     });

@@ -3,10 +3,10 @@
  * times with the leader bar and the keyboard.
  */
 import { loadAlgorithm, algorithmRegistry } from '../../../src/algorithms/registry';
-import { TrialRandom } from '../../../src/fuzz/trialRandom';
+import { FuzzTrialRandom } from '../../../src/fuzz/trialRandom';
 import type { Algorithm } from '../../../src/engine/protocol';
 import type { FuzzTrial } from '../../../src/fuzz/generateTrial';
-import { generateTrial as drawTrial } from '../../../src/fuzz/generateTrial';
+import { generateFuzzTrial as drawTrial } from '../../../src/fuzz/generateTrial';
 import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
 import type { Scenario } from '../../../src/scenario/types';
 import type { ConclavePage } from '../conclavePage';
@@ -16,13 +16,13 @@ import { expect } from '../fixtures';
 import type { PageSnapshot } from './pageSnapshot';
 import { capturePageSnapshot } from './pageSnapshot';
 import { CaptionVerifier } from './captionVerifier';
-import { ReferenceRun } from './referenceRun';
+import { ReferenceSimulation } from './referenceRun';
 
 /**
  * The number of points in time checked in each random run. The share link opens at the first, and
  * seeking reaches the others.
  */
-export const SAMPLES_PER_RUN = 5;
+export const CHECKPOINTS_PER_RANDOM_RUN = 5;
 const MAX_NODES = 25;
 /**
  * Retries and duplicates can cause hundreds of thousands of events. Other tests cover those runs.
@@ -48,12 +48,12 @@ export interface RandomRun {
   readonly name: string;
   /** The algorithm and variant. */
   readonly form: string;
-  readonly run: ReferenceRun;
+  readonly run: ReferenceSimulation;
   readonly sworn: CaptionVerifier;
   readonly fragment: string;
   /** The time at which the link opens. */
   readonly us: number;
-  readonly draws: TrialRandom;
+  readonly draws: FuzzTrialRandom;
 }
 
 /** An algorithm, or one of its variants. */
@@ -112,14 +112,14 @@ export async function generateRandomRun(number: number): Promise<RandomRun | nul
   const kinds = await listAlgorithmCases();
   const kind = kinds[number % kinds.length];
   if (kind === undefined) throw new Error('nothing to look at');
-  const draws = new TrialRandom(`one truth/${number}`);
+  const draws = new FuzzTrialRandom(`one truth/${number}`);
   // Small clusters show all labels, and large ones are drawn differently.
   const nodes = draws.chance(2, 3) ? draws.integer(1, 9) : draws.integer(10, MAX_NODES);
   const trial = generateTrial(kind, number, nodes);
   const messages = draws.pick(['all', 'focus'] as const);
   const scenario: Scenario = { ...trial.scenario, view: { messages } };
-  const run = await ReferenceRun.of(scenario);
-  const atUs = draws.integer(0, trial.calmUs);
+  const run = await ReferenceSimulation.of(scenario);
+  const atUs = draws.integer(0, trial.faultsEndUs);
   // Check up to twice the opening time, because the leader bar allows seeking that far.
   if (!run.isCalm(2 * atUs, MAX_EVENTS)) return null;
   const [first] = run.at(atUs);
@@ -159,7 +159,7 @@ export async function openRandomRun(
 export async function seekRandomly(
   { page }: ConclavePage,
   { strip }: PageSnapshot,
-  draws: TrialRandom,
+  draws: FuzzTrialRandom,
 ): Promise<void> {
   const { x, y, width } = strip.box;
   if (draws.chance(1, 3)) {

@@ -5,7 +5,7 @@
 import { findTimeMs } from '../displayedTime';
 import type { UiClaim } from './uiClaims';
 import type { PageSnapshot } from './pageSnapshot';
-import { splitCaption } from './splitCaption';
+import { splitCaptionIntoEventAndStatus } from './splitCaption';
 
 type ClaimWithoutArea = UiClaim extends infer C
   ? C extends UiClaim
@@ -102,10 +102,10 @@ const ATTEMPT_PATTERN = /\b(term|ballot|epoch|round|id) (\d+)\b(?![.:]\w)/gi;
 /** The ID or ballot in a message's name. A dropped message ("The … message") may carry one that no node remembers. */
 const MESSAGE_NUMBER_PATTERN = /\b(ELECTION|ELECTED|PROBE|Prepare|Promise)\((\d+)\)(?! message)/g;
 
-export function readCaption({ caption, nodes }: PageSnapshot): readonly UiClaim[] {
+export function readCaptionClaims({ caption, nodes }: PageSnapshot): readonly UiClaim[] {
   const by = 'caption';
   const { when, text } = caption;
-  const { event } = splitCaption(text);
+  const { event } = splitCaptionIntoEventAndStatus(text);
   const claims: UiClaim[] = [];
   for (const [regex, getClaims] of SENTENCES) {
     const match = regex.exec(event) ?? regex.exec(text);

@@ -42,7 +42,7 @@ const RULES: readonly LeaderSentenceRule[] = [
 ];
 
 /** The claims apply to the time that the caption describes. */
-export function readCaptionLeaders({ caption }: PageSnapshot): readonly UiClaim[] {
+export function readCaptionLeaderClaims({ caption }: PageSnapshot): readonly UiClaim[] {
   const by = 'caption';
   const { text } = caption;
   const claims: UiClaim[] = [];

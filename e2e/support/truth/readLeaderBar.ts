@@ -14,7 +14,7 @@ const EDGE_PX = 3.6;
 const TINTS = 6;
 const PATTERNS = 4;
 
-export function readLeaderBar({ strip, nodes }: PageSnapshot): readonly UiClaim[] {
+export function readLeaderBarClaims({ strip, nodes }: PageSnapshot): readonly UiClaim[] {
   const by = 'strip';
   const { bands, gaps, crowds, lines, headX } = strip;
   if (crowds.some((crowd) => touches(crowd, headX))) return [];
@@ -61,7 +61,7 @@ export function readLeaderBar({ strip, nodes }: PageSnapshot): readonly UiClaim[
  * Parses a time such as `612 ms, ` followed by `n3 is the leader`, `n1, n3 are leaders`, `n3 is the
  * leader (stale: n1)` or `no leader`.
  */
-export function readLeaderBarText({ strip }: PageSnapshot): readonly UiClaim[] {
+export function readLeaderBarTextClaims({ strip }: PageSnapshot): readonly UiClaim[] {
   const by = 'strip in words';
   const [, time = '', who = ''] = /^(\S+ \w+), (.*)$/.exec(strip.words) ?? [];
   const ms = findTimeMs(time);

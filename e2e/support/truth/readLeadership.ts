@@ -3,15 +3,15 @@
  * Marks without text are read from their geometry.
  */
 import type { UiClaim } from './uiClaims';
-import type { LinkStyle } from './leadershipClaims';
+import type { DrawnLinkState } from './leadershipClaims';
 import type { VoteRingSnapshot } from './captureMarks';
-import type { PageSnapshot, NodeSnapshot } from './pageSnapshot';
-import { findPossibleLinks } from './readStage';
+import type { PageSnapshot, RenderedNodeSnapshot } from './pageSnapshot';
+import { findLinksNearPoint } from './readStage';
 import type { LeaderStatus } from './expectedLeadership';
 
 const FULL_CIRCLE = 2 * Math.PI;
 
-export function readLeadershipMarks(snapshot: PageSnapshot): readonly UiClaim[] {
+export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
   const { nodes, marks } = snapshot;
   const { votes, tallies, flags, outlines } = marks;
@@ -31,7 +31,7 @@ export function readLeadershipMarks(snapshot: PageSnapshot): readonly UiClaim[] 
       { by, on: 'believes', node, is: parseBelief(word) },
     ]),
     ...outlines.flatMap(({ shape, signed, ...pill }): readonly UiClaim[] => {
-      const ways = findPossibleLinks(pill, nodes);
+      const ways = findLinksNearPoint(pill, nodes);
       const isClear = signed === (shape === 'refusal' || shape === 'grant');
       if (!isClear) return [{ by, on: 'unreadable', text: `${pill.text}: a ${shape}` }];
       const count = outlines.filter((one) => one.text === pill.text && one.shape === shape).length;
@@ -100,7 +100,7 @@ function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
   const { whole = '', cut = '', stub = '', open = '', step = '', closed = '' } = marks.links;
   const claims: UiClaim[] = [];
-  const add = (d: string, every: number, is: LinkStyle): void => {
+  const add = (d: string, every: number, is: DrawnLinkState): void => {
     const parts = parseSubpaths(d);
     for (let at = 0; at < parts.length; at += every) {
       const start = (parts[at] ?? []).slice(0, 2);
@@ -154,7 +154,7 @@ const MAX_LINK_OFFSET_PX = 6.5;
 
 /** Returns the two nodes that a line connects, or null if there are none. */
 function findLinkEndpoints(
-  nodes: readonly NodeSnapshot[],
+  nodes: readonly RenderedNodeSnapshot[],
   [x1 = 0, y1 = 0]: readonly number[],
   [x2 = 0, y2 = 0]: readonly number[],
 ): readonly [string, string] | null {
@@ -183,7 +183,7 @@ function findLinkEndpoints(
 }
 
 /** Extracts the leader statuses that the legend explains, and what its other entries imply. */
-export function readLegend({ marks, playing }: PageSnapshot): readonly UiClaim[] {
+export function readLegendClaims({ marks, playing }: PageSnapshot): readonly UiClaim[] {
   const by = 'legend';
   // During playback, obsolete legend entries remain for a while.
   if (playing || marks.legend.length === 0) return [];
@@ -202,7 +202,7 @@ export function readLegend({ marks, playing }: PageSnapshot): readonly UiClaim[]
 }
 
 /** Extracts the cut network links from the screen reader description. */
-export function readLinkDescriptions({ marks }: PageSnapshot): readonly UiClaim[] {
+export function readCutLinkTextClaims({ marks }: PageSnapshot): readonly UiClaim[] {
   const by = 'text twin';
   const cuts: string[] = [];
   let all = true;
@@ -235,6 +235,6 @@ export function readLinkDescriptions({ marks }: PageSnapshot): readonly UiClaim[
   return [{ by, on: 'cuts', are: cuts, all }];
 }
 
-export function readHeader({ marks }: PageSnapshot): readonly UiClaim[] {
+export function readPageHeaderClaims({ marks }: PageSnapshot): readonly UiClaim[] {
   return [{ by: 'title row', on: 'setup', is: marks.title }];
 }

@@ -38,7 +38,7 @@ const BADGE = /^[a-z]+ \d+$/;
  * Parses a node's description, given without the node's name. For a crashed node, the only result
  * is that it is down. Otherwise the role is the text before the term and the believed leader.
  */
-export function readNodeDescription(
+export function parseNodeDescriptionClaims(
   by: UiArea,
   node: string,
   description: string,

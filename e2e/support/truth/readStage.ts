@@ -3,10 +3,10 @@
  * accessible names.
  */
 import type { UiClaim } from './uiClaims';
-import { readNodeDescription } from './readNodeDescription';
-import type { PageSnapshot, NodeSnapshot, PillSnapshot } from './pageSnapshot';
+import { parseNodeDescriptionClaims } from './readNodeDescription';
+import type { PageSnapshot, RenderedNodeSnapshot, MessagePillSnapshot } from './pageSnapshot';
 
-type Point = Pick<PillSnapshot, 'x' | 'y'>;
+type Point = Pick<MessagePillSnapshot, 'x' | 'y'>;
 
 /** The farthest that a message label may be drawn from the line between its sender and receiver. */
 const MAX_PILL_OFFSET_PX = 70;
@@ -14,7 +14,7 @@ const MAX_PILL_OFFSET_PX = 70;
 /** The approximate radius of a drawn node. */
 const NODE_RADIUS_PX = 30;
 
-export function readStage(snapshot: PageSnapshot): readonly UiClaim[] {
+export function readStageClaims(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
   return [
     { by, on: 'nodes', ids: snapshot.nodes.map(({ id }) => id) },
@@ -26,17 +26,17 @@ export function readStage(snapshot: PageSnapshot): readonly UiClaim[] {
   ];
 }
 
-export function readNodeNames({ nodes }: PageSnapshot): readonly UiClaim[] {
+export function readNodeAriaLabelClaims({ nodes }: PageSnapshot): readonly UiClaim[] {
   return nodes.flatMap(({ id, name }): readonly UiClaim[] => {
     const by = 'names of the nodes';
     const [, named = '', words = ''] = /^(\w+): (.*)$/.exec(name) ?? [];
     if (named !== id) return [{ by, on: 'unreadable', text: name }];
-    return readNodeDescription(by, id, words);
+    return parseNodeDescriptionClaims(by, id, words);
   });
 }
 
 function readNodeMarks(
-  { id: node, classes, glyph, fill, plate }: NodeSnapshot,
+  { id: node, classes, glyph, fill, plate }: RenderedNodeSnapshot,
   lead: string,
 ): readonly UiClaim[] {
   const by = 'stage';
@@ -73,7 +73,7 @@ function readLabel(
  * Detects whether one kind of node (identified by its first letter) is entirely above another.
  * Nodes off to the side are ignored.
  */
-function readTiers(nodes: readonly NodeSnapshot[]): string {
+function readTiers(nodes: readonly RenderedNodeSnapshot[]): string {
   const getXRange = (letter: string): readonly [number, number] => {
     const xs = nodes.filter(({ id }) => id[0] === letter).map(({ x }) => x);
     return [Math.min(...xs), Math.max(...xs)];
@@ -106,15 +106,15 @@ function readMessages(snapshot: PageSnapshot): readonly UiClaim[] {
       by,
       on: 'flight',
       word: pill.text,
-      ways: findPossibleLinks(pill, nodes),
+      ways: findLinksNearPoint(pill, nodes),
     })),
   ];
 }
 
 /** Returns the directed links, such as `n1>n2`, that a pill at this point could be on. */
-export function findPossibleLinks(
+export function findLinksNearPoint(
   { x, y }: Point,
-  nodes: readonly NodeSnapshot[],
+  nodes: readonly RenderedNodeSnapshot[],
 ): readonly string[] {
   const links: string[] = [];
   for (const from of nodes) {

@@ -1,10 +1,10 @@
 /** Extracts claims from the text alternative, the Node panel and the clock. */
 import { findTimeMs } from '../displayedTime';
 import type { UiClaim } from './uiClaims';
-import { readNodeDescription } from './readNodeDescription';
+import { parseNodeDescriptionClaims } from './readNodeDescription';
 import type { PageSnapshot } from './pageSnapshot';
 
-export function readNodeStateList({ twin }: PageSnapshot): readonly UiClaim[] {
+export function readNodeStateListClaims({ twin }: PageSnapshot): readonly UiClaim[] {
   const by = 'text twin';
   const parsed = twin.map((line) => /^(\w+): (.*)$/.exec(line));
   return [
@@ -14,7 +14,7 @@ export function readNodeStateList({ twin }: PageSnapshot): readonly UiClaim[] {
       if (node === undefined || words === undefined) {
         return [{ by, on: 'unreadable', text: twin[index] ?? '' }];
       }
-      return readNodeDescription(by, node, words);
+      return parseNodeDescriptionClaims(by, node, words);
     }),
   ];
 }
@@ -23,7 +23,7 @@ export function readNodeStateList({ twin }: PageSnapshot): readonly UiClaim[] {
  * Parses a summary such as `At 812.4 ms, after event 209. The run is paused. Leader: n3.` and the
  * list of messages in flight.
  */
-export function readRunSummary({ twinNow, twinMessages }: PageSnapshot): readonly UiClaim[] {
+export function readRunSummaryClaims({ twinNow, twinMessages }: PageSnapshot): readonly UiClaim[] {
   const by = 'text twin';
   const [, time = '', count] = /^At (\S+ \w+), after event ([\d,]+)\./.exec(twinNow) ?? [];
   const ms = findTimeMs(time);
@@ -71,12 +71,12 @@ function readMessageList(lines: readonly string[]): readonly UiClaim[] {
 
 const parseNumber = (text: string): number => Number(text.replaceAll(',', ''));
 
-export function readNodePanel({ panel }: PageSnapshot): readonly UiClaim[] {
+export function readNodePanelClaims({ panel }: PageSnapshot): readonly UiClaim[] {
   if (panel === null) return [];
   const by = 'panel';
   const { node, words, rows, timers, lines } = panel;
   const claims: UiClaim[] = [
-    ...readNodeDescription(by, node, words),
+    ...parseNodeDescriptionClaims(by, node, words),
     { by, on: 'timers', node, count: timers },
   ];
   for (const { name, value } of rows) claims.push({ by, on: 'variable', node, name, is: value });
@@ -87,7 +87,7 @@ export function readNodePanel({ panel }: PageSnapshot): readonly UiClaim[] {
   return claims;
 }
 
-export function readClock({ clock, event }: PageSnapshot): readonly UiClaim[] {
+export function readClockClaims({ clock, event }: PageSnapshot): readonly UiClaim[] {
   const by = 'clock';
   const ms = findTimeMs(clock);
   if (ms === null) return [{ by, on: 'unreadable', text: clock }];

@@ -2,7 +2,7 @@
  * Extracts claims from the timeline's recorded canvas calls. Rows are found by their labels, and a
  * row's style at the playhead gives the node's state.
  */
-import type { UiClaim, LaneStyle } from './uiClaims';
+import type { UiClaim, TimelineLaneStyle } from './uiClaims';
 import type { CanvasCall } from './canvasRecorder';
 import type { PageSnapshot } from './pageSnapshot';
 
@@ -24,7 +24,7 @@ interface Row {
   readonly y: number;
 }
 
-export function readTimeline({ timeline, nodes, us }: PageSnapshot): readonly UiClaim[] {
+export function readTimelineClaims({ timeline, nodes, us }: PageSnapshot): readonly UiClaim[] {
   // Nothing is drawn at time zero.
   if (timeline === null || timeline.drawn.length === 0 || us === 0) return [];
   const by = 'timeline';
@@ -70,7 +70,7 @@ function findPlayheadX(drawn: readonly CanvasCall[]): number | null {
 interface Span {
   readonly from: number;
   readonly to: number;
-  readonly look: LaneStyle | 'paused';
+  readonly look: TimelineLaneStyle | 'paused';
 }
 
 function readLaneStyle(

@@ -2,7 +2,7 @@
  * Computes the expected state by replaying the scenario in Node. It shares only the kernel, the
  * algorithm and its presentation texts with the page.
  */
-import { selectVariant } from '../../../src/engine/variants';
+import { selectAlgorithmVariant } from '../../../src/engine/variants';
 import { Kernel } from '../../../src/engine/kernel';
 import type {
   Algorithm,
@@ -16,9 +16,9 @@ import { buildRunSpec } from '../../../src/scenario/buildRunSpec';
 import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
 import type { Scenario } from '../../../src/scenario/types';
 import type { ExpectedLeadership } from './expectedLeadership';
-import { ReplyLog, isRejection as saysNo, computeExpectedLeadership } from './expectedLeadership';
+import { ReceivedVoteLog, isRejectionMessage as saysNo, computeExpectedLeadership } from './expectedLeadership';
 
-export interface ExpectedNode {
+export interface ExpectedNodeState {
   readonly up: boolean;
   readonly paused: boolean;
   readonly role: string;
@@ -40,11 +40,11 @@ export interface ExpectedNode {
   readonly votes: string;
 }
 
-export interface ExpectedFlight {
+export interface ExpectedInFlightMessage {
   readonly from: string;
   readonly to: string;
   /** The message's label in the screen reader description. */
-  readonly told: string;
+  readonly accessibleLabel: string;
   /** The full label on the pill. `short` is used when there is no space for it. */
   readonly written: string;
   readonly short: string;
@@ -56,23 +56,23 @@ export interface ExpectedFlight {
 }
 
 /** The state of the run after a given number of events. */
-export interface ExpectedState {
+export interface ExpectedRunState {
   readonly us: Micros;
   readonly events: number;
-  readonly nodes: ReadonlyMap<string, ExpectedNode>;
+  readonly nodes: ReadonlyMap<string, ExpectedNodeState>;
   /**
    * Which kind of node is drawn above which, by name prefix, such as `n over c`. Empty if the nodes
    * are not arranged in rows.
    */
   readonly tiers: string;
-  readonly flights: readonly ExpectedFlight[];
+  readonly flights: readonly ExpectedInFlightMessage[];
   /**
    * The node that handled the last event. Null before the first event, and after a command or a
    * dropped message.
    */
   readonly actor: string | null;
   /** The nodes just before the first event at this timestamp. */
-  readonly before: ReadonlyMap<string, ExpectedNode>;
+  readonly before: ReadonlyMap<string, ExpectedNodeState>;
   /** Every number in any state or message. An attempt number in a caption must be one of these. */
   readonly numbers: ReadonlySet<number>;
   readonly standing: ExpectedLeadership;
@@ -94,10 +94,10 @@ interface Checkpoint {
   readonly last: Step | null;
 }
 
-export class ReferenceRun {
+export class ReferenceSimulation {
   private readonly frames: Checkpoint[] = [];
   private last: Step | null = null;
-  private readonly answers = new ReplyLog();
+  private readonly answers = new ReceivedVoteLog();
 
   /** The event at which each node first became an established leader, keyed by `node attempt`. */
   private readonly seatedBy = new Map<string, number>();
@@ -111,11 +111,11 @@ export class ReferenceRun {
     this.keep();
   }
 
-  static async of(scenario: Scenario): Promise<ReferenceRun> {
+  static async of(scenario: Scenario): Promise<ReferenceSimulation> {
     const algorithm = await loadAlgorithmWithWorkload(scenario.algorithm, scenario.workload?.kind);
     if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
-    const variant = selectVariant(algorithm, scenario.params);
-    return new ReferenceRun(scenario, variant, new Kernel(buildRunSpec(scenario, algorithm)));
+    const variant = selectAlgorithmVariant(algorithm, scenario.params);
+    return new ReferenceSimulation(scenario, variant, new Kernel(buildRunSpec(scenario, algorithm)));
   }
 
   /** Runs for `events` events or until the run ends, and returns the position. */
@@ -137,10 +137,10 @@ export class ReferenceRun {
    * Returns the possible states at this time. There are several if events share the timestamp,
    * because the user can stop between them.
    */
-  at(us: Micros): readonly ExpectedState[] {
+  at(us: Micros): readonly ExpectedRunState[] {
     this.rewind(us);
     const { kernel } = this;
-    const found: ExpectedState[] = [];
+    const found: ExpectedRunState[] = [];
     let before = this.nodes();
     for (;;) {
       if (kernel.events > this.known + SNAPSHOT_INTERVAL) this.keep();
@@ -154,7 +154,7 @@ export class ReferenceRun {
   }
 
   /** Returns the state after `events` events, at the time `ms`. */
-  after(events: number, ms: number): ExpectedState {
+  after(events: number, ms: number): ExpectedRunState {
     const checkpoint = this.frames.findLast((one) => one.events <= events) ?? this.frames[0];
     this.restore(checkpoint);
     while (this.kernel.events < events && this.kernel.step());
@@ -188,12 +188,12 @@ export class ReferenceRun {
     this.last = checkpoint.last;
   }
 
-  private nodes(): ReadonlyMap<string, ExpectedNode> {
+  private nodes(): ReadonlyMap<string, ExpectedNodeState> {
     const { view } = this.kernel;
     return new Map(view.ids.map((id) => [id, this.node(view.node(id))]));
   }
 
-  private now(us: Micros, before: ReadonlyMap<string, ExpectedNode>): ExpectedState {
+  private now(us: Micros, before: ReadonlyMap<string, ExpectedNodeState>): ExpectedRunState {
     const { view } = this.kernel;
     const nodes = this.nodes();
     const flights = this.kernel.flights();
@@ -235,7 +235,7 @@ export class ReferenceRun {
     return isBoth ? `${upper} over ${lower}` : '';
   }
 
-  private node(node: NodeView): ExpectedNode {
+  private node(node: NodeView): ExpectedNodeState {
     const { presentation } = this.algorithm;
     const { view } = this.kernel;
     const kind = presentation.kinds?.[node.kind];
@@ -300,7 +300,7 @@ export class ReferenceRun {
     return `${ring.voters.filter(({ vote }) => vote === 'yes').length} of ${ring.notch}`;
   }
 
-  private flight({ from, to, message, sentUs }: InFlightMessage): ExpectedFlight {
+  private flight({ from, to, message, sentUs }: InFlightMessage): ExpectedInFlightMessage {
     const { presentation } = this.algorithm;
     const style = presentation.messages[message.type]?.(message);
     const carries = String(style?.carries ?? '').slice(0, MAX_LABEL_CHARACTERS);
@@ -311,7 +311,7 @@ export class ReferenceRun {
     const routine = presentation.routine(message);
     const refuses = saysNo(message);
     const asks = style?.shape === 'request' && !routine;
-    return { from, to, told, written, short, routine, sentUs, refuses, asks };
+    return { from, to, accessibleLabel: told, written, short, routine, sentUs, refuses, asks };
   }
 
   private word(key: string): string {

@@ -36,12 +36,12 @@ const STATUS_SENTENCE = new RegExp(
   ].join('|'),
 );
 
-export interface CaptionParts {
+export interface CaptionEventAndStatus {
   readonly event: string;
   readonly standing: string;
 }
 
-export function splitCaption(text: string): CaptionParts {
+export function splitCaptionIntoEventAndStatus(text: string): CaptionEventAndStatus {
   const sentences = text.split(/(?<=\.) (?=\S)/);
   const isStatus = (sentence: string): boolean => STATUS_SENTENCE.test(sentence);
   return {

@@ -3,8 +3,8 @@
  * types, so they can be checked against the same expected state.
  */
 
-import type { LeadershipClaim } from './leadershipClaims';
-import { formatLeadershipClaim } from './leadershipClaims';
+import type { LeadershipUiClaim } from './leadershipClaims';
+import { formatLeadershipUiClaim } from './leadershipClaims';
 
 /** The areas of the page that show the run's state. */
 export type UiArea =
@@ -22,11 +22,11 @@ export type UiArea =
   | 'clock';
 
 /** How a timeline lane is drawn at a given time. */
-export type LaneStyle = 'leads' | 'claims' | 'stands' | 'down' | 'plain';
+export type TimelineLaneStyle = 'leads' | 'claims' | 'stands' | 'down' | 'plain';
 
 /** One statement that can be read from a UI area. */
 export type UiClaim = { readonly by: UiArea } & (
-  | LeadershipClaim
+  | LeadershipUiClaim
   | { readonly on: 'nodes'; readonly ids: readonly string[] }
   | { readonly on: 'up'; readonly node: string; readonly is: boolean }
   | { readonly on: 'paused'; readonly node: string; readonly is: boolean }
@@ -59,7 +59,7 @@ export type UiClaim = { readonly by: UiArea } & (
       readonly maybe: readonly string[];
     }
   /** The lane has one of these styles. There are several if the playhead is close to an edge. */
-  | { readonly on: 'look'; readonly node: string; readonly among: readonly LaneStyle[] }
+  | { readonly on: 'look'; readonly node: string; readonly among: readonly TimelineLaneStyle[] }
   /** The number of events handled so far. */
   | { readonly on: 'events'; readonly count: number }
   | { readonly on: 'instant'; readonly ms: number; readonly within: number }
@@ -102,7 +102,7 @@ export type UiClaim = { readonly by: UiArea } & (
 const formatList = (ids: readonly (string | number)[]): string =>
   ids.length === 0 ? 'none' : ids.join(', ');
 
-export function formatClaim(claim: UiClaim): string {
+export function formatUiClaim(claim: UiClaim): string {
   switch (claim.on) {
     case 'nodes':
       return `the nodes are ${formatList(claim.ids)}`;
@@ -163,7 +163,7 @@ export function formatClaim(claim: UiClaim): string {
     case 'unreadable':
       return `“${claim.text}”, which this test cannot read`;
     default:
-      return formatLeadershipClaim(claim);
+      return formatLeadershipUiClaim(claim);
   }
 }
 

@@ -6,7 +6,7 @@
  */
 import type { Algorithm } from '../../engine/protocol';
 import { findEffectiveLeader } from '../../sdk/effectiveLeader';
-import { buildGuards, buildPseudocode } from '../../sdk/ruleTable';
+import { buildRuleConditionEvaluators, buildPseudocode } from '../../sdk/ruleTable';
 import { presentation } from './presentation/visuals';
 import { garciaMolinaPresentation } from './presentation/garcia-molina/visuals';
 import { garciaMolinaLayer } from './protocol/garcia-molina/layer';
@@ -45,5 +45,5 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules: buildPseudocode(bullyRules),
   presentation,
-  guards: buildGuards({ ...bullyRules, ...originalTable }),
+  guards: buildRuleConditionEvaluators({ ...bullyRules, ...originalTable }),
 };

@@ -2,11 +2,11 @@
  * The built-in Bully scenarios. Tests verify each scenario's description (its `watch` text), so
  * they fail if a change to defaults or behavior makes a description wrong.
  */
-import type { Preset } from '../../engine/protocol';
+import type { ScenarioPreset } from '../../engine/protocol';
 
 export { scenarioTexts } from './presentation/scenarioTexts';
 
-function createPreset(id: string, scenario: Preset['scenario']): Preset {
+function createPreset(id: string, scenario: ScenarioPreset['scenario']): ScenarioPreset {
   return { id, title: `preset.${id}.title`, watch: `preset.${id}.watch`, scenario };
 }
 
@@ -21,7 +21,7 @@ const TEXTBOOK_BASE = {
 
 const GARCIA_MOLINA_BASE = { ...TEXTBOOK_BASE, params: { variant: 'garcia-molina' } } as const;
 
-export const scenarios: readonly Preset[] = [
+export const scenarios: readonly ScenarioPreset[] = [
   createPreset('leader-crashes', {
     ...TEXTBOOK_BASE,
     name: 'Leader crash',

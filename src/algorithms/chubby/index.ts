@@ -9,8 +9,8 @@ import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { createClientNodes, paramSpecs, resolveParams } from './protocol/params';
 import { clientLayer, replicaLayer } from './protocol/layers';
-import { buildGuards } from '../../sdk/ruleTable';
-import { rules, ruleTable } from './presentation/rules';
+import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
+import { rules, chubbyRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'chubby',
@@ -31,5 +31,5 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules,
   presentation,
-  guards: buildGuards(ruleTable),
+  guards: buildRuleConditionEvaluators(chubbyRuleTable),
 };

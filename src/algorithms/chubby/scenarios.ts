@@ -2,7 +2,7 @@
  * Built-in Chubby scenarios: typical failover, best and worst cases, and lease and session
  * failures.
  */
-import type { Json, Preset } from '../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../engine/protocol';
 
 /** Session timings at one tenth of the paper's values, so that expiry is quick enough to watch. */
 const FAST_PARAMS = {
@@ -14,7 +14,7 @@ const FAST_PARAMS = {
   lockDelayMs: 2000,
 } as const;
 
-function createPreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function createPreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -44,7 +44,7 @@ function createOutage(untilMs: number): Json {
   ];
 }
 
-export const scenarios: readonly Preset[] = [
+export const scenarios: readonly ScenarioPreset[] = [
   createPreset('typical', { commands: [{ atMs: 2000, do: 'crash', node: 'leader' }] }),
   createPreset('best', { commands: [{ atMs: 2000, do: 'act', node: 'c1', action: 'release' }] }),
   createPreset('worst', { commands: [{ atMs: 2000, do: 'crash', node: 'c1' }] }),

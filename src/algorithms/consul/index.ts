@@ -4,8 +4,8 @@
  * guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { getEmbeddedRuleConditions, embeddedRaftLayer } from '../raft/embedded';
-import { buildGuards } from '../../sdk/ruleTable';
+import { getEmbeddedRaftRuleConditions, embeddedRaftLayer } from '../raft/embedded';
+import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { RAFT_EMBEDDING, findLockHolder, findRaftLeader } from './protocol/authority';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
@@ -16,7 +16,7 @@ import {
   resolveParams,
 } from './protocol/params';
 import { consulClientLayer, consulServerLayer } from './protocol/layers';
-import { consulRules, consulRuleTable } from './presentation/rules';
+import { consulPseudocodeRules, consulRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'consul',
@@ -39,7 +39,7 @@ export const algorithm: Algorithm = {
   authority: findLockHolder,
   storeLeader: findRaftLeader,
   electionMessages: ELECTION_MESSAGES,
-  rules: consulRules,
+  rules: consulPseudocodeRules,
   presentation,
-  guards: { ...buildGuards(consulRuleTable), ...getEmbeddedRuleConditions(RAFT_EMBEDDING) },
+  guards: { ...buildRuleConditionEvaluators(consulRuleTable), ...getEmbeddedRaftRuleConditions(RAFT_EMBEDDING) },
 };

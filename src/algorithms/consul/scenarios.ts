@@ -1,5 +1,5 @@
 /** Built-in Consul scenarios: a typical failover, the best and worst cases, and failure modes. */
-import type { Json, Preset } from '../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../engine/protocol';
 
 export { scenarioTexts } from './presentation/scenarioTexts';
 
@@ -12,7 +12,7 @@ const SHORT_TIMEOUTS = {
   heartbeatMs: 30,
 } as const;
 
-function definePreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function definePreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -30,7 +30,7 @@ function definePreset(id: string, scenario: { readonly [key: string]: Json }): P
   };
 }
 
-export const scenarios: readonly Preset[] = [
+export const scenarios: readonly ScenarioPreset[] = [
   definePreset('typical', { commands: [{ atMs: 3000, do: 'crash', node: 'leader' }] }),
   definePreset('best', {
     commands: [{ atMs: 3000, do: 'act', node: 'leader', action: 'release' }],

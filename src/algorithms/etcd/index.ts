@@ -4,14 +4,14 @@
  * the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { getEmbeddedRuleConditions, embeddedRaftLayer } from '../raft/embedded';
+import { getEmbeddedRaftRuleConditions, embeddedRaftLayer } from '../raft/embedded';
 import { RAFT_EMBEDDING, findElectionLeader, findRaftLeader } from './protocol/authority';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { createServerNodes, etcdParamSpecs, resolveParams } from './protocol/params';
 import { etcdClientLayer, etcdServerLayer } from './protocol/layers';
-import { buildGuards } from '../../sdk/ruleTable';
-import { etcdRules, etcdRuleTable } from './presentation/rules';
+import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
+import { etcdPseudocodeRules, etcdRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'etcd',
@@ -35,7 +35,7 @@ export const algorithm: Algorithm = {
   authority: findElectionLeader,
   storeLeader: findRaftLeader,
   electionMessages: ELECTION_MESSAGES,
-  rules: etcdRules,
+  rules: etcdPseudocodeRules,
   presentation,
-  guards: { ...buildGuards(etcdRuleTable), ...getEmbeddedRuleConditions(RAFT_EMBEDDING) },
+  guards: { ...buildRuleConditionEvaluators(etcdRuleTable), ...getEmbeddedRaftRuleConditions(RAFT_EMBEDDING) },
 };

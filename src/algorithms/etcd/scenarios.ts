@@ -1,12 +1,12 @@
 /** Built-in etcd scenarios: a typical failover, the best and worst cases, and failure modes. */
-import type { Json, Preset } from '../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../engine/protocol';
 
 export { scenarioTexts } from './presentation/scenarioTexts';
 
 /** Leases last 3 s, so that expiry is quick enough to watch. Raft timing uses etcd's defaults. */
 const SHORT_LEASES = { ttlMs: 3000, keepAliveMs: 1000 } as const;
 
-function definePreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function definePreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -26,7 +26,7 @@ function definePreset(id: string, scenario: { readonly [key: string]: Json }): P
 
 const THREE_SERVERS = { replicas: 3 } as const;
 
-export const scenarios: readonly Preset[] = [
+export const scenarios: readonly ScenarioPreset[] = [
   definePreset('typical', { commands: [{ atMs: 5000, do: 'crash', node: 'leader' }] }),
   definePreset('best', {
     nodes: 5,

@@ -7,10 +7,10 @@ import type { Algorithm } from '../../engine/protocol';
 import { findLeaseHolder } from './protocol/authority';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
-import { getParamWarnings, getServiceNodes, paramSpecs, resolveParams } from './protocol/params';
+import { getParamWarnings, createApiServerNodes, paramSpecs, resolveParams } from './protocol/params';
 import { candidateLayer, apiServerLayer } from './protocol/layers';
-import { buildGuards } from '../../sdk/ruleTable';
-import { pseudocodeRules, ruleTable } from './presentation/rules';
+import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
+import { pseudocodeRules, kubernetesRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'kubernetes',
@@ -24,12 +24,12 @@ export const algorithm: Algorithm = {
     replica: { parts: { store: apiServerLayer }, order: ['store'] },
   },
   candidates: 'candidate',
-  otherNodes: getServiceNodes,
+  otherNodes: createApiServerNodes,
   resolveParams,
   getParamWarnings,
   authority: findLeaseHolder,
   electionMessages: ELECTION_MESSAGES,
   rules: pseudocodeRules,
   presentation,
-  guards: buildGuards(ruleTable),
+  guards: buildRuleConditionEvaluators(kubernetesRuleTable),
 };

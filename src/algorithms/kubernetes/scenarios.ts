@@ -2,11 +2,11 @@
  * Preset scenarios for Kubernetes. They use short timings so that leases expire quickly; the lease
  * duration must still be whole seconds.
  */
-import type { Json, Preset } from '../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../engine/protocol';
 
 const FAST_PARAMS = { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 } as const;
 
-function createPreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function createPreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -24,7 +24,7 @@ function createPreset(id: string, scenario: { readonly [key: string]: Json }): P
   };
 }
 
-export const scenarios: readonly Preset[] = [
+export const scenarios: readonly ScenarioPreset[] = [
   createPreset('typical', { commands: [{ atMs: 2000, do: 'crash', node: 'leader' }] }),
   createPreset('best', {
     params: { careful: true },

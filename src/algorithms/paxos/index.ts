@@ -4,11 +4,11 @@
  * single-decree protocol layer. The README lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { buildGuards } from '../../sdk/ruleTable';
+import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { leaseRuleTable } from './presentation/lease/rules';
 import { multiPaxosRuleTable } from './presentation/multi/rules';
 import { singleDecreeRuleTable } from './presentation/single/rules';
-import { leaseVariant } from './variants/lease';
+import { paxosLeaseVariant } from './variants/lease';
 import { multiPaxosVariant } from './variants/multi';
 import { singleDecreeVariant } from './variants/single';
 
@@ -22,8 +22,8 @@ export const algorithm: Algorithm = {
   version: 1,
   idea: 'A proposer collects promises from a majority, then asks a majority to accept a value.',
   variantNames: ['single', 'multi', 'lease'],
-  variants: { single: singleDecreeVariant, multi: multiPaxosVariant, lease: leaseVariant },
+  variants: { single: singleDecreeVariant, multi: multiPaxosVariant, lease: paxosLeaseVariant },
   ...shared,
   candidates: 'replica',
-  guards: buildGuards({ ...singleDecreeRuleTable, ...multiPaxosRuleTable, ...leaseRuleTable }),
+  guards: buildRuleConditionEvaluators({ ...singleDecreeRuleTable, ...multiPaxosRuleTable, ...leaseRuleTable }),
 };

@@ -1,13 +1,13 @@
 /** The built-in scenarios of all Paxos variants. */
-import type { Preset } from '../../engine/protocol';
-import { leasePresets } from './scenarios/lease';
-import { multiPaxosPresets } from './scenarios/multi';
-import { singleDecreePresets } from './scenarios/single';
+import type { ScenarioPreset } from '../../engine/protocol';
+import { paxosLeaseScenarios } from './scenarios/lease';
+import { multiPaxosScenarios } from './scenarios/multi';
+import { singleDecreeScenarios } from './scenarios/single';
 
 export { scenarioTexts } from './presentation/scenarioTexts';
 
-export const scenarios: readonly Preset[] = [
-  ...singleDecreePresets,
-  ...multiPaxosPresets,
-  ...leasePresets,
+export const scenarios: readonly ScenarioPreset[] = [
+  ...singleDecreeScenarios,
+  ...multiPaxosScenarios,
+  ...paxosLeaseScenarios,
 ];

@@ -5,31 +5,31 @@
  * and presentation that a host needs.
  */
 /* oxlint-disable conclave/no-restricted-syntax -- these are lookup tables, so key order cannot affect a run */
-import { getEmbeddedStep, getEmbeddedWorld } from '../../engine/embeddedView';
-import type { LayerEmbedding } from '../../engine/embeddedView';
+import { projectStepOntoEmbeddedLayer, getEmbeddedLayerWorldView } from '../../engine/embeddedView';
+import type { EmbeddedLayerSpec } from '../../engine/embeddedView';
 import type {
   Presentation,
   RuleConditionTable,
   Json,
   NodeId,
-  Decoration,
+  NodeDecoration,
   ProtocolLayer,
   PseudocodeRule,
   WorldView,
 } from '../../engine/protocol';
-import { getItem } from '../../lib/persistentList';
+import { getListItem } from '../../lib/persistentList';
 import { membershipRules } from './presentation/membershipRules';
 import { presentation } from './presentation/visuals';
 import { resolveParams } from './protocol/params';
 import { raftLayer } from './protocol/layer';
-import { readRules } from './presentation/readRules';
-import { onRequest } from './protocol/leaderReplication';
+import { clientReadRules } from './presentation/readRules';
+import { onClientRequest } from './protocol/leaderReplication';
 import { qualifyRaftLeaderInCaption } from '../shared/raftLeaderCaptions';
-import { buildGuards } from '../../sdk/ruleTable';
-import { pseudocodeRules, ruleTable } from './presentation/rules';
+import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
+import { pseudocodeRules, raftRuleTable } from './presentation/rules';
 import { snapshotMessageStyles, snapshotRules } from './presentation/snapshotRules';
-import { transferMessageStyles, transferRules } from './presentation/transferRules';
-import type { RaftContext, RaftState } from './protocol/types';
+import { leadershipTransferMessageStyles, leadershipTransferRules } from './presentation/transferRules';
+import type { RaftHandlerContext, RaftState } from './protocol/types';
 
 /**
  * Sent to the host when the role, term or known leader changes. `leader` is null if no leader is
@@ -46,7 +46,7 @@ export interface RoleChangeUpcall {
  * Sent to the host once for each committed entry, in log order. `command` is null for a no-op
  * entry.
  */
-export interface ApplyUpcall {
+export interface ApplyEntryUpcall {
   readonly call: 'apply';
   readonly index: number;
   readonly term: number;
@@ -54,12 +54,12 @@ export interface ApplyUpcall {
 }
 
 /** Runs a handler, then reports newly applied entries and role changes to the layer above. */
-function runWithUpcalls<R>(s: RaftState, ctx: RaftContext, handle: () => R): R {
+function runWithUpcalls<R>(s: RaftState, ctx: RaftHandlerContext, handle: () => R): R {
   const { role, leaderHint, lastApplied } = s;
   const { currentTerm } = s.stable;
   const result = handle();
   for (let i = lastApplied; i < s.lastApplied; i++) {
-    const entry = getItem(s.stable.log, i);
+    const entry = getListItem(s.stable.log, i);
     if (entry === undefined) break;
     ctx.up({ call: 'apply', index: i + 1, term: entry.term, command: entry.command });
   }
@@ -77,7 +77,7 @@ function wrapMessageHandlers(on: Handlers): Handlers {
   return Object.fromEntries(
     Object.entries(on).map(([type, handle]) => [
       type,
-      (s: RaftState, m: object, ctx: RaftContext) =>
+      (s: RaftState, m: object, ctx: RaftHandlerContext) =>
         runWithUpcalls(s, ctx, () => handle(s, m, ctx as never)),
     ]),
   ) as Handlers;
@@ -87,7 +87,7 @@ function wrapTimerHandlers(timeouts: Timeouts): Timeouts {
   return Object.fromEntries(
     Object.entries(timeouts).map(([name, handle]) => [
       name,
-      (s: RaftState, ctx: RaftContext, key: string) =>
+      (s: RaftState, ctx: RaftHandlerContext, key: string) =>
         runWithUpcalls(s, ctx, () => handle(s, ctx, key)),
     ]),
   ) as Timeouts;
@@ -99,7 +99,7 @@ function wrapTimerHandlers(timeouts: Timeouts): Timeouts {
  */
 const messages = Object.fromEntries(
   Object.entries(raftLayer.messages).filter(
-    ([type]) => !(type in transferMessageStyles || type in snapshotMessageStyles),
+    ([type]) => !(type in leadershipTransferMessageStyles || type in snapshotMessageStyles),
   ),
 );
 const timers = raftLayer.timers.filter((name) => name !== 'transfer' && name !== 'lease');
@@ -112,21 +112,21 @@ const {
 
 /** The functions that the algorithm embedding Raft can call through `ctx.down`. */
 const calls: { readonly [name: string]: Call } = {
-  start: (s: RaftState, _call: object, ctx: RaftContext) => {
+  start: (s: RaftState, _call: object, ctx: RaftHandlerContext) => {
     runWithUpcalls(s, ctx, () => raftLayer.onStart(s, ctx));
     return null;
   },
-  restart: (s: RaftState, _call: object, ctx: RaftContext) => {
+  restart: (s: RaftState, _call: object, ctx: RaftHandlerContext) => {
     runWithUpcalls(s, ctx, () => raftLayer.onRestart(s, ctx));
     return null;
   },
   /** Appends a command and returns its log index, or null if this server is not the leader. */
-  propose: (s: RaftState, { command }: { command: object }, ctx: RaftContext) => {
+  propose: (s: RaftState, { command }: { command: object }, ctx: RaftHandlerContext) => {
     if (s.role !== 'leader') return null;
     const index = s.stable.log.length + 1;
     // The log can store any JSON command, but Raft's request type does not cover the embedding
     // algorithm's commands, hence the cast.
-    runWithUpcalls(s, ctx, () => onRequest(s, command as never, ctx));
+    runWithUpcalls(s, ctx, () => onClientRequest(s, command as never, ctx));
     return index;
   },
 };
@@ -151,7 +151,7 @@ export const embeddedRaftLayer: ProtocolLayer = {
 export const resolveRaftParams = resolveParams;
 
 /** Describes Raft as the second protocol layer of the given node kind. */
-export function createRaftEmbedding(kind: string): LayerEmbedding {
+export function createRaftEmbedding(kind: string): EmbeddedLayerSpec {
   return {
     kind,
     part: 'raft',
@@ -168,9 +168,9 @@ export function createRaftEmbedding(kind: string): LayerEmbedding {
 /**
  * Returns the leader of the embedded Raft cluster, or null if no replica is followed by a majority.
  */
-export function findEmbeddedLeader(world: WorldView, embedding: LayerEmbedding): NodeId | null {
+export function findEmbeddedRaftLeader(world: WorldView, embedding: EmbeddedLayerSpec): NodeId | null {
   let best: { readonly node: NodeId; readonly attempt: number } | null = null;
-  for (const leadership of getEmbeddedWorld(world, embedding).leaderships) {
+  for (const leadership of getEmbeddedLayerWorldView(world, embedding).leaderships) {
     if (best === null || leadership.attempt > best.attempt) best = leadership;
   }
   return best?.node ?? null;
@@ -183,7 +183,7 @@ const PREFIX = 'raft:';
  * changes, log compaction, Raft reads or leader leases.
  */
 const UNUSED_RULES: ReadonlySet<string> = new Set([
-  ...Object.keys({ ...transferRules, ...readRules, ...membershipRules, ...snapshotRules }),
+  ...Object.keys({ ...leadershipTransferRules, ...clientReadRules, ...membershipRules, ...snapshotRules }),
   'ST2',
   'CR2',
   'CR3',
@@ -193,7 +193,7 @@ const UNUSED_RULES: ReadonlySet<string> = new Set([
 ]);
 
 /** Returns Raft's rules with their IDs prefixed by the layer path. */
-export function getEmbeddedRules(): readonly PseudocodeRule[] {
+export function getEmbeddedRaftRules(): readonly PseudocodeRule[] {
   return pseudocodeRules
     .filter(({ id }) => !UNUSED_RULES.has(id))
     .map((rule) => ({ ...rule, id: PREFIX + rule.id, group: `Raft: ${rule.group}` }));
@@ -203,13 +203,13 @@ export function getEmbeddedRules(): readonly PseudocodeRule[] {
  * Returns the conditions that explain why each Raft rule did or did not apply in a step of the
  * embedding algorithm.
  */
-export function getEmbeddedRuleConditions(embedding: LayerEmbedding): RuleConditionTable {
+export function getEmbeddedRaftRuleConditions(embedding: EmbeddedLayerSpec): RuleConditionTable {
   return Object.fromEntries(
-    Object.entries(buildGuards(ruleTable))
+    Object.entries(buildRuleConditionEvaluators(raftRuleTable))
       .filter(([id]) => !UNUSED_RULES.has(id))
       .map(([id, evaluate]) => [
         PREFIX + id,
-        (step: Parameters<typeof evaluate>[0]) => evaluate(getEmbeddedStep(step, embedding)),
+        (step: Parameters<typeof evaluate>[0]) => evaluate(projectStepOntoEmbeddedLayer(step, embedding)),
       ]),
   );
 }
@@ -218,13 +218,13 @@ export function getEmbeddedRuleConditions(embedding: LayerEmbedding): RuleCondit
  * Returns the pieces of Raft's presentation that the embedding algorithm merges into its own. Text
  * keys get the prefix `raft.`.
  */
-export function createEmbeddedPresentation(embedding: LayerEmbedding) {
+export function createEmbeddedRaftPresentation(embedding: EmbeddedLayerSpec) {
   const key = (text: string): string => `raft.${text}`;
   const sentences: { [rule: string]: Presentation['sentences'][string] } = {};
   for (const [id, buildCaption] of Object.entries(presentation.sentences)) {
     if (UNUSED_RULES.has(id)) continue;
     sentences[PREFIX + id] = (step) => {
-      const caption = buildCaption(getEmbeddedStep(step, embedding));
+      const caption = buildCaption(projectStepOntoEmbeddedLayer(step, embedding));
       return caption === null ? null : { ...caption, key: key(caption.key) };
     };
   }
@@ -254,11 +254,11 @@ export function createEmbeddedPresentation(embedding: LayerEmbedding) {
       presentation.routine({ ...message, type: message.type.slice('raft/'.length) }),
     variables: (state: RaftState): ReturnType<Presentation['variables']> =>
       presentation.variables(state).map((item) => ({ ...item, help: key(item.help ?? '') })),
-    decorations: (world: WorldView, node: NodeId): readonly Decoration[] =>
+    decorations: (world: WorldView, node: NodeId): readonly NodeDecoration[] =>
       presentation
-        .decorations(world.part(node, 'raft'), getEmbeddedWorld(world, embedding), node)
+        .decorations(world.part(node, 'raft'), getEmbeddedLayerWorldView(world, embedding), node)
         .map((item) =>
           'label' in item ? { ...item, label: key(item.label) } : item,
-        ) as Decoration[],
+        ) as NodeDecoration[],
   };
 }

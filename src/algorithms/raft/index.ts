@@ -4,13 +4,13 @@
  * protocol layer, then the election handlers. README.md lists the guarantees and omissions.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findAuthoritativeLeader, getVoterGroups } from './protocol/authority';
+import { findEffectiveLeader, getVoterGroups } from './protocol/authority';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { paramSpecs, resolveParams } from './protocol/params';
 import { raftLayer } from './protocol/layer';
-import { buildGuards } from '../../sdk/ruleTable';
-import { pseudocodeRules, ruleTable } from './presentation/rules';
+import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
+import { pseudocodeRules, raftRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'raft',
@@ -22,10 +22,10 @@ export const algorithm: Algorithm = {
   kinds: { replica: { parts: { raft: raftLayer }, order: ['raft'] } },
   candidates: 'replica',
   resolveParams,
-  authority: findAuthoritativeLeader,
+  authority: findEffectiveLeader,
   voters: getVoterGroups,
   electionMessages: ELECTION_MESSAGES,
   rules: pseudocodeRules,
   presentation,
-  guards: buildGuards(ruleTable),
+  guards: buildRuleConditionEvaluators(raftRuleTable),
 };

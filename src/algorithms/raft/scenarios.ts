@@ -9,7 +9,7 @@ import { checkQuorumScenarios } from './scenarios/checkQuorum';
 import { diskFaultScenarios } from './scenarios/diskFaults';
 import { membershipScenarios } from './scenarios/membership';
 import { preVoteScenarios } from './scenarios/preVote';
-import { readScenarios } from './scenarios/reads';
+import { staleReadScenarios } from './scenarios/reads';
 import { tickTimerScenarios } from './scenarios/ticks';
 import { leadershipTransferScenarios } from './scenarios/leadershipTransfer';
 
@@ -198,7 +198,7 @@ const allScenarios: PresetTable = {
   ...coreScenarios,
   ...preVoteScenarios,
   ...checkQuorumScenarios,
-  ...readScenarios,
+  ...staleReadScenarios,
   ...leadershipTransferScenarios,
   ...tickTimerScenarios,
   ...diskFaultScenarios,

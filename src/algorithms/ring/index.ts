@@ -5,13 +5,13 @@
  */
 import type { Algorithm, VariantOverrides, ProtocolLayer } from '../../engine/protocol';
 import { findEffectiveLeader } from '../../sdk/effectiveLeader';
-import { buildGuards, buildPseudocode } from '../../sdk/ruleTable';
+import { buildRuleConditionEvaluators, buildPseudocode } from '../../sdk/ruleTable';
 import type { RuleTable } from '../../sdk/ruleTable';
 import {
   changRobertsPresentation,
   hirschbergSinclairPresentation,
-  listPresentation,
-  passivePresentation,
+  circulatingListPresentation,
+  passiveChangRobertsPresentation,
   petersonPresentation,
 } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
@@ -19,14 +19,14 @@ import { createParamSpecs, resolveParams } from './protocol/params';
 import {
   changRobertsLayer,
   hirschbergSinclairLayer,
-  listLayer,
+  circulatingListLayer,
   petersonLayer,
 } from './protocol/layers';
 import {
   changRobertsRules,
   hirschbergSinclairRules,
-  listRules,
-  passiveRules,
+  circulatingListRules,
+  passiveChangRobertsRules,
   petersonRules,
 } from './presentation/rules';
 
@@ -63,8 +63,8 @@ export const algorithm: Algorithm = {
   variantNames: ['chang-roberts', 'passive', 'list', 'hirschberg-sinclair', 'peterson'],
   variants: {
     'chang-roberts': changRoberts,
-    passive: createVariant(changRobertsLayer, passiveRules, passivePresentation, 'can'),
-    list: createVariant(listLayer, listRules, listPresentation, 'always'),
+    passive: createVariant(changRobertsLayer, passiveChangRobertsRules, passiveChangRobertsPresentation, 'can'),
+    list: createVariant(circulatingListLayer, circulatingListRules, circulatingListPresentation, 'always'),
     'hirschberg-sinclair': createVariant(
       hirschbergSinclairLayer,
       hirschbergSinclairRules,
@@ -81,10 +81,10 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules: buildPseudocode(changRobertsRules),
   presentation: changRobertsPresentation,
-  guards: buildGuards({
+  guards: buildRuleConditionEvaluators({
     ...changRobertsRules,
-    ...passiveRules,
-    ...listRules,
+    ...passiveChangRobertsRules,
+    ...circulatingListRules,
     ...hirschbergSinclairRules,
     ...petersonRules,
   }),

@@ -2,7 +2,7 @@
  * The built-in ring scenarios: a typical election, the best and worst cases, and the ways in which
  * a ring fails.
  */
-import type { Json, Preset } from '../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../engine/protocol';
 
 /** Creates nodes with the given IDs, in ring order. */
 function createRingNodes(ids: readonly number[]): Json {
@@ -13,7 +13,7 @@ function createPreset(
   id: string,
   variant: string,
   scenario: { readonly [key: string]: Json },
-): Preset {
+): ScenarioPreset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -33,7 +33,7 @@ function createPreset(
 
 const INITIAL_LEADER: Json = { leader: 'n5' };
 
-export const scenarios: readonly Preset[] = [
+export const scenarios: readonly ScenarioPreset[] = [
   createPreset('typical', 'chang-roberts', { nodes: createRingNodes([3, 1, 4, 2, 5]) }),
   createPreset('best', 'chang-roberts', {}),
   createPreset('worst', 'chang-roberts', { nodes: createRingNodes([5, 4, 3, 2, 1]) }),

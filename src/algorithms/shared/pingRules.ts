@@ -3,7 +3,7 @@
  * caption for the rule that sends a ping (PI1).
  */
 import { formatPseudocodeValue } from '../../sdk/conditions';
-import type { RuleCondition, Rule } from '../../sdk/ruleTable';
+import type { RuleCondition, RuleDefinition } from '../../sdk/ruleTable';
 import { createRuleCondition } from './ruleConditions';
 
 const DETECTOR = {
@@ -21,8 +21,8 @@ const withWait = (text: string): RuleCondition =>
       `${awaitingPong ? 'waiting' : 'not waiting'}; leader ${formatPseudocodeValue(leader)}`,
   );
 
-export function createPingRules(onPingDue: Pick<Rule, 'lines' | 'caption'>): {
-  readonly [id: string]: Rule;
+export function createPingRules(onPingDue: Pick<RuleDefinition, 'lines' | 'caption'>): {
+  readonly [id: string]: RuleDefinition;
 } {
   return {
     PI1: { ...DETECTOR, if: withLeader('i follows another node'), ...onPingDue },

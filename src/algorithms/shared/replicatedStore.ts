@@ -34,7 +34,7 @@ interface RequestIdentity {
  * Proposes a command to the Raft log. If the command has `from` and `number`, its request is
  * recorded as pending.
  */
-export function proposeCommand(s: StoreReplicaState, command: object, ctx: AnyContext): void {
+export function proposeRaftCommand(s: StoreReplicaState, command: object, ctx: AnyContext): void {
   const { from, number } = command as RequestIdentity;
   if (from !== undefined && number !== undefined) s.waiting = [...s.waiting, { from, number }];
   ctx.down({ call: 'propose', command });
@@ -67,7 +67,7 @@ export function applyRaftRoleChange(
   s.leader = update.leader as NodeId | null;
   s.term = update.term as number;
   if (previousRole === s.role) return null;
-  ctx.becomes(STORE_ROLE_NAMES[s.role], 'raft');
+  ctx.becomes(STORE_REPLICA_ROLE_NAMES[s.role], 'raft');
   if (s.role === 'leader') return 'won';
   if (previousRole !== 'leader') return null;
   s.waiting = [];
@@ -75,7 +75,7 @@ export function applyRaftRoleChange(
 }
 
 /** Display roles of store replicas, named so as not to clash with the roles of their clients. */
-export const STORE_ROLE_NAMES = {
+export const STORE_REPLICA_ROLE_NAMES = {
   follower: 'storeFollower',
   candidate: 'storeCandidate',
   leader: 'storeLeader',

@@ -1,5 +1,5 @@
 /** Formatters for conditions that the rule tables of Bully and the ring elections share. */
-import type { Json, ConditionValues } from '../../engine/protocol';
+import type { Json, RuleConditionValues } from '../../engine/protocol';
 import { formatPseudocodeValue } from '../../sdk/conditions';
 import type { RuleCondition } from '../../sdk/ruleTable';
 
@@ -9,7 +9,7 @@ import type { RuleCondition } from '../../sdk/ruleTable';
  */
 export function createRuleCondition(
   text: string,
-  format: (values: ConditionValues) => string,
+  format: (values: RuleConditionValues) => string,
 ): RuleCondition {
   return (values) => ({ text, value: format(values) });
 }
@@ -29,5 +29,5 @@ export function createEqualsCondition(
   });
 }
 
-export const HAS_INITIAL_LEADER = 'the scenario sets an initial leader';
-export const NO_INITIAL_LEADER = 'the scenario has no initial leader';
+export const HAS_INITIAL_LEADER_TEXT = 'the scenario sets an initial leader';
+export const NO_INITIAL_LEADER_TEXT = 'the scenario has no initial leader';

@@ -1,12 +1,12 @@
 /** Predicates on a step that several algorithms share, mainly for `Deviation.appliesTo`. */
 import type { Fact, Micros, Step } from '../../engine/protocol';
 
-export function appliesRule({ effects }: Step, id: string): boolean {
+export function didStepApplyRule({ effects }: Step, id: string): boolean {
   return effects.some((effect) => effect.do === 'rule' && effect.id === id);
 }
 
 /** True if the step starts a disk write that blocks its node for at least `us`. */
-export function blocksOnDisk({ effects, node, world }: Step, us: Micros): boolean {
+export function didStepBlockOnDisk({ effects, node, world }: Step, us: Micros): boolean {
   return effects.some(
     (effect) =>
       effect.do === 'persist' &&
@@ -15,16 +15,16 @@ export function blocksOnDisk({ effects, node, world }: Step, us: Micros): boolea
 }
 
 /** Returns the facts at the end of `facts` that this step emitted. */
-export function findNewFacts({ event }: Step, facts: readonly Fact[]): readonly Fact[] {
+export function getFactsEmittedByStep({ event }: Step, facts: readonly Fact[]): readonly Fact[] {
   let first = facts.length;
   while (facts[first - 1]?.event === event.number) first--;
   return facts.slice(first);
 }
 
 /** True if the step wipes the log of a Raft server. */
-export function wipesLog(step: Step, facts: readonly Fact[]): boolean {
+export function didStepWipeLog(step: Step, facts: readonly Fact[]): boolean {
   if (step.event.kind !== 'command') return false;
-  return findNewFacts(step, facts).some(
+  return getFactsEmittedByStep(step, facts).some(
     (fact) =>
       fact.fact === 'wiped' &&
       !fact.keep.includes('log') &&

@@ -15,4 +15,4 @@ export const COMPLETE_ALGORITHMS: readonly string[] = [
   'etcd',
 ];
 
-export const isCompleteAlgorithm = (id: string): boolean => COMPLETE_ALGORITHMS.includes(id);
+export const isFullFeaturedAlgorithm = (id: string): boolean => COMPLETE_ALGORITHMS.includes(id);

@@ -2,7 +2,7 @@
  * Test helpers for the conformance suites: every variant of every registered algorithm, and runs
  * with crashes, restarts, pauses, partitions, message loss and slow disks.
  */
-import { selectVariant, applyVariant } from '../../engine/variants';
+import { selectAlgorithmVariant, applyAlgorithmVariant } from '../../engine/variants';
 import { Kernel } from '../../engine/kernel';
 import type {
   Algorithm,
@@ -13,7 +13,7 @@ import type {
   Step,
 } from '../../engine/protocol';
 import type { CommandSpec, RunSpec } from '../../engine/runSpec';
-import { createTestSpec } from '../../engine/testing/clusterDriver';
+import { createTestRunSpec } from '../../engine/testing/clusterDriver';
 import { Trace } from '../../engine/trace';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { validateScenario } from '../../scenario/validateScenario';
@@ -42,7 +42,7 @@ function listVariants(
   const found = new Map<Algorithm, VariantUnderTest>();
   const names = baseAlgorithm.variantNames.length === 0 ? [undefined] : baseAlgorithm.variantNames;
   for (const variant of names) {
-    const algorithm = applyVariant(baseAlgorithm, variant);
+    const algorithm = applyAlgorithmVariant(baseAlgorithm, variant);
     if (found.has(algorithm)) continue;
     const given: ScenarioParams = variant === undefined ? {} : { variant };
     const name = algorithm === baseAlgorithm ? baseAlgorithm.id : `${baseAlgorithm.id} ${variant}`;
@@ -57,7 +57,7 @@ const loaded = await Promise.all(
     return listVariants(algorithm, algorithm.guards ?? {});
   }),
 );
-export const allVariants = loaded.flat();
+export const allAlgorithmVariants = loaded.flat();
 
 const FAULT_SCHEDULE: readonly (readonly [number, CommandAction])[] = [
   [900, { do: 'request', node: 'leader', op: { put: ['x', '1'] } }],
@@ -98,7 +98,7 @@ export function createFaultyRunSpec(
   more: Partial<RunSpec> = {},
 ): RunSpec {
   return {
-    ...createTestSpec(baseAlgorithm, {
+    ...createTestRunSpec(baseAlgorithm, {
       nodes,
       seed,
       params: { ...getTrialParams(baseAlgorithm), ...given },
@@ -120,7 +120,7 @@ export function createFaultFreeRunSpec(
   one: Pick<VariantUnderTest, 'whole' | 'given'>,
   nodes: number,
 ): RunSpec {
-  const { link } = createTestSpec(one.whole, { nodes });
+  const { link } = createTestRunSpec(one.whole, { nodes });
   return createFaultyRunSpec(one, nodes, 'calm', { link, commands: [], untilUs: 5_000_000 });
 }
 
@@ -243,7 +243,7 @@ export function listVariantScenarios({
     .map(({ scenario }) => scenario as { readonly [key: string]: Json })
     .filter(
       ({ params }) =>
-        selectVariant(baseAlgorithm, params as ScenarioParams | undefined) === algorithm,
+        selectAlgorithmVariant(baseAlgorithm, params as ScenarioParams | undefined) === algorithm,
     );
 }
 

@@ -3,39 +3,39 @@
  * role changes and commits to the layer above, and adds calls to propose and read transactions. The
  * standalone algorithm does not use this module.
  */
-import { getEmbeddedStep, getEmbeddedWorld } from '../../engine/embeddedView';
-import type { LayerEmbedding } from '../../engine/embeddedView';
+import { projectStepOntoEmbeddedLayer, getEmbeddedLayerWorldView } from '../../engine/embeddedView';
+import type { EmbeddedLayerSpec } from '../../engine/embeddedView';
 import type {
   AnyMessage,
   Presentation,
   RuleConditionTable,
   Json,
   NodeId,
-  Decoration,
+  NodeDecoration,
   ProtocolLayer,
-  LayerCall,
+  InterLayerCall,
   LayerState,
   PseudocodeRule,
   WorldView,
 } from '../../engine/protocol';
-import { slice } from '../../lib/persistentList';
-import { buildGuards } from '../../sdk/ruleTable';
+import { sliceList } from '../../lib/persistentList';
+import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { presentation } from './presentation/visuals';
 import { fleLayer } from './protocol/layer';
-import { rules, ruleTable } from './presentation/rules';
+import { flePseudocodeRules, fleRuleTable } from './presentation/rules';
 import { proposeTransactions } from './protocol/serving';
 import type {
-  FleContext,
+  FleHandlerContext,
   FleMessages,
   FleParams,
-  FleState,
-  FleTimer,
+  FleServerState,
+  FleTimerName,
   FleRole,
   Zxid,
 } from './protocol/types';
-import { getPrefixLength, formatRuleValue } from './protocol/zxid';
+import { countEntriesUpToZxid, formatRuleValue } from './protocol/zxid';
 
-export type { FleParams, FleState } from './protocol/types';
+export type { FleParams, FleServerState } from './protocol/types';
 
 /** Event sent to the layer above when this server's role changes. */
 export interface RoleChangeEvent {
@@ -50,7 +50,7 @@ export interface RoleChangeEvent {
 }
 
 /** Derives the role that `ctx.becomes` would report from the server state and Zab phase. */
-export function getFleRole({ state, zab }: FleState): FleRole {
+export function getFleRole({ state, zab }: FleServerState): FleRole {
   if (state === 'LOOKING') return 'looking';
   if (state === 'LEADING') return zab === 'BROADCAST' ? 'leading' : 'elected';
   return zab === 'BROADCAST' ? 'following' : 'joining';
@@ -62,7 +62,7 @@ interface PreviousStatus {
 }
 
 /** Reports a handler's changes to the layer above: new commits first, then any role change. */
-function notifyUpperLayer(s: FleState, before: PreviousStatus, ctx: FleContext): void {
+function notifyUpperLayer(s: FleServerState, before: PreviousStatus, ctx: FleHandlerContext): void {
   if (s.committed > before.committed) ctx.up({ call: 'committed' });
   const role = getFleRole(s);
   if (role === before.role) return;
@@ -78,7 +78,7 @@ function notifyUpperLayer(s: FleState, before: PreviousStatus, ctx: FleContext):
   ctx.up({ ...event });
 }
 
-type Handler<A extends readonly unknown[]> = (s: FleState, ...rest: A) => void;
+type Handler<A extends readonly unknown[]> = (s: FleServerState, ...rest: A) => void;
 
 /**
  * Wraps a handler so that it notifies the layer above. `ctxIndex` is the position of the context
@@ -91,7 +91,7 @@ function wrapHandler<A extends readonly unknown[]>(
   return (s, ...rest) => {
     const before = { role: getFleRole(s), committed: s.committed };
     handle(s, ...rest);
-    notifyUpperLayer(s, before, rest[ctxIndex] as FleContext);
+    notifyUpperLayer(s, before, rest[ctxIndex] as FleHandlerContext);
   };
 }
 
@@ -109,19 +109,19 @@ function wrapHandlers<T extends object>(table: T, ctxIndex: 0 | 1): T {
 }
 
 /** Proposes the commands as transactions. May only be called on an active leader. */
-function onPropose(s: FleState, { commands }: LayerCall, ctx: FleContext): Json {
+function onPropose(s: FleServerState, { commands }: InterLayerCall, ctx: FleHandlerContext): Json {
   proposeTransactions(s, commands as readonly string[], ctx);
   return null;
 }
 
 /** Returns the committed commands, starting at the zero-based log index `from`. */
-function onRead(s: FleState, { from }: LayerCall): Json {
-  const until = Math.max(0, getPrefixLength(s.stable.log, s.committed));
-  return slice(s.stable.log, Number(from), until).map(({ command }) => command);
+function onRead(s: FleServerState, { from }: InterLayerCall): Json {
+  const until = Math.max(0, countEntriesUpToZxid(s.stable.log, s.committed));
+  return sliceList(s.stable.log, Number(from), until).map(({ command }) => command);
 }
 
 /** Returns the log length, including uncommitted transactions. */
-function onSize(s: FleState): Json {
+function onSize(s: FleServerState): Json {
   return s.stable.log.length;
 }
 
@@ -129,7 +129,7 @@ function onSize(s: FleState): Json {
  * The `fle` layer for use below another layer. It omits `onRequest` because the upper layer handles
  * requests.
  */
-export const embeddedFleLayer: ProtocolLayer<FleState, FleMessages, FleTimer, FleParams> = {
+export const embeddedFleLayer: ProtocolLayer<FleServerState, FleMessages, FleTimerName, FleParams> = {
   messages: fleLayer.messages,
   timers: fleLayer.timers,
   suspect: fleLayer.suspect,
@@ -159,15 +159,15 @@ export const embeddedFleLayer: ProtocolLayer<FleState, FleMessages, FleTimer, Fl
 };
 
 /** Describes `fle` as the second layer in nodes of the given kind. */
-export function createFleEmbedding(kind: string): LayerEmbedding {
+export function createFleEmbedding(kind: string): EmbeddedLayerSpec {
   return {
     kind,
     part: 'fle',
     place: 1,
     asked: ['RQ1'],
-    roleOf: (state) => getFleRole(state as FleState),
+    roleOf: (state) => getFleRole(state as FleServerState),
     beliefOf: (state) => {
-      const s = state as FleState;
+      const s = state as FleServerState;
       const { leader } = s.vote;
       if (s.state === 'LEADING' && s.zab === 'BROADCAST') return { leader, attempt: s.epoch };
       return s.state === 'FOLLOWING' && s.synced
@@ -184,8 +184,8 @@ const MESSAGE_PREFIX = 'fle/';
  * Returns the FLE rules with the `fle:` prefix, excluding rules that the host algorithm never
  * reaches.
  */
-export function getEmbeddedRules(excludedRules: readonly string[]): readonly PseudocodeRule[] {
-  return rules
+export function getEmbeddedFleRules(excludedRules: readonly string[]): readonly PseudocodeRule[] {
+  return flePseudocodeRules
     .filter(({ id }) => !excludedRules.includes(id))
     .map((rule) => ({ ...rule, id: RULE_PREFIX + rule.id, group: `Ensemble: ${rule.group}` }));
 }
@@ -194,16 +194,16 @@ export function getEmbeddedRules(excludedRules: readonly string[]): readonly Pse
  * Builds the functions that explain why each FLE rule did or did not apply in a step of the host
  * algorithm.
  */
-export function createEmbeddedRuleConditions(
-  embedding: LayerEmbedding,
+export function createEmbeddedFleRuleConditions(
+  embedding: EmbeddedLayerSpec,
   excludedRules: readonly string[],
 ): RuleConditionTable {
-  const guards = buildGuards(ruleTable, formatRuleValue);
+  const guards = buildRuleConditionEvaluators(fleRuleTable, formatRuleValue);
   const found: { [rule: string]: RuleConditionTable[string] } = {};
-  for (const { id } of rules) {
+  for (const { id } of flePseudocodeRules) {
     const explain = guards[id];
     if (explain === undefined || excludedRules.includes(id)) continue;
-    found[RULE_PREFIX + id] = (step) => explain(getEmbeddedStep(step, embedding));
+    found[RULE_PREFIX + id] = (step) => explain(projectStepOntoEmbeddedLayer(step, embedding));
   }
   return found;
 }
@@ -220,17 +220,17 @@ function nameEnsembleLeader(text: string, key: string): string {
  * Builds the FLE presentation that a host algorithm merges into its own. Text keys get the prefix
  * `fle.`.
  */
-export function createEmbeddedPresentation(
-  embedding: LayerEmbedding,
+export function createEmbeddedFlePresentation(
+  embedding: EmbeddedLayerSpec,
   excludedRules: readonly string[],
 ) {
   const key = (text: string): string => `fle.${text}`;
   const sentences: { [rule: string]: Presentation['sentences'][string] } = {};
-  for (const { id } of rules) {
+  for (const { id } of flePseudocodeRules) {
     const describe = presentation.sentences[id];
     if (describe === undefined || excludedRules.includes(id)) continue;
     sentences[RULE_PREFIX + id] = (step) => {
-      const sentence = describe(getEmbeddedStep(step, embedding));
+      const sentence = describe(projectStepOntoEmbeddedLayer(step, embedding));
       return sentence === null ? null : { ...sentence, key: key(sentence.key) };
     };
   }
@@ -259,9 +259,9 @@ export function createEmbeddedPresentation(
       presentation.routine({ ...message, type: type.slice(MESSAGE_PREFIX.length) }),
     variables: (state: LayerState): ReturnType<Presentation['variables']> =>
       presentation.variables(state).map((one) => ({ ...one, help: key(one.help ?? '') })),
-    decorations: (world: WorldView, node: NodeId): readonly Decoration[] =>
+    decorations: (world: WorldView, node: NodeId): readonly NodeDecoration[] =>
       presentation
-        .decorations(world.part(node, 'fle'), getEmbeddedWorld(world, embedding), node)
+        .decorations(world.part(node, 'fle'), getEmbeddedLayerWorldView(world, embedding), node)
         .map((one) => ('label' in one && one.label ? { ...one, label: key(one.label) } : one)),
   };
 }

@@ -4,13 +4,13 @@
  * reading at the `fle` layer, then `onNotification`. README.md lists the guarantees.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { leaderAuthority } from './protocol/authority';
+import { findEffectiveLeader } from './protocol/authority';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { paramSpecs, resolveParams } from './protocol/params';
 import { fleLayer } from './protocol/layer';
-import { buildGuards } from '../../sdk/ruleTable';
-import { rules, ruleTable } from './presentation/rules';
+import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
+import { flePseudocodeRules, fleRuleTable } from './presentation/rules';
 import { formatRuleValue } from './protocol/zxid';
 
 export const algorithm: Algorithm = {
@@ -26,9 +26,9 @@ export const algorithm: Algorithm = {
   // A server that accepted an epoch in which no leader was established cannot rejoin until the next
   // election.
   rejoinsBy: () => 'suspicion',
-  authority: leaderAuthority,
+  authority: findEffectiveLeader,
   electionMessages: ELECTION_MESSAGES,
-  rules,
+  rules: flePseudocodeRules,
   presentation,
-  guards: buildGuards(ruleTable, formatRuleValue),
+  guards: buildRuleConditionEvaluators(fleRuleTable, formatRuleValue),
 };

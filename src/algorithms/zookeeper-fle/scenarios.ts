@@ -1,9 +1,9 @@
 /**
  * Example scenarios for ZooKeeper FLE: the typical, best and worst cases, and its failure modes.
  */
-import type { Json, Preset } from '../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../engine/protocol';
 
-function createPreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function createPreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   return {
     id,
     title: `preset.${id}.title`,
@@ -12,7 +12,7 @@ function createPreset(id: string, scenario: { readonly [key: string]: Json }): P
   };
 }
 
-export const scenarios: readonly Preset[] = [
+export const scenarios: readonly ScenarioPreset[] = [
   createPreset('typical', {
     initial: { leader: 'n5', logs: { n1: [1, 1], n2: [1, 1], n3: [1, 1], n4: [1, 1], n5: [1, 1] } },
     commands: [

@@ -5,14 +5,14 @@
  * limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { embeddedFleLayer, createEmbeddedRuleConditions } from '../zookeeper-fle/embedded';
-import { findActualLeader, findEnsembleLeader } from './protocol/authority';
+import { embeddedFleLayer, createEmbeddedFleRuleConditions } from '../zookeeper-fle/embedded';
+import { findEffectiveLeader, findEnsembleLeader } from './protocol/authority';
 import { FLE_EMBEDDING, presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { createServerNodes, paramSpecs, resolveParams } from './protocol/params';
-import { clientLayer, serverLayer } from './protocol/layers';
-import { buildGuards } from '../../sdk/ruleTable';
-import { UNREACHABLE_FLE_RULES, rules, ruleTable } from './presentation/rules';
+import { zooKeeperClientLayer, zooKeeperServerLayer } from './protocol/layers';
+import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
+import { UNREACHABLE_FLE_RULES, zooKeeperPseudocodeRules, zooKeeperRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'zookeeper',
@@ -22,23 +22,23 @@ export const algorithm: Algorithm = {
   variantNames: ['successor', 'herd'],
   params: paramSpecs,
   kinds: {
-    client: { parts: { client: clientLayer }, order: ['client'] },
-    server: { parts: { zookeeper: serverLayer }, order: ['zookeeper'] },
+    client: { parts: { client: zooKeeperClientLayer }, order: ['client'] },
+    server: { parts: { zookeeper: zooKeeperServerLayer }, order: ['zookeeper'] },
     replica: {
-      parts: { zookeeper: serverLayer, fle: embeddedFleLayer },
+      parts: { zookeeper: zooKeeperServerLayer, fle: embeddedFleLayer },
       order: ['zookeeper', 'fle'],
     },
   },
   candidates: 'client',
   otherNodes: createServerNodes,
   resolveParams,
-  authority: findActualLeader,
+  authority: findEffectiveLeader,
   storeLeader: findEnsembleLeader,
   electionMessages: ELECTION_MESSAGES,
-  rules,
+  rules: zooKeeperPseudocodeRules,
   presentation,
   guards: {
-    ...buildGuards(ruleTable),
-    ...createEmbeddedRuleConditions(FLE_EMBEDDING, UNREACHABLE_FLE_RULES),
+    ...buildRuleConditionEvaluators(zooKeeperRuleTable),
+    ...createEmbeddedFleRuleConditions(FLE_EMBEDDING, UNREACHABLE_FLE_RULES),
   },
 };

@@ -2,9 +2,9 @@
  * Example scenarios for the ZooKeeper recipe: best, typical and worst-case failover, the herd
  * effect, and split brain.
  */
-import type { Json, Preset } from '../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../engine/protocol';
 
-function createPreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function createPreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   return {
     id,
     title: `preset.${id}.title`,
@@ -20,7 +20,7 @@ function createPreset(id: string, scenario: { readonly [key: string]: Json }): P
   };
 }
 
-export const scenarios: readonly Preset[] = [
+export const scenarios: readonly ScenarioPreset[] = [
   createPreset('typical', {
     commands: [
       { atMs: 1000, do: 'crash', node: 'leader' },

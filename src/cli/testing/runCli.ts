@@ -22,7 +22,7 @@ export async function runCli(
   const code = await runCommandLine(argv, {
     ...(terminal && { terminal }),
     out: (text) => stdout.push(text),
-    say: (line) => stderr.push(line),
+    log: (line) => stderr.push(line),
     read: (path) =>
       Object.hasOwn(files, path)
         ? Promise.resolve(new TextEncoder().encode(JSON.stringify(files[path])))

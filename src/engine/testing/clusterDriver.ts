@@ -5,7 +5,7 @@
  */
 import type { CommandAction } from '../../scenario/types';
 import { getNonCandidateSpecs } from '../nonCandidateNodes';
-import { selectVariant } from '../variants';
+import { selectAlgorithmVariant } from '../variants';
 import { Kernel } from '../kernel';
 import type {
   Algorithm,
@@ -17,12 +17,12 @@ import type {
   LayerState,
   Step,
 } from '../protocol';
-import type { CommandSpec, LinkSpec, RunSpec } from '../runSpec';
+import type { CommandSpec, NetworkLinkSpec, RunSpec } from '../runSpec';
 import { Trace } from '../trace';
 import { freezeDeep } from './freezeDeep';
 
 /** Options for a test cluster. Times in `params` are in milliseconds, as in a scenario. */
-export interface ClusterDriverOptions {
+export interface TestClusterOptions {
   readonly nodes: number;
   readonly params?: { readonly [name: string]: Json };
   readonly seed?: string;
@@ -62,10 +62,10 @@ export function resolveTestParams(
 }
 
 /** A run specification for tests that do not go through a scenario document. */
-export function createTestSpec(baseAlgorithm: Algorithm, options: ClusterDriverOptions): RunSpec {
-  const algorithm = selectVariant(baseAlgorithm, options.params);
+export function createTestRunSpec(baseAlgorithm: Algorithm, options: TestClusterOptions): RunSpec {
+  const algorithm = selectAlgorithmVariant(baseAlgorithm, options.params);
   const ids = Array.from({ length: options.nodes }, (_, index) => `n${index + 1}`);
-  const link: LinkSpec = {
+  const link: NetworkLinkSpec = {
     delay: { dist: 'fixed', us: options.delayUs ?? 1000 },
     loss: 0,
     duplicate: 0,
@@ -103,7 +103,7 @@ export function createTestSpec(baseAlgorithm: Algorithm, options: ClusterDriverO
 }
 
 /** A cluster controlled by a test. Past states and messages are deep-frozen to catch mutation. */
-export class ClusterDriver {
+export class TestClusterDriver {
   readonly kernel: Kernel;
   readonly facts: Fact[] = [];
   readonly steps: Step[] = [];
@@ -113,8 +113,8 @@ export class ClusterDriver {
   /** The time that `advance` has reached, which may be later than the last event. */
   private waitedUs = 0;
 
-  constructor(algorithm: Algorithm, options: ClusterDriverOptions) {
-    const spec = createTestSpec(algorithm, options);
+  constructor(algorithm: Algorithm, options: TestClusterOptions) {
+    const spec = createTestRunSpec(algorithm, options);
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map((actor) => actor.id));
     this.kernel.observe({
@@ -135,12 +135,12 @@ export class ClusterDriver {
    * Executes a command now, along with its immediate consequences such as a forced timer or a
    * restart. For a `set` of links, `rules` holds the new settings in kernel format.
    */
-  do(action: CommandAction, rules?: Partial<LinkSpec>): this {
+  do(action: CommandAction, rules?: Partial<NetworkLinkSpec>): this {
     return this.doAll([action], rules);
   }
 
   /** Executes several commands back to back at the current time. */
-  doAll(actions: readonly CommandAction[], rules?: Partial<LinkSpec>): this {
+  doAll(actions: readonly CommandAction[], rules?: Partial<NetworkLinkSpec>): this {
     const us = Math.max(this.waitedUs, this.kernel.us);
     const after = this.kernel.us === us ? this.kernel.instantCount : 0;
     for (const action of actions) {

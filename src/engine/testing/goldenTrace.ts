@@ -2,7 +2,7 @@
  * Formats a run as a golden trace that can be reviewed in a diff. It includes events, rules, notes,
  * sends and role changes, but no captions, so rewording them breaks no tests.
  */
-import type { AnyMessage, Effect, Fact, Step } from '../protocol';
+import type { AnyMessage, StepEffect, Fact, Step } from '../protocol';
 
 function formatMs(us: number): string {
   const wholeMs = Math.floor(us / 1000);
@@ -32,7 +32,7 @@ function formatEventHeader(step: Step): string {
   }
 }
 
-function formatEffect(effect: Effect): string | null {
+function formatEffect(effect: StepEffect): string | null {
   switch (effect.do) {
     case 'send':
       return `send ${effect.to} ${effect.message.type} ${formatFields(effect.message)}`;

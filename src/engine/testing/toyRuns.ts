@@ -4,7 +4,7 @@ import type { Fact, Step } from '../protocol';
 import type { CommandSpec, RunSpec } from '../runSpec';
 import { Trace } from '../trace';
 import type { CommandAction } from '../../scenario/types';
-import { createTestSpec } from './clusterDriver';
+import { createTestRunSpec } from './clusterDriver';
 import { toyAlgorithm } from './toyAlgorithm';
 
 /** Creates command specs with fixed times. */
@@ -23,7 +23,7 @@ export function createTimedCommands(
 /** Five toy nodes on a lossy network, with a crash, a partition and a pause. */
 export function createFaultyToySpec(overrides: Partial<RunSpec> = {}): RunSpec {
   return {
-    ...createTestSpec(toyAlgorithm, { nodes: 5, seed: '7', timers: true }),
+    ...createTestRunSpec(toyAlgorithm, { nodes: 5, seed: '7', timers: true }),
     link: {
       delay: { dist: 'uniform', loUs: 5000, hiUs: 15000 },
       loss: 0.02,

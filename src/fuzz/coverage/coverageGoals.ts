@@ -2,27 +2,27 @@
  * The coverage goals that fuzzing must reach at least once: every rule, message and timer, a
  * restart from every role, and each algorithm's own goals.
  */
-import { findInFolder } from '../../lib/findInFolder';
+import { findModuleByFolderId } from '../../lib/findInFolder';
 import type { Algorithm } from '../../engine/protocol';
-import { listVariants } from '../../engine/variants';
-import { getTimerNames, getMessageWireNames } from '../../scenario/algorithmCompatibility';
-import { RoleTracker, createCoverageGoal } from './observers';
-import type { CoverageObserver, CoverageGoal, AlgorithmCoverage } from './types';
+import { listAlgorithmVariants } from '../../engine/variants';
+import { getTimerNames, listMessageTypeNames } from '../../scenario/algorithmCompatibility';
+import { NodeRoleTracker, createCoverageGoal } from './observers';
+import type { CoverageObserver, CoverageGoal, AlgorithmCoverageGoals } from './types';
 
-const files = import.meta.glob<{ readonly coverageGoals: AlgorithmCoverage }>(
+const files = import.meta.glob<{ readonly coverageGoals: AlgorithmCoverageGoals }>(
   '../../{algorithms,workloads}/*/fuzz/coverageGoals.ts',
   {
     eager: true,
   },
 );
 
-function getAlgorithmCoverage({ id }: Algorithm): AlgorithmCoverage {
-  return findInFolder(files, id)?.coverageGoals ?? {};
+function getAlgorithmCoverage({ id }: Algorithm): AlgorithmCoverageGoals {
+  return findModuleByFolderId(files, id)?.coverageGoals ?? {};
 }
 
 /** Observes the goals that all algorithms share: messages, timers, rules and restarts. */
 const observeCommonGoals: CoverageObserver = (_run, markReached) => {
-  const roles = new RoleTracker();
+  const roles = new NodeRoleTracker();
   return (step, facts) => {
     const { kind, timer } = step.event;
     if (kind === 'deliver' && step.message !== null) markReached(`handled:${step.message.type}`);
@@ -36,9 +36,9 @@ const observeCommonGoals: CoverageObserver = (_run, markReached) => {
 };
 
 export function listCoverageGoals(algorithm: Algorithm): readonly CoverageGoal[] {
-  const { own = [], elsewhere } = getAlgorithmCoverage(algorithm);
+  const { goals = [], scenarioOverrides } = getAlgorithmCoverage(algorithm);
   // The order of the roles affects only the order of the report's rows.
-  const variants = listVariants(algorithm);
+  const variants = listAlgorithmVariants(algorithm);
   const all = (names: (variant: Algorithm) => readonly string[]): readonly string[] => [
     ...new Set(variants.flatMap(names)),
   ];
@@ -48,24 +48,24 @@ export function listCoverageGoals(algorithm: Algorithm): readonly CoverageGoal[]
   return [
     ...all(({ rules }) => rules.map(({ id }) => id)).map((id) =>
       createCoverageGoal(`rule:${id}`, `Rule ${id} is applied`, {
-        where: elsewhere?.[`rule:${id}`] ?? 'swarm',
+        where: scenarioOverrides?.[`rule:${id}`] ?? 'swarm',
       }),
     ),
-    ...all(getMessageWireNames).map((type) =>
+    ...all(listMessageTypeNames).map((type) =>
       createCoverageGoal(`handled:${type}`, `${type} is handled`, {
-        where: elsewhere?.[`handled:${type}`] ?? 'swarm',
+        where: scenarioOverrides?.[`handled:${type}`] ?? 'swarm',
       }),
     ),
     ...all(getTimerNames).map((name) => createCoverageGoal(`rings:${name}`, `Timer ${name} fires`)),
     ...roles.map((role) =>
       createCoverageGoal(`restart:${role}`, `A node in the ${role} role crashes and restarts`, {
-        where: elsewhere?.[`restart:${role}`] ?? 'crashes',
+        where: scenarioOverrides?.[`restart:${role}`] ?? 'crashes',
       }),
     ),
-    ...own,
+    ...goals,
   ];
 }
 
 export function listCoverageObservers(algorithm: Algorithm): readonly CoverageObserver[] {
-  return [observeCommonGoals, ...(getAlgorithmCoverage(algorithm).lookouts ?? [])];
+  return [observeCommonGoals, ...(getAlgorithmCoverage(algorithm).observers ?? [])];
 }

@@ -55,7 +55,7 @@ export function createStalePreVoteScenario(algorithm: string): ScenarioFactory {
  * The old store leader's entry is on every disk, but only the next leader receives the
  * acknowledgments.
  */
-export function createInheritedEntryScenario(algorithm: string): ScenarioFactory {
+export function createEntryCommittedByNextLeaderScenario(algorithm: string): ScenarioFactory {
   return createThreeNodeScenario(algorithm, {}, [
     { atMs: 2500, do: 'crash', node: 'n3' },
     { atMs: 3900, do: 'block', types: ['raft/AppendEntriesReply'] },

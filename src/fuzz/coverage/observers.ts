@@ -2,14 +2,14 @@
  * Building blocks for coverage observers: role tracking, applied rules and split-brain detection.
  */
 import type { Fact, NodeId, Step } from '../../engine/protocol';
-import { SelfBeliefTracker } from './runQueries';
+import { SelfDeclaredLeaderTracker } from './runQueries';
 import type { CoverageObserver, CoverageGoal } from './types';
 
 /** A placeholder for a crashed node whose role is unknown. No algorithm uses this role name. */
 const DOWN = 'down';
 
 /** Tracks each node's current role and the role that it had when it crashed. */
-export class RoleTracker {
+export class NodeRoleTracker {
   private readonly now = new Map<NodeId, string>();
   private readonly lost = new Map<NodeId, string>();
 
@@ -35,7 +35,7 @@ export function hasAppliedRule(step: Step, rule: string): boolean {
 
 /** Reports `two-leaders` when two nodes believe that they lead in different attempts. */
 export const observeTwoLeaders: CoverageObserver = (_run, markReached) => {
-  const believers = new SelfBeliefTracker();
+  const believers = new SelfDeclaredLeaderTracker();
   return (_step, facts) => {
     for (const fact of facts) believers.note(fact);
     if (facts.length > 0 && believers.hasDistinctAttempts) markReached('two-leaders');

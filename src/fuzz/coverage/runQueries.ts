@@ -1,11 +1,11 @@
 /** Queries that fault experiments make about a finished run's facts and final state. */
 import type { Attempt, Fact, NodeId, Micros } from '../../engine/protocol';
-import type { ObservedRun } from '../observedRun';
+import type { PropertyCheckedRun } from '../observedRun';
 
 /**
  * Tracks which nodes believe that they lead, and in which attempt, as the facts of a run arrive.
  */
-export class SelfBeliefTracker {
+export class SelfDeclaredLeaderTracker {
   private readonly attempts = new Map<NodeId, Attempt>();
 
   note(fact: Fact): void {
@@ -26,8 +26,8 @@ export class SelfBeliefTracker {
 }
 
 /** True if two live nodes both believed that they led at any time from `fromUs` on. */
-export function hadSplitBrain({ facts }: ObservedRun, fromUs: Micros = 0): boolean {
-  const believers = new SelfBeliefTracker();
+export function hadSplitBrain({ facts }: PropertyCheckedRun, fromUs: Micros = 0): boolean {
+  const believers = new SelfDeclaredLeaderTracker();
   return facts.some((fact) => {
     believers.note(fact);
     return fact.us >= fromUs && believers.count > 1;
@@ -35,12 +35,12 @@ export function hadSplitBrain({ facts }: ObservedRun, fromUs: Micros = 0): boole
 }
 
 /** Returns the live nodes that believe that they lead at the end of the run. */
-export function getSelfDeclaredLeaders({ kernel: { view } }: ObservedRun): readonly NodeId[] {
+export function getSelfDeclaredLeaders({ kernel: { view } }: PropertyCheckedRun): readonly NodeId[] {
   return view.candidates.filter((id) => view.node(id).up && view.node(id).belief.leader === id);
 }
 
 /** Counts how often an established leader stepped down, from `fromUs` on. */
-export function countStepDowns({ facts }: ObservedRun, fromUs: Micros = 0, node?: NodeId): number {
+export function countStepDowns({ facts }: PropertyCheckedRun, fromUs: Micros = 0, node?: NodeId): number {
   return facts.filter(
     (fact) =>
       fact.fact === 'unseated' &&
@@ -51,16 +51,16 @@ export function countStepDowns({ facts }: ObservedRun, fromUs: Micros = 0, node?
 }
 
 /** Counts the election attempts of all nodes from `fromUs` on. */
-export function countElectionAttempts({ facts }: ObservedRun, fromUs: Micros = 0): number {
+export function countElectionAttempts({ facts }: PropertyCheckedRun, fromUs: Micros = 0): number {
   return facts.filter((fact) => fact.fact === 'attempt' && fact.us >= fromUs).length;
 }
 
 /** True if there is no established leader at the end of the run. */
-export function isLeaderless({ kernel }: ObservedRun): boolean {
+export function isLeaderless({ kernel }: PropertyCheckedRun): boolean {
   return kernel.view.leaderships.length === 0;
 }
 
 /** True if the run violated the property, whether or not its assumptions held. */
-export function violatesProperty(run: ObservedRun, id: string): boolean {
+export function violatesProperty(run: PropertyCheckedRun, id: string): boolean {
   return run.findings(run.kernel.us).some((found) => found.id === id && found.breach !== null);
 }

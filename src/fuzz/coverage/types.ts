@@ -3,9 +3,9 @@
  * algorithm, and a coverage goal states what fuzzing must reach at least once.
  */
 import type { Fact, Step } from '../../engine/protocol';
-import type { RunInfo } from '../../properties/types';
+import type { CheckerRunInfo } from '../../properties/types';
 import type { Scenario } from '../../scenario/types';
-import type { ObservedRun } from '../observedRun';
+import type { PropertyCheckedRun } from '../observedRun';
 
 /**
  * A fault and its expected effect, which must appear in the faulty runs and never in the control
@@ -24,10 +24,10 @@ export interface FaultExperiment {
   /** The IDs of the only properties that are checked. */
   readonly properties: readonly string[];
   /** The subset of `properties` that must hold with and without the fault. */
-  readonly unbroken: readonly string[];
+  readonly mustHold: readonly string[];
   readonly scenario: (seed: string, isFaulty: boolean) => Scenario;
   /** True if the finished run shows the fault's expected effect. */
-  readonly isSeen: (run: ObservedRun) => boolean;
+  readonly showsEffect: (run: PropertyCheckedRun) => boolean;
 }
 
 /**
@@ -48,17 +48,17 @@ export interface CoverageGoal {
 
 /** Inspects every step of a run and reports the IDs of the coverage goals that it reaches. */
 export type CoverageObserver = (
-  run: RunInfo,
+  run: CheckerRunInfo,
   markReached: (id: string) => void,
 ) => (step: Step, facts: readonly Fact[]) => void;
 
 /** An algorithm's additions to the coverage goals that all algorithms share. */
-export interface AlgorithmCoverage {
-  readonly own?: readonly CoverageGoal[];
+export interface AlgorithmCoverageGoals {
+  readonly goals?: readonly CoverageGoal[];
   /** The observers that detect when a run reaches one of the algorithm's own goals. */
-  readonly lookouts?: readonly CoverageObserver[];
+  readonly observers?: readonly CoverageObserver[];
   /** For shared goals that random trials rarely reach, the runs to search instead, by goal ID. */
-  readonly elsewhere?: { readonly [id: string]: CoverageGoal['where'] };
+  readonly scenarioOverrides?: { readonly [id: string]: CoverageGoal['where'] };
 }
 
 /**
@@ -68,7 +68,7 @@ export interface AlgorithmCoverage {
 export type CoverageVerdict = 'ok' | 'weak' | 'leaks' | 'vacuous';
 
 /** The result of one fault experiment or coverage goal. */
-export interface CoverageRow {
+export interface CoverageReportRow {
   readonly id: string;
   readonly kind: 'REACH' | 'TEACH';
   readonly what: string;

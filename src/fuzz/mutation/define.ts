@@ -1,6 +1,6 @@
 /** Factory functions for defining mutants (deliberately injected bugs) concisely. */
 import type { Mutant, WorkloadMutant } from './types';
-import { mutateElectionLayer, mutateVariants } from './mutationHelpers';
+import { mutateElectionLayer, mutateAlgorithmVariants } from './mutationHelpers';
 import type { LayerMutation } from './mutationHelpers';
 
 interface MutantOptions {
@@ -28,9 +28,9 @@ export function createMutantFactory(of: string, options: MutantOptions = {}) {
     id: `${options.prefix ?? ''}${id}`,
     of,
     breaks,
-    noticedBy,
-    exhibit:
-      variants === undefined ? mutateElectionLayer(change) : mutateVariants(variants, change),
+    detectedBy: noticedBy,
+    runWithBug:
+      variants === undefined ? mutateElectionLayer(change) : mutateAlgorithmVariants(variants, change),
   });
 }
 

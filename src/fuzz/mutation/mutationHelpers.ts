@@ -89,22 +89,22 @@ export function wrapHandlerContexts(
 }
 
 /** Returns a context with some methods or values replaced. */
-export function overrideContext<C extends Context>(ctx: C, overrides: Partial<C>): C {
+export function overrideHandlerContext<C extends Context>(ctx: C, overrides: Partial<C>): C {
   return Object.create(ctx, Object.getOwnPropertyDescriptors(overrides)) as C;
 }
 
 /** Returns a context whose `persist` does nothing. */
-export function withoutPersistence<C extends Context>(ctx: C): C {
-  return overrideContext<Context>(ctx, { persist: () => undefined }) as C;
+export function createContextWithoutPersistence<C extends Context>(ctx: C): C {
+  return overrideHandlerContext<Context>(ctx, { persist: () => undefined }) as C;
 }
 
 /** Casts a layer's state to the algorithm's own state type. */
-export function castState<S extends LayerState>(state: LayerState): S {
+export function castLayerState<S extends LayerState>(state: LayerState): S {
   return state as S;
 }
 
 /** Mutates the election layer of the named variants only. */
-export function mutateVariants(names: readonly string[], mutate: LayerMutation): Mutant['exhibit'] {
+export function mutateAlgorithmVariants(names: readonly string[], mutate: LayerMutation): Mutant['exhibit'] {
   return (algorithm, play) => {
     const variants = { ...algorithm.variants };
     for (const name of names) {

@@ -19,12 +19,12 @@ export interface Mutant {
    * The IDs of the properties of which at least one must detect the bug. `liveness` is the progress
    * check at the end of a trial, and `crash` is an error thrown by the run.
    */
-  readonly noticedBy: readonly string[];
+  readonly detectedBy: readonly string[];
   /**
    * Calls `play` with the bug injected, either into the algorithm it receives or into the engine.
    * The bug is removed afterward, even if `play` throws.
    */
-  readonly exhibit: <T>(algorithm: Algorithm, play: (algorithm: Algorithm) => T) => T;
+  readonly runWithBug: <T>(algorithm: Algorithm, play: (algorithm: Algorithm) => T) => T;
 }
 
 /** A bug injected into a workload, and the checks that must detect it. */

@@ -7,11 +7,11 @@ import type { Command } from '../../scenario/types';
 import type { FuzzTrial } from '../generateTrial';
 
 /** Moves the faults to multiples of `gridMs`. The recovery phase is unchanged. */
-export function alignTrialToGrid(trial: FuzzTrial, gridMs: number): FuzzTrial {
-  const { scenario, calmUs } = trial;
+export function alignTrialToTimeGrid(trial: FuzzTrial, gridMs: number): FuzzTrial {
+  const { scenario, faultsEndUs } = trial;
   const commands = (scenario.commands ?? []).map((command): Command => {
     const atMs = Number(command.atMs);
-    if ((atMs + gridMs) * 1000 >= calmUs) return command;
+    if ((atMs + gridMs) * 1000 >= faultsEndUs) return command;
     return { ...command, after: 0, atMs: Math.max(gridMs, Math.round(atMs / gridMs) * gridMs) };
   });
   const network = { ...scenario.network, delayMs: 5 };

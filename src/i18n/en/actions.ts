@@ -1,5 +1,5 @@
 /** English texts for actions on nodes, network links, messages and the whole network. */
-export const actionTexts = {
+export const faultActionTexts = {
   'subject.node': '{{node}}',
   'subject.leader': 'the leader ({{node}})',
   'subject.store-leader': 'the service’s leader ({{node}})',

@@ -1,5 +1,5 @@
 /** English texts for submitting and grading answers to lesson tasks. Loaded on first use. */
-export const answerTexts = {
+export const answerGradingTexts = {
   'answer.name': 'Your name (optional)',
   'answer.copy': 'Copy my answer',
   'answer.submit': 'Submit my answer',

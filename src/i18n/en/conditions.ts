@@ -4,7 +4,7 @@
  */
 import { RUN_METRICS } from '../../session/runMetrics';
 import { EVENT_CONDITIONS } from '../../session/eventConditionKinds';
-import { LASTING_STATES } from '../../session/lastingStates';
+import { CLUSTER_STATE_CONDITIONS } from '../../session/lastingStates';
 
 interface ConditionLabels {
   readonly any: string;
@@ -29,9 +29,9 @@ const metricTexts = Object.fromEntries(
   Object.entries(RUN_METRICS).map(([name, { amount }]) => [`goal.figure.${name}`, amount]),
 );
 
-export const conditionTexts: { readonly [key: string]: string } = {
+export const conditionEditorTexts: { readonly [key: string]: string } = {
   ...buildConditionTexts('event', EVENT_CONDITIONS),
-  ...buildConditionTexts('state', LASTING_STATES),
+  ...buildConditionTexts('state', CLUSTER_STATE_CONDITIONS),
   ...metricTexts,
 
   'goal.choose': 'Choose a condition…',

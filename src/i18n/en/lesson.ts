@@ -1,5 +1,5 @@
 /** English texts for the lesson player. Loaded with the player. */
-export const lessonTexts = {
+export const lessonPlayerTexts = {
   'lesson.place': '{{at}} of {{of}}',
   'lesson.close': 'Exit the lesson and return to your run',
   'lesson.explore': 'Explore this run',

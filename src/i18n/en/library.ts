@@ -2,7 +2,7 @@
  * English texts for the scenario library and the "About this scenario" dialog. Loaded with the
  * dialogs.
  */
-export const libraryTexts = {
+export const scenarioLibraryTexts = {
   'library.search': 'Search the library',
   'library.hint': 'Search: split brain, Lamport, quorum…',
   'library.owner': 'Algorithm or workload',

@@ -8,7 +8,7 @@ const markerNames = Object.fromEntries(
   Object.entries(EVENT_SYMBOL_STYLES).map(([symbol, { name }]) => [`strip.${symbol}`, name]),
 );
 
-export const pageTexts = {
+export const initialPageTexts = {
   'app.name': 'Conclave',
   'app.subject': 'leader election',
   'app.panels': 'Details',

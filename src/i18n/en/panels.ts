@@ -1,5 +1,5 @@
 /** English texts for the tabs of the details panel. Loaded with the panel. */
-export const panelTexts = {
+export const detailsPanelTexts = {
   'panel.close': 'Close details',
   'panel.taller': 'Expand panel',
   'panel.shorter': 'Shrink panel',

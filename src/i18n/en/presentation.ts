@@ -1,5 +1,5 @@
 /** English texts for presentation mode and the speaker notes window. Loaded on first use. */
-export const presentationTexts = {
+export const presentationModeTexts = {
   'present.bar': 'Presentation mode',
   'present.leave': 'Exit presentation mode',
   'present.paused': 'Paused. Press Space to continue.',

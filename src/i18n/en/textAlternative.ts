@@ -1,5 +1,5 @@
 /** English texts that describe the run to screen reader users. */
-export const textAlternativeTexts = {
+export const screenReaderTexts = {
   'stage.twin': 'Node states',
   'stage.twin.region': 'Text description of the run',
   'stage.twin.now': 'At {{time}}, after event {{event}}.',

@@ -25,7 +25,7 @@ const markerDescriptions = Object.fromEntries(
   ]),
 );
 
-export const timeTexts = {
+export const timeNavigationTexts = {
   'go.title': 'Go to',
   'go.event': 'Event',
   'go.eventGo': 'Go to this event',

@@ -1,6 +1,6 @@
 /** Decodes files of answers. Links are ASCII, so a wrongly guessed encoding can misspell a name but not change a grade. */
 import { decodeTextFile } from '../../scenario/decodeTextFile';
-import { createProblem, failWithProblem } from '../../scenario/validationProblems';
+import { createValidationProblem, failWithProblem } from '../../scenario/validationProblems';
 import type { Result } from '../../scenario/types';
 import { MAX_ANSWERS_FILE_BYTES } from '../limits';
 
@@ -63,5 +63,5 @@ export function decodeAnswersFile(bytes: Uint8Array): Result<string> {
   }
   const problem = 'The file is not UTF-8, so it was read as Windows-1252.';
   const hint = 'If names look wrong, save it as UTF-8.';
-  return { ok: true, value: decodeByLine(bytes), notes: [createProblem('', problem, hint)] };
+  return { ok: true, value: decodeByLine(bytes), notes: [createValidationProblem('', problem, hint)] };
 }

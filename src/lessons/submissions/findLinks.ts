@@ -1,7 +1,7 @@
 /** Finds share links in submitted text, including links that an email gateway has rewritten. */
 import type { PastedLink } from '../../scenario/pastedLinks';
 import { findPastedLinks } from '../../scenario/pastedLinks';
-import type { LinkScan } from './types';
+import type { LinkScanGenerator } from './types';
 
 /** A line break that an email client may insert anywhere in a URL. */
 const WRAP = String.raw`(?:=?\n[> ]*)?`;
@@ -32,7 +32,7 @@ const PROOFPOINT_HOST = new RegExp(allowWraps('urldefense'), 'i');
 const ENCODED_PREFIX = new RegExp(allowWraps('%23s%3D'), 'g');
 
 /** Restores the `#s=...` part of URLs rewritten by an email gateway. Makes no network requests. */
-export function restoreRewrittenLinks(input: string): string {
+export function restoreLinksRewrittenByEmailGateway(input: string): string {
   const text = input.replace(ENCODED_PREFIX, '%23s%3D');
   if (!PROOFPOINT_HOST.test(text)) return text;
   return text
@@ -61,7 +61,7 @@ const BETWEEN_COPIES = /^(?:[^\p{L}\p{N}\n]*| *\n[ >]*[<[(])$/u;
  * Finds the share links in `text`. A link repeated on a separate line counts again, because two
  * students can submit the same run.
  */
-export function* findSubmittedLinks(text: string): LinkScan<PastedLink[]> {
+export function* findSubmittedLinks(text: string): LinkScanGenerator<PastedLink[]> {
   const links: PastedLink[] = [];
   for (const link of findPastedLinks(text)) {
     const last = links.at(-1);

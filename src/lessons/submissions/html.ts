@@ -1,9 +1,9 @@
 /** Converts HTML to plain text and tables. Share links in `href` attributes become part of the text. */
 import { Parser } from 'htmlparser2';
-import { containsShareLink, hasAlphanumeric, restoreRewrittenLinks } from './findLinks';
+import { containsShareLink, hasAlphanumeric, restoreLinksRewrittenByEmailGateway } from './findLinks';
 import type { TableRows } from './types';
 
-export type HtmlBlock = string | TableRows;
+export type HtmlTextOrTable = string | TableRows;
 
 const BLOCK_TAGS = /^(?:p|div|li|dt|dd|h[1-6]|ul|ol|pre|blockquote|section|article|caption|hr)$/;
 const HIDDEN_TAGS = /^(?:script|style|title)$/;
@@ -20,7 +20,7 @@ export const startsWithHtml = (text: string): boolean =>
 export const containsHtml = (text: string): boolean =>
   /<(?:\/[a-z][a-z0-9]*>|br\s*\/?>|a\s+href)|&(?:[a-z]+|#\d+|#x[\da-f]+);/i.test(text);
 
-const flatten = (blocks: readonly HtmlBlock[]): string =>
+const flatten = (blocks: readonly HtmlTextOrTable[]): string =>
   blocks
     .map((block) =>
       typeof block === 'string' ? block : `\n${block.map((row) => row.join(' ')).join('\n')}\n`,
@@ -28,7 +28,7 @@ const flatten = (blocks: readonly HtmlBlock[]): string =>
     .join('');
 
 interface Cell {
-  readonly blocks: HtmlBlock[];
+  readonly blocks: HtmlTextOrTable[];
   readonly columnSpan: number;
   readonly rowSpan: number;
 }
@@ -59,7 +59,7 @@ function layOut(table: readonly Cell[][]): TableRows {
  * Keeps a table as rows only if it has links next to other cells. Any other table is treated as
  * page layout and flattened.
  */
-function convertTable(table: readonly Cell[][]): HtmlBlock[] {
+function convertTable(table: readonly Cell[][]): HtmlTextOrTable[] {
   const isOuter = table.flat().some(({ blocks }) => blocks.some(Array.isArray));
   const rows = isOuter ? [] : layOut(table);
   if (rows.some((row) => row.some(containsShareLink) && row.filter(hasAlphanumeric).length > 1))
@@ -71,15 +71,15 @@ function convertTable(table: readonly Cell[][]): HtmlBlock[] {
  * Converts HTML to blocks of text and tables. Set `keepsLineBreaks` for plain text that only
  * contains some HTML.
  */
-export function parseHtml(html: string, keepsLineBreaks: boolean): HtmlBlock[] {
-  const root: HtmlBlock[] = [];
+export function parseHtmlToTextAndTables(html: string, keepsLineBreaks: boolean): HtmlTextOrTable[] {
+  const root: HtmlTextOrTable[] = [];
   const tables: Cell[][][] = [];
-  const cells: HtmlBlock[][] = [];
+  const cells: HtmlTextOrTable[][] = [];
   let anchor: { readonly href: string; text: string } | null = null;
   let isHidden = false;
   let isPreformatted = false;
 
-  const append = (block: HtmlBlock): void => {
+  const append = (block: HtmlTextOrTable): void => {
     const blocks = cells.at(-1) ?? root;
     const last = blocks.at(-1);
     if (typeof block === 'string' && typeof last === 'string') blocks[blocks.length - 1] += block;
@@ -99,12 +99,12 @@ export function parseHtml(html: string, keepsLineBreaks: boolean): HtmlBlock[] {
       if (name === 'table') tables.push([]);
       else if (name === 'tr') tables.at(-1)?.push([]);
       else if (name === 'td' || name === 'th') {
-        const blocks: HtmlBlock[] = [];
+        const blocks: HtmlTextOrTable[] = [];
         const row = tables.at(-1)?.at(-1);
         row?.push({ blocks, columnSpan: parseSpan(colspan), rowSpan: parseSpan(rowspan) });
         cells.push(row === undefined ? (cells.at(-1) ?? root) : blocks);
       } else if (name === 'br' || BLOCK_TAGS.test(name)) append('\n');
-      const url = restoreRewrittenLinks(href || value);
+      const url = restoreLinksRewrittenByEmailGateway(href || value);
       if (containsShareLink(url) && name === 'a') anchor = { href: url, text: '' };
       else if (containsShareLink(url)) append(` ${url} `);
       isHidden ||= HIDDEN_TAGS.test(name);
@@ -131,4 +131,4 @@ export function parseHtml(html: string, keepsLineBreaks: boolean): HtmlBlock[] {
 }
 
 export const convertHtmlToText = (html: string, keepsLineBreaks: boolean): string =>
-  flatten(parseHtml(html, keepsLineBreaks));
+  flatten(parseHtmlToTextAndTables(html, keepsLineBreaks));

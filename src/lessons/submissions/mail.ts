@@ -5,7 +5,7 @@ import {
   collapseSpaces,
   findSubmittedLinks,
   containsShareLink,
-  restoreRewrittenLinks,
+  restoreLinksRewrittenByEmailGateway,
 } from './findLinks';
 import type { MimePart } from './mime';
 import {
@@ -15,7 +15,7 @@ import {
   parseMimeHeaders,
   parseMimePart,
 } from './mime';
-import type { LinkScan, Submissions } from './types';
+import type { LinkScanGenerator, ParsedSubmissions } from './types';
 
 const HEADER_LINE = /^[A-Za-z][\w-]* ?:(?!\/\/)/;
 const MBOX_LINE = /^From \S+ .*\d\d:\d\d/;
@@ -88,7 +88,7 @@ function parseSender(from: string): { readonly name: string; readonly address: s
 }
 
 const countIntact = (links: readonly PastedLink[]): number =>
-  new Set(links.filter(({ whole }) => whole).map(({ fragment }) => fragment)).size;
+  new Set(links.filter(({ isIntact }) => isIntact).map(({ fragment }) => fragment)).size;
 
 /**
  * Finds the links in a MIME part and its subparts. Attached emails have their own sender and are
@@ -98,7 +98,7 @@ function* findPartLinks(
   part: MimePart,
   attached: MimePart[],
   depth: number,
-): LinkScan<PastedLink[]> {
+): LinkScanGenerator<PastedLink[]> {
   const type = part.headers.get('content-type')?.toLowerCase() ?? '';
   if (/^(?:image|audio|video)\//.test(type)) return [];
   if (type.startsWith('message/rfc822')) {
@@ -111,7 +111,7 @@ function* findPartLinks(
     const body = decodeMimeBody(part);
     const isHtml = type.startsWith('text/html');
     const text = isHtml || containsHtml(body) ? convertHtmlToText(body, !isHtml) : body;
-    return yield* findSubmittedLinks(restoreRewrittenLinks(text));
+    return yield* findSubmittedLinks(restoreLinksRewrittenByEmailGateway(text));
   }
   let links: PastedLink[] = [];
   for (const section of sections) {
@@ -125,9 +125,9 @@ function* findPartLinks(
 
 export function* readEmailSubmissions(
   mail: MimePart,
-  found: Submissions,
+  found: ParsedSubmissions,
   depth = 0,
-): LinkScan<void> {
+): LinkScanGenerator<void> {
   const { name, address } = parseSender(getHeader(mail.headers, FROM));
   const subject = getHeader(mail.headers, SUBJECT);
   const attached: MimePart[] = [];

@@ -2,9 +2,9 @@
  * Reads submissions from plain text, such as a list or a chat. A student's name can be before or
  * after the link, or on an adjacent line.
  */
-import { isColumnLabel } from './tableHeader';
+import { isKnownColumnHeader } from './tableHeader';
 import { collapseSpaces, findSubmittedLinks, hasAlphanumeric } from './findLinks';
-import type { LinkScan, Submissions } from './types';
+import type { LinkScanGenerator, ParsedSubmissions } from './types';
 
 /** Matches a possible name: up to eight words, without sentence or URL punctuation. */
 const NAME = /^(?:[\p{L}\p{M}\p{N}.,'’()<>@_-]{1,40}(?: |$)){1,8}$/u;
@@ -21,10 +21,10 @@ function parseName(line = ''): string {
   const name = collapseSpaces(line.replace(CHAT_TIME, ''))
     .replace(/^[ >*•#"'.,;:|)\]–—-]+|[ *"',;:|<([–—-]+$/g, '')
     .replace(/^\((.*)\)$/, '$1');
-  return NAME.test(name) && hasAlphanumeric(name) && !isColumnLabel(name) ? name : '';
+  return NAME.test(name) && hasAlphanumeric(name) && !isKnownColumnHeader(name) ? name : '';
 }
 
-export function* readPlainTextSubmissions(text: string, found: Submissions): LinkScan<void> {
+export function* readPlainTextSubmissions(text: string, found: ParsedSubmissions): LinkScanGenerator<void> {
   const links = yield* findSubmittedLinks(text);
   // `gaps[i]` holds the lines between links i - 1 and i. Its first entry is the rest of the
   // previous link's line, and its last entry is the start of link i's line.

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { packScenarioFragment } from '../../scenario/shareLink';
 import { decodeAnswersFile } from './encoding';
 import { readSubmissions } from './readSubmissions';
-import type { Submissions } from './types';
+import type { ParsedSubmissions } from './types';
 
 const HOST = 'https://example.org/conclave/';
 const FRAGMENTS = [1, 2].map((seed) =>
@@ -13,7 +13,7 @@ const FRAGMENTS = [1, 2].map((seed) =>
 );
 const [A = '', B = ''] = FRAGMENTS.map((fragment) => HOST + fragment);
 
-function read(text: string): Submissions {
+function read(text: string): ParsedSubmissions {
   const scan = readSubmissions(text);
   for (;;) {
     const step = scan.next();

@@ -3,20 +3,20 @@
  * text. Used by the web app and the CLI.
  */
 import { parseDelimitedTable } from './delimitedTable';
-import { containsHtml, convertHtmlToText, parseHtml, startsWithHtml } from './html';
+import { containsHtml, convertHtmlToText, parseHtmlToTextAndTables, startsWithHtml } from './html';
 import { readPlainTextSubmissions } from './plainText';
 import {
   collapseSpaces,
   findSubmittedLinks,
   hasAlphanumeric,
-  restoreRewrittenLinks,
+  restoreLinksRewrittenByEmailGateway,
 } from './findLinks';
 import { readEmailSubmissions, splitEmails } from './mail';
 import { readTableSubmissions } from './table';
-import type { LinkScan, Submissions } from './types';
+import type { LinkScanGenerator, ParsedSubmissions } from './types';
 
-function* readHtml(html: string, keepsLineBreaks: boolean, found: Submissions): LinkScan<void> {
-  for (const block of parseHtml(html, keepsLineBreaks)) {
+function* readHtml(html: string, keepsLineBreaks: boolean, found: ParsedSubmissions): LinkScanGenerator<void> {
+  for (const block of parseHtmlToTextAndTables(html, keepsLineBreaks)) {
     if (typeof block !== 'string') {
       yield* readTableSubmissions(block, found);
       continue;
@@ -28,7 +28,7 @@ function* readHtml(html: string, keepsLineBreaks: boolean, found: Submissions): 
 }
 
 /** Reads submissions in any format except email. */
-function* readDocument(text: string, found: Submissions): LinkScan<void> {
+function* readDocument(text: string, found: ParsedSubmissions): LinkScanGenerator<void> {
   const isPage = startsWithHtml(text);
   const rows = isPage && /<(?:html|body|tr)[\s>]/i.test(text) ? null : parseDelimitedTable(text);
   if (rows !== null) {
@@ -41,10 +41,10 @@ function* readDocument(text: string, found: Submissions): LinkScan<void> {
   } else yield* readPlainTextSubmissions(text, found);
 }
 
-export function* readSubmissions(input: string): LinkScan<Submissions> {
+export function* readSubmissions(input: string): LinkScanGenerator<ParsedSubmissions> {
   const raw = input.replaceAll('\ufeff', '').replace(/\r\n?|[\u2028\u2029]/g, '\n');
-  const text = restoreRewrittenLinks(raw);
-  const found: Submissions = { submissions: [], skippedLines: [] };
+  const text = restoreLinksRewrittenByEmailGateway(raw);
+  const found: ParsedSubmissions = { submissions: [], skippedLines: [] };
   const { preamble, mails } = splitEmails(raw);
   // A "From:" line can also be a title above a table, or part of an email pasted into a cell or an HTML page.
   const mayBeTable =
@@ -53,13 +53,13 @@ export function* readSubmissions(input: string): LinkScan<Submissions> {
     mails.length > 0 &&
     !startsWithHtml(preamble) &&
     !(mayBeTable && parseDelimitedTable(text) !== null);
-  yield* readDocument(isMailbox ? restoreRewrittenLinks(preamble) : text, found);
+  yield* readDocument(isMailbox ? restoreLinksRewrittenByEmailGateway(preamble) : text, found);
   if (isMailbox) for (const mail of mails) yield* readEmailSubmissions(mail, found);
 
   // Add any intact links that were missed, in case the format was detected incorrectly.
   const known = new Set(found.submissions.map(({ fragment }) => fragment));
-  for (const { fragment, note, whole } of yield* findSubmittedLinks(text)) {
-    if (whole && !known.has(fragment)) found.submissions.push({ note, fragment });
+  for (const { fragment, note, isIntact } of yield* findSubmittedLinks(text)) {
+    if (isIntact && !known.has(fragment)) found.submissions.push({ note, fragment });
   }
   return { ...found, skippedLines: found.skippedLines.filter(hasAlphanumeric).map(collapseSpaces) };
 }

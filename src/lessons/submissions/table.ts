@@ -1,12 +1,12 @@
 /** Reads a table with one student per row. Every student gets at least one submission. */
-import { findHeaderRow, findNameColumns } from './tableHeader';
+import { findHeaderRow, findStudentNameColumns } from './tableHeader';
 import {
   collapseSpaces,
   findSubmittedLinks,
   containsShareLink,
   hasAlphanumeric,
 } from './findLinks';
-import type { TableRows, LinkScan, Submissions } from './types';
+import type { TableRows, LinkScanGenerator, ParsedSubmissions } from './types';
 
 /** Returns a unique name for every column. */
 function nameColumns(header: readonly string[], width: number): string[] {
@@ -19,7 +19,7 @@ function nameColumns(header: readonly string[], width: number): string[] {
   return [...names];
 }
 
-export function* readTableSubmissions(rows: TableRows, found: Submissions): LinkScan<void> {
+export function* readTableSubmissions(rows: TableRows, found: ParsedSubmissions): LinkScanGenerator<void> {
   const headerIndex = findHeaderRow(rows);
   const header = rows[headerIndex] ?? [];
   // Without a header row, only leading lines with no delimiter are treated as titles.
@@ -44,7 +44,7 @@ export function* readTableSubmissions(rows: TableRows, found: Submissions): Link
   const extraColumns = indexes.filter(
     (x) => !answerColumns.includes(x) && students.some((row) => row[x]),
   );
-  const nameGroups = findNameColumns(header);
+  const nameGroups = findStudentNameColumns(header);
 
   for (const row of students) {
     const texts = row.map((cell) => (containsShareLink(cell) ? '' : collapseSpaces(cell)));

@@ -29,7 +29,7 @@ const OTHER_LABEL = new RegExp(
 );
 const LABELS = [FIRST_NAME, LAST_NAME, FULL_NAME, IDENTIFIER, OTHER_LABEL];
 
-export function isColumnLabel(text: string): boolean {
+export function isKnownColumnHeader(text: string): boolean {
   const label = normalize(text);
   return LABELS.some((pattern) => pattern.test(label));
 }
@@ -54,14 +54,14 @@ export function findHeaderRow(rows: TableRows): number {
       hasAlphanumeric(row[linkColumn] ?? '') &&
       isCodeColumn.includes(true) &&
       row.every((cell, x) => !isCodeColumn[x] || (hasAlphanumeric(cell) && !isCode(cell)));
-    const score = row.filter(isColumnLabel).length + (labelsCodes ? 1 : 0);
+    const score = row.filter(isKnownColumnHeader).length + (labelsCodes ? 1 : 0);
     if (score >= best.score) best = { index, score };
   }
   return best.index;
 }
 
 /** Returns the groups of column indexes that can identify a student, best candidate first. */
-export function findNameColumns(header: readonly string[]): readonly (readonly number[])[] {
+export function findStudentNameColumns(header: readonly string[]): readonly (readonly number[])[] {
   const labels = header.map(normalize);
   const find = (pattern: RegExp): number[] =>
     labels.flatMap((label, x) => (pattern.test(label) ? [x] : []));

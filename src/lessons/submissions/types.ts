@@ -1,5 +1,5 @@
 /** One link submitted by a student, or a student who submitted no link. */
-export interface Submission {
+export interface StudentSubmission {
   /** The student name found in the input. Empty if there is none. */
   readonly note: string;
   /** The `#s=...` URL fragment, possibly corrupted. Empty if there is no link. */
@@ -10,8 +10,8 @@ export interface Submission {
   readonly missingIn?: string;
 }
 
-export interface Submissions {
-  readonly submissions: Submission[];
+export interface ParsedSubmissions {
+  readonly submissions: StudentSubmission[];
   /** Lines of text that could not be attributed to any submission. */
   readonly skippedLines: string[];
 }
@@ -19,6 +19,6 @@ export interface Submissions {
 /**
  * A generator that pauses after each link and yields its fragment, so that the UI stays responsive.
  */
-export type LinkScan<T> = Generator<string, T>;
+export type LinkScanGenerator<T> = Generator<string, T>;
 
 export type TableRows = readonly (readonly string[])[];

@@ -3,7 +3,7 @@
  * `course/1-start-here`. Only tests use them, so the app never loads them.
  */
 import type { LoadedLesson } from '../readLesson';
-import { readSolutions } from '../solutions';
+import { readTaskSolutions } from '../solutions';
 import type { TaskSolutions } from '../solutions';
 
 const files = import.meta.glob<object>(
@@ -27,7 +27,7 @@ export async function loadBuiltInSolutions(
   lesson: LoadedLesson,
 ): Promise<TaskSolutions> {
   const load = loadersById.get(id);
-  const solutions = readSolutions(load === undefined ? {} : await load(), lesson);
+  const solutions = readTaskSolutions(load === undefined ? {} : await load(), lesson);
   if (!solutions.ok) throw new Error(`${id}: ${JSON.stringify(solutions.problems)}`);
   return solutions.value;
 }

@@ -2,18 +2,18 @@
  * Test fixtures for grading: answer links as learners submit them, and 60 submissions of mixed
  * quality with their expected grades.
  */
-import { encodeLink } from '../../scenario/shareLink';
+import { encodeShareLink } from '../../scenario/shareLink';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
-import type { Command, LinkContent } from '../../scenario/types';
+import type { Command, ShareLinkContent } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
-import type { LoadedLesson, LoadedScene } from '../readLesson';
+import type { LoadedLesson, LoadedLessonScene } from '../readLesson';
 import { startSceneDryRun } from '../sceneDryRun';
 import { playSceneWithCommands } from '../sceneReport';
 import type { Lesson } from '../types';
 
 /** Plays a task to the end of its scene with `commands` as user actions. */
-function playTask(scene: LoadedScene, commands: readonly Command[]): LinkContent {
+function playTask(scene: LoadedLessonScene, commands: readonly Command[]): ShareLinkContent {
   // Skip property checks: browser tests cannot load them, and no goal here needs one.
   const createFreshSession = (): Session =>
     createSession(scene.scenario, scene.algorithm, undefined, () => []);
@@ -24,14 +24,14 @@ function playTask(scene: LoadedScene, commands: readonly Command[]): LinkContent
 }
 
 /** Caches runs so that identical answers are simulated only once. */
-const runCache = new Map<string, LinkContent>();
+const runCache = new Map<string, ShareLinkContent>();
 
 /**
  * Returns the answer link of a learner who issued `commands`. Omit `by` for an anonymous answer.
  */
 export function createAnswerLink(
   { lesson }: LoadedLesson,
-  scene: LoadedScene,
+  scene: LoadedLessonScene,
   commands: readonly Command[],
   by?: string,
 ): string {
@@ -40,7 +40,7 @@ export function createAnswerLink(
   const run = runCache.get(key) ?? playTask(scene, commands);
   runCache.set(key, run);
   const answer = { task: title, lesson: lesson.title, ...(by !== undefined && { by }) };
-  const link = encodeLink({ ...run, answer });
+  const link = encodeShareLink({ ...run, answer });
   if (!link.ok) throw new Error(JSON.stringify(link.problems));
   return link.value;
 }
@@ -83,7 +83,7 @@ export interface ExpectedGrade {
   readonly acts: number | null;
 }
 
-export interface ClassSubmissions {
+export interface SampleClassSubmissions {
   readonly text: string;
   readonly expected: readonly ExpectedGrade[];
 }
@@ -97,16 +97,16 @@ function wrapLines(text: string, every: number, between: string): string {
  * Creates 60 submissions: correct, incorrect, over the action limit, corrupted, line-wrapped, for
  * another lesson, and without a link.
  */
-export async function createClassSubmissions(
+export async function createSampleClassSubmissions(
   baseUrl = 'http://127.0.0.1:4400/',
-): Promise<ClassSubmissions> {
+): Promise<SampleClassSubmissions> {
   const lesson = await loadLesson(GRADING_TEST_LESSON);
   const other = await loadLesson({
     ...GRADING_TEST_LESSON,
     scenes: [{ ...GRADING_TEST_LESSON.scenes[0], scenario: { v: 2, algorithm: 'raft', nodes: 3 } }],
   });
-  const [crashScene, splitBrainScene] = lesson.scenes as [LoadedScene, LoadedScene];
-  const [otherScene] = other.scenes as [LoadedScene];
+  const [crashScene, splitBrainScene] = lesson.scenes as [LoadedLessonScene, LoadedLessonScene];
+  const [otherScene] = other.scenes as [LoadedLessonScene];
   const kinds: readonly ((by: string) => readonly [text: string, ExpectedGrade | null])[] = [
     (by) => [
       `${by}: ${baseUrl}${createAnswerLink(lesson, crashScene, [CRASH], by)}`,
@@ -151,7 +151,7 @@ export async function createClassSubmissions(
 
 /** Loads a lesson without the scenario library, which browser tests cannot import. */
 async function loadLesson(lesson: Lesson): Promise<LoadedLesson> {
-  const scenes: LoadedScene[] = [];
+  const scenes: LoadedLessonScene[] = [];
   for (const scene of lesson.scenes) {
     const run = await loadScenarioDocument(scene.scenario, 'link');
     if (!run.ok) throw new Error(JSON.stringify(run.problems));

@@ -16,7 +16,7 @@ const files = import.meta.glob<ClaimsModule>('../../algorithms/*/tests/captions/
 
 const getFolder = (id: string): string => `../../algorithms/${id}/tests/captions`;
 
-export function getAlgorithmClaims(id: string, variant: string): readonly CaptionClaim[] {
+export function getAlgorithmCaptionClaims(id: string, variant: string): readonly CaptionClaim[] {
   const file =
     files[`${getFolder(id)}/${variant}/claims.ts`] ?? files[`${getFolder(id)}/claims.ts`];
   return file?.claims ?? [];
@@ -27,6 +27,6 @@ export function countProtocolVariants(id: string): number {
   return Object.keys(files).filter((file) => file.startsWith(`${getFolder(id)}/`)).length;
 }
 
-export function claimsCoverEmbeddedLayers(id: string): boolean {
+export function doCaptionClaimsCoverEmbeddedLayers(id: string): boolean {
   return files[`${getFolder(id)}/claims.ts`]?.ofParts === true;
 }

@@ -3,10 +3,10 @@
  * are accurate.
  */
 import { expect, it } from 'vitest';
-import type { AlgorithmEntry } from '../../algorithms/registry';
-import { isCompleteAlgorithm } from '../../algorithms/testing/completeAlgorithms';
+import type { AlgorithmRegistryEntry } from '../../algorithms/registry';
+import { isFullFeaturedAlgorithm } from '../../algorithms/testing/completeAlgorithms';
 import type { Algorithm } from '../../engine/protocol';
-import { countProtocolVariants, claimsCoverEmbeddedLayers } from './algorithmClaims';
+import { countProtocolVariants, doCaptionClaimsCoverEmbeddedLayers } from './algorithmClaims';
 import type { CaptionTransform } from './verifyTrialCaptions';
 import { verifyTrialCaptions } from './verifyTrialCaptions';
 import { isDeepTestRun, isFullTestRun } from '../../lib/testing/testDepth';
@@ -14,7 +14,7 @@ import { isDeepTestRun, isFullTestRun } from '../../lib/testing/testDepth';
 export const createTrialSeeds = (runs: number): readonly string[] =>
   Array.from({ length: runs }, (_, index) => `words-${index + 1}`);
 
-export function verifyRandomRuns(
+export function verifyCaptionsOfRandomRuns(
   algorithm: Algorithm,
   runs: number,
   transform?: CaptionTransform,
@@ -46,7 +46,7 @@ export function defineCaptionAccuracyTest(
   transform?: CaptionTransform,
 ): void {
   it(`${name}, in ${runs} random runs`, { timeout: 240_000 }, () => {
-    const { wrong, unchecked, sentences, claims } = verifyRandomRuns(algorithm, runs, transform);
+    const { wrong, unchecked, sentences, claims } = verifyCaptionsOfRandomRuns(algorithm, runs, transform);
     expect(wrong.slice(0, 20)).toEqual([]);
     expect([...unchecked].slice(0, 20)).toEqual([]);
     expect(sentences).toBeGreaterThan(runs * 200);
@@ -73,11 +73,11 @@ function withoutEmbeddedSentences(algorithm: Algorithm): Algorithm {
 
 /** Defines a caption accuracy test for each of these registry entries. */
 export async function defineCaptionAccuracyTests(
-  entries: readonly AlgorithmEntry[],
+  entries: readonly AlgorithmRegistryEntry[],
 ): Promise<void> {
   for (const { id, load } of entries) {
     const { algorithm } = await load();
-    if (countProtocolVariants(id) === 0 && !isCompleteAlgorithm(id)) {
+    if (countProtocolVariants(id) === 0 && !isFullFeaturedAlgorithm(id)) {
       // Without claims for its own captions, only the generic ones can be verified.
       defineCaptionAccuracyTest(id, RUNS, {
         ...algorithm,
@@ -87,7 +87,7 @@ export async function defineCaptionAccuracyTests(
     }
     const hasLayers = algorithm.rules.some((rule) => rule.id.includes(':'));
     const runs = hasLayers ? RUNS_WITH_LAYERS : RUNS * countProtocolVariants(id);
-    const verified = claimsCoverEmbeddedLayers(id)
+    const verified = doCaptionClaimsCoverEmbeddedLayers(id)
       ? algorithm
       : withoutEmbeddedSentences(algorithm);
     defineCaptionAccuracyTest(id, runs, verified);

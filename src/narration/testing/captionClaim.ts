@@ -6,7 +6,7 @@ import type { NodeId, Step } from '../../engine/protocol';
 import type { NodeSnapshot, ClusterSnapshot, IndependentRunRecord } from './independentRunRecord';
 
 /** The evidence against which a caption's claims are checked. */
-export interface ClaimContext {
+export interface CaptionCheckContext {
   readonly record: IndependentRunRecord;
   /**
    * The cluster just before (`was`) and just after (`now`) the events that the caption describes.
@@ -31,7 +31,7 @@ export interface ClaimContext {
  */
 export interface CaptionClaim {
   readonly words: RegExp;
-  readonly holds: (context: ClaimContext, ...groups: readonly string[]) => boolean;
+  readonly holds: (context: CaptionCheckContext, ...groups: readonly string[]) => boolean;
 }
 
 /** Regular expression source for a list of node IDs in a caption. */
@@ -41,10 +41,10 @@ export const NODE_LIST_PATTERN = String.raw`[ncs]\d+(?:, [ncs]\d+)*(?: … [ncs]
  * Checks every claim that matches the text. Returns the number of matches and an error for each
  * false claim or unknown node.
  */
-export function verifyClaims(
+export function verifyCaptionClaims(
   claims: readonly CaptionClaim[],
   text: string,
-  context: ClaimContext,
+  context: CaptionCheckContext,
 ): { readonly found: number; readonly wrong: readonly string[] } {
   const wrong: string[] = [];
   let found = 0;
@@ -87,7 +87,7 @@ export function believesItIsLeader(snapshot: ClusterSnapshot, id: string, term =
 
 /** Returns true if the node is an established leader, in `term` if one is given. */
 export function isEstablishedLeader(snapshot: ClusterSnapshot, id: string, term = ''): boolean {
-  return snapshot.seats.some(
+  return snapshot.leaderships.some(
     ({ node, attempt }) => node === id && (term === '' || attempt === Number(term)),
   );
 }
@@ -116,11 +116,11 @@ export function listMatchesNodes(list: string, nodes: readonly string[]): boolea
 }
 
 /** Returns true if the predicate holds for every node that the list names explicitly. */
-export function everyListedNode(list: string, holds: (id: string) => boolean): boolean {
+export function holdsForEveryListedNode(list: string, holds: (id: string) => boolean): boolean {
   return (list.match(/[ncs]\d+/g) ?? []).every(holds);
 }
 
-export function getMajoritySize({ ids }: ClaimContext): number {
+export function getMajoritySize({ ids }: CaptionCheckContext): number {
   return Math.floor(ids.length / 2) + 1;
 }
 
@@ -129,7 +129,7 @@ export function getMajoritySize({ ids }: ClaimContext): number {
  * there is none.
  */
 export function findVoterGroup(
-  { ids, now }: ClaimContext,
+  { ids, now }: CaptionCheckContext,
   node: NodeId,
   needed: string | undefined,
 ): readonly NodeId[] | undefined {
@@ -138,7 +138,7 @@ export function findVoterGroup(
 }
 
 /** Counts the live nodes connected to `id` in both directions, including itself. */
-export function countReachableNodes({ ids, now }: ClaimContext, id: string): number {
+export function countReachableNodes({ ids, now }: CaptionCheckContext, id: string): number {
   return ids.filter(
     (to) =>
       getNodeSnapshot(now, to).up && !now.cuts.has(`${id}>${to}`) && !now.cuts.has(`${to}>${id}`),
@@ -146,8 +146,8 @@ export function countReachableNodes({ ids, now }: ClaimContext, id: string): num
 }
 
 /** Returns the nodes to which the step sends a matching message of this type. */
-export function getRecipients(
-  { step }: ClaimContext,
+export function getMessageRecipients(
+  { step }: CaptionCheckContext,
   type: string,
   matches: (message: { readonly [field: string]: unknown }) => boolean = () => true,
 ): readonly string[] {
@@ -161,6 +161,6 @@ export function getRecipients(
 }
 
 /** Returns true if the step waits for a disk write before sending. */
-export function hasPendingDiskWrite({ step }: ClaimContext): boolean {
+export function hasPendingDiskWrite({ step }: CaptionCheckContext): boolean {
   return step?.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0) ?? false;
 }

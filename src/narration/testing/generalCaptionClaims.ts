@@ -2,13 +2,13 @@
  * Test checks for the captions shared by all algorithms: key events, cluster state, dead ends and
  * commands.
  */
-import { SKIP_REASONS } from '../../engine/skipReasons';
-import type { CaptionClaim, ClaimContext } from './captionClaim';
+import { COMMAND_SKIP_REASONS } from '../../engine/skipReasons';
+import type { CaptionClaim, CaptionCheckContext } from './captionClaim';
 import type { NodeSnapshot } from './independentRunRecord';
 import {
   NODE_LIST_PATTERN,
   believesItIsLeader,
-  everyListedNode,
+  holdsForEveryListedNode,
   findVoterGroup,
   listMatchesNodes,
   getMajoritySize,
@@ -28,7 +28,7 @@ const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 /** Returns true if `other` has handled no message that `node` sent after claiming leadership. */
 function hasNotHeardSinceClaim(
-  { record, events }: ClaimContext,
+  { record, events }: CaptionCheckContext,
   node: string,
   other: string,
 ): boolean {
@@ -39,7 +39,7 @@ function hasNotHeardSinceClaim(
 }
 
 function hasNotSentSinceClaim(
-  { record, events }: ClaimContext,
+  { record, events }: CaptionCheckContext,
   node: string,
   other: string,
 ): boolean {
@@ -50,12 +50,12 @@ function hasNotSentSinceClaim(
 }
 
 const getCutDirections = (
-  { now }: ClaimContext,
+  { now }: CaptionCheckContext,
   a: string,
   b: string,
 ): readonly [boolean, boolean] => [now.cuts.has(`${a}>${b}`), now.cuts.has(`${b}>${a}`)];
 
-const isCutOff = (context: ClaimContext, a: string, b: string): boolean =>
+const isCutOff = (context: CaptionCheckContext, a: string, b: string): boolean =>
   getCutDirections(context, a, b).some((isCut) => isCut);
 
 /** Returns true for a server that knows it is not a cluster member. */
@@ -63,13 +63,13 @@ const isOutside = ({ role, voters }: NodeSnapshot): boolean =>
   role === 'outside' && voters !== null;
 
 /** Returns the live cluster members. Nonmembers are included only if no member is up. */
-function getLiveMembers({ ids, now }: ClaimContext): readonly string[] {
+function getLiveMembers({ ids, now }: CaptionCheckContext): readonly string[] {
   const up = ids.filter((id) => getNodeSnapshot(now, id).up);
   const members = up.filter((id) => !isOutside(getNodeSnapshot(now, id)));
   return members.length === 0 ? up : members;
 }
 
-const isCampaigning = ({ now }: ClaimContext, id: string): boolean =>
+const isCampaigning = ({ now }: CaptionCheckContext, id: string): boolean =>
   [
     'candidate',
     'precandidate',
@@ -83,7 +83,7 @@ const isCampaigning = ({ now }: ClaimContext, id: string): boolean =>
     'elected',
   ].includes(getNodeSnapshot(now, id).role);
 
-const getClaimedLeaders = ({ ids, now }: ClaimContext): readonly string[] =>
+const getClaimedLeaders = ({ ids, now }: CaptionCheckContext): readonly string[] =>
   ids.filter((id) => believesItIsLeader(now, id));
 
 /** Claims about leaders, conflicts between them, and why a stale leader has not stepped down. */
@@ -94,7 +94,7 @@ const leadershipClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^Split brain: ${L} all believe`),
-    holds: ({ now }) => now.seats.length > 1,
+    holds: ({ now }) => now.leaderships.length > 1,
   },
   {
     words: globalRegex(`(n\\d+) and (n\\d+) are both leaders because a network partition`),
@@ -202,7 +202,7 @@ const leadershipClaims: readonly CaptionClaim[] = [
     words: globalRegex(`${N} has stepped down, although`),
     holds: ({ record, events }, node = '') => (record.claimedAt.get(node)?.[0] ?? events) < events,
   },
-  { words: globalRegex('there is no valid leader'), holds: ({ now }) => now.seats.length === 0 },
+  { words: globalRegex('there is no valid leader'), holds: ({ now }) => now.leaderships.length === 0 },
   {
     words: globalRegex(`${N} (?:is paused and )?has not noticed that it lost leadership`),
     holds: ({ now }, node = '') => !isEstablishedLeader(now, node),
@@ -350,8 +350,8 @@ const stateClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`is the leader, but ${L} cannot communicate with ${L}\\.`),
     holds: (context, list = '', servers = '') =>
-      everyListedNode(list, (id) =>
-        everyListedNode(servers, (server) => isCutOff(context, server, id)),
+      holdsForEveryListedNode(list, (id) =>
+        holdsForEveryListedNode(servers, (server) => isCutOff(context, server, id)),
       ),
   },
   {
@@ -396,7 +396,7 @@ const stateClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`but ${L} (?:is|are) trying to get elected`),
-    holds: (context, list = '') => everyListedNode(list, (id) => isCampaigning(context, id)),
+    holds: (context, list = '') => holdsForEveryListedNode(list, (id) => isCampaigning(context, id)),
   },
   {
     words: globalRegex('no node has started an election'),
@@ -405,7 +405,7 @@ const stateClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`but ${L} considers? ${N} to be the leader`),
     holds: ({ now }, list = '', whom = '') =>
-      everyListedNode(list, (id) => getNodeSnapshot(now, id).leader === whom),
+      holdsForEveryListedNode(list, (id) => getNodeSnapshot(now, id).leader === whom),
   },
   {
     words: globalRegex(
@@ -413,12 +413,12 @@ const stateClaims: readonly CaptionClaim[] = [
     ),
     holds: ({ now }, node = '', list = '') =>
       !getNodeSnapshot(now, node).up &&
-      everyListedNode(list, (id) => getNodeSnapshot(now, id).leader === node),
+      holdsForEveryListedNode(list, (id) => getNodeSnapshot(now, id).leader === node),
   },
   {
     words: globalRegex(`some nodes still follow ${L}`),
     holds: (context, list = '') =>
-      everyListedNode(list, (id) =>
+      holdsForEveryListedNode(list, (id) =>
         getLiveMembers(context).some((one) => getNodeSnapshot(context.now, one).leader === id),
       ),
   },
@@ -426,7 +426,7 @@ const stateClaims: readonly CaptionClaim[] = [
     words: globalRegex(`${N} is the leader, but it cannot reach ${L}\\.`),
     holds: (context, node = '', list = '') =>
       isEstablishedLeader(context.now, node) &&
-      everyListedNode(
+      holdsForEveryListedNode(
         list,
         (id) =>
           !getNodeSnapshot(context.now, id).up ||
@@ -472,14 +472,14 @@ const stateClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`${N} has [^.]*\\. Its requests do not reach ${L}\\.`),
     holds: (context, node = '', list = '') =>
-      everyListedNode(list, (id) => getCutDirections(context, node, id)[0]),
+      holdsForEveryListedNode(list, (id) => getCutDirections(context, node, id)[0]),
   },
   {
     words: globalRegex(
       `${N} has [^.]*\\. Its requests reach ${L}, but the replies cannot get back`,
     ),
     holds: (context, node = '', list = '') =>
-      everyListedNode(list, (id) => getCutDirections(context, node, id).join() === 'false,true'),
+      holdsForEveryListedNode(list, (id) => getCutDirections(context, node, id).join() === 'false,true'),
   },
   {
     words: globalRegex(`${N} is due to start it in`),
@@ -507,7 +507,7 @@ const stateClaims: readonly CaptionClaim[] = [
       );
       const isBarred = (id: string): boolean =>
         getNodeSnapshot(context.now, id).up && getNodeSnapshot(context.now, id).role === 'waiting';
-      return everyListedNode(list, isBarred) && free.length < getMajoritySize(context);
+      return holdsForEveryListedNode(list, isBarred) && free.length < getMajoritySize(context);
     },
   },
   {
@@ -622,12 +622,12 @@ const deadEndClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`[Ww]ith ${L} down[,.]`),
-    holds: ({ now }, list = '') => everyListedNode(list, (id) => !getNodeSnapshot(now, id).up),
+    holds: ({ now }, list = '') => holdsForEveryListedNode(list, (id) => !getNodeSnapshot(now, id).up),
   },
   {
     words: globalRegex(`With ${L} (?:unavailable|paused),`),
     holds: ({ now }, list = '') =>
-      everyListedNode(
+      holdsForEveryListedNode(
         list,
         (id) => !getNodeSnapshot(now, id).up || getNodeSnapshot(now, id).paused,
       ),
@@ -660,9 +660,9 @@ const deadEndClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex('[Nn]o leader can be elected'),
-    holds: ({ now }) => now.seats.length === 0,
+    holds: ({ now }) => now.leaderships.length === 0,
   },
-  { words: globalRegex('cannot make progress'), holds: ({ now }) => now.seats.length === 0 },
+  { words: globalRegex('cannot make progress'), holds: ({ now }) => now.leaderships.length === 0 },
   {
     words: globalRegex('[Nn]o side of the partition has a majority \\((\\d+) of'),
     holds: (context, needed) =>
@@ -676,7 +676,7 @@ const deadEndClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex('No leader has been elected after (\\d+) attempts'),
     holds: ({ now, record, events }, count) =>
-      now.seats.length === 0 &&
+      now.leaderships.length === 0 &&
       record.attempts.filter(({ event }) => event < events).length >= Number(count),
   },
   { words: globalRegex('and some network links are down'), holds: ({ now }) => now.cuts.size > 0 },
@@ -703,7 +703,7 @@ const deadEndClaims: readonly CaptionClaim[] = [
     words: globalRegex(`partitioned, but ${N} remains the leader\\. Although ${L} cannot reach it`),
     holds: (context, node = '', list = '') =>
       isEstablishedLeader(context.now, node) &&
-      everyListedNode(
+      holdsForEveryListedNode(
         list,
         (id) => isCutOff(context, node, id) && getNodeSnapshot(context.now, id).leader === node,
       ),
@@ -723,7 +723,7 @@ const commandClaims: readonly CaptionClaim[] = [
       `^${L}(?:, the leader${FOR},|, which believed it was the leader,)? (?:crash(?:es)?|loses? power)`,
     ),
     holds: ({ was, now }, list = '') =>
-      everyListedNode(list, (id) => getNodeSnapshot(was, id).up && !getNodeSnapshot(now, id).up),
+      holdsForEveryListedNode(list, (id) => getNodeSnapshot(was, id).up && !getNodeSnapshot(now, id).up),
   },
   {
     words: globalRegex(`^${N}, the leader${FOR},`),
@@ -743,7 +743,7 @@ const commandClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${L} restarts?(?! and (?:immediately )?becomes)`),
     holds: ({ was, now }, list = '') =>
-      everyListedNode(
+      holdsForEveryListedNode(
         list,
         (id) =>
           (!getNodeSnapshot(was, id).up && getNodeSnapshot(now, id).up) ||
@@ -752,12 +752,12 @@ const commandClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${L} (?:is|are) paused`),
-    holds: ({ now }, list = '') => everyListedNode(list, (id) => getNodeSnapshot(now, id).paused),
+    holds: ({ now }, list = '') => holdsForEveryListedNode(list, (id) => getNodeSnapshot(now, id).paused),
   },
   {
     words: globalRegex(`^${L} resumes?\\b`),
     holds: ({ was, now }, list = '') =>
-      everyListedNode(
+      holdsForEveryListedNode(
         list,
         (id) => getNodeSnapshot(was, id).paused && !getNodeSnapshot(now, id).paused,
       ),
@@ -796,8 +796,8 @@ const commandClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${L} can no longer communicate with ${L}`),
     holds: (context, from = '', to = '') =>
-      everyListedNode(from, (a) =>
-        everyListedNode(to, (b) => getCutDirections(context, a, b).every(Boolean)),
+      holdsForEveryListedNode(from, (a) =>
+        holdsForEveryListedNode(to, (b) => getCutDirections(context, a, b).every(Boolean)),
       ),
   },
   {
@@ -828,7 +828,7 @@ const commandClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${L} (?:is|are) forced to suspect`),
-    holds: ({ now }, list = '') => everyListedNode(list, (id) => getNodeSnapshot(now, id).up),
+    holds: ({ now }, list = '') => holdsForEveryListedNode(list, (id) => getNodeSnapshot(now, id).up),
   },
   {
     words: globalRegex(`${N} (?:.*starts an election${FOR}|tries to become the leader)`),
@@ -840,7 +840,7 @@ const commandClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`${L} start elections at the same time`),
     holds: ({ record, now }, list = '') =>
-      everyListedNode(list, (id) =>
+      holdsForEveryListedNode(list, (id) =>
         record.attempts.some(
           ({ event, node }) => node === id && record.after[event + 1]?.us === now.us,
         ),
@@ -850,7 +850,7 @@ const commandClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^The request to ${L} has no effect because (it is not the leader)?`),
     holds: ({ was, now }, nodes = '', notLeader) =>
       notLeader === '' ||
-      everyListedNode(nodes, (id) => !believesItIsLeader(was, id) || !believesItIsLeader(now, id)),
+      holdsForEveryListedNode(nodes, (id) => !believesItIsLeader(was, id) || !believesItIsLeader(now, id)),
   },
   {
     words: globalRegex(
@@ -859,7 +859,7 @@ const commandClaims: readonly CaptionClaim[] = [
         "^(?:The (?:clocks|disks|disk writes) of|[ncs]\\d+'s (?:clock|disk))",
         '^The .* message from [ncs]\\d+ to [ncs]\\d+ (?:is (?:dropped|delayed|duplicated|released)|arrives)',
         'no longer (?:on hold|blocked)|is forced to expire|receives? the command|(?:is|are) now down',
-        ...Object.values(SKIP_REASONS).map(({ sentence }) => `^${sentence}$`),
+        ...Object.values(COMMAND_SKIP_REASONS).map(({ sentence }) => `^${sentence}$`),
       ].join('|'),
     ),
     holds: ({ step }) =>

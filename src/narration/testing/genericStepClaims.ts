@@ -1,7 +1,7 @@
 /**
  * Test checks for the generic sentences that describe single events when the presentation has none.
  */
-import type { CaptionClaim, ClaimContext } from './captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from './captionClaim';
 import { believesItIsLeader, getNodeSnapshot, hasPendingDiskWrite } from './captionClaim';
 
 const N = String.raw`([ncs]\d+)`;
@@ -9,9 +9,9 @@ const N = String.raw`([ncs]\d+)`;
 const M = String.raw`[^ (]+(?:\([^)]*\))?`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const isFrom = ({ step }: ClaimContext, id: string | undefined): boolean => step?.from === id;
-const isEventKind = ({ step }: ClaimContext, what: string): boolean => step?.event.kind === what;
-const getAllRecipients = (context: ClaimContext): readonly string[] =>
+const isFrom = ({ step }: CaptionCheckContext, id: string | undefined): boolean => step?.from === id;
+const isEventKind = ({ step }: CaptionCheckContext, what: string): boolean => step?.event.kind === what;
+const getAllRecipients = (context: CaptionCheckContext): readonly string[] =>
   (context.step?.effects ?? []).flatMap((effect) => (effect.do === 'send' ? [effect.to] : []));
 
 /** Maps caption wording to the message outcome that it asserts. */
@@ -24,8 +24,8 @@ const FATE_BY_WORDING: { readonly [words: string]: string } = {
 };
 
 /** `getMessageFate` returns the outcome of the step's message according to the trace. */
-export function createGenericStepClaims(
-  getMessageFate: (context: ClaimContext) => string,
+export function createGenericStepCaptionClaims(
+  getMessageFate: (context: CaptionCheckContext) => string,
 ): readonly CaptionClaim[] {
   return [
     {
@@ -126,7 +126,7 @@ export function createGenericStepClaims(
     },
     {
       words: globalRegex('^Nothing changes'),
-      holds: ({ was, now }) => was.nodes === now.nodes || was.seats.length === now.seats.length,
+      holds: ({ was, now }) => was.nodes === now.nodes || was.leaderships.length === now.leaderships.length,
     },
   ];
 }

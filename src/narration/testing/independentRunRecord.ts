@@ -41,7 +41,7 @@ type Voters = readonly (readonly NodeId[])[] | null;
 export interface ClusterSnapshot {
   readonly us: Micros;
   readonly nodes: ReadonlyMap<NodeId, NodeSnapshot>;
-  readonly seats: readonly Leadership[];
+  readonly leaderships: readonly Leadership[];
   /** The directed links that are down, written as `n1>n2`. */
   readonly cuts: ReadonlySet<string>;
   /** True while a `block` command is in effect for any message type. */
@@ -62,7 +62,7 @@ export type VoteReplies = Map<NodeId, boolean>;
 const EMPTY_SNAPSHOT: ClusterSnapshot = {
   us: 0,
   nodes: new Map(),
-  seats: [],
+  leaderships: [],
   cuts: new Set(),
   hasBlockedMessages: false,
   voters: null,
@@ -117,7 +117,7 @@ export class IndependentRunRecord {
     this.after.push({
       us: event.us,
       nodes,
-      seats: leaderships,
+      leaderships,
       cuts: getCutLinks(world),
       hasBlockedMessages: this.hasBlockedMessages,
       voters: getEffectiveVoters(world),

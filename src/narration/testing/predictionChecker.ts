@@ -22,7 +22,7 @@ const BLOCKS_ALL_PATTERN = new RegExp(
   String.raw`(?:old \w+ blocks all candidates|the \w+ is unavailable|After a restart, .* cannot vote)()() ${SPAN}`,
 );
 
-export class PredictionChecker {
+export class CaptionPredictionChecker {
   private readonly predictions: Prediction[] = [];
 
   /** `slackUs` is how much a caption's duration may have been rounded up. */
@@ -49,7 +49,7 @@ export class PredictionChecker {
       for (let at = events + 1; at < after.length; at++) {
         const snapshot = after[at];
         if (snapshot === undefined || snapshot.us >= untilUs || isCommand(at - 1)) return [];
-        const other = snapshot.seats.find(({ node }) => node !== exemptNode);
+        const other = snapshot.leaderships.find(({ node }) => node !== exemptNode);
         if (other !== undefined) return [`${other.node} leads at ${snapshot.us}, but: ${text}`];
       }
       return [];

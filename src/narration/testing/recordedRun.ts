@@ -2,7 +2,7 @@
  * Test helper that runs a scenario on the kernel and exposes the recording as a `RunView` with a
  * movable playhead. `world` always shows the last simulated event, not the playhead.
  */
-import { selectVariant } from '../../engine/variants';
+import { selectAlgorithmVariant } from '../../engine/variants';
 import { Kernel } from '../../engine/kernel';
 import type {
   Algorithm,
@@ -57,7 +57,7 @@ export class RecordedRun implements RunView {
     onStepRecorded: ((step: Step, run: RunView) => void) | null = null,
   ) {
     const spec = buildRunSpec(scenario, baseAlgorithm);
-    this.algorithm = selectVariant(baseAlgorithm, scenario.params);
+    this.algorithm = selectAlgorithmVariant(baseAlgorithm, scenario.params);
     this.params = spec.params;
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map(({ id }) => id));

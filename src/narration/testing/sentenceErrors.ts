@@ -2,7 +2,7 @@
  * Test helper that checks a sentence against its step: every node, attempt and message outcome that
  * it names must occur in the step.
  */
-import type { Fact, Phrase, Step } from '../../engine/protocol';
+import type { Fact, TranslatablePhrase, Step } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistory';
 import { createTestTranslator } from './testTranslator';
@@ -18,7 +18,7 @@ const FATE_BY_KEY: { readonly [key: string]: string } = {
 };
 
 /** Returns the errors in a sentence, or an empty list if it is accurate. */
-export function findSentenceErrors(sentence: Phrase, step: Step, run: RunView): readonly string[] {
+export function findStepCaptionErrors(sentence: TranslatablePhrase, step: Step, run: RunView): readonly string[] {
   const text = formatPhrase(sentence, createTestTranslator(run.algorithm.presentation.texts.en));
   const errors: string[] = [];
   if (text === sentence.key || /[{}\p{Cc}]|narration:|undefined/u.test(text)) {
@@ -85,7 +85,7 @@ function getKnownAttempts(step: Step, facts: readonly Fact[]): ReadonlySet<numbe
 
 /** Checks the statements implied by the template key of a generic narration sentence. */
 function findKeyErrors(
-  { key, values = {} }: Phrase,
+  { key, values = {} }: TranslatablePhrase,
   step: Step,
   run: RunView,
   facts: readonly Fact[],
@@ -136,7 +136,7 @@ function findKeyErrors(
 /** Checks the statements about a command's effect against the recorded facts. */
 function findCommandErrors(
   name: string,
-  values: NonNullable<Phrase['values']>,
+  values: NonNullable<TranslatablePhrase['values']>,
   run: RunView,
   facts: readonly Fact[],
 ): readonly string[] {

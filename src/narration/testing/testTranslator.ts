@@ -1,13 +1,13 @@
 /** A minimal English translator that replaces i18next in tests. */
 import { narrationTexts } from '../narrationTexts';
 import { NARRATION_NAMESPACE } from '../phraseFormat';
-import type { Translate, PhraseValues } from '../phraseFormat';
+import type { TranslateFn, PhrasePlaceholderValues } from '../phraseFormat';
 
 /**
  * Fills in the `{{name}}` placeholders of a template. Placeholders without a value are left
  * unchanged.
  */
-export function fillTemplate(template: string, values: PhraseValues): string {
+export function fillTemplate(template: string, values: PhrasePlaceholderValues): string {
   return template.replaceAll(/\{\{\s*(\w+)\s*\}\}/g, (all, name: string) => {
     const value = values[name];
     return value === undefined ? all : String(value);
@@ -20,7 +20,7 @@ export function fillTemplate(template: string, values: PhraseValues): string {
  */
 export function createTestTranslator(presentationTexts: {
   readonly [key: string]: string;
-}): Translate {
+}): TranslateFn {
   return (key, values) => {
     const prefix = `${NARRATION_NAMESPACE}:`;
     const isNarrationKey = key.startsWith(prefix);
@@ -40,7 +40,7 @@ export function createTestTranslator(presentationTexts: {
 function findPluralTemplate(
   texts: { readonly [key: string]: string },
   key: string,
-  { count }: PhraseValues,
+  { count }: PhrasePlaceholderValues,
 ): string | undefined {
   if (count === undefined) return texts[key];
   return texts[`${key}_${count === 1 ? 'one' : 'other'}`] ?? texts[key];

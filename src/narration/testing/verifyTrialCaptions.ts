@@ -2,13 +2,13 @@
  * Test helper that generates all captions of one random run (event sentences, key events, cluster
  * state and dead ends) and verifies them against an independent record of the run.
  */
-import { selectVariant } from '../../engine/variants';
-import type { Algorithm, Phrase, Step } from '../../engine/protocol';
+import { selectAlgorithmVariant } from '../../engine/variants';
+import type { Algorithm, TranslatablePhrase, Step } from '../../engine/protocol';
 import type { FuzzTrial } from '../../fuzz/generateTrial';
-import { generateTrial } from '../../fuzz/generateTrial';
+import { generateFuzzTrial } from '../../fuzz/generateTrial';
 import { getCandidateIds } from '../../scenario/nodeList';
 import { getKeyEvents } from '../keyEventList';
-import { findDeadEnd } from '../deadEnd';
+import { findWhyRunIsStuck } from '../deadEnd';
 import { describeLeadershipObstacle } from '../obstaclePhrase';
 import { describeLeaderConflict } from '../leaderConflict';
 import { describeInitialLeader, explainLeadershipStatus } from '../leadershipStatus';
@@ -16,12 +16,12 @@ import { describeClusterState } from '../statePhrase';
 import { describeStep } from '../stepSentence';
 import { createTestTranslator } from './testTranslator';
 import { formatPhrase } from '../phraseFormat';
-import type { ClaimContext } from './captionClaim';
-import { verifyClaims } from './captionClaim';
-import { createGenericStepClaims } from './genericStepClaims';
+import type { CaptionCheckContext } from './captionClaim';
+import { verifyCaptionClaims } from './captionClaim';
+import { createGenericStepCaptionClaims } from './genericStepClaims';
 import { generalCaptionClaims } from './generalCaptionClaims';
-import { getAlgorithmClaims } from './algorithmClaims';
-import { PredictionChecker } from './predictionChecker';
+import { getAlgorithmCaptionClaims } from './algorithmClaims';
+import { CaptionPredictionChecker } from './predictionChecker';
 import { RecordedRun } from './recordedRun';
 import { IndependentRunRecord } from './independentRunRecord';
 
@@ -40,7 +40,7 @@ export interface CaptionVerificationResult {
  * Rewrites a caption before it is verified, for example to inject an error that the checks must
  * detect.
  */
-export type CaptionTransform = (sentence: Phrase, text: string) => string;
+export type CaptionTransform = (sentence: TranslatablePhrase, text: string) => string;
 
 const MAX_EVENTS = 500;
 /** The cluster state is described and verified once per this many events. */
@@ -55,7 +55,7 @@ const trialCache = new WeakMap<Algorithm, Map<string, FuzzTrial>>();
 function getTrial(algorithm: Algorithm, seed: string): FuzzTrial {
   const known = trialCache.get(algorithm) ?? new Map<string, FuzzTrial>();
   trialCache.set(algorithm, known);
-  const trial = known.get(seed) ?? generateTrial(algorithm, seed, { disks: true });
+  const trial = known.get(seed) ?? generateFuzzTrial(algorithm, seed, { disks: true });
   known.set(seed, trial);
   return trial;
 }
@@ -71,7 +71,7 @@ export function verifyTrialCaptions(
   // Read ranks from the run, because a scenario may assign them at random.
   const rank = (id: string): number => run.kernel.view.node(id).priority;
   const translate = createTestTranslator(
-    selectVariant(algorithm, scenario.params).presentation.texts.en,
+    selectAlgorithmVariant(algorithm, scenario.params).presentation.texts.en,
   );
   const record = new IndependentRunRecord();
   const wrong: string[] = [];
@@ -79,21 +79,21 @@ export function verifyTrialCaptions(
   const keys = new Set<string>();
   let sentences = 0;
   let claims = 0;
-  const getMessageFate = ({ step }: ClaimContext): string =>
+  const getMessageFate = ({ step }: CaptionCheckContext): string =>
     step === null ? '' : run.trace.sent(step.event.message ?? 0).fate;
-  const algorithmChecks = getAlgorithmClaims(algorithm.id, String(scenario.params?.['variant']));
-  const stepChecks = createGenericStepClaims(getMessageFate);
-  const verify = (sentence: Phrase, from: number, events: number, step: Step | null): void => {
+  const algorithmChecks = getAlgorithmCaptionClaims(algorithm.id, String(scenario.params?.['variant']));
+  const stepChecks = createGenericStepCaptionClaims(getMessageFate);
+  const verify = (sentence: TranslatablePhrase, from: number, events: number, step: Step | null): void => {
     const was = record.after[from];
     const now = record.after[events];
     if (was === undefined || now === undefined) throw new Error(`No snapshot for event ${from}`);
     const text = transform(sentence, formatPhrase(sentence, translate));
-    const context: ClaimContext = { record, was, now, events, step, ids, rank };
+    const context: CaptionCheckContext = { record, was, now, events, step, ids, rank };
     // A presentation's sentences about the cluster state are checked with the general claims.
     const isOwn = step === null || sentence.key.startsWith('narration:');
     const general =
       step === null || step.event.kind === 'command' ? generalCaptionClaims : stepChecks;
-    const { found, wrong: errors } = verifyClaims(
+    const { found, wrong: errors } = verifyCaptionClaims(
       isOwn || step === null ? general : algorithmChecks,
       text,
       context,
@@ -119,7 +119,7 @@ export function verifyTrialCaptions(
     if (number % STATE_CHECK_INTERVAL !== 0) return;
     const conflict = describeLeaderConflict(run, number + 1);
     if (conflict !== null) verify(conflict, number, number + 1, null);
-    const stuck = findDeadEnd(run);
+    const stuck = findWhyRunIsStuck(run);
     if (stuck !== null) verify(stuck.phrase, number, number + 1, null);
     verify(explainLeadershipStatus(run), number, number + 1, null);
     const blocker = describeLeadershipObstacle(run);
@@ -127,7 +127,7 @@ export function verifyTrialCaptions(
     verify(blocker, number, number + 1, null);
     predictions.recordPrediction(formatPhrase(blocker, translate), us, number + 1);
   });
-  const predictions = new PredictionChecker(
+  const predictions = new CaptionPredictionChecker(
     run.algorithm.presentation.periods(run.params).routineUs / 2 + 1000,
   );
   for (let events = 0; events < MAX_EVENTS && run.kernel.step(); events++);

@@ -2,25 +2,25 @@
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Context } from '../../engine/protocol';
 import {
-  overrideContext,
+  overrideHandlerContext,
   wrapHandlerContexts,
-  withoutPersistence,
+  createContextWithoutPersistence,
   wrapMessageHandler,
   wrapTimerHandler,
   withMutatedLayer,
 } from '../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../fuzz/mutation/mutationHelpers';
-import { generateTrial } from '../../fuzz/generateTrial';
-import { runTrial } from '../../fuzz/runTrial';
+import { generateFuzzTrial } from '../../fuzz/generateTrial';
+import { runFuzzTrial } from '../../fuzz/runTrial';
 import { isFullTestRun } from '../../lib/testing/testDepth';
 import type { Scenario } from '../../scenario/types';
 import { algorithm as heartbeat } from '../../sdk/testing/heartbeat';
-import { listProperties, listViolations, runScenario } from '../../sdk/testing/runScenario';
+import { listGenericProperties, listViolations, runScenario } from '../../sdk/testing/runScenario';
 import { algorithm as voting } from '../../sdk/testing/voting';
-import { createAgreementProperty } from './liveness';
+import { createLeaderAgreementProperty } from './liveness';
 
 const fuzz = (algorithm: Algorithm, seed: number) =>
-  runTrial(generateTrial(algorithm, String(seed)), algorithm, listProperties(algorithm));
+  runFuzzTrial(generateFuzzTrial(algorithm, String(seed)), algorithm, listGenericProperties(algorithm));
 
 const listSeeds = (count: number): number[] =>
   Array.from({ length: count }, (_, index) => index + 1);
@@ -28,7 +28,7 @@ const listSeeds = (count: number): number[] =>
 const ignore = () => () => undefined;
 
 const prefersLowIds: LayerMutation = wrapHandlerContexts(['Heartbeat'], (ctx) =>
-  overrideContext<Context>(ctx, { rank: (id) => 1000 - ctx.rank(id) }),
+  overrideHandlerContext<Context>(ctx, { rank: (id) => 1000 - ctx.rank(id) }),
 );
 
 /** Followers time out between two heartbeats. */
@@ -37,7 +37,7 @@ const sendsTooRarely: LayerMutation = wrapTimerHandler(
   (handle) => (state, ctx, key) =>
     handle(
       state,
-      overrideContext<Context>(ctx, { setTimer: (name, us) => ctx.setTimer(name, 5 * us) }),
+      overrideHandlerContext<Context>(ctx, { setTimer: (name, us) => ctx.setTimer(name, 5 * us) }),
       key,
     ),
 );
@@ -62,7 +62,7 @@ describe('the fuzzer', () => {
           .map(({ seed, why }) => `${seed}: ${why}`),
       ).toEqual([]);
       const seen = outcomes.flatMap((outcome) => outcome.seen);
-      for (const { id } of listProperties(algorithm)) expect(seen).toContain(`asked:${id}`);
+      for (const { id } of listGenericProperties(algorithm)) expect(seen).toContain(`asked:${id}`);
     },
   );
 
@@ -131,7 +131,7 @@ describe('an unmet assumption', () => {
     });
     const diskless = withMutatedLayer(
       voting,
-      wrapHandlerContexts(['RequestVote', 'Heartbeat'], withoutPersistence),
+      wrapHandlerContexts(['RequestVote', 'Heartbeat'], createContextWithoutPersistence),
     );
     expect(listViolations(runScenario(voting, createScenario('crash')))).toEqual({});
     expect(listViolations(runScenario(voting, createScenario('wipe')))).toEqual({
@@ -153,7 +153,7 @@ it('discards a violation when the user changes the past', () => {
 });
 
 it('takes the ID, time limit and wording from the options of a factory', () => {
-  const property = createAgreementProperty({
+  const property = createLeaderAgreementProperty({
     id: 'H1',
     claim: 'Everyone agrees quickly.',
     timeLimitUs: () => 100_000,

@@ -2,20 +2,20 @@
 import type { Algorithm, ElectionPropertyId } from '../../engine/protocol';
 import type { Property } from '../types';
 import {
-  createAgreementProperty,
+  createLeaderAgreementProperty,
   createEventualLeaderProperty,
   createHighestIdWinsProperty,
-  createStabilityProperty,
+  createLeaderStabilityProperty,
 } from './liveness';
-import type { LivenessOptions } from './liveness';
+import type { LivenessPropertyOptions } from './liveness';
 import { createOneLeaderPerTermProperty } from './oneLeaderPerTerm';
 
-const FACTORIES: Record<ElectionPropertyId, (options: LivenessOptions) => Property> = {
+const FACTORIES: Record<ElectionPropertyId, (options: LivenessPropertyOptions) => Property> = {
   oneLeaderPerTerm: () => createOneLeaderPerTermProperty(),
   highestIdWins: createHighestIdWinsProperty,
   eventualLeader: createEventualLeaderProperty,
-  agreement: createAgreementProperty,
-  stability: createStabilityProperty,
+  agreement: createLeaderAgreementProperty,
+  stability: createLeaderStabilityProperty,
 };
 
 export function createElectionProperties({
@@ -25,7 +25,7 @@ export function createElectionProperties({
   recovers,
 }: Algorithm): readonly Property[] {
   if (checks === undefined) return [];
-  const options: LivenessOptions = {
+  const options: LivenessPropertyOptions = {
     timeLimitUs: checks.timeLimitUs,
     maxDelayUs: checks.maxDelayUs,
     needsMajority: leadershipRule === 'majority' || quorum === true,

@@ -6,16 +6,16 @@
  */
 import type { Fact, Micros, NodeView, Step, WorldView } from '../../engine/protocol';
 import { createRewindableValue, createStatefulChecker } from '../rewindable';
-import type { Violation, Checker, FaultStats, Property, RunInfo } from '../types';
-import { QuietPeriod } from './quietPeriod';
-import type { LivenessModel } from './quietPeriod';
+import type { Violation, Checker, FaultStats, Property, CheckerRunInfo } from '../types';
+import { FaultFreePeriodTracker } from './quietPeriod';
+import type { LivenessAssumptions } from './quietPeriod';
 
 /** Replaces the ID or the texts of a generic property. */
 export type PropertyTextOverrides = Partial<Pick<Property, 'id' | 'claim' | 'assumes' | 'source'>>;
 
 export type ViolationDetails = Pick<Violation, 'why' | 'nodes'>;
 
-export interface LivenessOptions extends LivenessModel, PropertyTextOverrides {
+export interface LivenessPropertyOptions extends LivenessAssumptions, PropertyTextOverrides {
   /** Names a further assumption that the run did not meet; empty if it met them all. */
   readonly findUnmetAssumption?: (faultStats: FaultStats, world: WorldView) => string;
   /** Replaces the text that explains a violation. */
@@ -23,24 +23,24 @@ export interface LivenessOptions extends LivenessModel, PropertyTextOverrides {
 }
 
 /** Returns a violation if the cluster's state is wrong, otherwise null. `live` is never empty. */
-export type ClusterCondition = (
+export type ClusterStateCheck = (
   live: readonly NodeView[],
   world: WorldView,
 ) => ViolationDetails | null;
 
 interface Requirement {
   /** Must be satisfied at all times after the time limit. It is evaluated whenever an event records a fact. */
-  readonly condition?: ClusterCondition;
+  readonly condition?: ClusterStateCheck;
   /** Returns a violation for a fact that must not occur after the time limit. */
   readonly forbid?: (fact: Fact, live: readonly string[]) => ViolationDetails | null;
 }
 
 function createChecker(
-  run: RunInfo,
-  options: LivenessOptions,
+  run: CheckerRunInfo,
+  options: LivenessPropertyOptions,
   { condition, forbid }: Requirement,
 ): Checker {
-  const period = new QuietPeriod(run.candidates, options);
+  const period = new FaultFreePeriodTracker(run.candidates, options);
   const current = createRewindableValue<ViolationDetails | null>(null);
   /** The latest violation that an event showed, with the assumption that was unmet at the time. */
   const recorded = createRewindableValue<{
@@ -100,7 +100,7 @@ function createChecker(
   });
 }
 
-function formatAssumptions({ needsMajority = false, recovers = true }: LivenessModel): string {
+function formatAssumptions({ needsMajority = false, recovers = true }: LivenessAssumptions): string {
   const majority = needsMajority ? 'a majority of the nodes is up, ' : '';
   const period = recovers ? 'For the length of the time limit' : 'Throughout the run';
   return `${period}, ${majority}no node crashes or pauses, the network is not partitioned, no message is lost or late, and no clock drifts.`;
@@ -109,7 +109,7 @@ function formatAssumptions({ needsMajority = false, recovers = true }: LivenessM
 /** Builds a liveness property from a requirement. `options` may replace the wording in `defaults`. */
 export function createLivenessProperty(
   defaults: Pick<Property, 'id' | 'claim'> & Requirement,
-  options: LivenessOptions,
+  options: LivenessPropertyOptions,
 ): Property {
   return {
     id: options.id ?? defaults.id,
@@ -128,8 +128,8 @@ const formatBelief = ({ id, belief: { leader } }: NodeView): string => {
   return leader === id ? `${id} considers itself the leader` : `${id} follows ${leader}`;
 };
 
-export function createEventualLeaderProperty(options: LivenessOptions): Property {
-  const condition: ClusterCondition = (live, { leaderships }) =>
+export function createEventualLeaderProperty(options: LivenessPropertyOptions): Property {
+  const condition: ClusterStateCheck = (live, { leaderships }) =>
     live.some(({ id }) => leaderships.some(({ node }) => node === id))
       ? null
       : { why: 'no leader was established within the time limit', nodes: live.map(({ id }) => id) };
@@ -137,8 +137,8 @@ export function createEventualLeaderProperty(options: LivenessOptions): Property
   return createLivenessProperty({ id: 'eventualLeader', claim, condition }, options);
 }
 
-export function createAgreementProperty(options: LivenessOptions): Property {
-  const condition: ClusterCondition = (live) => {
+export function createLeaderAgreementProperty(options: LivenessPropertyOptions): Property {
+  const condition: ClusterStateCheck = (live) => {
     const leader = live.find(({ id, belief }) => belief.leader === id);
     const other = live.find(({ belief }) => belief.leader !== leader?.id);
     if (other === undefined) return null;
@@ -157,8 +157,8 @@ export function createAgreementProperty(options: LivenessOptions): Property {
   return createLivenessProperty({ id: 'agreement', claim, condition }, options);
 }
 
-export function createHighestIdWinsProperty(options: LivenessOptions): Property {
-  const condition: ClusterCondition = (live) => {
+export function createHighestIdWinsProperty(options: LivenessPropertyOptions): Property {
+  const condition: ClusterStateCheck = (live) => {
     const highest = live.reduce((best, node) => (node.priority > best.priority ? node : best));
     const wrong = live.find((node) => (node.belief.leader === node.id) !== (node === highest));
     if (wrong === undefined) return null;
@@ -170,7 +170,7 @@ export function createHighestIdWinsProperty(options: LivenessOptions): Property 
   return createLivenessProperty({ id: 'highestIdWins', claim, condition }, options);
 }
 
-export function createStabilityProperty(options: LivenessOptions): Property {
+export function createLeaderStabilityProperty(options: LivenessPropertyOptions): Property {
   const forbid: Requirement['forbid'] = (fact, live) =>
     fact.fact === 'belief' && live.includes(fact.node)
       ? { why: `${fact.node} changed its leader or term after the time limit`, nodes: [fact.node] }

@@ -7,7 +7,7 @@ import { createRewindableValue, createRewindableMap } from '../rewindable';
 import type { Rewindable } from '../rewindable';
 
 /** The timing and fault model of a liveness property. The functions receive the resolved parameters. */
-export interface LivenessModel {
+export interface LivenessAssumptions {
   /** The time that the algorithm may take after the last fault. */
   readonly timeLimitUs: (params: object) => Micros;
   /** A message or disk write that takes longer than this counts as a fault. */
@@ -40,7 +40,7 @@ function findLiveNodes(world: WorldView, scope: readonly NodeId[]): readonly Nod
 function findOngoingFault(
   world: WorldView,
   live: readonly NodeView[],
-  model: LivenessModel,
+  model: LivenessAssumptions,
 ): string {
   if (live.some((a) => live.some((b) => a !== b && !world.linked(a.id, b.id)))) {
     return 'the network is partitioned';
@@ -57,7 +57,7 @@ function findOngoingFault(
   return '';
 }
 
-export class QuietPeriod {
+export class FaultFreePeriodTracker {
   /**
    * The time at which the last fault was injected or repaired, or else the start of observation.
    */
@@ -88,7 +88,7 @@ export class QuietPeriod {
   /** `scope`: the nodes that are expected to make progress. */
   constructor(
     private readonly scope: readonly NodeId[],
-    private readonly model: LivenessModel,
+    private readonly model: LivenessAssumptions,
   ) {}
 
   /** The live nodes that are expected to make progress. */

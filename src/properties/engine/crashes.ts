@@ -181,7 +181,7 @@ function checkDurableState(memory: CheckerState, step: NodeStep): Violation | nu
   return null;
 }
 
-export const cleanRestart: Property = {
+export const cleanRestartProperty: Property = {
   id: 'E5',
   kind: 'MUST',
   claim:

@@ -8,9 +8,9 @@ import {
 } from '../rewindable';
 import type { Violation, Property } from '../types';
 import { createInboxTracker } from './sendLog';
-import { createLinkRuleTracker } from './linkRules';
+import { createLinkSettingsTracker } from './linkRules';
 
-export const monotonicTime: Property = {
+export const monotonicTimeProperty: Property = {
   id: 'E1',
   kind: 'MUST',
   claim:
@@ -54,7 +54,7 @@ export const monotonicTime: Property = {
   },
 };
 
-export const fifoOrder: Property = {
+export const fifoDeliveryOrderProperty: Property = {
   id: 'E6',
   kind: 'MUST',
   claim:
@@ -64,7 +64,7 @@ export const fifoOrder: Property = {
   start: (run) => {
     /** Latest send delivered on each link. */
     const latest = createRewindableMap<number, number>();
-    const rules = createLinkRuleTracker(run);
+    const rules = createLinkSettingsTracker(run);
     const checkOrder = (step: Step): Violation | null => {
       const { kind, message } = step.event;
       const { from, node } = step;

@@ -198,7 +198,7 @@ function recordRelease(
   }
 }
 
-export const holdsRespected: Property = {
+export const heldEventsWaitForReleaseProperty: Property = {
   id: 'E12',
   kind: 'MUST',
   claim:

@@ -5,9 +5,9 @@
 import type { Fact, LinkName, NodeId, Step, Micros } from '../../engine/protocol';
 import { createRewindableValue, createRewindableMap } from '../rewindable';
 import type { Rewindable } from '../rewindable';
-import type { RunInfo } from '../types';
+import type { CheckerRunInfo } from '../types';
 
-export interface LinkRuleTracker {
+export interface LinkSettingsTracker {
   readonly memory: readonly Rewindable[];
   see(step: Step, facts: readonly Fact[]): void;
   /** Returns the delay bounds for all messages sent so far. The range only widens. */
@@ -20,7 +20,7 @@ function listAllLinks(ids: readonly NodeId[]): readonly LinkName[] {
   return ids.flatMap((from) => ids.map((to) => `${from}>${to}`));
 }
 
-export function createLinkRuleTracker(run: RunInfo): LinkRuleTracker {
+export function createLinkSettingsTracker(run: CheckerRunInfo): LinkSettingsTracker {
   const delay = createRewindableMap<'min' | 'max', Micros>();
   /**
    * For each link, the first send index to which FIFO order applies, or Infinity if the link is not

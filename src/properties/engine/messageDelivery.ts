@@ -6,8 +6,8 @@
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../engine/protocol';
 import { createViolation, createRewindableValue, createStatefulChecker } from '../rewindable';
 import type { Violation, Property } from '../types';
-import { SendLog, createInboxTracker } from './sendLog';
-import { createLinkRuleTracker } from './linkRules';
+import { PendingSendLog, createInboxTracker } from './sendLog';
+import { createLinkSettingsTracker } from './linkRules';
 
 function isNetworkMessageEvent(
   step: Step,
@@ -21,7 +21,7 @@ function isNetworkMessageEvent(
 }
 
 /** Explains how the step's message differs from the one that was sent; returns '' if they match. */
-function explainMismatch(sendLog: SendLog, sent: number, step: Step): string {
+function explainMismatch(sendLog: PendingSendLog, sent: number, step: Step): string {
   const open = sendLog.get(sent);
   if (open === undefined) {
     return `message ${sent} ${sendLog.hasEnded(sent) ? 'was already delivered or dropped' : 'was never sent'}`;
@@ -34,7 +34,7 @@ function explainMismatch(sendLog: SendLog, sent: number, step: Step): string {
   return isSame ? '' : `message ${sent} differs from the message that was sent with that number`;
 }
 
-export const deliveryMatchesSend: Property = {
+export const deliveryMatchesSendProperty: Property = {
   id: 'E2',
   kind: 'MUST',
   claim:
@@ -42,8 +42,8 @@ export const deliveryMatchesSend: Property = {
   assumes: '',
   source: 'the engine: links',
   start: (run) => {
-    const sendLog = new SendLog();
-    const rules = createLinkRuleTracker(run);
+    const sendLog = new PendingSendLog();
+    const rules = createLinkSettingsTracker(run);
     return createStatefulChecker([sendLog.memory, ...rules.memory], {
       see: (step, facts) => {
         let why = '';
@@ -73,7 +73,7 @@ export const deliveryMatchesSend: Property = {
 };
 
 /** Exempts messages that a command drops or delays from timing checks. */
-function excuseManipulatedMessages(sendLog: SendLog, facts: readonly Fact[]): void {
+function excuseManipulatedMessages(sendLog: PendingSendLog, facts: readonly Fact[]): void {
   for (const fact of facts) {
     if (fact.fact !== 'command' || fact.message === undefined) continue;
     const { do: commandType } = fact.deed;
@@ -85,7 +85,7 @@ function excuseManipulatedMessages(sendLog: SendLog, facts: readonly Fact[]): vo
  * Describes a message that should have been delivered or dropped by now; returns '' if there is
  * none.
  */
-function explainOverdueMessage(sendLog: SendLog, maxUs: Micros, world: WorldView): string {
+function explainOverdueMessage(sendLog: PendingSendLog, maxUs: Micros, world: WorldView): string {
   // Held messages can be arbitrarily late.
   if (world.holding.length > 0 && world.holding.includes('messages')) return '';
   let sent = sendLog.findOldestPending();
@@ -101,7 +101,7 @@ function explainOverdueMessage(sendLog: SendLog, maxUs: Micros, world: WorldView
 }
 
 /** Each inbox must contain at least the messages known to be waiting in it. */
-function explainInboxShortfall(sendLog: SendLog, world: WorldView): string {
+function explainInboxShortfall(sendLog: PendingSendLog, world: WorldView): string {
   const waiting = new Map<NodeId, number>();
   for (const open of sendLog.listPending()) {
     if (open.waiting) waiting.set(open.to, (waiting.get(open.to) ?? 0) + 1);
@@ -115,7 +115,7 @@ function explainInboxShortfall(sendLog: SendLog, world: WorldView): string {
   return '';
 }
 
-export const messageConservation: Property = {
+export const messageConservationProperty: Property = {
   id: 'E3',
   kind: 'MUST',
   claim:
@@ -123,7 +123,7 @@ export const messageConservation: Property = {
   assumes: '',
   source: 'the engine: links',
   start: (run) => {
-    const sendLog = new SendLog();
+    const sendLog = new PendingSendLog();
     const explainMisnumberedSend = (step: Step): string => {
       const [first, end] = step.event.sends;
       let next = sendLog.length;
@@ -136,7 +136,7 @@ export const messageConservation: Property = {
       if (first === sendLog.length && end === next) return '';
       return `the event records sends ${first} to ${end}, but its effects contain sends ${sendLog.length} to ${next}`;
     };
-    const rules = createLinkRuleTracker(run);
+    const rules = createLinkSettingsTracker(run);
     /**
      * The time at which a hold last ended or changed. The released messages are handled at that
      * timestamp.
@@ -162,7 +162,7 @@ export const messageConservation: Property = {
   },
 };
 
-export const noDeliveryWhenUnreachable: Property = {
+export const noDeliveryWhenUnreachableProperty: Property = {
   id: 'E4',
   kind: 'MUST',
   claim:

@@ -5,7 +5,7 @@
 import type { Fact, NodeId, Step } from '../../engine/protocol';
 import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindable';
 import type { Violation, Property } from '../types';
-import { createResumeOrderChecker } from './resumeOrder';
+import { createInboxOrderAfterPauseChecker } from './resumeOrder';
 
 /** Timers that have become due wait in the inbox like messages. */
 function countOverdueTimers(step: Step, node: NodeId): number {
@@ -13,7 +13,7 @@ function countOverdueTimers(step: Step, node: NodeId): number {
   return timers.filter((timer) => timer.dueUs < step.event.us).length;
 }
 
-export const pausedNodeIsIdle: Property = {
+export const pausedNodeIsIdleProperty: Property = {
   id: 'E11',
   kind: 'MUST',
   claim:
@@ -21,7 +21,7 @@ export const pausedNodeIsIdle: Property = {
   assumes: '',
   source: 'the engine: pause and resume',
   start: () => {
-    const order = createResumeOrderChecker();
+    const order = createInboxOrderAfterPauseChecker();
     /** The last observed inbox size of each paused node. */
     const inboxSizes = createRewindableMap<NodeId, number>();
     const checkResume = (

@@ -16,7 +16,7 @@ interface Backlog {
   readonly timers: readonly TimerView[];
 }
 
-export interface ResumeOrderChecker {
+export interface InboxOrderAfterPauseChecker {
   readonly memory: readonly Rewindable[];
   see(step: Step, facts: readonly Fact[]): Violation | null;
 }
@@ -39,7 +39,7 @@ function getRemainingBacklog(
   return timers.length === 0 || messages === 0 ? null : { ...left, timers, messages };
 }
 
-export function createResumeOrderChecker(): ResumeOrderChecker {
+export function createInboxOrderAfterPauseChecker(): InboxOrderAfterPauseChecker {
   const order = createRewindableMap<NodeId, 'timers' | 'messages'>();
   /** The number of messages in each node's inbox. `waiting` holds their send indexes. */
   const inbox = createRewindableMap<NodeId, number>();

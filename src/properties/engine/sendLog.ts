@@ -5,7 +5,7 @@
 import type { NodeId, Step, Micros } from '../../engine/protocol';
 import { createRewindableMap } from '../rewindable';
 import type { Rewindable } from '../rewindable';
-import { SendMap } from './sendMap';
+import { MapBySendIndex } from './sendMap';
 
 /** A message that has been sent but not yet delivered or dropped. */
 export interface PendingSend {
@@ -28,9 +28,9 @@ interface SendLogMark {
   readonly open: readonly (readonly [sent: number, open: PendingSend])[];
 }
 
-export class SendLog {
+export class PendingSendLog {
   /** Pending sends by index, in ascending order. Marks preserve the order. */
-  private open = new SendMap<PendingSend>();
+  private open = new MapBySendIndex<PendingSend>();
   /**
    * No earlier send is pending. Cached, because finding the first key of a map is slow after many
    * deletions.
@@ -41,7 +41,7 @@ export class SendLog {
     mark: (): SendLogMark => ({ sends: this.length, open: this.open.entries() }),
     rewind: (mark) => {
       const { sends, open } = mark as SendLogMark;
-      this.open = new SendMap(sends, open);
+      this.open = new MapBySendIndex(sends, open);
       this.oldestOpen = open[0]?.[0] ?? sends;
     },
   };

@@ -1,12 +1,12 @@
 /** Tests `MapBySendIndex` against a plain `Map` under random operations. */
 import { expect, it } from 'vitest';
 import { RandomStream } from '../../lib/random';
-import { SendMap } from './sendMap';
+import { MapBySendIndex } from './sendMap';
 
 it('behaves like a Map for recent and old sends, also after being rebuilt from its entries', () => {
   const random = new RandomStream('sendMap');
   const expected = new Map<number, number>();
-  let map = new SendMap<number>();
+  let map = new MapBySendIndex<number>();
   for (let round = 0; round < 600; round++) {
     expected.set(map.length, round);
     map.push(round);
@@ -19,7 +19,7 @@ it('behaves like a Map for recent and old sends, also after being rebuilt from i
       expected.set(sent, round);
       map.set(sent, round);
     }
-    if (round % 50 === 49) map = new SendMap(map.length, map.entries());
+    if (round % 50 === 49) map = new MapBySendIndex(map.length, map.entries());
   }
   expect(map.entries()).toEqual([...expected]);
 });

@@ -10,7 +10,7 @@ const WINDOW = 64;
  * Values by send index, for sends that are added in order and mostly deleted soon after. The latest sends are in a
  * ring buffer, because a `Map` that gains and loses a key at every event keeps rehashing.
  */
-export class SendMap<V> {
+export class MapBySendIndex<V> {
   private readonly recent = new Array<V | undefined>(WINDOW).fill(undefined);
   /** Entries that outlived the ring buffer, in ascending order. */
   private readonly older = new Map<number, V>();

@@ -4,7 +4,7 @@
  * code with the page.
  */
 import type { ReactNode } from 'react';
-import type { Micros, Phrase } from '../../engine/protocol';
+import type { Micros, TranslatablePhrase } from '../../engine/protocol';
 import { estimateTextWidth } from '../../scene/fontMetrics';
 import { placeSelfDeclaredLeaderLabels } from '../../scene/leader-bar/selfDeclaredLeaders';
 import type { LeaderOverlap } from '../../scene/leader-bar/leaderBarTypes';
@@ -44,7 +44,7 @@ export const TALL_LEADER_BAR_ROWS: LeaderBarRowLayout = {
 /** Translation and time formatting functions for the leader bar's text. */
 export interface LeaderBarFormatters {
   readonly t: (key: string, values?: { readonly [name: string]: string | number }) => string;
-  readonly say: (phrase: Phrase) => string;
+  readonly say: (phrase: TranslatablePhrase) => string;
   readonly instant: (us: Micros) => string;
   readonly axis: (us: Micros, lastUs: Micros) => string;
 }

@@ -19,7 +19,7 @@ import {
   MESSAGE_END_ICON_PATHS,
   getKeyEventIconColors,
   getMessageShapePath,
-  getSpanHalfHeight,
+  getTimelineSpanHalfHeight,
   getMessageColor,
 } from './timelineStyles';
 
@@ -153,7 +153,7 @@ export class TimelinePainter {
   }
 
   private spans({ spans, plot, dims }: TimelineScene, colors: TimelineColors): void {
-    const half = getSpanHalfHeight(plot.rowPx);
+    const half = getTimelineSpanHalfHeight(plot.rowPx);
     this.context.globalAlpha = dims ? 0.6 : 1;
     for (const span of spans) this.span(span, half, colors);
     this.context.globalAlpha = 1;

@@ -2,7 +2,7 @@
  * Timeline styles: dash patterns, icons for how a message ended, and colors by role. Contains only
  * data and lookups.
  */
-import type { ColorRole, MessageShape } from '../../engine/protocol';
+import type { SemanticColor, MessageShape } from '../../engine/protocol';
 import type { TimelineKeyEventMark, MessageLineEnd } from '../../scene/timeline/types';
 import { buildMessageDotPath } from '../messageDotPaths';
 
@@ -25,7 +25,7 @@ export interface TimelineColors {
 const MAX_SPAN_HALF_HEIGHT_PX = 5;
 
 /** Returns half the height of a node status span for a given row height, in px. */
-export function getSpanHalfHeight(rowPx: number): number {
+export function getTimelineSpanHalfHeight(rowPx: number): number {
   return Math.max(1.5, Math.min(MAX_SPAN_HALF_HEIGHT_PX, rowPx * 0.3));
 }
 
@@ -51,7 +51,7 @@ export const MESSAGE_END_ICON_PATHS: { readonly [E in MessageLineEnd]: string } 
   waiting: 'M-4 -4 L4 -4 L4 4 L-4 4 Z',
 };
 
-export function getMessageColor(role: ColorRole, colors: TimelineColors): string {
+export function getMessageColor(role: SemanticColor, colors: TimelineColors): string {
   switch (role) {
     case 'ask':
       return colors.blue;

@@ -4,7 +4,7 @@
  * is slow to fill.
  */
 import type { TimelineScene } from '../../scene/timeline/types';
-import { getSpanHalfHeight } from './timelineStyles';
+import { getTimelineSpanHalfHeight } from './timelineStyles';
 
 /** Gap between the tallest bar and the lane above it. */
 const LANE_GAP_PX = 3;
@@ -18,7 +18,7 @@ export function paintTrafficHistograms(
   context.fillStyle = color;
   for (const { y, x, binPx, heights } of bands) {
     // Bars start at the lane and extend past the leadership span, which is painted over them.
-    const half = Math.ceil(getSpanHalfHeight(plot.rowPx));
+    const half = Math.ceil(getTimelineSpanHalfHeight(plot.rowPx));
     const maxHeight = Math.max(2, plot.rowPx - 2 * half - LANE_GAP_PX);
     const base = Math.round(y);
     const first = Math.max(0, Math.floor((plot.left - 8 - x) / binPx));

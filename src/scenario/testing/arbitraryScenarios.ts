@@ -4,7 +4,7 @@
  * zero.
  */
 import fc from 'fast-check';
-import type { Command, LinkContent, Scenario } from '../types';
+import type { Command, ShareLinkContent, Scenario } from '../types';
 import { MAX_CLOCK_DRIFT_PPM, MAX_TIME_MS } from '../limits';
 
 /**
@@ -329,7 +329,7 @@ function arbitraryScenarioWithNodes(list: Scenario['nodes']): fc.Arbitrary<Scena
 export const arbitraryScenario: fc.Arbitrary<Scenario> = nodes.chain(arbitraryScenarioWithNodes);
 
 /** Generates valid share link contents. */
-export const arbitraryLinkContent: fc.Arbitrary<LinkContent> = fc
+export const arbitraryLinkContent: fc.Arbitrary<ShareLinkContent> = fc
   .tuple(
     arbitraryScenario,
     fc.option(
@@ -352,5 +352,5 @@ export const arbitraryLinkContent: fc.Arbitrary<LinkContent> = fc
     ([scenario, at, made, answer]) =>
       JSON.parse(
         JSON.stringify({ scenario, ...(at && { at }), made, ...(answer && { answer }) }),
-      ) as LinkContent,
+      ) as ShareLinkContent,
   );

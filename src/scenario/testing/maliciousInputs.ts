@@ -4,7 +4,7 @@
  */
 import { constants, deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
-import type { LinkContent } from '../types';
+import type { ShareLinkContent } from '../types';
 import { SHARE_LINK_PREFIX } from '../shareLink';
 import { arbitraryLinkContent, arbitraryScenario } from './arbitraryScenarios';
 
@@ -39,7 +39,7 @@ function asFileOrLink(text: string, link: boolean): MaliciousInput {
   return asLink(encodeUnvalidatedLink(`{"scenario":${text},"made":{"engine":1,"algorithm":3}}`));
 }
 
-const packed = arbitraryLinkContent.map((content: LinkContent) =>
+const packed = arbitraryLinkContent.map((content: ShareLinkContent) =>
   deflateRawSync(JSON.stringify(content)),
 );
 const links = packed.map((bytes) => SHARE_LINK_PREFIX + bytes.toString('base64url'));

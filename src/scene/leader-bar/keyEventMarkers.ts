@@ -1,5 +1,5 @@
 /** Converts each key event of a run into a marker for the leader bar. */
-import { KEY_EVENT_KINDS, isSymbolAlwaysShown } from '../../narration/keyEvent';
+import { KEY_EVENT_KINDS, isEventSymbolAlwaysShown } from '../../narration/keyEvent';
 import type { KeyEvent } from '../../narration/keyEvent';
 import { getKeyEvents } from '../../narration/keyEventList';
 import type { RunView } from '../../session/types';
@@ -24,8 +24,8 @@ function toMarker(keyEvent: KeyEvent): KeyEventMarker {
   let marker = markerByEvent.get(keyEvent);
   if (marker === undefined) {
     const { us, until, phrase } = keyEvent;
-    const { sign } = KEY_EVENT_KINDS[keyEvent.kind];
-    marker = { kind: sign, us, event: until, always: isSymbolAlwaysShown(keyEvent), phrase };
+    const { symbol } = KEY_EVENT_KINDS[keyEvent.kind];
+    marker = { kind: symbol, us, event: until, always: isEventSymbolAlwaysShown(keyEvent), phrase };
     markerByEvent.set(keyEvent, marker);
   }
   return marker;

@@ -1,5 +1,5 @@
 /** Types for the leader bar's input and its computed layout. Positions are in px. */
-import type { NodeId, Phrase, Micros } from '../../engine/protocol';
+import type { NodeId, TranslatablePhrase, Micros } from '../../engine/protocol';
 import type { EventSymbol, EventSymbolStyle } from '../../narration/keyEvent';
 import type { LeadershipPeriod, LeadershipClaim } from '../../session/types';
 
@@ -11,7 +11,7 @@ export interface KeyEventMarker {
   readonly event: number;
   /** True if the marker must keep its own icon when nearby markers are merged into a group. */
   readonly always: boolean;
-  readonly phrase: Phrase;
+  readonly phrase: TranslatablePhrase;
 }
 
 export interface LeaderBarInput {

@@ -2,12 +2,12 @@
 import { distanceToBox, isBoxWithinBounds, doBoxesOverlap } from '../geometry';
 import { getSceneBoundingBoxes } from '../boundingBoxes';
 import { buildJaggedLine } from '../partitionGap';
-import type { Scene } from '../types';
+import type { StageScene } from '../types';
 
 /**
  * Describes every clipped, overlapping or undersized label, and every node that is hard to click.
  */
-export function findLayoutProblems(scene: Scene, width: number): readonly string[] {
+export function findLayoutProblems(scene: StageScene, width: number): readonly string[] {
   const { boxes, hits } = getSceneBoundingBoxes(scene);
   const problems: string[] = [];
   const textBoxes = boxes.filter((box) => box.what !== 'node' && box.what !== 'pill');

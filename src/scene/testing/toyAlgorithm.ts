@@ -9,7 +9,7 @@ import type {
   Context,
   Presentation,
   NodeId,
-  Decoration,
+  NodeDecoration,
   ProtocolLayer,
   LayerState,
   Micros,
@@ -25,8 +25,8 @@ export const TOY_BANK_ID: NodeId = 'n6';
 /**
  * The lease duration according to a store, and the longer duration that the leader wrongly assumes.
  */
-export const STORE_LEASE_US = 500_000;
-export const HOLDER_LEASE_US = 700_000;
+export const TOY_STORE_LEASE_US = 500_000;
+export const TOY_HOLDER_LEASE_US = 700_000;
 
 interface ToyState extends LayerState {
   stable: { log: readonly number[] };
@@ -81,7 +81,7 @@ function onVote(
   const won = Object.values(s.votes).filter((yes) => yes).length;
   if (won < 2 || s.role === 'leader') return;
   s.role = 'leader';
-  s.leaseUntilUs = ctx.now + HOLDER_LEASE_US;
+  s.leaseUntilUs = ctx.now + TOY_HOLDER_LEASE_US;
   ctx.rule('T2');
   ctx.becomes('leader', 'wins');
   ctx.believes(ctx.self, getTicketNumber(ctx));
@@ -119,7 +119,7 @@ const toy: ProtocolLayer<ToyState, ToyMessages, ToyTimer> = {
       const ahead = s.queue.at(-1) ?? null;
       s.queue = [...s.queue, ctx.from];
       s.stable.log = [...s.stable.log, number];
-      if (first) s.leaseUntilUs = ctx.now + STORE_LEASE_US;
+      if (first) s.leaseUntilUs = ctx.now + TOY_STORE_LEASE_US;
       ctx.reply({ type: 'VOTE', granted: first, place: s.queue.length, ahead });
     },
     VOTE: (s, message, ctx) => onVote(s, ctx.from, message, ctx),
@@ -144,7 +144,7 @@ const toy: ProtocolLayer<ToyState, ToyMessages, ToyTimer> = {
   },
 };
 
-function getClientDecorations(s: ToyState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getClientDecorations(s: ToyState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
   if (s.role === 'asking' && node === 'n5') {
     return [{ kind: 'window', timer: 'answer', label: 'wait.answer' }];
   }
@@ -170,7 +170,7 @@ function getClientDecorations(s: ToyState, world: WorldView, node: NodeId): read
   return [
     {
       kind: 'lease',
-      wholeUs: HOLDER_LEASE_US,
+      wholeUs: TOY_HOLDER_LEASE_US,
       holder: { untilUs: s.leaseUntilUs ?? 0, clock: node },
       service: until === null ? null : { untilUs: until, clock: 'n1' },
       label: 'word.lease',
@@ -179,7 +179,7 @@ function getClientDecorations(s: ToyState, world: WorldView, node: NodeId): read
   ];
 }
 
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
   const s = state as ToyState;
   if (TOY_CLIENT_IDS.includes(node)) return getClientDecorations(s, world, node);
   if (node === TOY_BANK_ID) {
@@ -194,7 +194,7 @@ function getDecorations(state: LayerState, world: WorldView, node: NodeId): read
     {
       kind: 'arc',
       until: { untilUs: s.leaseUntilUs, clock: node },
-      wholeUs: STORE_LEASE_US,
+      wholeUs: TOY_STORE_LEASE_US,
       label: 'word.kept',
       danger: node === 'n3',
     },

@@ -20,7 +20,7 @@ import type { TimelineSources } from './buildTimelineScene';
 import { buildTimelineScene, MAX_TIMELINE_LINES, timeToX, laneToY } from './buildTimelineScene';
 import { NodeStatusHistory } from './nodeStatusHistory';
 import type { TimelineView, MessageLineEnd } from './types';
-import { isSymbolAlwaysShown } from '../../narration/keyEvent';
+import { isEventSymbolAlwaysShown } from '../../narration/keyEvent';
 import { getKeyEvents } from '../../narration/keyEventList';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 
@@ -164,7 +164,7 @@ describe('message lines', () => {
     expect(run.trace.sends).toBeGreaterThan(MAX_TIMELINE_LINES);
     expect(scene.lines).toEqual([]);
     expect(scene.bands).toHaveLength(9);
-    const always = getKeyEvents(run).all.filter(isSymbolAlwaysShown);
+    const always = getKeyEvents(run).all.filter(isEventSymbolAlwaysShown);
     const drawn = scene.marks.map(({ event }) => event);
     expect(always.length).toBeGreaterThan(2);
     for (const { event } of always) expect(drawn).toContain(event);

@@ -7,11 +7,11 @@ import type { RunView } from '../../session/types';
 import {
   KEY_EVENT_KINDS,
   EVENT_SYMBOL_STYLES,
-  isSymbolAlwaysShown,
+  isEventSymbolAlwaysShown,
 } from '../../narration/keyEvent';
 import { getKeyEvents } from '../../narration/keyEventList';
 import type { MessageHistogram } from './messageHistogram';
-import { getHistogramBinLevel, BINS_PER_TILE } from './messageHistogram';
+import { getHistogramBinLevel, HISTOGRAM_BINS_PER_TILE } from './messageHistogram';
 import type { CausalCone } from './causalCone';
 import { estimateTextWidth } from '../fontMetrics';
 import type { TimelineMessageIndex } from './messageIndex';
@@ -32,7 +32,7 @@ import type {
   NodeStatusSpanMark,
 } from './types';
 import { placeMessageLabels } from './messageLabels';
-import { placeLaneNames, placeAttemptLabels } from './laneLabels';
+import { placeTimelineNodeNames, placeTimelineTermLabels } from './laneLabels';
 import { getCutLinksChanges } from '../messageProgress';
 
 /** With more lines than this, histograms are drawn instead. */
@@ -67,7 +67,7 @@ export interface TimelineSources {
   readonly cone: CausalCone | null;
 }
 
-export function computePlotArea(
+export function computeTimelinePlotArea(
   { width, height, window }: TimelineView,
   lanes: number,
 ): TimelinePlotArea {
@@ -93,7 +93,7 @@ export function laneToY({ top, rowPx }: TimelinePlotArea, lane: number): number 
 export function buildTimelineScene(sources: TimelineSources, view: TimelineView): TimelineScene {
   const { run, index, kinds, cone } = sources;
   const { ids } = run.world;
-  const plot = computePlotArea(view, ids.length);
+  const plot = computeTimelinePlotArea(view, ids.length);
   const { fromUs, spanUs } = view.window;
   const toUs = fromUs + spanUs;
   if (cone !== null) {
@@ -108,7 +108,7 @@ export function buildTimelineScene(sources: TimelineSources, view: TimelineView)
   const { words: messageLabels, room } = placeMessageLabels(lines, plot, view, (sent) =>
     kinds.label(sent),
   );
-  const words = [...messageLabels, ...placeAttemptLabels(sources.spans, run, plot, view, room)];
+  const words = [...messageLabels, ...placeTimelineTermLabels(sources.spans, run, plot, view, room)];
   const unknown: number[] = [];
   for (const sent of shown ?? []) if (kinds.getKindId(sent) === 0) unknown.push(sent);
   const rows = ids.map((_, lane) => laneToY(plot, lane));
@@ -121,7 +121,7 @@ export function buildTimelineScene(sources: TimelineSources, view: TimelineView)
     spans,
     marks: buildKeyEventMarks(sources, plot),
     words,
-    names: placeLaneNames(sources.spans, run, rows, plot, view),
+    names: placeTimelineNodeNames(sources.spans, run, rows, plot, view),
     ticks: buildAxisTicks(plot, view),
     playheadX: timeToX(plot, run.playhead.us),
     loop: buildLoopMarks(plot, view),
@@ -245,7 +245,7 @@ function buildKeyEventMarks(
     const { us, event, until, kind, nodes } = keyEvent;
     if (us < plot.window.fromUs || us > plot.window.fromUs + plot.window.spanUs) continue;
     const x = timeToX(plot, us);
-    if (!isSymbolAlwaysShown(keyEvent) && x - lastX < MIN_MARKER_GAP_PX) continue;
+    if (!isEventSymbolAlwaysShown(keyEvent) && x - lastX < MIN_MARKER_GAP_PX) continue;
     lastX = x;
     const signX = freeFrom - x > MAX_MARKER_SHIFT_PX ? x : Math.max(x, freeFrom);
     freeFrom = signX + MARKER_WIDTH_PX;
@@ -254,9 +254,9 @@ function buildKeyEventMarks(
       .filter((lane) => lane >= 0)
       .map((lane) => laneToY(plot, lane));
     const lit = event < run.trace.length ? (cone?.of(event) ?? 'none') : 'none';
-    const { sign } = KEY_EVENT_KINDS[kind];
-    const look = EVENT_SYMBOL_STYLES[sign];
-    found.push({ event, until, x, signX, sign, look, ys, light: light(cone, lit) });
+    const { symbol } = KEY_EVENT_KINDS[kind];
+    const look = EVENT_SYMBOL_STYLES[symbol];
+    found.push({ event, until, x, signX, sign: symbol, look, ys, light: light(cone, lit) });
   }
   return found;
 }
@@ -276,16 +276,16 @@ function buildHistograms(
   const tiles = bins.getTiles(level, fromUs, fromUs + spanUs, shows);
   const [first] = tiles;
   if (first === undefined) return [];
-  const counts = tiles.length * BINS_PER_TILE;
+  const counts = tiles.length * HISTOGRAM_BINS_PER_TILE;
   let maxCount = 1;
   for (const tile of tiles) for (const count of tile.counts) if (count > maxCount) maxCount = count;
   const binPx = timeToX(plot, first.fromUs + first.binUs) - timeToX(plot, first.fromUs);
   return run.world.ids.map((_, lane) => {
     const heights = new Float32Array(counts);
     tiles.forEach((tile, at) => {
-      for (let bin = 0; bin < BINS_PER_TILE; bin++) {
-        const count = tile.counts[lane * BINS_PER_TILE + bin] as number;
-        heights[at * BINS_PER_TILE + bin] = count === 0 ? 0 : Math.sqrt(count / maxCount);
+      for (let bin = 0; bin < HISTOGRAM_BINS_PER_TILE; bin++) {
+        const count = tile.counts[lane * HISTOGRAM_BINS_PER_TILE + bin] as number;
+        heights[at * HISTOGRAM_BINS_PER_TILE + bin] = count === 0 ? 0 : Math.sqrt(count / maxCount);
       }
     });
     return { y: laneToY(plot, lane), binPx, x: timeToX(plot, first.fromUs), heights };

@@ -26,7 +26,7 @@ const ATTEMPT_LABEL_STEPS = 12;
  * Places node names on the left. If they do not all fit, the selected node and the leaders take
  * priority.
  */
-export function placeLaneNames(
+export function placeTimelineNodeNames(
   spans: NodeStatusHistory,
   run: RunView,
   rows: readonly number[],
@@ -90,7 +90,7 @@ function formatInitialAttempt(
  * avoid arrows, but never past the attempt's end. An attempt that started before the window is
  * shown under the node's name instead.
  */
-export function placeAttemptLabels(
+export function placeTimelineTermLabels(
   spans: NodeStatusHistory,
   run: RunView,
   plot: TimelinePlotArea,

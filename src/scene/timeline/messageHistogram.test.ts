@@ -3,7 +3,7 @@
  * the run grows.
  */
 import { describe, expect, it } from 'vitest';
-import { MessageHistogram, getHistogramBinLevel, BINS_PER_TILE } from './messageHistogram';
+import { MessageHistogram, getHistogramBinLevel, HISTOGRAM_BINS_PER_TILE } from './messageHistogram';
 import { TimelineMessageIndex } from './messageIndex';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 
@@ -34,15 +34,15 @@ describe('MessageHistogram', () => {
             const { sentUs } = session.trace.sent(sent);
             if (!isVisible(sent) || sentUs < first) continue;
             const bin = Math.floor((sentUs - first) / binUs);
-            if (bin >= tiles.length * BINS_PER_TILE) continue;
+            if (bin >= tiles.length * HISTOGRAM_BINS_PER_TILE) continue;
             const place = `${index.from[sent]} ${bin}`;
             expected.set(place, (expected.get(place) ?? 0) + 1);
           }
           tiles.forEach((tile, at) => {
             expect(tile.binUs).toBe(binUs);
             tile.counts.forEach((count, place) => {
-              const lane = Math.floor(place / BINS_PER_TILE);
-              const bin = at * BINS_PER_TILE + (place % BINS_PER_TILE);
+              const lane = Math.floor(place / HISTOGRAM_BINS_PER_TILE);
+              const bin = at * HISTOGRAM_BINS_PER_TILE + (place % HISTOGRAM_BINS_PER_TILE);
               if (count !== (expected.get(`${lane} ${bin}`) ?? 0)) {
                 expect([lane, bin, count]).toEqual([
                   lane,

@@ -6,7 +6,7 @@
 import type { Micros } from '../../engine/protocol';
 import type { TimelineMessageIndex } from './messageIndex';
 
-export const BINS_PER_TILE = 256;
+export const HISTOGRAM_BINS_PER_TILE = 256;
 /** At this many cached tiles, the cache is cleared and the visible tiles are rebuilt. */
 const MAX_CACHED_TILES = 128;
 
@@ -49,7 +49,7 @@ export class MessageHistogram {
     toUs: Micros,
     isVisible: (sent: number) => boolean,
   ): readonly HistogramTile[] {
-    const spanUs = (1 << level) * BINS_PER_TILE;
+    const spanUs = (1 << level) * HISTOGRAM_BINS_PER_TILE;
     const found: HistogramTile[] = [];
     for (let at = Math.max(0, Math.floor(fromUs / spanUs)); at * spanUs <= toUs; at++) {
       found.push(this.tile(level, at, isVisible));
@@ -61,21 +61,21 @@ export class MessageHistogram {
     const { index, tiles } = this;
     const name = `${level} ${at}`;
     const binUs = 1 << level;
-    const fromUs = at * binUs * BINS_PER_TILE;
+    const fromUs = at * binUs * HISTOGRAM_BINS_PER_TILE;
     let tile = tiles.get(name);
     if (tile === undefined) {
       if (tiles.size >= MAX_CACHED_TILES) tiles.clear();
-      const counts = new Uint32Array(index.run.world.ids.length * BINS_PER_TILE);
+      const counts = new Uint32Array(index.run.world.ids.length * HISTOGRAM_BINS_PER_TILE);
       tile = { binUs, fromUs, counts, next: index.countSendsUntil(fromUs - 1) };
       tiles.set(name, tile);
     }
-    const endUs = fromUs + binUs * BINS_PER_TILE;
+    const endUs = fromUs + binUs * HISTOGRAM_BINS_PER_TILE;
     for (; tile.next < index.sends; tile.next++) {
       const sentUs = index.sentUs[tile.next] as number;
       if (sentUs >= endUs) break;
       if (!isVisible(tile.next)) continue;
       const bin = Math.floor((sentUs - fromUs) / binUs);
-      const place = (index.from[tile.next] as number) * BINS_PER_TILE + bin;
+      const place = (index.from[tile.next] as number) * HISTOGRAM_BINS_PER_TILE + bin;
       tile.counts[place] = (tile.counts[place] as number) + 1;
     }
     return tile;

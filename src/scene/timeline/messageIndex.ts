@@ -3,13 +3,13 @@
  * outcome, and which messages were in flight at any time. The index is built incrementally from the
  * trace, so no frame processes a whole run. A fork needs a new index.
  */
-import type { MessageFate, Micros } from '../../engine/protocol';
+import type { MessageDeliveryStatus, Micros } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 
 /** Number of events between snapshots of the in-flight messages. */
 const CHECKPOINT_INTERVAL = 1024;
 
-const FATES: readonly MessageFate[] = [
+const FATES: readonly MessageDeliveryStatus[] = [
   ...(['flying', 'waiting', 'delivered', 'lost', 'cut', 'crashed', 'blocked', 'byHand'] as const),
 ];
 
@@ -138,9 +138,9 @@ export class TimelineMessageIndex {
    * Returns a message's outcome as far as it is indexed. `waiting` means that it is in a busy
    * node's inbox.
    */
-  fate(sent: number): MessageFate {
+  fate(sent: number): MessageDeliveryStatus {
     if ((this.end[sent] as number) < 0 && (this.arrived[sent] as number) >= 0) return 'waiting';
-    return FATES[this.fates[sent] as number] as MessageFate;
+    return FATES[this.fates[sent] as number] as MessageDeliveryStatus;
   }
 
   /** Returns the lanes that a command event affected, or an empty list for any other event. */

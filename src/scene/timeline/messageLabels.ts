@@ -5,7 +5,7 @@
  * label that fits nowhere is omitted, never shrunk.
  */
 import { estimateTextWidth } from '../fontMetrics';
-import type { EdgeBox } from './obstacleMap';
+import type { BoxEdges } from './obstacleMap';
 import { createCenteredBox, LabelObstacleMap } from './obstacleMap';
 import type { TimelineView, TimelineMessageLine, TimelinePlotArea, TimelineLabel } from './types';
 
@@ -189,7 +189,7 @@ function findBestCandidate(
   let minCost = MAX_PLACEMENT_COST;
   for (const candidate of candidates) {
     if (candidate.cost >= minCost) continue;
-    const box: EdgeBox = createCenteredBox(candidate.x, candidate.y, width, LABEL_LINE_HEIGHT_PX);
+    const box: BoxEdges = createCenteredBox(candidate.x, candidate.y, width, LABEL_LINE_HEIGHT_PX);
     if (!room.isFree(box)) continue;
     const cost = candidate.cost + room.getCrossingCost(box, owners);
     if (cost >= minCost) continue;

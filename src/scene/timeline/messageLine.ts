@@ -7,7 +7,7 @@ import type { TimelineMessageIndex } from './messageIndex';
 import type { MessageKindRegistry } from './messageKinds';
 import type { TimelineMessageLine, MessageLineEnd, TimelinePlotArea } from './types';
 import type { RunView } from '../../session/types';
-import { DEFAULT_CUT_FRACTION } from '../partitionGap';
+import { DEFAULT_LINK_CUT_FRACTION } from '../partitionGap';
 import type { CutLinksChange } from '../messageProgress';
 import { computeMessageProgress } from '../messageProgress';
 
@@ -88,7 +88,7 @@ function getLineEnding(
     case 'delivered':
       return createEnding('delivered', 1, us);
     case 'lost':
-      return createEnding('lost', DEFAULT_CUT_FRACTION, us);
+      return createEnding('lost', DEFAULT_LINK_CUT_FRACTION, us);
     case 'crashed':
       return createEnding('down', UNDELIVERED_FRACTION, us);
     case 'blocked':
@@ -122,15 +122,15 @@ function getCutEnding(
     to,
     sentUs,
     arrivesUs: Math.max(dueUs, endUs),
-    partitionLineAt: DEFAULT_CUT_FRACTION,
+    partitionLineAt: DEFAULT_LINK_CUT_FRACTION,
   };
   const { share } = computeMessageProgress(transit, endUs, changes);
-  const isPast = share > DEFAULT_CUT_FRACTION;
+  const isPast = share > DEFAULT_LINK_CUT_FRACTION;
   const started = index.sentUs[sent] as number;
-  const kneeUs = isPast ? endUs : started + (endUs - started) * DEFAULT_CUT_FRACTION;
+  const kneeUs = isPast ? endUs : started + (endUs - started) * DEFAULT_LINK_CUT_FRACTION;
   return {
     end: isPast ? 'down' : 'tear',
-    share: isPast ? UNDELIVERED_FRACTION : DEFAULT_CUT_FRACTION,
+    share: isPast ? UNDELIVERED_FRACTION : DEFAULT_LINK_CUT_FRACTION,
     kneeUs,
     endUs,
     waitsUs: endUs,
@@ -148,7 +148,7 @@ function getInFlightEnding({ run, index, kinds }: Sources, sent: number): LineEn
   const { from, to } = run.trace.sent(sent);
   const isCut = !run.world.linked(from, to);
   const share = Math.min(
-    isCut ? DEFAULT_CUT_FRACTION : UNDELIVERED_FRACTION + 0.08,
+    isCut ? DEFAULT_LINK_CUT_FRACTION : UNDELIVERED_FRACTION + 0.08,
     Math.max(0, (nowUs - sentUs) / durationUs),
   );
   const kneeUs = Math.min(nowUs, sentUs + share * durationUs);

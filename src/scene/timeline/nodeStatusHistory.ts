@@ -19,7 +19,7 @@ export interface NodeStatusSpan {
 }
 
 /** The time at which a node moved to a new term, ballot or epoch. */
-export interface AttemptChange {
+export interface NodeTermChange {
   readonly us: Micros;
   readonly attempt: Attempt;
 }
@@ -31,7 +31,7 @@ interface NodeRecord {
   belief: NodeId | null;
   seats: number;
   readonly spans: NodeStatusSpan[];
-  readonly tries: AttemptChange[];
+  readonly tries: NodeTermChange[];
 }
 
 /** Counts the items at or before `us` in a list that is sorted by time. */
@@ -98,7 +98,7 @@ export class NodeStatusHistory {
   /**
    * Returns a node's term or ballot changes in [fromUs, toUs], plus the last one before that range.
    */
-  getAttempts(node: NodeId, fromUs: Micros, toUs: Micros): readonly AttemptChange[] {
+  getAttempts(node: NodeId, fromUs: Micros, toUs: Micros): readonly NodeTermChange[] {
     const tries = this.records.get(node)?.tries ?? [];
     const first = Math.max(0, countUntil(tries, fromUs, (one) => one.us) - 1);
     return tries.slice(

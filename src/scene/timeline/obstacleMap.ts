@@ -3,7 +3,7 @@
  * that it should avoid. Coordinates are in px.
  */
 
-export interface EdgeBox {
+export interface BoxEdges {
   readonly left: number;
   readonly right: number;
   readonly top: number;
@@ -21,7 +21,7 @@ interface Segment {
   readonly weight: number;
 }
 
-export function createCenteredBox(x: number, y: number, width: number, height: number): EdgeBox {
+export function createCenteredBox(x: number, y: number, width: number, height: number): BoxEdges {
   return {
     left: x - width / 2,
     right: x + width / 2,
@@ -30,11 +30,11 @@ export function createCenteredBox(x: number, y: number, width: number, height: n
   };
 }
 
-const overlaps = (a: EdgeBox, b: EdgeBox): boolean =>
+const overlaps = (a: BoxEdges, b: BoxEdges): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
 /** Tests whether a segment passes through a box, using Liang-Barsky clipping. */
-function intersectsBox({ x1, y1, x2, y2 }: Segment, box: EdgeBox): boolean {
+function intersectsBox({ x1, y1, x2, y2 }: Segment, box: BoxEdges): boolean {
   let from = 0;
   let to = 1;
   const clips = (delta: number, limit: number): boolean => {
@@ -54,10 +54,10 @@ function intersectsBox({ x1, y1, x2, y2 }: Segment, box: EdgeBox): boolean {
 }
 
 export class LabelObstacleMap {
-  private readonly boxes: EdgeBox[] = [];
+  private readonly boxes: BoxEdges[] = [];
   private readonly segments: Segment[] = [];
 
-  addBox(box: EdgeBox): void {
+  addBox(box: BoxEdges): void {
     this.boxes.push(box);
   }
 
@@ -65,7 +65,7 @@ export class LabelObstacleMap {
     this.segments.push(segment);
   }
 
-  isFree(box: EdgeBox): boolean {
+  isFree(box: BoxEdges): boolean {
     for (const other of this.boxes) if (overlaps(box, other)) return false;
     return true;
   }
@@ -73,7 +73,7 @@ export class LabelObstacleMap {
   /**
    * Sums the weights of all lines that pass through a box, except those that belong to `owners`.
    */
-  getCrossingCost(box: EdgeBox, owners: readonly number[] = []): number {
+  getCrossingCost(box: BoxEdges, owners: readonly number[] = []): number {
     let sum = 0;
     for (const segment of this.segments) {
       if (segment.x1 > box.right && segment.x2 > box.right) continue;

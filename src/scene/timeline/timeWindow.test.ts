@@ -5,13 +5,13 @@
 import { describe, expect, it } from 'vitest';
 import {
   easePlayheadAnchor,
-  MIN_WINDOW_SPAN_US,
-  MAX_WINDOW_SPAN_US,
+  MIN_TIME_WINDOW_SPAN_US,
+  MAX_TIME_WINDOW_SPAN_US,
   panTimeWindow,
   getPresetTimeWindow,
   PLAYHEAD_ANCHOR_FRACTION,
   alignWindowToPlayhead,
-  getFractionOfWindow,
+  getFractionOfTimeWindow,
   scrollTimeIntoView,
   zoomTimeWindow,
 } from './timeWindow';
@@ -24,7 +24,7 @@ describe('window presets', () => {
     run.seekUs(2_000_000);
     const window = getPresetTimeWindow('flight', run, 4_000_000);
     expect(window.spanUs).toBe(40 * run.delayUs.mean);
-    expect(getFractionOfWindow(window, 2_000_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 6);
+    expect(getFractionOfTimeWindow(window, 2_000_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 6);
   });
 
   it('election spans from the last fault to three message delays after the election ends', async () => {
@@ -47,8 +47,8 @@ describe('window presets', () => {
     run.seekUs(us);
     const window = getPresetTimeWindow('election', run, us);
     const attempt = getKeyEvents(run).all.find((one) => one.kind === 'attempt' && one.us > atMs * 1000);
-    const first = getFractionOfWindow(window, attempt?.us ?? NaN);
-    const last = getFractionOfWindow(window, run.elections.at(-1)?.endUs ?? NaN);
+    const first = getFractionOfTimeWindow(window, attempt?.us ?? NaN);
+    const last = getFractionOfTimeWindow(window, run.elections.at(-1)?.endUs ?? NaN);
     expect(first).toBeGreaterThan(0);
     expect(last).toBeLessThan(1);
     expect(last - first).toBeGreaterThan(0.2);
@@ -77,7 +77,7 @@ it('keeps the playhead at its anchor during an unfinished election', async () =>
   expect(election?.endUs).toBeNull();
   const window = getPresetTimeWindow('election', run, 4_000_000);
   expect(window.fromUs).toBeLessThanOrEqual(election?.startUs ?? -1);
-  expect(getFractionOfWindow(window, 1_950_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 2);
+  expect(getFractionOfTimeWindow(window, 1_950_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 2);
 });
 
 describe('zooming and panning', () => {
@@ -87,14 +87,14 @@ describe('zooming and panning', () => {
     for (const factor of [0.1, 0.5, 1.6, 8]) {
       const next = zoomTimeWindow(window, factor, 1_300_000);
       if (next.fromUs > 0) {
-        expect(getFractionOfWindow(next, 1_300_000)).toBeCloseTo(
-          getFractionOfWindow(window, 1_300_000),
+        expect(getFractionOfTimeWindow(next, 1_300_000)).toBeCloseTo(
+          getFractionOfTimeWindow(window, 1_300_000),
           6,
         );
       }
     }
-    expect(zoomTimeWindow(window, 1e-9, 1_300_000).spanUs).toBe(MIN_WINDOW_SPAN_US);
-    expect(zoomTimeWindow(window, 1e9, 1_300_000).spanUs).toBe(MAX_WINDOW_SPAN_US);
+    expect(zoomTimeWindow(window, 1e-9, 1_300_000).spanUs).toBe(MIN_TIME_WINDOW_SPAN_US);
+    expect(zoomTimeWindow(window, 1e9, 1_300_000).spanUs).toBe(MAX_TIME_WINDOW_SPAN_US);
   });
 
   it('pans by a fraction of the span, but not before time 0', () => {
@@ -107,7 +107,7 @@ describe('zooming and panning', () => {
     for (let frame = 0; frame < 60; frame++) anchor = easePlayheadAnchor(anchor, 16);
     expect(anchor).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 2);
     expect(
-      getFractionOfWindow(
+      getFractionOfTimeWindow(
         alignWindowToPlayhead(window, 5_000_000, PLAYHEAD_ANCHOR_FRACTION),
         5_000_000,
       ),
@@ -118,7 +118,7 @@ describe('zooming and panning', () => {
   it('scrolls only when the playhead leaves the window', () => {
     expect(scrollTimeIntoView(window, 1_399_000)).toBe(window);
     for (const us of [10_000, 3_000_000]) {
-      const share = getFractionOfWindow(scrollTimeIntoView(window, us), us);
+      const share = getFractionOfTimeWindow(scrollTimeIntoView(window, us), us);
       expect(share).toBeGreaterThanOrEqual(0);
       expect(share).toBeLessThanOrEqual(1);
     }

@@ -13,8 +13,8 @@ export interface TimeWindow {
 export type TimeWindowPreset = 'flight' | 'election' | 'run';
 
 /** The window's span ranges from 10 ms to one hour. */
-export const MIN_WINDOW_SPAN_US = 10_000;
-export const MAX_WINDOW_SPAN_US = 3_600_000_000;
+export const MIN_TIME_WINDOW_SPAN_US = 10_000;
+export const MAX_TIME_WINDOW_SPAN_US = 3_600_000_000;
 
 /** The playhead's position during playback, as a fraction of the window's width. */
 export const PLAYHEAD_ANCHOR_FRACTION = 0.75;
@@ -27,12 +27,12 @@ const DELAYS_AFTER_ELECTION = 3;
 /** The longest wait between a fault and the election that is shown, in mean network delays. */
 const MAX_DELAYS_BEFORE_ELECTION = 30;
 
-export function clampWindowSpan(spanUs: Micros): Micros {
-  return Math.min(MAX_WINDOW_SPAN_US, Math.max(MIN_WINDOW_SPAN_US, spanUs));
+export function clampTimeWindowSpan(spanUs: Micros): Micros {
+  return Math.min(MAX_TIME_WINDOW_SPAN_US, Math.max(MIN_TIME_WINDOW_SPAN_US, spanUs));
 }
 
 function createWindow(fromUs: Micros, spanUs: Micros): TimeWindow {
-  return { fromUs: Math.max(0, fromUs), spanUs: clampWindowSpan(spanUs) };
+  return { fromUs: Math.max(0, fromUs), spanUs: clampTimeWindowSpan(spanUs) };
 }
 
 /**
@@ -44,7 +44,7 @@ export function zoomTimeWindow(
   factor: number,
   aroundUs: Micros,
 ): TimeWindow {
-  const span = clampWindowSpan(spanUs * factor);
+  const span = clampTimeWindowSpan(spanUs * factor);
   const fraction = (aroundUs - fromUs) / spanUs;
   return createWindow(aroundUs - fraction * span, span);
 }
@@ -56,7 +56,7 @@ export function panTimeWindow({ fromUs, spanUs }: TimeWindow, fraction: number):
 
 /** The span at which individual messages are easy to follow: 40 mean network delays. */
 export function getFlightSpanUs(run: RunView): Micros {
-  return clampWindowSpan(DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean);
+  return clampTimeWindowSpan(DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean);
 }
 
 function getFlightWindow(run: RunView): TimeWindow {
@@ -84,7 +84,7 @@ function findElectionAtPlayhead(run: RunView) {
     (keyEvent) =>
       keyEvent.us <= startUs &&
       keyEvent.us >= (since?.endUs ?? 0) &&
-      FAULT_KINDS.includes(KEY_EVENT_KINDS[keyEvent.kind].sign),
+      FAULT_KINDS.includes(KEY_EVENT_KINDS[keyEvent.kind].symbol),
   );
   return {
     fromUs: Math.min(startUs, fault?.us ?? startUs),
@@ -175,13 +175,13 @@ export function alignWindowToPlayhead(
  * Returns a time's position as a fraction of the window. Times outside the window give values below
  * 0 or above 1.
  */
-export function getFractionOfWindow({ fromUs, spanUs }: TimeWindow, us: Micros): number {
+export function getFractionOfTimeWindow({ fromUs, spanUs }: TimeWindow, us: Micros): number {
   return (us - fromUs) / spanUs;
 }
 
 /** Moves the window to include `us`, or returns it unchanged if that time is already visible. */
 export function scrollTimeIntoView(window: TimeWindow, us: Micros): TimeWindow {
-  const fraction = getFractionOfWindow(window, us);
+  const fraction = getFractionOfTimeWindow(window, us);
   if (fraction >= 0 && fraction <= 1) return window;
   return alignWindowToPlayhead(
     window,

@@ -7,14 +7,14 @@ import type { Scenario } from '../../scenario/types';
 import { runToEnd } from '../../session/runToEnd';
 import type { Session } from '../../session/types';
 
-export function listProperties(algorithm: Algorithm): readonly Property[] {
+export function listGenericProperties(algorithm: Algorithm): readonly Property[] {
   return [...createElectionProperties(algorithm), ...engineProperties];
 }
 
 export function runScenario(
   algorithm: Algorithm,
   scenario: Partial<Scenario> = {},
-  properties = listProperties(algorithm),
+  properties = listGenericProperties(algorithm),
 ): Session {
   const defaults = { v: 2, algorithm: algorithm.id, nodes: 3, untilMs: 6000 } as const;
   return runToEnd({ ...defaults, ...scenario }, algorithm, () => properties);

@@ -1,7 +1,7 @@
 /** Runs scenario documents the way the CLI does, for tests that cover every algorithm. */
 import { algorithmRegistry } from '../../algorithms/registry';
 import type { Algorithm } from '../../engine/protocol';
-import { selectVariant } from '../../engine/variants';
+import { selectAlgorithmVariant } from '../../engine/variants';
 import { loadProperties } from '../../properties/registry';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import { createSession } from '../createSession';
@@ -16,21 +16,21 @@ export interface AlgorithmVariant {
 }
 
 /** Every algorithm, once per variant. */
-export async function loadVariants(): Promise<readonly AlgorithmVariant[]> {
+export async function loadAllAlgorithmVariants(): Promise<readonly AlgorithmVariant[]> {
   const loaded = await Promise.all(algorithmRegistry.map(({ load }) => load()));
   return loaded.flatMap(({ algorithm }) => {
     const { id, variantNames } = algorithm;
     const choices = variantNames.length === 0 ? [{}] : variantNames.map((variant) => ({ variant }));
     return choices.map((params) => ({
       name: [id, ...Object.values(params)].join(' '),
-      algorithm: selectVariant(algorithm, params),
+      algorithm: selectAlgorithmVariant(algorithm, params),
       base: { algorithm: id, params },
     }));
   });
 }
 
 /** Validates a document like a file and opens it at its start. */
-export async function openDocument(document: object): Promise<Session> {
+export async function openScenarioDocument(document: object): Promise<Session> {
   const loaded = await loadScenarioDocument({ v: 2, ...document }, 'file');
   if (!loaded.ok) throw new Error(`Invalid scenario: ${JSON.stringify(loaded.problems)}`);
   const { scenario, algorithm } = loaded.value;
@@ -39,7 +39,7 @@ export async function openDocument(document: object): Promise<Session> {
 }
 
 /** Validates a document like a file and runs it to its `untilMs`. */
-export async function runDocument(document: object): Promise<Session> {
-  const { scenario, algorithm } = await openDocument(document);
+export async function runScenarioDocument(document: object): Promise<Session> {
+  const { scenario, algorithm } = await openScenarioDocument(document);
   return runToEnd(scenario, algorithm);
 }

@@ -57,7 +57,7 @@ export function computeReferenceRun(scenario: Scenario, algorithm: Algorithm): R
   return { hashes, times, facts };
 }
 
-export class SessionModel {
+export class ReferenceSessionModel {
   position: ModelPosition;
   readonly done: Change[] = [];
   readonly undone: Change[] = [];

@@ -3,7 +3,7 @@
  * results differ. `H`: the properties hold. `S`: no leader. `V`: violated. `B`: two leaders for a
  * bounded time. `X`: the scenario is rejected. `?`: theory does not say whether there is a leader.
  */
-import { findInFolder } from '../../lib/findInFolder';
+import { findModuleByFolderId } from '../../lib/findInFolder';
 import { ALGORITHM_AND_WORKLOAD_IDS } from '../testTargets';
 
 /** The row order of every list of expected results. */
@@ -23,7 +23,7 @@ const ROW_IDS: readonly string[] = [
 export type ExpectedFaultResults = readonly [columns: string, letters: string];
 
 /** Explains why a measured result differs from the theoretical one. */
-export interface DeviationReason {
+export interface UnexpectedResultExplanation {
   /** A prefix of the names of the affected columns. */
   readonly columns: string;
   readonly row: string;
@@ -33,17 +33,17 @@ export interface DeviationReason {
 /** The exports of an algorithm's fault expectations module. */
 interface FaultExpectations {
   readonly expected: readonly ExpectedFaultResults[];
-  readonly reasons?: readonly DeviationReason[];
+  readonly reasons?: readonly UnexpectedResultExplanation[];
 }
 
 const files = import.meta.glob<FaultExpectations>(
   '../../{algorithms,workloads}/*/tests/expectedFaultOutcomes.ts',
   { eager: true },
 );
-const all = ALGORITHM_AND_WORKLOAD_IDS.flatMap((id) => findInFolder(files, id) ?? []);
+const all = ALGORITHM_AND_WORKLOAD_IDS.flatMap((id) => findModuleByFolderId(files, id) ?? []);
 
 /** A test fails if any of these reasons is unused. */
-export const reasons: readonly DeviationReason[] = all.flatMap((one) => one.reasons ?? []);
+export const allDeviationReasons: readonly UnexpectedResultExplanation[] = all.flatMap((one) => one.reasons ?? []);
 
 /** Returns the expected result code for a table cell, or null if the column has no expectations. */
 export function getExpectedResult(column: string, row: string): string | null {
@@ -66,8 +66,8 @@ export function matchesExpectedResult(measured: string, expected: string): boole
 }
 
 /** Returns the most specific reason for a table cell, or null if there is none. */
-export function findDeviationReason(column: string, row: string): DeviationReason | null {
-  const matching = reasons.filter(
+export function findUnexpectedResultExplanation(column: string, row: string): UnexpectedResultExplanation | null {
+  const matching = allDeviationReasons.filter(
     (one) => one.row === row && `${column} `.startsWith(`${one.columns} `),
   );
   return matching.sort((a, b) => b.columns.length - a.columns.length)[0] ?? null;

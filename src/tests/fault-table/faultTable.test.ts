@@ -5,13 +5,13 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { isCompleteAlgorithm } from '../../algorithms/testing/completeAlgorithms';
-import { matchesExpectedResult, getExpectedResult, findDeviationReason, reasons } from './expected';
-import { formatResultCode, measureFaultCell } from './measure';
+import { isFullFeaturedAlgorithm } from '../../algorithms/testing/completeAlgorithms';
+import { matchesExpectedResult, getExpectedResult, findUnexpectedResultExplanation, allDeviationReasons } from './expected';
+import { formatFaultResultCode, measureFaultTableCell } from './measure';
 import type { FaultTableColumn, FaultMeasurement } from './measure';
 import { FAULT_TABLE_ROWS } from '../../lab/faultRows';
 import type { FaultTableRow } from '../../lab/faultRows';
-import { GENERATED_TABLE_MARKER, parseFaultTable, getCellKey } from '../../lab/faultTable';
+import { GENERATED_TABLE_MARKER, parseFaultTable, getFaultTableCellKey } from '../../lab/faultTable';
 import type { FaultTableCells } from '../../lab/faultTable';
 import { formatFaultTable } from './markdownTable';
 import { loadFaultTableColumns } from './columns';
@@ -25,7 +25,7 @@ const registered = await loadFaultTableColumns();
 /** An algorithm joins the table by stating its expected outcomes. */
 const all = registered.filter(
   ({ id, algorithm }) =>
-    isCompleteAlgorithm(algorithm.id) ||
+    isFullFeaturedAlgorithm(algorithm.id) ||
     FAULT_TABLE_ROWS.some((row) => getExpectedResult(id, row.id) !== null),
 );
 const names = all.map(({ id }) => id);
@@ -37,9 +37,9 @@ function listBugs(measured: FaultMeasurement): readonly string[] {
 
 /** Measures a table cell, asserts that it shows no bug, and returns its result code. */
 function letters(column: FaultTableColumn, row: FaultTableRow): string {
-  const measured = measureFaultCell(column, row);
-  expect(listBugs(measured), getCellKey(column.id, row.id)).toEqual([]);
-  return formatResultCode(measured);
+  const measured = measureFaultTableCell(column, row);
+  expect(listBugs(measured), getFaultTableCellKey(column.id, row.id)).toEqual([]);
+  return formatFaultResultCode(measured);
 }
 
 /** Measures every cell that is not in `known`. */
@@ -47,7 +47,7 @@ function measureAllCells(known: FaultTableCells = new Map()): FaultTableCells {
   const found = new Map<string, string>();
   for (const column of all) {
     for (const row of FAULT_TABLE_ROWS) {
-      const key = getCellKey(column.id, row.id);
+      const key = getFaultTableCellKey(column.id, row.id);
       found.set(key, known.get(key) ?? letters(column, row));
     }
   }
@@ -63,7 +63,7 @@ beforeAll(() => {
 
 describe('fault table', () => {
   it('has a row for every class and a column for every variant of every algorithm', () => {
-    const wanted = all.flatMap(({ id }) => FAULT_TABLE_ROWS.map((row) => getCellKey(id, row.id)));
+    const wanted = all.flatMap(({ id }) => FAULT_TABLE_ROWS.map((row) => getFaultTableCellKey(id, row.id)));
     expect([...shown.keys()].sort()).toEqual(wanted.sort());
     for (const shownLetters of shown.values()) expect(shownLetters).toMatch(/^([HBbV]( [Sf])?|X)$/);
   });
@@ -79,15 +79,15 @@ describe('fault table', () => {
     const needed = new Set<unknown>();
     for (const column of names) {
       for (const { id } of FAULT_TABLE_ROWS) {
-        const cell = shown.get(getCellKey(column, id)) ?? '';
+        const cell = shown.get(getFaultTableCellKey(column, id)) ?? '';
         const expected = getExpectedResult(column, id);
         if (expected === null || matchesExpectedResult(cell, expected)) continue;
-        const reason = findDeviationReason(column, id);
+        const reason = findUnexpectedResultExplanation(column, id);
         expect(reason, `${column}, ${id}: ${cell}, not ${expected}`).not.toBeNull();
         needed.add(reason);
       }
     }
-    expect(reasons.filter((reason) => !needed.has(reason))).toEqual([]);
+    expect(allDeviationReasons.filter((reason) => !needed.has(reason))).toEqual([]);
     expect(written).toBe(
       `${written.slice(0, written.indexOf(GENERATED_TABLE_MARKER))}${formatFaultTable(names, shown)}`,
     );
@@ -100,7 +100,7 @@ describe('fault table', () => {
       // Sample a different row for each column. Skip the last row, which only tests validation.
       const row = FAULT_TABLE_ROWS[(index * 5 + 3) % (FAULT_TABLE_ROWS.length - 1)];
       if (column === undefined || row === undefined) throw new Error('Unknown fault experiment');
-      expect(letters(column, row)).toBe(shown.get(getCellKey(column.id, row.id)));
+      expect(letters(column, row)).toBe(shown.get(getFaultTableCellKey(column.id, row.id)));
     },
     60_000,
   );
@@ -109,7 +109,7 @@ describe('fault table', () => {
     it.each(sampleTestCases(FAULT_TABLE_ROWS))(
       `${column.id}, which is not in the table, has no bug under $id`,
       (row) => {
-        expect(listBugs(measureFaultCell(column, row))).toEqual([]);
+        expect(listBugs(measureFaultTableCell(column, row))).toEqual([]);
       },
     );
   }
@@ -128,7 +128,7 @@ describe('result codes', () => {
   const run = { brokenMust: [], brokenIf: [], bugs: [], led: 1, reigns: 1 };
   const baseline = { ...run, seatedTogether: false, believedTogether: false };
   const getCode = (...outcomes: readonly object[]): string =>
-    formatResultCode({
+    formatFaultResultCode({
       refused: false,
       seeds: outcomes.length,
       mandate: 'component',
@@ -145,7 +145,7 @@ describe('result codes', () => {
     expect(getCode({ brokenMust: ['R4'] }, {})).toBe('V');
     expect(getCode({ led: 0.1 }, { led: 0 })).toBe('H S');
     expect(getCode({ reigns: 9 }, { reigns: 8 })).toBe('H f');
-    expect(formatResultCode({ refused: true })).toBe('X');
+    expect(formatFaultResultCode({ refused: true })).toBe('X');
   });
 
   it('are matched against the expected codes', () => {

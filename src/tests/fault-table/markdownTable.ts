@@ -2,9 +2,9 @@
  * Formats the measured fault table as Markdown, with notes on the differences from theory, and
  * parses it back.
  */
-import { matchesExpectedResult, getExpectedResult, findDeviationReason } from './expected';
+import { matchesExpectedResult, getExpectedResult, findUnexpectedResultExplanation } from './expected';
 import { FAULT_TABLE_ROWS } from '../../lab/faultRows';
-import { GENERATED_TABLE_MARKER, getCellKey } from '../../lab/faultTable';
+import { GENERATED_TABLE_MARKER, getFaultTableCellKey } from '../../lab/faultTable';
 import type { FaultTableCells } from '../../lab/faultTable';
 
 /** Returns the generated part of the document, starting at the marker. */
@@ -19,10 +19,10 @@ export function formatFaultTable(names: readonly string[], cells: FaultTableCell
   const notes: string[] = [];
   for (const { id, name } of FAULT_TABLE_ROWS) {
     const shown = names.map((column) => {
-      const letters = cells.get(getCellKey(column, id)) ?? '';
+      const letters = cells.get(getFaultTableCellKey(column, id)) ?? '';
       const expected = getExpectedResult(column, id);
       if (expected === null || matchesExpectedResult(letters, expected)) return letters;
-      const why = findDeviationReason(column, id)?.why ?? 'NOT EXPLAINED';
+      const why = findUnexpectedResultExplanation(column, id)?.why ?? 'NOT EXPLAINED';
       notes.push(`- **${name}, ${column}**: ${letters}, not ${expected}. ${why}`);
       return `${letters} ≠`;
     });

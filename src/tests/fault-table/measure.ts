@@ -3,7 +3,7 @@
  * seeds. Verdicts come from the algorithm's own properties, so this code is independent of any
  * algorithm.
  */
-import { selectVariant } from '../../engine/variants';
+import { selectAlgorithmVariant } from '../../engine/variants';
 import { Kernel } from '../../engine/kernel';
 import type { Algorithm, Fact, Json, LeadershipRule, NodeId, Micros } from '../../engine/protocol';
 import type { Property } from '../../properties/types';
@@ -12,9 +12,9 @@ import { supportsClientRequests } from '../../scenario/algorithmCompatibility';
 import { getCandidateIds } from '../../scenario/nodeList';
 import { validateScenario } from '../../scenario/validateScenario';
 import type { Scenario } from '../../scenario/types';
-import { SelfBeliefTracker } from '../../fuzz/coverage/runQueries';
-import { ObservedRun } from '../../fuzz/observedRun';
-import type { FaultTableRow, StableCluster } from '../../lab/faultRows';
+import { SelfDeclaredLeaderTracker } from '../../fuzz/coverage/runQueries';
+import { PropertyCheckedRun } from '../../fuzz/observedRun';
+import type { FaultTableRow, ClusterBeforeFault } from '../../lab/faultRows';
 
 /** One column of the table: an algorithm variant and its properties. */
 export interface FaultTableColumn {
@@ -41,7 +41,7 @@ export interface FaultRunOutcome {
    * True if two established leaders existed at once. `believedTogether` is true if two nodes
    * believed that they led at once.
    */
-  readonly seatedTogether: boolean;
+  readonly establishedTogether: boolean;
   readonly believedTogether: boolean;
   /** The fraction of time with an established leader after the grace period, from 0 to 1. */
   readonly led: number;
@@ -62,7 +62,7 @@ export type FaultMeasurement =
       readonly outcomes: readonly FaultRunOutcome[];
     };
 
-export const SEEDS_PER_CELL = 10;
+export const SEEDS_PER_FAULT_TABLE_CELL = 10;
 const NODES = 5;
 /** The fault-free cluster must elect a leader within this many time units. */
 const MAX_ELECTION_UNITS = 20;
@@ -83,7 +83,7 @@ function getVariantParams({ variant }: FaultTableColumn): { readonly [name: stri
  * A column's time unit is the longer of its variant's failure detection time and routine interval.
  */
 function getTimeUnitMs(column: FaultTableColumn): number {
-  const variant = selectVariant(column.algorithm, getVariantParams(column));
+  const variant = selectAlgorithmVariant(column.algorithm, getVariantParams(column));
   const given = Object.fromEntries(
     variant.params.map(({ name, default: defaultValue }) => [name, defaultValue]),
   );
@@ -113,14 +113,14 @@ function createScenario(
  * Runs the cluster until it has a leader and describes its state. Returns null if no leader is
  * elected.
  */
-function runUntilStable(column: FaultTableColumn, seed: string): StableCluster | null {
+function runUntilStable(column: FaultTableColumn, seed: string): ClusterBeforeFault | null {
   const unitMs = getTimeUnitMs(column);
   const scenario = createScenario(column, seed, { untilMs: MAX_ELECTION_UNITS * unitMs });
   const kernel = new Kernel(buildRunSpec(scenario, column.algorithm));
   while (kernel.view.leaderships.length === 0 && kernel.step());
   const leader: NodeId | undefined = kernel.view.leaderships[0]?.node;
   if (leader === undefined) return null;
-  const variant = selectVariant(column.algorithm, getVariantParams(column));
+  const variant = selectAlgorithmVariant(column.algorithm, getVariantParams(column));
   return {
     leader,
     others: getCandidateIds(NODES).filter((id) => id !== leader),
@@ -133,7 +133,7 @@ function runUntilStable(column: FaultTableColumn, seed: string): StableCluster |
 
 /** Replays the facts to detect overlapping leaders and to measure the time with a leader. */
 function measureLeadership(facts: readonly Fact[], fromUs: Micros, endUs: Micros) {
-  const believers = new SelfBeliefTracker();
+  const believers = new SelfDeclaredLeaderTracker();
   const leaders = new Set<NodeId>();
   let believedTogether = false;
   let seatedTogether = false;
@@ -162,9 +162,9 @@ function measureLeadership(facts: readonly Fact[], fromUs: Micros, endUs: Micros
 }
 
 function computeOutcome(
-  run: ObservedRun,
+  run: PropertyCheckedRun,
   column: FaultTableColumn,
-  cluster: StableCluster,
+  cluster: ClusterBeforeFault,
 ): FaultRunOutcome {
   const endUs = run.kernel.us;
   const fromUs = Math.round((cluster.atMs + GRACE_UNITS * cluster.unitMs) * 1000);
@@ -180,7 +180,7 @@ function computeOutcome(
 }
 
 /** Returns null if the cluster elects no leader before the fault. */
-export function runFaultSeed(
+export function runFaultWithSeed(
   column: FaultTableColumn,
   row: FaultTableRow,
   seed: string,
@@ -193,17 +193,17 @@ export function runFaultSeed(
   });
   const checked = validateScenario(scenario, column.algorithm, 'file');
   if (!checked.ok) throw new Error(`${column.id}, ${row.id}: ${JSON.stringify(checked.problems)}`);
-  const run = new ObservedRun(buildRunSpec(checked.value, column.algorithm), column.properties);
+  const run = new PropertyCheckedRun(buildRunSpec(checked.value, column.algorithm), column.properties);
   while (run.kernel.step());
   return computeOutcome(run, column, cluster);
 }
 
-export function measureFaultCell(
+export function measureFaultTableCell(
   column: FaultTableColumn,
   row: FaultTableRow,
-  seeds: number = SEEDS_PER_CELL,
+  seeds: number = SEEDS_PER_FAULT_TABLE_CELL,
 ): FaultMeasurement {
-  const { leadershipRule } = selectVariant(column.algorithm, getVariantParams(column));
+  const { leadershipRule } = selectAlgorithmVariant(column.algorithm, getVariantParams(column));
   if (row.refused !== undefined) {
     const { ok } = validateScenario(
       createScenario(column, '1', row.refused),
@@ -216,7 +216,7 @@ export function measureFaultCell(
   }
   const outcomes: FaultRunOutcome[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
-    const outcome = runFaultSeed(column, row, String(seed));
+    const outcome = runFaultWithSeed(column, row, String(seed));
     if (outcome !== null) outcomes.push(outcome);
   }
   return { refused: false, seeds, mandate: leadershipRule, outcomes };
@@ -234,7 +234,7 @@ function isViolated(outcome: FaultRunOutcome): boolean {
  * The safety code reflects the worst run. The liveness code (`S` or `f`) is added if at least half
  * of the runs show it.
  */
-export function formatResultCode(measured: FaultMeasurement): string {
+export function formatFaultResultCode(measured: FaultMeasurement): string {
   if (measured.refused) return 'X';
   const { outcomes, seeds, mandate } = measured;
   const any = (holds: (outcome: FaultRunOutcome) => boolean): boolean => outcomes.some(holds);
@@ -243,7 +243,7 @@ export function formatResultCode(measured: FaultMeasurement): string {
   // When leadership requires a majority or a grant, an overlapping older leader has no support and
   // does not count as a second leader.
   const isComponent = mandate === 'component';
-  const together = isComponent && any(({ seatedTogether }) => seatedTogether) ? 'B' : 'b';
+  const together = isComponent && any(({ establishedTogether }) => establishedTogether) ? 'B' : 'b';
   const split = any(({ believedTogether }) => believedTogether) ? together : 'H';
   const safety = any(isViolated) ? 'V' : split;
   if (most(({ led }) => led < 0.5)) return `${safety} S`;

@@ -3,7 +3,7 @@
  * the same run. Otherwise, the first mismatch narrows down where they diverge.
  */
 import { Kernel } from '../../engine/kernel';
-import type { Observer } from '../../engine/world';
+import type { RunObserver } from '../../engine/world';
 import type { RunSpec } from '../../engine/runSpec';
 
 /** The data stored for a golden run. */
@@ -23,10 +23,10 @@ export function getCheckpointEvents(events: number): readonly number[] {
  * The checkpoints are placed using `expected`, the expected event count. Without it, an extra run
  * counts the events. Checkpoints past the end get the final hash.
  */
-export function computeCheckpoints(
+export function computeHashCheckpoints(
   spec: RunSpec,
   expected?: number,
-  observer: Observer | null = null,
+  observer: RunObserver | null = null,
 ): HashCheckpoints {
   const kernel = new Kernel(spec);
   kernel.observe(observer);

@@ -10,26 +10,26 @@ import { Kernel } from '../../engine/kernel';
 import { ENGINE_VERSION } from '../../engine/runSpec';
 import type { RunSpec } from '../../engine/runSpec';
 import { Trace } from '../../engine/trace';
-import type { Observer } from '../../engine/world';
+import type { RunObserver } from '../../engine/world';
 import { RandomStream } from '../../lib/random';
 import { loadProperties } from '../../properties/registry';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
-import { encodeLink } from '../../scenario/shareLink';
+import { encodeShareLink } from '../../scenario/shareLink';
 import { loadScenarioLink } from '../../scenario/loadScenario';
 import { getCurrentVersions as versionsNow } from '../../scenario/versions';
 import { createSession } from '../../session/createSession';
 import {
   toComparableRecording,
-  formatDivergence,
+  formatRunDivergence,
   findFirstDivergence,
-  recordRun,
+  recordRunHashes,
 } from '../../session/divergence';
 import type { RecordedRun } from '../../session/divergence';
 import type { Session } from '../../session/types';
-import { COMPLETE_SUBJECTS } from '../testTargets';
+import { IDS_REQUIRING_GOLDEN_RUNS } from '../testTargets';
 import { loadGoldenSpec } from './goldenRuns';
 import type { HashCheckpoints } from './checkpoints';
-import { describeCheckpointMismatch, getCheckpointEvents, computeCheckpoints } from './checkpoints';
+import { describeCheckpointMismatch, getCheckpointEvents, computeHashCheckpoints } from './checkpoints';
 import { GOLDEN_SCENARIOS } from './scenarios';
 import { sampleTestCases } from '../../lib/testing/testDepth';
 
@@ -70,7 +70,7 @@ beforeAll(async () => {
   for (const golden of GOLDEN_SCENARIOS) specs.set(golden.name, await loadGoldenSpec(golden));
   if (process.env['UPDATE_GOLDEN'] === '1') {
     const all = GOLDEN_SCENARIOS.map(
-      ({ name }) => [name, computeCheckpoints(getSpec(name))] as const,
+      ({ name }) => [name, computeHashCheckpoints(getSpec(name))] as const,
     );
     const file: GoldenFile = { made: getCurrentVersions(), runs: Object.fromEntries(all) };
     writeFileSync(FILE, `${JSON.stringify(file, null, 2)}\n`);
@@ -79,7 +79,7 @@ beforeAll(async () => {
 }, 60_000);
 
 /** Returns an observer for the trace, for the facts, for the steps, and for all three. */
-function createObservers(spec: RunSpec): readonly (readonly [string, Observer])[] {
+function createObservers(spec: RunSpec): readonly (readonly [string, RunObserver])[] {
   const trace = () => new Trace(spec.actors.map(({ id }) => id));
   const facts = (): Fact[] => [];
   let steps = 0;
@@ -107,9 +107,9 @@ function exerciseSession(session: Session, random: RandomStream): void {
 
 /** Repeats a golden scenario and describes the first event that differs from `run`. */
 function describeDivergence(name: string, run: RecordedRun): string {
-  const other = toComparableRecording(recordRun(getSpec(name)));
+  const other = toComparableRecording(recordRunHashes(getSpec(name)));
   const divergence = findFirstDivergence(toComparableRecording(run), other);
-  return `${name}: ${divergence === null ? 'differs intermittently' : formatDivergence(divergence)}`;
+  return `${name}: ${divergence === null ? 'differs intermittently' : formatRunDivergence(divergence)}`;
 }
 
 describe('the golden scenarios', () => {
@@ -117,7 +117,7 @@ describe('the golden scenarios', () => {
     const names = GOLDEN_SCENARIOS.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
     expect(Object.keys(stored)).toEqual(names);
-    for (const id of COMPLETE_SUBJECTS) {
+    for (const id of IDS_REQUIRING_GOLDEN_RUNS) {
       expect(
         names.some((name) => name.startsWith(`${id}: `) || name.startsWith(`${id} on `)),
         id,
@@ -160,9 +160,9 @@ describe('the golden scenarios', () => {
   it.each(GOLDEN_SCENARIOS)('$name', ({ name }) => {
     const spec = getSpec(name);
     const golden = stored[name] ?? { events: 0, hashes: [] };
-    const first = computeCheckpoints(spec, golden.events);
+    const first = computeHashCheckpoints(spec, golden.events);
     // The hash is cumulative, so equal final hashes imply equal hashes after every event.
-    const again = recordRun(spec);
+    const again = recordRunHashes(spec);
     const isSame = again.hashes.at(-1) === first.hashes[3] && again.lines.length === first.events;
     expect(isSame ? 'repeatable' : describeDivergence(name, again)).toBe('repeatable');
     const difference = describeCheckpointMismatch(golden, first);
@@ -178,7 +178,7 @@ describe('a golden run depends only on its scenario', () => {
       const spec = getSpec(name);
       const golden = stored[name];
       for (const [how, observer] of createObservers(spec)) {
-        expect(computeCheckpoints(spec, golden?.events, observer), `${name}, ${how}`).toEqual(
+        expect(computeHashCheckpoints(spec, golden?.events, observer), `${name}, ${how}`).toEqual(
           golden,
         );
       }
@@ -209,12 +209,12 @@ describe('a golden run depends only on its scenario', () => {
   it('is the same when loaded from a share link', async () => {
     for (const { name, scenario } of sampleTestCases(GOLDEN_SCENARIOS)) {
       const { algorithm } = getSpec(name);
-      const link = encodeLink({ scenario, made: versionsNow(algorithm) });
+      const link = encodeShareLink({ scenario, made: versionsNow(algorithm) });
       if (!link.ok) throw new Error(`${name} is too large for a share link`);
       const loaded = await loadScenarioLink(link.value);
       if (!loaded.ok) throw new Error(`Failed to load the share link of ${name}`);
       const spec = buildRunSpec(loaded.value.scenario, loaded.value.algorithm);
-      expect(computeCheckpoints(spec, stored[name]?.events), name).toEqual(stored[name]);
+      expect(computeHashCheckpoints(spec, stored[name]?.events), name).toEqual(stored[name]);
     }
   });
 
@@ -228,7 +228,7 @@ describe('a golden run depends only on its scenario', () => {
           const ppm = clocks.get(id)?.ppm ?? 0;
           clocks.set(id, { ppm, offsetUs: random.between(-2_000_000_000, 2_000_000_000) });
         }
-        const moved = computeCheckpoints({ ...spec, clocks }, stored[name]?.events);
+        const moved = computeHashCheckpoints({ ...spec, clocks }, stored[name]?.events);
         const what = `${name}, round ${round}`;
         // Kubernetes leases contain timestamps that are never compared but are sent in messages, so
         // they change the hash.

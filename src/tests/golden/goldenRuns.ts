@@ -6,14 +6,14 @@ import type { RunSpec } from '../../engine/runSpec';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import type { RecordedRun } from '../../session/divergence';
-import { recordRun } from '../../session/divergence';
+import { recordRunHashes } from '../../session/divergence';
 import type { HashCheckpoints } from './checkpoints';
-import { computeCheckpoints } from './checkpoints';
+import { computeHashCheckpoints } from './checkpoints';
 import type { GoldenScenario } from './scenarios';
 import { GOLDEN_SCENARIOS } from './scenarios';
 
 /** The checkpoint hashes of a golden run, with its name. */
-export interface NamedCheckpoints extends HashCheckpoints {
+export interface NamedHashCheckpoints extends HashCheckpoints {
   readonly name: string;
 }
 
@@ -33,11 +33,11 @@ export async function loadGoldenSpec({ name, scenario }: GoldenScenario): Promis
  */
 export async function computeGoldenHashes(
   expected: readonly (number | undefined)[] = [],
-): Promise<readonly NamedCheckpoints[]> {
-  const all: NamedCheckpoints[] = [];
+): Promise<readonly NamedHashCheckpoints[]> {
+  const all: NamedHashCheckpoints[] = [];
   for (const [index, one] of GOLDEN_SCENARIOS.entries()) {
     const spec = await loadGoldenSpec(one);
-    all.push({ name: one.name, ...computeCheckpoints(spec, expected[index]) });
+    all.push({ name: one.name, ...computeHashCheckpoints(spec, expected[index]) });
   }
   return all;
 }
@@ -49,5 +49,5 @@ export async function computeGoldenHashes(
 export async function recordGoldenRun(name: string): Promise<RecordedRun> {
   const one = GOLDEN_SCENARIOS.find((golden) => golden.name === name);
   if (one === undefined) throw new Error(`There is no golden scenario ${name}`);
-  return recordRun(await loadGoldenSpec(one));
+  return recordRunHashes(await loadGoldenSpec(one));
 }

@@ -2,7 +2,7 @@
  * Collects the golden scenarios of every algorithm and workload. Their hashes are stored in
  * `golden-hashes.json`, and must be the same on every platform and in every release.
  */
-import { findInFolder } from '../../lib/findInFolder';
+import { findModuleByFolderId } from '../../lib/findInFolder';
 import type { Scenario } from '../../scenario/types';
 import { ALGORITHM_AND_WORKLOAD_IDS } from '../testTargets';
 import type { GoldenScenarioTemplate } from './clusterScenarios';
@@ -23,7 +23,7 @@ const files = import.meta.glob<{ readonly goldenScenarios: readonly GoldenScenar
 /** Ordered by algorithm, followed by the workloads. */
 export const GOLDEN_SCENARIOS: readonly GoldenScenario[] = ALGORITHM_AND_WORKLOAD_IDS.flatMap(
   (id) =>
-    (findInFolder(files, id)?.goldenScenarios ?? []).map(({ algorithm = id, ...setup }) => ({
+    (findModuleByFolderId(files, id)?.goldenScenarios ?? []).map(({ algorithm = id, ...setup }) => ({
       name: `${algorithm === id ? id : `${id} on ${algorithm}`}: ${setup.name}`,
       scenario: { v: 2, algorithm, ...setup },
     })),

@@ -2,10 +2,10 @@
  * Collects all algorithm and engine mutants, and formats the table of how often fuzzing detects
  * each.
  */
-import { findInFolder } from '../../lib/findInFolder';
+import { findModuleByFolderId } from '../../lib/findInFolder';
 import { algorithmRegistry } from '../../algorithms/registry';
 import { engineMutants } from './engineMutants';
-import type { MutantSearchResult } from './mutantSearch';
+import type { MutantDetectionResult } from './mutantSearch';
 import type { Mutant } from '../../fuzz/mutation/types';
 
 /** The exports of an algorithm's mutants module. */
@@ -19,7 +19,7 @@ const files = import.meta.glob<MutantModule>('../../{algorithms,workloads}/*/fuz
   eager: true,
 });
 
-const getMutantModule = (id: string): MutantModule | undefined => findInFolder(files, id);
+const getMutantModule = (id: string): MutantModule | undefined => findModuleByFolderId(files, id);
 
 export const ALL_MUTANTS: readonly Mutant[] = [
   ...algorithmRegistry.flatMap(({ id }) => getMutantModule(id)?.mutants ?? []),
@@ -29,7 +29,7 @@ export const ALL_MUTANTS: readonly Mutant[] = [
 const DEFAULT_SEED_BUDGET = 200;
 
 /** Returns the number of seeds within which fuzzing must detect the mutant. */
-export function getSeedBudget({ of }: Mutant): number {
+export function getMutantSeedBudget({ of }: Mutant): number {
   return getMutantModule(of)?.seeds ?? DEFAULT_SEED_BUDGET;
 }
 
@@ -40,8 +40,8 @@ export const MUTANT_TABLE_HEADER = [
 ].join('\n');
 
 /** Formats the table columns that do not depend on search results. */
-export function formatMutantColumns({ of, id, breaks, noticedBy }: Mutant): string {
-  return `| ${of} | ${id} | ${breaks} | ${noticedBy.join(', ')} |`;
+export function formatMutantColumns({ of, id, breaks, detectedBy }: Mutant): string {
+  return `| ${of} | ${id} | ${breaks} | ${detectedBy.join(', ')} |`;
 }
 
 /** Formats a mutant's search result as a Markdown table row. */
@@ -52,7 +52,7 @@ export function formatMutantRow({
   firstSeed,
   firstBy,
   by,
-}: MutantSearchResult): string {
+}: MutantDetectionResult): string {
   const first = firstSeed === null ? 'never' : `seed ${firstSeed}, ${firstBy.join(', ')}`;
   const counts = by.map(({ id, seeds }) => `${id} ${seeds}`).join(', ');
   return `${formatMutantColumns(mutant)} ${first} | ${found} of ${tried}${counts && ` (${counts})`} |`;

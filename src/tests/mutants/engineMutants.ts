@@ -4,13 +4,13 @@
  */
 import type { Actor, MessageEnvelope, TimerSlot } from '../../engine/actor';
 import { CommandExecutor } from '../../engine/commands';
-import { DueItemFilter } from '../../engine/dueItemFilter';
+import { StaleEventFilter } from '../../engine/dueItemFilter';
 import { EffectExecutor } from '../../engine/handlerEffects';
 import { NetworkLinks } from '../../engine/links';
 import { EventStepper } from '../../engine/eventStepper';
-import { FATE } from '../../engine/trace';
+import { MESSAGE_STATUS_CODES } from '../../engine/trace';
 import { World } from '../../engine/world';
-import type { QueueItem } from '../../engine/world';
+import type { EventQueueItem } from '../../engine/world';
 import type { Mutant } from '../../fuzz/mutation/types';
 
 /** A buggy replacement that receives the object, the original method and its arguments. */
@@ -25,7 +25,7 @@ function patchMethod<S extends object, A extends unknown[], R>(
   prototype: S,
   method: string,
   buggy: BuggyMethod<S, A, R>,
-): Mutant['exhibit'] {
+): Mutant['runWithBug'] {
   return (algorithm, play) => {
     if (!(method in prototype)) throw new Error(`Cannot patch unknown method ${method}`);
     const original = Reflect.get(prototype, method) as (this: S, ...args: A) => R;
@@ -45,9 +45,9 @@ function createEngineMutant(
   id: string,
   breaks: string,
   noticedBy: readonly string[],
-  exhibit: Mutant['exhibit'],
+  exhibit: Mutant['runWithBug'],
 ): Mutant {
-  return { id, of: 'engine', breaks, noticedBy, exhibit };
+  return { id, of: 'engine', breaks, detectedBy: noticedBy, runWithBug: exhibit };
 }
 
 /**
@@ -78,7 +78,7 @@ const fifoBroken = patchMethod<NetworkLinks, [number, number], number>(
 /** Delivers a message that should not be delivered now, whenever `shouldDeliver` is true. */
 function deliverWronglyWhen(
   shouldDeliver: (stepper: EventStepper, actor: Actor, flying: MessageEnvelope) => boolean,
-): Mutant['exhibit'] {
+): Mutant['runWithBug'] {
   return patchMethod<EventStepper, [Actor, MessageEnvelope], void>(
     EventStepper.prototype,
     'arrive',
@@ -101,7 +101,7 @@ const deliversLostMessage = patchMethod<EventStepper, [Actor, MessageEnvelope], 
   EventStepper.prototype,
   'arrive',
   (_self, original, actor, flying) => {
-    original(actor, flying.plannedFate === FATE.lost ? { ...flying, plannedFate: 0 } : flying);
+    original(actor, flying.plannedFate === MESSAGE_STATUS_CODES.lost ? { ...flying, plannedFate: 0 } : flying);
   },
 );
 
@@ -182,8 +182,8 @@ const inboxLost = patchMethod<EventStepper, [Actor], void>(
   },
 );
 
-const timerLostInPause = patchMethod<DueItemFilter, [Actor, QueueItem], boolean>(
-  DueItemFilter.prototype,
+const timerLostInPause = patchMethod<StaleEventFilter, [Actor, EventQueueItem], boolean>(
+  StaleEventFilter.prototype,
   'timerIsLive',
   (_self, original, actor, item) => {
     const { length } = actor.inbox;

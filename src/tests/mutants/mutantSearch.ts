@@ -4,13 +4,13 @@
  */
 import type { Algorithm } from '../../engine/protocol';
 import type { Property } from '../../properties/types';
-import { generateTrial } from '../../fuzz/generateTrial';
+import { generateFuzzTrial } from '../../fuzz/generateTrial';
 import type { FuzzTrial } from '../../fuzz/generateTrial';
-import { runTrial } from '../../fuzz/runTrial';
-import type { TrialOutcome } from '../../fuzz/runTrial';
+import { runFuzzTrial } from '../../fuzz/runTrial';
+import type { FuzzTrialOutcome } from '../../fuzz/runTrial';
 import type { Mutant } from '../../fuzz/mutation/types';
 
-export interface MutantSearchResult {
+export interface MutantDetectionResult {
   readonly mutant: Mutant;
   /** The number of seeds that were tried. */
   readonly tried: number;
@@ -30,7 +30,7 @@ export interface MutantSearchResult {
 }
 
 /** Generates an algorithm's trials on demand and caches them by number. */
-export class TrialCache {
+export class FuzzTrialCache {
   private readonly drawn = new Map<number, FuzzTrial>();
   /** The failures of the unmutated algorithm, by trial. They do not count as detecting a mutant. */
   private readonly known = new Map<number, ReadonlySet<string>>();
@@ -45,7 +45,7 @@ export class TrialCache {
   at(number: number): FuzzTrial {
     let trial = this.drawn.get(number);
     if (trial === undefined) {
-      trial = generateTrial(this.algorithm, String(this.firstSeed + number - 1));
+      trial = generateFuzzTrial(this.algorithm, String(this.firstSeed + number - 1));
       this.drawn.set(number, trial);
     }
     return trial;
@@ -55,7 +55,7 @@ export class TrialCache {
   getBaselineFailures(number: number): ReadonlySet<string> {
     let broken = this.known.get(number);
     if (broken === undefined) {
-      broken = collectFailureIds(runTrial(this.at(number), this.algorithm, this.properties));
+      broken = collectFailureIds(runFuzzTrial(this.at(number), this.algorithm, this.properties));
       this.known.set(number, broken);
     }
     return broken;
@@ -63,7 +63,7 @@ export class TrialCache {
 }
 
 /** Returns the IDs of the violated properties, plus the trial's overall verdict. */
-function collectFailureIds({ broken, verdict }: TrialOutcome): ReadonlySet<string> {
+function collectFailureIds({ broken, verdict }: FuzzTrialOutcome): ReadonlySet<string> {
   return new Set<string>([...broken.map(({ id }) => id), verdict]);
 }
 
@@ -71,14 +71,14 @@ function collectFailureIds({ broken, verdict }: TrialOutcome): ReadonlySet<strin
  * Runs a mutant on trials 1 to `seeds`. If `untilFound` is set, starts at that trial, wraps around,
  * and stops at the first detection.
  */
-export function searchForMutant(
+export function fuzzMutant(
   mutant: Mutant,
-  trials: TrialCache,
+  trials: FuzzTrialCache,
   seeds: number,
   { untilFound = null }: { readonly untilFound?: number | null } = {},
-): MutantSearchResult {
+): MutantDetectionResult {
   const counts = new Map<string, number>();
-  const twice = mutant.noticedBy.includes('nondeterminism');
+  const twice = mutant.detectedBy.includes('nondeterminism');
   let tried = 0;
   let found = 0;
   let firstSeed: number | null = null;
@@ -87,11 +87,11 @@ export function searchForMutant(
     const number = (((untilFound ?? 1) - 1 + tried) % seeds) + 1;
     tried += 1;
     const trial = trials.at(number);
-    const outcome = mutant.exhibit(trials.algorithm, (algorithm) =>
-      runTrial(trial, algorithm, trials.properties, { twice }),
+    const outcome = mutant.runWithBug(trials.algorithm, (algorithm) =>
+      runFuzzTrial(trial, algorithm, trials.properties, { twice }),
     );
     const broken = collectFailureIds(outcome);
-    let by = mutant.noticedBy.filter((id) => broken.has(id));
+    let by = mutant.detectedBy.filter((id) => broken.has(id));
     if (by.length > 0) by = by.filter((id) => !trials.getBaselineFailures(number).has(id));
     for (const id of by) counts.set(id, (counts.get(id) ?? 0) + 1);
     if (by.length === 0) continue;
@@ -99,7 +99,7 @@ export function searchForMutant(
     firstSeed ??= number;
     if (found === 1) firstBy = by;
   }
-  const by = mutant.noticedBy
+  const by = mutant.detectedBy
     .map((id) => ({ id, seeds: counts.get(id) ?? 0 }))
     .filter((one) => one.seeds > 0);
   return { mutant, tried, found, firstSeed, firstBy, by };

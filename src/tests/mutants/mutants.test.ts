@@ -19,16 +19,16 @@ import {
   ALL_MUTANTS,
   formatMutantColumns,
   formatMutantRow,
-  getSeedBudget,
+  getMutantSeedBudget,
 } from './allMutants';
 import { engineMutants } from './engineMutants';
-import { TrialCache, searchForMutant } from './mutantSearch';
+import { FuzzTrialCache, fuzzMutant } from './mutantSearch';
 import type { Mutant } from '../../fuzz/mutation/types';
 import { isDeepTestRun, sampleTestCases } from '../../lib/testing/testDepth';
 
 const isUpdate = process.env['UPDATE_MUTANTS'] === '1';
 const README = new URL('./README.md', import.meta.url);
-const trials = new Map<string, TrialCache>();
+const trials = new Map<string, FuzzTrialCache>();
 const rows: string[] = [];
 
 /** Engine mutants run with Raft, which uses every engine feature. */
@@ -42,7 +42,7 @@ async function requireAlgorithm(id: string): Promise<Algorithm> {
 
 beforeAll(async () => {
   for (const { id } of algorithmRegistry) {
-    trials.set(id, new TrialCache(await requireAlgorithm(id), await loadProperties(id)));
+    trials.set(id, new FuzzTrialCache(await requireAlgorithm(id), await loadProperties(id)));
   }
 }, 60_000);
 
@@ -94,7 +94,7 @@ describe('fuzzing detects', () => {
       const swarm = trials.get(getHostAlgorithmId(mutant.of));
       if (swarm === undefined) throw new Error(`No trials for ${mutant.of}`);
       const untilFound = isDeepTestRun || isUpdate ? null : getDocumentedSeed(mutant);
-      const result = searchForMutant(mutant, swarm, getSeedBudget(mutant), { untilFound });
+      const result = fuzzMutant(mutant, swarm, getMutantSeedBudget(mutant), { untilFound });
       rows.push(formatMutantRow(result));
       expect(result.firstSeed, formatMutantRow(result)).not.toBeNull();
     },
@@ -151,7 +151,7 @@ describe('mutants do not leak into later runs', () => {
       const throws = (): never => {
         throw new Error('stopped');
       };
-      expect(() => mutant.exhibit(raft, throws)).toThrow('stopped');
+      expect(() => mutant.runWithBug(raft, throws)).toThrow('stopped');
       expect(hashOf(raft)).toBe(before);
     },
   );
@@ -160,7 +160,7 @@ describe('mutants do not leak into later runs', () => {
     const raft = await requireAlgorithm('raft');
     const before = hashOf(raft);
     for (const mutant of ALL_MUTANTS.filter(({ of }) => of === 'raft')) {
-      mutant.exhibit(raft, (changed) => expect(changed).not.toBe(raft));
+      mutant.runWithBug(raft, (changed) => expect(changed).not.toBe(raft));
     }
     expect(hashOf(raft)).toBe(before);
   });

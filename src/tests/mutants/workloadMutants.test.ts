@@ -4,17 +4,17 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { findInFolder } from '../../lib/findInFolder';
+import { findModuleByFolderId } from '../../lib/findInFolder';
 import { loadProperties } from '../../properties/registry';
 import { loadAlgorithm } from '../../algorithms/registry';
-import { withWorkload } from '../../workloads/withWorkload';
+import { addWorkloadToAlgorithm } from '../../workloads/withWorkload';
 import { loadWorkload, workloadKinds } from '../../workloads/registry';
 import type { Algorithm } from '../../engine/protocol';
 import type { Property } from '../../properties/types';
 import type { Scenario } from '../../scenario/types';
-import { generateTrial } from '../../fuzz/generateTrial';
-import { getFaultExperiments, runObservedToEnd } from '../../fuzz/runFaultExperiment';
-import { runTrial } from '../../fuzz/runTrial';
+import { generateFuzzTrial } from '../../fuzz/generateTrial';
+import { getFaultExperiments, runToEndCheckingProperties } from '../../fuzz/runFaultExperiment';
+import { runFuzzTrial } from '../../fuzz/runTrial';
 import type { WorkloadMutant } from '../../fuzz/mutation/types';
 
 const SEEDS = 30;
@@ -22,14 +22,14 @@ const files = import.meta.glob<{ readonly mutants: readonly WorkloadMutant[] }>(
   '../../{algorithms,workloads}/*/fuzz/mutants.ts',
   { eager: true },
 );
-const mutants = workloadKinds.flatMap((kind) => findInFolder(files, kind)?.mutants ?? []);
+const mutants = workloadKinds.flatMap((kind) => findModuleByFolderId(files, kind)?.mutants ?? []);
 
 function findBugs(
   scenario: Scenario,
   algorithm: Algorithm,
   properties: readonly Property[],
 ): readonly string[] {
-  const run = runObservedToEnd(scenario, algorithm, properties);
+  const run = runToEndCheckingProperties(scenario, algorithm, properties);
   const findings = run.findings(run.kernel.us);
   return findings
     .filter(({ verdict }) => verdict === 'bug' || verdict === 'stalled')
@@ -41,8 +41,8 @@ async function detectMutant(id: string): Promise<string> {
   const raft = await loadAlgorithm('raft');
   if (mutant === undefined || raft === null) throw new Error(`There is no mutant ${id}`);
   const original = await loadWorkload(mutant.of);
-  const algorithm = withWorkload(raft, original);
-  const broken = withWorkload(raft, mutant.broken(original));
+  const algorithm = addWorkloadToAlgorithm(raft, original);
+  const broken = addWorkloadToAlgorithm(raft, mutant.broken(original));
   const properties = (await loadProperties('raft', mutant.of)).filter(({ id: name }) =>
     mutant.noticedBy.includes(name),
   );
@@ -58,11 +58,11 @@ async function detectMutant(id: string): Promise<string> {
     }
   }
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const trial = generateTrial(algorithm, String(seed));
-    const found = runTrial(trial, broken, properties).broken.map((one) => one.id);
+    const trial = generateFuzzTrial(algorithm, String(seed));
+    const found = runFuzzTrial(trial, broken, properties).broken.map((one) => one.id);
     if (found.length === 0) continue;
     // The detection counts only if the original workload passes the same trial.
-    expect(runTrial(trial, algorithm, properties).broken, `seed ${seed}`).toEqual([]);
+    expect(runFuzzTrial(trial, algorithm, properties).broken, `seed ${seed}`).toEqual([]);
     return found[0] ?? '';
   }
   return `not found in ${SEEDS} seeds`;

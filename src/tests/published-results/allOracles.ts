@@ -2,22 +2,22 @@
  * Collects every algorithm's published results (O-...) and published test cases (C-...). A test
  * that reproduces one must have its ID in the title.
  */
-import { findInFolder } from '../../lib/findInFolder';
+import { findModuleByFolderId } from '../../lib/findInFolder';
 import { ALGORITHM_AND_WORKLOAD_IDS } from '../testTargets';
 
 /** A published result or test case. */
-export interface Oracle {
+export interface PublishedResult {
   readonly id: string;
   readonly what: string;
   /** The reason why no test reproduces this published result. */
   readonly left?: string;
 }
 
-const files = import.meta.glob<{ readonly publishedResults: readonly Oracle[] }>(
+const files = import.meta.glob<{ readonly publishedResults: readonly PublishedResult[] }>(
   '../../{algorithms,workloads}/*/tests/publishedResults.ts',
   { eager: true },
 );
 
-export const ALL_ORACLES: readonly Oracle[] = ALGORITHM_AND_WORKLOAD_IDS.flatMap(
-  (id) => findInFolder(files, id)?.publishedResults ?? [],
+export const ALL_PUBLISHED_RESULTS: readonly PublishedResult[] = ALGORITHM_AND_WORKLOAD_IDS.flatMap(
+  (id) => findModuleByFolderId(files, id)?.publishedResults ?? [],
 );

@@ -5,8 +5,8 @@
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import type { Oracle } from './allOracles';
-import { ALL_ORACLES } from './allOracles';
+import type { PublishedResult } from './allOracles';
+import { ALL_PUBLISHED_RESULTS } from './allOracles';
 
 const SRC = fileURLToPath(new URL('../../', import.meta.url));
 const PAGE = new URL('../../../docs/figures.md', import.meta.url);
@@ -44,7 +44,7 @@ function findTestsByOracleId(): ReadonlyMap<string, readonly string[]> {
 
 const tests = findTestsByOracleId();
 
-function formatRow({ id, what, left = '' }: Oracle): string {
+function formatRow({ id, what, left = '' }: PublishedResult): string {
   const files = tests.get(id) ?? [];
   const where = files.map((file) => `\`${file}\``).join(', ');
   return `| ${id} | ${what} | ${where === '' ? `not: ${left}` : where} |`;
@@ -52,20 +52,20 @@ function formatRow({ id, what, left = '' }: Oracle): string {
 
 describe('published results and test cases', () => {
   it('each have a test with their ID or a reason for its absence', () => {
-    const missing = ALL_ORACLES.filter(({ id, left }) => !tests.has(id) && left === undefined);
+    const missing = ALL_PUBLISHED_RESULTS.filter(({ id, left }) => !tests.has(id) && left === undefined);
     expect(missing).toEqual([]);
   });
 
   it('have unique IDs and no outdated reasons', () => {
-    expect(ALL_ORACLES.filter(({ id, left }) => left !== undefined && tests.has(id))).toEqual([]);
-    const ids = ALL_ORACLES.map(({ id }) => id);
+    expect(ALL_PUBLISHED_RESULTS.filter(({ id, left }) => left !== undefined && tests.has(id))).toEqual([]);
+    const ids = ALL_PUBLISHED_RESULTS.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
   });
 
   it('match the table in docs/figures.md', () => {
     const text = readFileSync(PAGE, 'utf8');
     const kept = text.slice(0, text.indexOf(TABLE_HEAD));
-    const wanted = `${kept}${TABLE_HEAD}\n${ALL_ORACLES.map(formatRow).join('\n')}\n`;
+    const wanted = `${kept}${TABLE_HEAD}\n${ALL_PUBLISHED_RESULTS.map(formatRow).join('\n')}\n`;
     if (process.env['UPDATE_ORACLES'] === '1') writeFileSync(PAGE, wanted);
     else expect(text).toBe(wanted);
   });

@@ -10,9 +10,9 @@ import { algorithm as raft } from '../../algorithms/raft/index';
 import { algorithm as ring } from '../../algorithms/ring/index';
 import { getAlgorithmLibraryEntries } from '../../scenario/scenarioLibrary';
 import type { Scenario } from '../../scenario/types';
-import type { LabRow } from '../../lab/batch';
-import { runBatch } from '../../lab/batch';
-import { buildLabReport } from '../../lab/statistics';
+import type { ElectionResultRow } from '../../lab/batch';
+import { runScenarioBatch } from '../../lab/batch';
+import { buildBatchStatisticsReport } from '../../lab/statistics';
 
 function fromLibrary(algorithm: Algorithm, id: string): Scenario {
   const opened = getAlgorithmLibraryEntries(algorithm)
@@ -26,8 +26,8 @@ function runFirstElections(
   scenario: Scenario,
   algorithm: Algorithm,
   runs: number,
-): readonly LabRow[] {
-  const { rows } = runBatch({ scenario, firstSeed: 1, runs, election: 'first' }, algorithm);
+): readonly ElectionResultRow[] {
+  const { rows } = runScenarioBatch({ scenario, firstSeed: 1, runs, election: 'first' }, algorithm);
   expect(rows.filter((row) => row.endMs === null)).toEqual([]);
   return rows;
 }
@@ -36,7 +36,7 @@ function runFirstElections(
 const shareTolerance = (p: number, runs: number): number => 3 * Math.sqrt((p * (1 - p)) / runs);
 
 /** Returns the fraction of rows that satisfy the predicate. */
-const share = (rows: readonly LabRow[], isTrue: (row: LabRow) => boolean): number =>
+const share = (rows: readonly ElectionResultRow[], isTrue: (row: ElectionResultRow) => boolean): number =>
   rows.filter(isTrue).length / rows.length;
 
 const RUNS = 1000;
@@ -49,14 +49,14 @@ describe('downtime in the Raft paper, section 9.3 and Figure 16', () => {
     const longer = share(rows, ({ downtimeMs }) => (downtimeMs ?? 0) > 287);
     expect(Math.abs(longer - 0.5)).toBeLessThan(shareTolerance(0.5, RUNS));
     // The scenario's description quotes this value.
-    expect(Math.round(buildLabReport(rows, RUNS).measures.downtimeMs.p50 ?? 0)).toBe(287);
+    expect(Math.round(buildBatchStatisticsReport(rows, RUNS).measures.downtimeMs.p50 ?? 0)).toBe(287);
     // The minimum is about half of the shortest timeout, plus one round of voting.
-    expect(buildLabReport(rows, RUNS).measures.downtimeMs.min).toBeGreaterThan(75);
+    expect(buildBatchStatisticsReport(rows, RUNS).measures.downtimeMs.min).toBeGreaterThan(75);
   });
 
   it('150-200 ms: none of 1,000 crashes exceeds the paper’s 513 ms', () => {
     const wider = { ...scenario, params: { ...scenario.params, electionTimeoutMs: [150, 200] } };
-    const { downtimeMs } = buildLabReport(runFirstElections(wider, raft, RUNS), RUNS).measures;
+    const { downtimeMs } = buildBatchStatisticsReport(runFirstElections(wider, raft, RUNS), RUNS).measures;
     expect(downtimeMs.max).toBeLessThan(513);
     expect(downtimeMs.p50).toBeLessThan(200);
   });
@@ -68,7 +68,7 @@ describe('downtime in the Raft paper, section 9.3 and Figure 16', () => {
       untilMs: 10_000,
     };
     const job = { scenario: fixed, firstSeed: 1, runs: 20, election: 'first' } as const;
-    const { rows } = runBatch(job, raft);
+    const { rows } = runScenarioBatch(job, raft);
     expect(share(rows, ({ endMs }) => endMs === null)).toBe(1);
   });
 });
@@ -85,7 +85,7 @@ describe('the first of several timers: the Raft thesis, section 9.1', () => {
     // The minimum of four uniform values on [0, 1] has variance 4/150.
     const tolerance = 3 * 150 * Math.sqrt(4 / 150 / RUNS);
     expect(Math.abs(mean - 150 / 5)).toBeLessThan(tolerance);
-    const { downtimeMs } = buildLabReport(rows, RUNS).measures;
+    const { downtimeMs } = buildBatchStatisticsReport(rows, RUNS).measures;
     expect((downtimeMs.mean ?? 0).toFixed(1)).toBe('180.7');
   });
 

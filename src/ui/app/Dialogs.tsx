@@ -6,8 +6,8 @@ import { useTranslation } from 'react-i18next';
 import type { DialogId } from '../state/stores/pageStore';
 import { pageStore } from '../state/stores/pageStore';
 import { CommandPalette } from '../features/palette/CommandPalette';
-import { LinkRulesDialog } from '../features/actions/LinkRulesDialog';
-import { AnswersDialog, ExportDialog, GuaranteesDialog } from './lazyComponents';
+import { NetworkLinkSettingsDialog } from '../features/actions/LinkRulesDialog';
+import { LazyGradingDialog, LazyExportDialog, LazyGuaranteesDialog } from './lazyComponents';
 import { Button } from '../components/Button';
 import { GlossaryDialog } from '../features/glossary/GlossaryDialog';
 import { LeaderBarLegend } from '../features/playback/LeaderBarLegend';
@@ -15,11 +15,11 @@ import { FullLegendDialog } from '../features/stage/FullLegendDialog';
 import { CompareDialog } from '../features/compare/CompareDialog';
 import { compareTexts } from '../../i18n/en/compare';
 import { dialogTexts } from '../../i18n/en/dialogs';
-import { libraryTexts } from '../../i18n/en/library';
+import { scenarioLibraryTexts } from '../../i18n/en/library';
 import { settingsTexts } from '../../i18n/en/settings';
-import { addPageTexts } from '../../i18n/translations';
+import { registerUiTranslations } from '../../i18n/translations';
 import { AboutScenarioDialog } from '../features/library/AboutScenarioDialog';
-import { ExperimentDialog } from '../features/experiments/ExperimentDialog';
+import { BatchRunDialog } from '../features/experiments/ExperimentDialog';
 import { ScenarioLibrary } from '../features/library/ScenarioLibrary';
 import { ExportNotices } from '../features/notices/ExportNotices';
 import { ShortcutsDialog } from '../features/shortcuts/ShortcutsDialog';
@@ -30,7 +30,7 @@ import { ShareDialog } from '../features/share/ShareDialog';
 import './dialogs.css';
 import '../features/settings/settings.css';
 
-addPageTexts({ ...compareTexts, ...dialogTexts, ...libraryTexts, ...settingsTexts });
+registerUiTranslations({ ...compareTexts, ...dialogTexts, ...scenarioLibraryTexts, ...settingsTexts });
 
 const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   about: AboutScenarioDialog,
@@ -38,25 +38,25 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   scenarios: () => <ScenarioLibrary section="scenarios" />,
   share: ShareDialog,
   compare: CompareDialog,
-  promises: GuaranteesDialog,
+  promises: LazyGuaranteesDialog,
   keys: ShortcutsDialog,
   setup: SettingsDialog,
   cluster: NodesAndSeedDialog,
   conclave: AboutConclaveDialog,
   palette: CommandPalette,
-  rules: LinkRulesDialog,
+  rules: NetworkLinkSettingsDialog,
   glossary: GlossaryDialog,
   legend: () => (
     <FullLegendDialog>
       <LeaderBarLegend />
     </FullLegendDialog>
   ),
-  answers: AnswersDialog,
-  many: ExperimentDialog,
-  export: ExportDialog,
+  answers: LazyGradingDialog,
+  many: BatchRunDialog,
+  export: LazyExportDialog,
 };
 
-export function Dialogs({ open }: { readonly open: DialogId }): ReactNode {
+export function DialogHost({ open }: { readonly open: DialogId }): ReactNode {
   const { t } = useTranslation();
   const close = (): void => pageStore.setState({ dialog: null });
   const Content = CONTENT[open];

@@ -8,10 +8,10 @@ import { useTranslation } from 'react-i18next';
 import type { LoadError } from '../state/stores/pageStore';
 import { useApp } from '../state/context/app';
 import { loadErrorTexts } from '../../i18n/en/loadError';
-import { addPageTexts } from '../../i18n/translations';
+import { registerUiTranslations } from '../../i18n/translations';
 import { Button } from '../components/Button';
 
-addPageTexts(loadErrorTexts);
+registerUiTranslations(loadErrorTexts);
 
 /** Further problems are only counted. */
 const MAX_PROBLEMS_SHOWN = 4;

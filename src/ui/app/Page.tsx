@@ -11,7 +11,7 @@ import type { LoadError } from '../state/stores/pageStore';
 import { pageStore } from '../state/stores/pageStore';
 import { AppContext, useApp } from '../state/context/app';
 import { comparisonStore } from '../state/context/comparisonStore';
-import { Stage } from '../features/stage/Stage';
+import { ClusterStage } from '../features/stage/Stage';
 import { StageTextAlternative } from '../features/stage/StageTextAlternative';
 import { LeaderBar } from '../features/leader-bar/LeaderBar';
 import { Caption } from '../features/caption/Caption';
@@ -23,18 +23,18 @@ import { useLessonLayout } from '../state/context/lessonLayout';
 import { ErrorBoundary, SectionBoundary } from '../components/ErrorBoundary';
 import { TimelineDock, TimelineTab } from './TimelineDock';
 import { lazyLoadStore } from '../components/lazyComponent';
-import { Dialogs, PresentBar, SideBySide } from './lazyComponents';
+import { LazyDialogHost, LazyPresentationToolbar, LazyComparisonPage } from './lazyComponents';
 import { NextStepPrompt } from '../features/onboarding/NextStepPrompt';
 import { Tooltips } from '../components/Tooltips';
 import { LoadErrorPage } from './LoadErrorPage';
-import { WatchHintNotifier } from '../features/notices/WatchHintNotifier';
-import { Notices } from '../features/notices/Notices';
-import { LessonPanelSlot, PanelDock, PanelTab } from './PanelTabs';
+import { ScenarioHintNotifier } from '../features/notices/WatchHintNotifier';
+import { ToastNotices } from '../features/notices/Notices';
+import { LessonPanelSlot, DetailsPanelDock, DetailsPanelTab } from './PanelTabs';
 import { Button } from '../components/Button';
 import { PageHeader } from './PageHeader';
 import { PlaybackBar } from '../features/playback/PlaybackBar';
 
-export function Page(): ReactNode {
+export function MainPage(): ReactNode {
   const app = useApp();
   const comparison = useStore(comparisonStore, ({ now }) => now);
   const loadError = useStore(pageStore, (state) => state.loadError);
@@ -44,7 +44,7 @@ export function Page(): ReactNode {
       <AppContext value={isCompared ? comparison.combinedApp : app}>
         {isCompared ? (
           <Suspense fallback={null}>
-            <SideBySide
+            <LazyComparisonPage
               lessonPanel={<LessonPanelSlot />}
               presentationControls={<PresentationControls />}
             />
@@ -85,7 +85,7 @@ function SingleRunLayout({
       {loadError === null && (
         <>
           <LessonPanelSlot />
-          <PanelDock />
+          <DetailsPanelDock />
         </>
       )}
       {loadError === null && (
@@ -97,7 +97,7 @@ function SingleRunLayout({
             <PlaybackBar>
               <div className="edge-tabs">
                 <TimelineTab />
-                <PanelTab />
+                <DetailsPanelTab />
               </div>
             </PlaybackBar>
           </SectionBoundary>
@@ -136,7 +136,7 @@ function PresentationControls(): ReactNode {
   return (
     <SectionBoundary name="present">
       <Suspense fallback={null}>
-        <PresentBar />
+        <LazyPresentationToolbar />
       </Suspense>
     </SectionBoundary>
   );
@@ -150,7 +150,7 @@ function Cluster(): ReactNode {
     <>
       <div className="page__stage">
         <SectionBoundary name="stage" fallbackContent={<SafeTextAlternative seen />}>
-          <Stage />
+          <ClusterStage />
           <SafeTextAlternative />
         </SectionBoundary>
       </div>
@@ -162,11 +162,11 @@ function Cluster(): ReactNode {
       <TimelineDock />
       {session.scenario.watch !== undefined && (
         <ErrorBoundary fallback={() => null}>
-          <WatchHintNotifier />
+          <ScenarioHintNotifier />
         </ErrorBoundary>
       )}
       <ErrorBoundary fallback={() => null}>
-        <Notices />
+        <ToastNotices />
       </ErrorBoundary>
     </>
   );
@@ -219,7 +219,7 @@ function OpenDialog(): ReactNode {
       )}
     >
       <Suspense fallback={null}>
-        <Dialogs open={dialog} />
+        <LazyDialogHost open={dialog} />
       </Suspense>
     </ErrorBoundary>
   );

@@ -13,7 +13,7 @@ import { Button } from '../components/Button';
 import { ActionButton } from '../features/actions/ActionButton';
 import { MenuButton } from '../features/menus/MenuButton';
 import { MoreButton } from '../features/menus/MoreButton';
-import { AlgorithmPicker, NodesPicker } from '../features/settings/RunPickers';
+import { AlgorithmPicker, NodeCountPicker } from '../features/settings/RunPickers';
 import { ScenarioTitle } from './ScenarioTitle';
 
 export function PageHeader(): ReactNode {
@@ -24,7 +24,7 @@ export function PageHeader(): ReactNode {
       <ScenarioTitle />
       <AlgorithmPicker />
       <div className="title-row__wide">
-        <NodesPicker />
+        <NodeCountPicker />
         <ActionButton action="setup" showLabel iconSize={18} expanded={dialog === 'setup'} />
       </div>
       <span className="title-row__gap" />

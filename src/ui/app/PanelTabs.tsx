@@ -12,9 +12,9 @@ import { isLessonPanelOpen, isEditingLesson } from '../state/stores/lessonStore'
 import { SectionBoundary } from '../components/ErrorBoundary';
 import { lazyLoadStore } from '../components/lazyComponent';
 import { setInspectorOpen } from './defaultPanel';
-import { LessonDock, Panels, WritingDock } from './lazyComponents';
+import { LazyLessonDock, LazyInspectorPanels, LazyLessonEditorDock } from './lazyComponents';
 
-export function PanelTab(): ReactNode {
+export function DetailsPanelTab(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const open = useStore(stores.view, ({ panel }) => panel !== null);
@@ -47,7 +47,7 @@ function useHasPainted(): boolean {
   return hasPainted;
 }
 
-export function PanelDock(): ReactNode {
+export function DetailsPanelDock(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const panel = useStore(stores.view, (state) => state.panel);
@@ -59,7 +59,7 @@ export function PanelDock(): ReactNode {
     <aside className="panel" aria-label={t('app.panels')}>
       <SectionBoundary name="panel" onClose={close}>
         <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
-          {hasPainted && <Panels open={panel} onClose={close} />}
+          {hasPainted && <LazyInspectorPanels open={panel} onClose={close} />}
         </Suspense>
       </SectionBoundary>
     </aside>
@@ -86,7 +86,7 @@ export function LessonPanelSlot(): ReactNode {
     >
       <SectionBoundary key={String(isEditing)} name="lesson" onClose={close}>
         <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
-          {isEditing ? <WritingDock /> : <LessonDock />}
+          {isEditing ? <LazyLessonEditorDock /> : <LazyLessonDock />}
         </Suspense>
       </SectionBoundary>
     </aside>

@@ -9,7 +9,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../state/context/app';
 import { SectionBoundary } from '../components/ErrorBoundary';
-import { Timeline } from './lazyComponents';
+import { LazyTimeline } from './lazyComponents';
 import './timelineDock.css';
 
 export function TimelineTab(): ReactNode {
@@ -49,7 +49,7 @@ export function TimelineDock(): ReactNode {
   return (
     <SectionBoundary name="timeline" onClose={() => stores.view.setState({ timeline: false })}>
       <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
-        <Timeline />
+        <LazyTimeline />
       </Suspense>
     </SectionBoundary>
   );

@@ -5,7 +5,7 @@
 import i18next from 'i18next';
 import { readLocalStorage } from '../lib/storage';
 
-export function showBootFailure(error: unknown): void {
+export function showStartupError(error: unknown): void {
   const screen = document.createElement('section');
   screen.className = 'trouble';
   screen.setAttribute('role', 'alert');

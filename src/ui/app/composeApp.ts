@@ -5,35 +5,35 @@
 import { algorithmRegistry } from '../../algorithms/registry';
 import type { Session } from '../../session/types';
 import { pageStore } from '../state/stores/pageStore';
-import type { App, ModeHandlers } from '../state/context/app';
-import { isLessonUrl, launchLessons, launchLessonFromUrl } from '../features/lesson/lessonLauncher';
+import type { App, AppModeHandlers } from '../state/context/app';
+import { isLessonUrl, launchLatestOrFirstLesson, launchLessonFromUrl } from '../features/lesson/lessonLauncher';
 import { runLessonEditorAction } from '../features/lesson-editor/openEditor';
 import { launchPresenterNotes, togglePresentation } from '../features/present/presentationLauncher';
 import { prefersReducedMotion } from '../state/persistence/theme';
 import { launchComparison } from '../features/compare/comparisonLauncher';
-import { watchDeviations } from '../features/notices/deviationNotices';
+import { watchModelDeviations } from '../features/notices/deviationNotices';
 import type { FrameLoop } from '../lib/frameLoop';
 import { createBrowserFrameScheduler, createFrameLoop } from '../lib/frameLoop';
 import { restoreOriginalEndTime, isLessonInUrl } from '../state/stores/lessonStore';
 import { loadAlgorithmWithProperties } from '../state/persistence/loadAlgorithm';
 import { generateSeed } from '../lib/randomSeed';
-import type { RunAccess } from '../state/context/runAccess';
-import { createRunAccess, seekToFirstLeader } from '../state/persistence/createRunAccess';
+import type { RunOpenSaveApi } from '../state/context/runAccess';
+import { createRunOpenSaveApi, seekToFirstLeader } from '../state/persistence/createRunAccess';
 import { createUrlSync } from '../state/player/urlSync';
-import type { Controls } from '../state/player/controls';
-import { notifyOfEdit } from '../state/player/editNotices';
+import type { RunControls } from '../state/player/controls';
+import { notifyOfScenarioEdit } from '../state/player/editNotices';
 import { editScenario } from '../state/player/editScenario';
-import { createControls } from '../state/player/controls';
-import { createPlayer } from '../state/player/player';
+import { createRunControls } from '../state/player/controls';
+import { createPlaybackDriver } from '../state/player/player';
 import { createGestureState } from '../state/context/gestureState';
-import { saveResumeFragment, takeResumeFragment } from '../lib/storage';
+import { saveUrlFragmentForReload, takeUrlFragmentForReload } from '../lib/storage';
 import { createRunStores } from '../state/stores/stores';
 
 /** Wall-clock delay between the first animated frame and the first URL write. */
 const FIRST_URL_WRITE_DELAY_MS = 400;
 
-const MODES: ModeHandlers = {
-  resumeLesson: launchLessons,
+const MODES: AppModeHandlers = {
+  resumeLesson: launchLatestOrFirstLesson,
   openLessonEditor: runLessonEditorAction,
   togglePresentation,
   openSpeakerNotes: launchPresenterNotes,
@@ -63,7 +63,7 @@ export function composeApp(session: Session): ComposedApp {
   const frames = createFrameLoop(createBrowserFrameScheduler());
   const urlState: UrlState = { fragment: window.location.hash, writeId: 0 };
   let isOpen = false;
-  const runAccess: RunAccess = createRunAccess({
+  const runAccess: RunOpenSaveApi = createRunOpenSaveApi({
     session,
     stores,
     loadAlgorithm: loadAlgorithmWithProperties,
@@ -97,13 +97,13 @@ export function composeApp(session: Session): ComposedApp {
     },
   });
   savePositionOnPageHide(runAccess);
-  const player = createPlayer({
+  const player = createPlaybackDriver({
     session,
     stores,
     frames,
     onSettled: () => controls.changed('moved'),
   });
-  const controls: Controls = createControls({
+  const controls: RunControls = createRunControls({
     session,
     stores,
     frames,
@@ -113,7 +113,7 @@ export function composeApp(session: Session): ComposedApp {
       const before = restoreOriginalEndTime(stores.lesson, session.scenario);
       const after = editScenario(before, change);
       await runAccess.openScenario(after, 'firstReign');
-      notifyOfEdit(before, after);
+      notifyOfScenarioEdit(before, after);
     },
     drawSeed: generateSeed,
   });
@@ -123,7 +123,7 @@ export function composeApp(session: Session): ComposedApp {
     if (window.location.hash.length <= 1) sync.edited();
   };
   markFirstMovingFrame(frames, session, () => schedule(FIRST_URL_WRITE_DELAY_MS, writeFirst));
-  watchDeviations(frames, session, stores);
+  watchModelDeviations(frames, session, stores);
   const algorithms = algorithmRegistry.map(({ id, name }) => ({ id, name }));
   const gestures = createGestureState();
   const app: App = {
@@ -154,7 +154,7 @@ export function composeApp(session: Session): ComposedApp {
       await launchLessonFromUrl(app);
       isOpen = pageStore.getState().loadError === null;
     } else if (hash.length > 1) {
-      const savedFragment = takeResumeFragment(hash);
+      const savedFragment = takeUrlFragmentForReload(hash);
       await runAccess.openLink(savedFragment ?? hash, savedFragment === null ? 'keep' : 'again');
       // After a failed link, the default scenario is loaded but does not count as the user's work.
       isOpen = pageStore.getState().loadError === null;
@@ -170,11 +170,11 @@ export function composeApp(session: Session): ComposedApp {
 }
 
 /** Lets a reload during playback resume at the same position. */
-function savePositionOnPageHide(runAccess: RunAccess): void {
+function savePositionOnPageHide(runAccess: RunOpenSaveApi): void {
   window.addEventListener('pagehide', () => {
     const fragment =
       pageStore.getState().loadError === null ? runAccess.getUrlFragmentSync() : null;
-    if (fragment !== null) saveResumeFragment(window.location.hash, fragment);
+    if (fragment !== null) saveUrlFragmentForReload(window.location.hash, fragment);
   });
 }
 
@@ -185,7 +185,7 @@ function recordOpenedFragment(urlState: UrlState, hash: string): void {
 
 /** The first call loads the link codec. */
 async function writeRunToUrl(
-  runAccess: RunAccess,
+  runAccess: RunOpenSaveApi,
   urlState: UrlState,
   how: 'push' | 'replace',
   withPosition: boolean,

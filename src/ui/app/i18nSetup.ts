@@ -1,21 +1,21 @@
 /** Initializes i18next with the texts of the main page. */
 import { pageActionTexts } from '../state/actions/pageActions';
 import { noticeTexts } from '../../i18n/en/notices';
-import { pageTexts } from '../../i18n/en/page';
+import { initialPageTexts } from '../../i18n/en/page';
 import { iconLabelTexts } from '../../i18n/en/iconLabels';
 import { stageTexts } from '../../i18n/en/stage';
-import type { Texts } from '../../i18n/translations';
+import type { TranslationTable } from '../../i18n/translations';
 import { initTranslations } from '../../i18n/translations';
 
 /** The texts needed before any panel or dialog is opened. */
-const initialTexts: Texts = {
-  ...pageTexts,
+const initialTexts: TranslationTable = {
+  ...initialPageTexts,
   ...iconLabelTexts,
   ...stageTexts,
   ...pageActionTexts,
   ...noticeTexts,
 };
 
-export function initPageTranslations(narration: Texts): void {
+export function initPageTranslations(narration: TranslationTable): void {
   initTranslations(initialTexts, narration);
 }

@@ -35,27 +35,27 @@ const loaders = {
 /** The speaker notes window is a separate page. */
 export const loadSpeakerNotesPage = () => import('../features/present/PresenterNotesPage');
 
-export const Timeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);
-export const Panels = createLazyComponent(async () => (await loaders.panels()).InspectorPanels);
-export const Dialogs = createLazyComponent(async () => (await loaders.dialogs()).Dialogs);
-export const PresentBar = createLazyComponent(
+export const LazyTimeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);
+export const LazyInspectorPanels = createLazyComponent(async () => (await loaders.panels()).InspectorPanels);
+export const LazyDialogHost = createLazyComponent(async () => (await loaders.dialogs()).DialogHost);
+export const LazyPresentationToolbar = createLazyComponent(
   async () => (await loaders.present()).PresentationToolbar,
 );
-export const LessonDock = createLazyComponent(async () => (await loaders.lesson()).LessonDock);
-export const WritingDock = createLazyComponent(
+export const LazyLessonDock = createLazyComponent(async () => (await loaders.lesson()).LessonPlayerPanel);
+export const LazyLessonEditorDock = createLazyComponent(
   async () => (await loaders.writing()).LessonEditorDock,
 );
-export const SideBySide = createLazyComponent(async () => (await loaders.compare()).ComparisonPage);
-export const GuaranteesDialog = createLazyComponent(
+export const LazyComparisonPage = createLazyComponent(async () => (await loaders.compare()).ComparisonPage);
+export const LazyGuaranteesDialog = createLazyComponent(
   async () => (await loaders.compare()).GuaranteesDialog,
 );
-export const AnswersDialog = createLazyComponent(
+export const LazyGradingDialog = createLazyComponent(
   async () => (await loaders.answers()).GradingDialog,
 );
-export const ExportDialog = createLazyComponent(async () => (await loaders.export()).ExportDialog);
+export const LazyExportDialog = createLazyComponent(async () => (await loaders.export()).ExportDialog);
 
 /** Prefetches all lazy modules when the browser is idle. */
-export function prefetchWhenIdle(app: App): void {
+export function prefetchLazyModulesWhenIdle(app: App): void {
   const fetchAll = async (): Promise<void> => {
     await prefetchChunks(Object.values(loaders));
     // If this fails, the next page load tries again.

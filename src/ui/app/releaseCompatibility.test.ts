@@ -5,14 +5,14 @@
 import { expect, it } from 'vitest';
 import { loadScenarioDocument, loadScenarioLink } from '../../scenario/loadScenario';
 import { findVersionWarning } from '../../scenario/versionWarning';
-import { withVersions } from '../../scenario/versions';
+import { addVersionsToScenario } from '../../scenario/versions';
 import { createSession } from '../../session/createSession';
 import { findLessonByTitle, findTaskByTitle } from '../../lessons/formerTitles';
-import { startGrading, findAnsweredLessonTitle } from '../../lessons/grading';
+import { startGrading, findLessonTitleInAnswers } from '../../lessons/grading';
 import { loadLessonCatalog } from '../../lessons/lessonCatalog';
-import { readSolutions } from '../../lessons/solutions';
+import { readTaskSolutions } from '../../lessons/solutions';
 import { parseLessonProgress } from '../state/stores/lessonProgress';
-import { parseDraft } from '../features/lesson-editor/draft';
+import { parseLessonDraft } from '../features/lesson-editor/draft';
 
 const lessons = await loadLessonCatalog();
 
@@ -65,7 +65,7 @@ it.each(TASKS)(
     expect(entry?.id).toBe(id);
     const lesson = await entry!.load();
     expect(lesson.scenes.indexOf(findTaskByTitle(lesson.scenes, task)!)).toBe(index);
-    const solutions = readSolutions({ [task]: [] }, lesson);
+    const solutions = readTaskSolutions({ [task]: [] }, lesson);
     expect(solutions.ok && [...solutions.value.keys()]).toEqual([
       lesson.scenes[index]?.scene.title,
     ]);
@@ -76,7 +76,7 @@ it.each([
   { link: UNSOLVED_ANSWER, index: 8, solved: false },
   { link: SOLVED_BULLY_ANSWER, index: 3, solved: true },
 ])('grades an answer to a renamed task (solved: $solved)', async ({ link, index, solved }) => {
-  const lesson = await findLessonByTitle(lessons, findAnsweredLessonTitle(link))!.load();
+  const lesson = await findLessonByTitle(lessons, findLessonTitleInAnswers(link))!.load();
   const grading = startGrading(lesson, link);
   while (!grading.advance());
   expect(grading.answers).toMatchObject([{ task: lesson.scenes[index]?.scene.title, solved }]);
@@ -95,7 +95,7 @@ it('keeps an action behind the Bully timeout that it followed', async () => {
   expect(session.reigns).toHaveLength(2);
   expect(findVersionWarning(loaded.value)?.problem).toContain('older version');
 
-  const file = await loadScenarioDocument(withVersions(saved!.scenario, made!), 'file');
+  const file = await loadScenarioDocument(addVersionsToScenario(saved!.scenario, made!), 'file');
   expect(file.ok && file.value.scenario).toEqual(scenario);
 });
 
@@ -108,7 +108,7 @@ it('reads stored progress and a stored draft', () => {
   expect(place?.tried).toEqual({ 0: true });
   expect(scenes[0]?.ask).toBeDefined();
 
-  const draft = parseDraft(
+  const draft = parseLessonDraft(
     '{"keys":["a"],"lesson":{"v":1,"title":"Week 3","scenes":[{"title":"Crash","scenario":"bully/leader-crashes"}]}}',
   );
   expect(draft).toEqual({

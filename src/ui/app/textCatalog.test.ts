@@ -9,44 +9,44 @@ import { QUICK_ACTIONS } from '../state/player/quickActions';
 import { EVENT_SYMBOLS_BY_SEVERITY } from '../../narration/keyEvent';
 import { CLUSTER_ACTIONS } from '../state/actions/clusterActions';
 import { pageActionTexts } from '../state/actions/pageActions';
-import { actionTexts } from '../../i18n/en/actions';
-import { answerTexts } from '../../i18n/en/answers';
+import { faultActionTexts } from '../../i18n/en/actions';
+import { answerGradingTexts } from '../../i18n/en/answers';
 import { compareTexts } from '../../i18n/en/compare';
-import { conditionTexts } from '../../i18n/en/conditions';
+import { conditionEditorTexts } from '../../i18n/en/conditions';
 import { dialogTexts } from '../../i18n/en/dialogs';
 import { actionHistoryTexts } from '../../i18n/en/actionHistory';
 import { exportTexts } from '../../i18n/en/export';
 import { embedTexts } from '../../i18n/en/embed';
 import { glossaryTexts } from '../../i18n/en/glossary';
-import { lessonTexts } from '../../i18n/en/lesson';
-import { libraryTexts } from '../../i18n/en/library';
+import { lessonPlayerTexts } from '../../i18n/en/lesson';
+import { scenarioLibraryTexts } from '../../i18n/en/library';
 import { timelineTexts } from '../../i18n/en/timeline';
 import { legendTexts } from '../../i18n/en/legend';
 import { menuTexts } from '../../i18n/en/menus';
 import { noticeTexts } from '../../i18n/en/notices';
 import { offlineTexts } from '../../i18n/en/offline';
 import { linkNoticeTexts } from '../../i18n/en/linkNotices';
-import { pageTexts } from '../../i18n/en/page';
-import { panelTexts } from '../../i18n/en/panels';
+import { initialPageTexts } from '../../i18n/en/page';
+import { detailsPanelTexts } from '../../i18n/en/panels';
 import { batchRunTexts } from '../../i18n/en/batchRuns';
-import { presentationTexts } from '../../i18n/en/presentation';
+import { presentationModeTexts } from '../../i18n/en/presentation';
 import { printTexts } from '../../i18n/en/print';
-import { textAlternativeTexts } from '../../i18n/en/textAlternative';
+import { screenReaderTexts } from '../../i18n/en/textAlternative';
 import { pendingEventTexts } from '../../i18n/en/pendingEvents';
 import { settingsTexts } from '../../i18n/en/settings';
 import { iconLabelTexts } from '../../i18n/en/iconLabels';
 import { stageTexts } from '../../i18n/en/stage';
-import { timeTexts } from '../../i18n/en/time';
+import { timeNavigationTexts } from '../../i18n/en/time';
 import { loadErrorTexts } from '../../i18n/en/loadError';
 import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumbers';
 import { lessonEditorTexts } from '../../i18n/en/lessonEditor';
 
 const catalog: { readonly [key: string]: string } = {
-  ...pageTexts,
+  ...initialPageTexts,
   ...iconLabelTexts,
   ...stageTexts,
   ...pageActionTexts,
-  ...panelTexts,
+  ...detailsPanelTexts,
   ...timelineTexts,
   ...legendTexts,
   ...menuTexts,
@@ -55,23 +55,23 @@ const catalog: { readonly [key: string]: string } = {
   ...linkNoticeTexts,
   ...dialogTexts,
   ...embedTexts,
-  ...libraryTexts,
-  ...lessonTexts,
-  ...answerTexts,
+  ...scenarioLibraryTexts,
+  ...lessonPlayerTexts,
+  ...answerGradingTexts,
   ...glossaryTexts,
-  ...actionTexts,
+  ...faultActionTexts,
   ...pendingEventTexts,
   ...compareTexts,
-  ...conditionTexts,
+  ...conditionEditorTexts,
   ...actionHistoryTexts,
   ...exportTexts,
   ...batchRunTexts,
   ...settingsTexts,
-  ...timeTexts,
+  ...timeNavigationTexts,
   ...loadErrorTexts,
-  ...presentationTexts,
+  ...presentationModeTexts,
   ...printTexts,
-  ...textAlternativeTexts,
+  ...screenReaderTexts,
   ...ambiguousNumberTexts,
   ...lessonEditorTexts,
 };
@@ -119,25 +119,25 @@ describe('the text catalog', () => {
   it('has no exclamation marks or duplicate keys', () => {
     expect(Object.values(catalog).filter((text) => text.includes('!'))).toEqual([]);
     const all = [
-      pageTexts,
+      initialPageTexts,
       stageTexts,
       pageActionTexts,
-      panelTexts,
+      detailsPanelTexts,
       timelineTexts,
       dialogTexts,
-      lessonTexts,
+      lessonPlayerTexts,
       linkNoticeTexts,
       glossaryTexts,
-      actionTexts,
+      faultActionTexts,
       pendingEventTexts,
-      conditionTexts,
+      conditionEditorTexts,
       actionHistoryTexts,
       exportTexts,
       settingsTexts,
-      timeTexts,
+      timeNavigationTexts,
       loadErrorTexts,
-      presentationTexts,
-      textAlternativeTexts,
+      presentationModeTexts,
+      screenReaderTexts,
       ambiguousNumberTexts,
       lessonEditorTexts,
     ];

@@ -10,7 +10,7 @@ const ANNOUNCE_EVERY_MS = 4000;
  * A polite live region. Updates are throttled during playback and immediate while paused. A null
  * `text` does not cancel a pending announcement.
  */
-export function Announcer({
+export function ScreenReaderAnnouncer({
   text,
   playing,
 }: {

@@ -10,7 +10,7 @@ import {
   placePopover,
   placeScrollablePopover,
 } from '../../scene/popoverPlacement';
-import type { Point, Scene } from '../../scene/types';
+import type { Point, StageScene } from '../../scene/types';
 
 /**
  * Below this width, a popover becomes a bottom sheet. Must match the breakpoint in the stylesheets.
@@ -18,14 +18,14 @@ import type { Point, Scene } from '../../scene/types';
 export const BOTTOM_SHEET_BREAKPOINT_PX = 640;
 
 export interface PopoverPlacementOptions {
-  readonly scene: () => Scene | null;
+  readonly scene: () => StageScene | null;
   /** The width of the cluster view. */
   readonly width: number;
   /** Must change whenever the anchor changes. */
   readonly anchorKey: string;
   /** Must change whenever the popover's size changes. */
   readonly contentKey: string;
-  readonly getAnchor: (scene: Scene) => PopoverAnchor;
+  readonly getAnchor: (scene: StageScene) => PopoverAnchor;
   /** Whether the popover may shrink and scroll in order to fit next to its anchor. */
   readonly canScroll: boolean;
 }

@@ -3,14 +3,14 @@ import type { TFunction } from 'i18next';
 import i18next from 'i18next';
 import { beforeAll, expect, it } from 'vitest';
 import { narrationTexts } from '../../narration/narrationTexts';
-import { pageTexts } from '../../i18n/en/page';
+import { initialPageTexts } from '../../i18n/en/page';
 import { initTranslations } from '../../i18n/translations';
 import type * as Unclear from './ambiguousNumbers';
 
 let t: TFunction;
 let ambiguousNumbers: typeof Unclear;
 beforeAll(async () => {
-  initTranslations(pageTexts, narrationTexts);
+  initTranslations(initialPageTexts, narrationTexts);
   ambiguousNumbers = await import('./ambiguousNumbers');
   // Another test may have reinitialized i18next after this module was loaded.
   const { ambiguousNumberTexts } = await import('../../i18n/en/ambiguousNumbers');

@@ -6,9 +6,9 @@ import {
   getAmbiguousNumberReadings,
 } from '../../scenario/parseTypedNumber';
 import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumbers';
-import { addPageTexts } from '../../i18n/translations';
+import { registerUiTranslations } from '../../i18n/translations';
 
-addPageTexts(ambiguousNumberTexts);
+registerUiTranslations(ambiguousNumberTexts);
 
 const UNIT_SUFFIX = /\s*[a-z]+\s*$/i;
 

@@ -31,7 +31,7 @@ function isRectDividedByZoom(element: Element | null): boolean {
 }
 
 /** The pointer position relative to the element's top left corner, in the element's own pixels. */
-export function getLocalPoint(
+export function getPointerPositionInElement(
   element: Element,
   { clientX, clientY }: Pick<MouseEvent, 'clientX' | 'clientY'>,
 ): Point {

@@ -4,10 +4,10 @@
  */
 import type { i18n as I18n } from 'i18next';
 import { useTranslation } from 'react-i18next';
-import type { Algorithm, Phrase } from '../../engine/protocol';
-import type { Translate } from '../../narration/phraseFormat';
+import type { Algorithm, TranslatablePhrase } from '../../engine/protocol';
+import type { TranslateFn } from '../../narration/phraseFormat';
 import { NARRATION_NAMESPACE, formatPhrase } from '../../narration/phraseFormat';
-import { getAlgorithmNamespace } from '../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../i18n/translations';
 
 const PREFIX = `${NARRATION_NAMESPACE}:`;
 
@@ -15,14 +15,14 @@ const PREFIX = `${NARRATION_NAMESPACE}:`;
  * Looks up prefixed keys in the narration namespace, and all other keys in the algorithm's
  * namespace.
  */
-export function createPhraseTranslator(i18n: I18n, algorithm: Algorithm): Translate {
+export function createPhraseTranslator(i18n: I18n, algorithm: Algorithm): TranslateFn {
   return (key, values) =>
     key.startsWith(PREFIX)
       ? i18n.t(key.slice(PREFIX.length), { ns: NARRATION_NAMESPACE, ...values })
-      : i18n.t(key, { ns: getAlgorithmNamespace(algorithm), ...values });
+      : i18n.t(key, { ns: getAlgorithmI18nNamespace(algorithm), ...values });
 }
 
-export function usePhraseFormatter(algorithm: Algorithm): (phrase: Phrase) => string {
+export function usePhraseFormatter(algorithm: Algorithm): (phrase: TranslatablePhrase) => string {
   const { i18n } = useTranslation();
   return (phrase) => formatPhrase(phrase, createPhraseTranslator(i18n, algorithm));
 }

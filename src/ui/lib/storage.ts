@@ -38,7 +38,7 @@ export function writeLocalStorage(key: StorageKey, value: string): boolean {
 const RESUME_KEY = 'conclave.leaving';
 
 /** Saves a link to the current position as the page unloads. Applies to this tab only. */
-export function saveResumeFragment(address: string, fragment: string): void {
+export function saveUrlFragmentForReload(address: string, fragment: string): void {
   try {
     window.sessionStorage.setItem(RESUME_KEY, JSON.stringify([address, fragment]));
   } catch {
@@ -49,7 +49,7 @@ export function saveResumeFragment(address: string, fragment: string): void {
 /**
  * Returns and clears the link saved when this tab last left `address`, or null if there is none.
  */
-export function takeResumeFragment(address: string): string | null {
+export function takeUrlFragmentForReload(address: string): string | null {
   try {
     const saved: unknown = JSON.parse(window.sessionStorage.getItem(RESUME_KEY) ?? 'null');
     window.sessionStorage.removeItem(RESUME_KEY);

@@ -4,24 +4,24 @@
  */
 import type { Workload } from '../types';
 import { presentation } from './presentation/visuals';
-import { computeMetrics, listOngoingMetrics } from './metrics';
-import { createApiNodes, paramSpecs, resolveParams } from './protocol/params';
+import { computeOrchestratorMetrics, listStillGrowingMetrics } from './metrics';
+import { createApiServerNodes, paramSpecs, resolveParams } from './protocol/params';
 import { scenarios } from './scenarios';
 import { guards, rules } from './presentation/rules';
-import { apiServerLayer, workerLayer } from './protocol/worker';
+import { apiServerLayer, orchestratorWorkerLayer } from './protocol/worker';
 
 export const workload: Workload = {
   id: 'orchestrator',
   version: 1,
   idea: 'Workers monitor and restart API servers, and the elected leader monitors the workers.',
   params: paramSpecs,
-  app: workerLayer,
+  app: orchestratorWorkerLayer,
   kinds: { api: { parts: { app: apiServerLayer }, order: ['app'] } },
-  otherNodes: createApiNodes,
+  otherNodes: createApiServerNodes,
   resolveParams,
-  metrics: computeMetrics,
+  metrics: computeOrchestratorMetrics,
   levels: ['apiUptime', 'apisUp'],
-  ongoing: listOngoingMetrics,
+  ongoing: listStillGrowingMetrics,
   rules,
   presentation,
   presets: scenarios,

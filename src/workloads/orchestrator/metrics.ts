@@ -30,7 +30,7 @@ function countRespawns(facts: readonly Fact[]): number {
  * is the remaining time. `apisUp` counts the API servers that are up now. `respawns` counts
  * automatic restarts of any node.
  */
-export function computeMetrics(
+export function computeOrchestratorMetrics(
   world: WorldView,
   facts: readonly Fact[],
   us: Micros,
@@ -47,7 +47,7 @@ export function computeMetrics(
 }
 
 /** API downtime keeps growing while any API server is crashed or switched off. */
-export function listOngoingMetrics(world: WorldView): readonly string[] {
+export function listStillGrowingMetrics(world: WorldView): readonly string[] {
   const isDown = world.ids.some((id) => {
     const { kind, up, role } = world.node(id);
     return kind === 'api' && (!up || role === 'switchedOff');

@@ -1,5 +1,5 @@
 /** Built-in orchestrator scenarios: different crashes, and which node detects them. */
-import type { Json, Preset } from '../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../engine/protocol';
 
 type JsonObject = { readonly [key: string]: Json };
 
@@ -8,7 +8,7 @@ function createPreset(
   commands: Json,
   workload: JsonObject = {},
   scenario: JsonObject = {},
-): Preset {
+): ScenarioPreset {
   return {
     id,
     title: `orchestrator.preset.${id}.title`,
@@ -49,7 +49,7 @@ const NO_ELECTION: JsonObject = {
   initial: {},
 };
 
-export const scenarios: readonly Preset[] = [
+export const scenarios: readonly ScenarioPreset[] = [
   createPreset('respawn', [{ atMs: 1000, do: 'crash', node: 'a2' }]),
   createPreset('worker', [
     { atMs: 1000, do: 'crash', node: 'n2' },

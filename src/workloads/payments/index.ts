@@ -4,29 +4,29 @@
  * server's handlers; see README.md.
  */
 import type { Workload } from '../types';
-import { customerLayer } from './protocol/customer';
+import { customerProtocolLayer } from './protocol/customer';
 import { presentation } from './presentation/visuals';
-import { computeMetrics } from './metrics';
+import { computePaymentMetrics } from './metrics';
 import { createPaymentNodes, paramSpecs, resolveParams } from './protocol/params';
 import { scenarios } from './scenarios';
-import { bankLayer, databaseLayer } from './protocol/bankAndDatabase';
+import { bankProtocolLayer, databaseProtocolLayer } from './protocol/bankAndDatabase';
 import { guards, rules } from './presentation/rules';
-import { serverLayer } from './protocol/server';
+import { paymentServerLayer } from './protocol/server';
 
 export const workload: Workload = {
   id: 'payments',
   version: 2,
   idea: 'Several servers process payments through one bank, and each invoice must be charged exactly once.',
   params: paramSpecs,
-  app: serverLayer,
+  app: paymentServerLayer,
   kinds: {
-    customer: { parts: { app: customerLayer }, order: ['app'] },
-    bank: { parts: { app: bankLayer }, order: ['app'] },
-    database: { parts: { app: databaseLayer }, order: ['app'] },
+    customer: { parts: { app: customerProtocolLayer }, order: ['app'] },
+    bank: { parts: { app: bankProtocolLayer }, order: ['app'] },
+    database: { parts: { app: databaseProtocolLayer }, order: ['app'] },
   },
   otherNodes: createPaymentNodes,
   resolveParams,
-  metrics: computeMetrics,
+  metrics: computePaymentMetrics,
   rules,
   presentation,
   presets: scenarios,

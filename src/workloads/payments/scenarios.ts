@@ -2,11 +2,11 @@
  * Built-in payments scenarios with three servers and one customer. The same mid-job pause is
  * repeated under each safeguard, so that the safeguards can be compared.
  */
-import type { Json, Preset } from '../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../engine/protocol';
 
 type JsonObject = { readonly [key: string]: Json };
 
-function createPreset(id: string, workload: JsonObject, scenario: JsonObject): Preset {
+function createPreset(id: string, workload: JsonObject, scenario: JsonObject): ScenarioPreset {
   return {
     id,
     title: `payments.preset.${id}.title`,
@@ -51,7 +51,7 @@ const NO_ELECTION: JsonObject = {
   initial: {},
 };
 
-export const scenarios: readonly Preset[] = [
+export const scenarios: readonly ScenarioPreset[] = [
   createPreset('no-election', { elect: false }, { ...NO_ELECTION, untilMs: 2000 }),
   createPreset('leader', {}, { commands: [{ atMs: 1150, do: 'crash', node: 'leader' }] }),
   createPreset('twice', {}, PAUSED),

@@ -5,25 +5,25 @@
  */
 import type { Workload } from '../types';
 import { presentation } from './presentation/visuals';
-import { computeMetrics, listOngoingMetrics } from './metrics';
+import { computeRegisterMetrics, listStillGrowingMetrics } from './metrics';
 import { createUserNodes, paramSpecs, resolveParams } from './protocol/params';
 import { scenarios } from './scenarios';
 import { guards, rules } from './presentation/rules';
-import { serverLayer } from './protocol/server';
-import { userLayer } from './protocol/user';
+import { registerServerLayer } from './protocol/server';
+import { registerUserLayer } from './protocol/user';
 
 export const workload: Workload = {
   id: 'register',
   version: 1,
   idea: 'Users read and write one replicated value. A partition forces a choice between consistency and availability.',
   params: paramSpecs,
-  app: serverLayer,
-  kinds: { user: { parts: { app: userLayer }, order: ['app'] } },
+  app: registerServerLayer,
+  kinds: { user: { parts: { app: registerUserLayer }, order: ['app'] } },
   otherNodes: createUserNodes,
   resolveParams,
-  metrics: computeMetrics,
+  metrics: computeRegisterMetrics,
   levels: ['waitMs'],
-  ongoing: listOngoingMetrics,
+  ongoing: listStillGrowingMetrics,
   rules,
   presentation,
   presets: scenarios,

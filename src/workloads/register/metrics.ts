@@ -1,9 +1,9 @@
 /** Register metrics: completed operations, stale reads, latency and unavailability. */
 import type { NodeId, WorldView } from '../../engine/protocol';
-import { toArray } from '../../lib/persistentList';
+import { listToArray } from '../../lib/persistentList';
 import { findNonLinearizableReads } from '../../lib/linearizability';
 import type { RegisterOperation } from '../../lib/linearizability';
-import type { UserState } from './protocol/types';
+import type { RegisterUserState } from './protocol/types';
 
 /**
  * Returns all users' operations in simulation time. Users record local clock readings, so the
@@ -14,8 +14,8 @@ function collectOperations(world: WorldView): readonly RegisterOperation[] {
   for (const id of listUsers(world)) {
     const { state, clock, up } = world.node(id);
     const clockOffsetUs = clock.localUs - world.us;
-    const { seen, open } = state as UserState;
-    for (const { kind, value, from, to } of toArray(seen)) {
+    const { seen, open } = state as RegisterUserState;
+    for (const { kind, value, from, to } of listToArray(seen)) {
       operations.push({
         kind,
         value,
@@ -50,13 +50,13 @@ function computeMeanWaitMs(answered: readonly RegisterOperation[]): number {
  * counts reads that violate linearizability. `failed` counts unanswered operations, and
  * `unavailableMs` is the total time spent waiting for them.
  */
-export function computeMetrics(world: WorldView): { readonly [name: string]: number } {
+export function computeRegisterMetrics(world: WorldView): { readonly [name: string]: number } {
   const operations = collectOperations(world);
   const answered = operations.filter(({ to }) => to !== null);
   let failed = 0;
   let vainUs = 0;
   for (const id of listUsers(world)) {
-    const user = world.node(id).state as UserState;
+    const user = world.node(id).state as RegisterUserState;
     failed += user.failed;
     vainUs += user.vainUs;
   }
@@ -71,10 +71,10 @@ export function computeMetrics(world: WorldView): { readonly [name: string]: num
 }
 
 /** The register is still unavailable if a live user's latest operation timed out. */
-export function listOngoingMetrics(world: WorldView): readonly string[] {
+export function listStillGrowingMetrics(world: WorldView): readonly string[] {
   const isFailing = listUsers(world).some((id) => {
     const { up, state } = world.node(id);
-    return up && (state as UserState).hasLastFailed;
+    return up && (state as RegisterUserState).hasLastFailed;
   });
   return isFailing ? ['unavailableMs'] : [];
 }

@@ -1,5 +1,5 @@
 /** Built-in register scenarios, which compare read modes under a partition and under load. */
-import type { Json, Preset } from '../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../engine/protocol';
 
 type JsonObject = { readonly [key: string]: Json };
 
@@ -8,7 +8,7 @@ function createPreset(
   workload: JsonObject,
   commands: Json,
   scenario: JsonObject = {},
-): Preset {
+): ScenarioPreset {
   return {
     id,
     title: `register.preset.${id}.title`,
@@ -37,7 +37,7 @@ const ISOLATE_LEADER: Json = [
 /** A read-heavy load that exceeds one server's capacity. */
 const HEAVY_READ_LOAD = { clients: 4, readRatio: 0.9, workMs: 45 } as const;
 
-export const scenarios: readonly Preset[] = [
+export const scenarios: readonly ScenarioPreset[] = [
   createPreset('calm', { reads: 'readIndex' }, []),
   createPreset('raft-split', { reads: 'readIndex' }, ISOLATE_LEADER),
   createPreset('bully-split', { reads: 'readIndex' }, ISOLATE_LEADER, {

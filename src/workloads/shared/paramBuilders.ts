@@ -44,7 +44,7 @@ export function createCountParam(
   };
 }
 
-export function createFlagParam(
+export function createBooleanParam(
   prefix: string,
   name: string,
   value: boolean,
@@ -79,7 +79,7 @@ export function createChoiceParam(
 }
 
 /** Converts a parameter from milliseconds to whole microseconds. */
-export function readDurationUs(given: ScenarioParams, name: string): Micros {
+export function readDurationParamUs(given: ScenarioParams, name: string): Micros {
   return Math.round(Number(given[name]) * 1000);
 }
 

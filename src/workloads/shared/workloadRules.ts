@@ -1,12 +1,12 @@
 /** Adapts a workload's rule table so that it can be merged with the rules of any algorithm. */
 import type { Presentation, RuleConditionTable, Step } from '../../engine/protocol';
 import {
-  buildGuards,
+  buildRuleConditionEvaluators,
   buildPseudocode,
   buildCaptionFunctions,
   buildCaptionTexts,
 } from '../../sdk/ruleTable';
-import type { CommonValuesGetter, RuleTable } from '../../sdk/ruleTable';
+import type { CommonCaptionValuesGetter, RuleTable } from '../../sdk/ruleTable';
 
 /**
  * An algorithm may use the same rule ID as a workload (Ring and payments both have PD1). On a candidate, only
@@ -23,12 +23,12 @@ function isWorkloadRule(id: string, { node, world }: Step): boolean {
 export function buildWorkloadRules(
   workload: string,
   table: RuleTable,
-  common?: CommonValuesGetter,
+  common?: CommonCaptionValuesGetter,
 ) {
   // i18next would read the colon as a namespace separator.
   const toKey = (key: string): string => `${workload}.${key.replace('app:', '')}`;
   const guards: RuleConditionTable = Object.fromEntries(
-    Object.entries(buildGuards(table)).map(([id, explain]) => [
+    Object.entries(buildRuleConditionEvaluators(table)).map(([id, explain]) => [
       id,
       (step: Step) => (isWorkloadRule(id, step) ? explain(step) : null),
     ]),

@@ -7,7 +7,7 @@ import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 
 /** Runs a scenario document to its end. `onStep` sees each step while its world is still current. */
-export async function runDocument(
+export async function runScenarioDocument(
   document: unknown,
   onStep: (step: Step) => void,
 ): Promise<readonly Fact[]> {
@@ -26,7 +26,7 @@ export async function runDocument(
  * Returns the trace of a workload on three Raft nodes with an established leader and few
  * heartbeats.
  */
-export async function recordTraceOnRaft(scenario: object): Promise<string> {
+export async function recordWorkloadTraceOnRaft(scenario: object): Promise<string> {
   const document = {
     v: 2,
     algorithm: 'raft',
@@ -38,6 +38,6 @@ export async function recordTraceOnRaft(scenario: object): Promise<string> {
     ...scenario,
   };
   const steps: Step[] = [];
-  const facts = await runDocument(document, (step) => steps.push(step));
+  const facts = await runScenarioDocument(document, (step) => steps.push(step));
   return formatGoldenTrace(steps, facts);
 }

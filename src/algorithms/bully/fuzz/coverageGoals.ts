@@ -3,24 +3,24 @@
  * and split brain.
  */
 import type { Step } from '../../../engine/protocol';
-import type { RunInfo } from '../../../properties/types';
+import type { CheckerRunInfo } from '../../../properties/types';
 import {
-  RoleTracker,
+  NodeRoleTracker,
   hasAppliedRule,
   createCoverageGoal,
   observeTwoLeaders,
 } from '../../../fuzz/coverage/observers';
-import type { CoverageObserver, AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import type { CoverageObserver, AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 
 /** True if the highest node restarts in this step while another node is the leader. */
-function isHighestPreemptingLeader(run: RunInfo, step: Step): boolean {
+function isHighestPreemptingLeader(run: CheckerRunInfo, step: Step): boolean {
   const ranked = run.candidates.slice().sort((a, b) => run.rank(b) - run.rank(a));
   const isHighestRestart = step.event.kind === 'restart' && step.node === ranked[0];
   return isHighestRestart && step.world.leaderships.some(({ node }) => node !== step.node);
 }
 
 const bullyObserver: CoverageObserver = (run, reportGoal) => {
-  const roles = new RoleTracker();
+  const roles = new NodeRoleTracker();
   return (step, facts) => {
     if (isHighestPreemptingLeader(run, step)) reportGoal('highest-returns');
     for (const fact of facts) roles.note(fact);
@@ -31,9 +31,9 @@ const bullyObserver: CoverageObserver = (run, reportGoal) => {
   };
 };
 
-export const coverageGoals: AlgorithmCoverage = {
-  lookouts: [observeTwoLeaders, bullyObserver],
-  own: [
+export const coverageGoals: AlgorithmCoverageGoals = {
+  observers: [observeTwoLeaders, bullyObserver],
+  goals: [
     createCoverageGoal('elections-at-once', 'Two nodes hold elections at the same time'),
     createCoverageGoal(
       'highest-returns',

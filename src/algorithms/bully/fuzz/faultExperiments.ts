@@ -36,9 +36,9 @@ function createFiveNodeScenario(
 }
 
 function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
-  return { algorithm: 'bully', properties: INVARIANTS, unbroken: INVARIANTS, ...rest };
+  return { algorithm: 'bully', properties: INVARIANTS, mustHold: INVARIANTS, ...rest };
 }
 
 /** Crashes the highest node to trigger an election. */
@@ -49,14 +49,14 @@ const partition = createExperiment({
   what: 'Each side of the partition elects its own coordinator (B5).',
   fault: 'the network is partitioned',
   properties: ['B4', 'B5'],
-  unbroken: ['B4', 'B5'],
+  mustHold: ['B4', 'B5'],
   scenario: (seed, isFaulty) =>
     createFiveNodeScenario(
       seed,
       1500,
       isFaulty ? [{ atMs: [300, 500], do: 'partition', groups: [['n5', 'any'], ['rest']] }] : [],
     ),
-  isSeen: (run) => getSelfDeclaredLeaders(run).length > 1,
+  showsEffect: (run) => getSelfDeclaredLeaders(run).length > 1,
 });
 
 const slowReplies = createExperiment({
@@ -68,7 +68,7 @@ const slowReplies = createExperiment({
     ...createFiveNodeScenario(seed, 2000, [CRASH_HIGHEST]),
     network: { delayMs: isFaulty ? [40, 90] : [5, 15] },
   }),
-  isSeen: (run) => violatesProperty(run, 'B3'),
+  showsEffect: (run) => violatesProperty(run, 'B3'),
 });
 
 const shortOkTimeout = createExperiment({
@@ -80,7 +80,7 @@ const shortOkTimeout = createExperiment({
     network: { delayMs: [12, 15] },
     params: { pingEveryMs: 200, okWaitMs: isFaulty ? 20 : 50 },
   }),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 const pausedCoordinator = createExperiment({
@@ -94,7 +94,7 @@ const pausedCoordinator = createExperiment({
       1500,
       isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 600 }] : [],
     ),
-  isSeen: (run) => violatesProperty(run, 'B3'),
+  showsEffect: (run) => violatesProperty(run, 'B3'),
 });
 
 const lostAnnouncement = createExperiment({
@@ -106,7 +106,7 @@ const lostAnnouncement = createExperiment({
       ...(isFaulty ? [{ atMs: 100, do: 'block', types: ['COORDINATOR'], to: 'n1' } as const] : []),
       CRASH_HIGHEST,
     ]),
-  isSeen: ({ facts, kernel: { view } }) => {
+  showsEffect: ({ facts, kernel: { view } }) => {
     const isDeclared = facts.some(
       (fact) => fact.fact === 'belief' && fact.node === 'n4' && fact.leader === 'n4',
     );
@@ -124,7 +124,7 @@ const oneWayLinkFailure = createExperiment({
       3000,
       isFaulty ? [{ atMs: [200, 400], do: 'cut', from: 'n5', to: 'n1', oneWay: true }] : [],
     ),
-  isSeen: (run) =>
+  showsEffect: (run) =>
     countElectionAttempts(run, 1_000_000) > 5 && countElectionAttempts(run, 2_500_000) > 0,
 });
 
@@ -143,7 +143,7 @@ const highestRestarts = createExperiment({
           ] as const)
         : []),
     ]),
-  isSeen: (run) => countStepDowns(run, 0, 'n4') > 1,
+  showsEffect: (run) => countStepDowns(run, 0, 'n4') > 1,
 });
 
 /** Makes the clocks of n1 to n3, which wait for an OK, run fast by `ppm` parts per million. */
@@ -160,7 +160,7 @@ const clockDrift = createExperiment({
     network: { delayMs: [12, 22] },
     clocks: createFastClocks(isFaulty ? 500_000 : 1_000),
   }),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 const messageLoss = createExperiment({
@@ -172,7 +172,7 @@ const messageLoss = createExperiment({
     params: { pingEveryMs: 60 },
     network: { delayMs: [5, 15], loss: isFaulty ? 0.1 : 0 },
   }),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 /** The fault experiments of both Bully variants. */

@@ -36,9 +36,9 @@ function createFiveNodeScenario(
 }
 
 function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
-  return { algorithm: 'bully', properties: INVARIANTS, unbroken: INVARIANTS, ...rest };
+  return { algorithm: 'bully', properties: INVARIANTS, mustHold: INVARIANTS, ...rest };
 }
 
 const CRASH_HIGHEST: Command = { atMs: [300, 400], do: 'crash', node: 'n5' };
@@ -48,14 +48,14 @@ const partition = createExperiment({
   what: 'Each side of the partition elects its own coordinator (B5).',
   fault: 'the network is partitioned',
   properties: ['B5', 'B9'],
-  unbroken: ['B5', 'B9'],
+  mustHold: ['B5', 'B9'],
   scenario: (seed, isFaulty) =>
     createFiveNodeScenario(
       seed,
       2500,
       isFaulty ? [{ atMs: [300, 500], do: 'partition', groups: [['n5', 'any'], ['rest']] }] : [],
     ),
-  isSeen: (run) => getSelfDeclaredLeaders(run).length > 1,
+  showsEffect: (run) => getSelfDeclaredLeaders(run).length > 1,
 });
 
 const slowReplies = createExperiment({
@@ -67,7 +67,7 @@ const slowReplies = createExperiment({
     ...createFiveNodeScenario(seed, 3000, [CRASH_HIGHEST]),
     network: { delayMs: isFaulty ? [15, 60] : [5, 15] },
   }),
-  isSeen: (run) => violatesProperty(run, 'B7'),
+  showsEffect: (run) => violatesProperty(run, 'B7'),
 });
 
 const pausedCoordinator = createExperiment({
@@ -80,7 +80,7 @@ const pausedCoordinator = createExperiment({
       2500,
       isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 1000 }] : [],
     ),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 const messageLoss = createExperiment({
@@ -92,7 +92,7 @@ const messageLoss = createExperiment({
     ...createFiveNodeScenario(seed, 3000, [CRASH_HIGHEST]),
     network: { delayMs: [5, 15], loss: isFaulty ? 0.1 : 0 },
   }),
-  isSeen: (run) => violatesProperty(run, 'B7'),
+  showsEffect: (run) => violatesProperty(run, 'B7'),
 });
 
 const clockDrift = createExperiment({
@@ -108,7 +108,7 @@ const clockDrift = createExperiment({
       clocks: { n2: { ppm }, n3: { ppm } },
     };
   },
-  isSeen: (run) => violatesProperty(run, 'B7'),
+  showsEffect: (run) => violatesProperty(run, 'B7'),
 });
 
 const oneWayLinkFailure = createExperiment({
@@ -121,7 +121,7 @@ const oneWayLinkFailure = createExperiment({
       4000,
       isFaulty ? [{ atMs: [200, 400], do: 'cut', from: 'n5', to: 'n1', oneWay: true }] : [],
     ),
-  isSeen: (run) =>
+  showsEffect: (run) =>
     countElectionAttempts(run, 1_000_000) > 5 && countElectionAttempts(run, 3_000_000) > 0,
 });
 
@@ -140,7 +140,7 @@ const highestRestarts = createExperiment({
           ] as const)
         : []),
     ]),
-  isSeen: (run) => countStepDowns(run, 0, 'n4') > 1,
+  showsEffect: (run) => countStepDowns(run, 0, 'n4') > 1,
 });
 
 export const garciaMolinaFaultExperiments: readonly FaultExperiment[] = [

@@ -6,7 +6,7 @@ import type { Context, MessageContext } from '../../../engine/protocol';
 import { garciaMolinaMutants } from './mutantsGarciaMolina';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
-  overrideContext,
+  overrideHandlerContext,
   wrapHandlerContexts,
   wrapMessageHandler,
   wrapTimerHandler,
@@ -25,7 +25,7 @@ function getLowerNodes(ctx: Context): readonly string[] {
 const ignoresOk = wrapMessageHandler('OK', () => (_s, _m, ctx) => ctx.rule('OK2'));
 
 const acceptsLowerCoordinator = wrapMessageHandler('COORDINATOR', (handle) => (s, m, ctx) => {
-  handle(s, m, overrideContext<MessageContext>(ctx, { rank: () => 0 }));
+  handle(s, m, overrideHandlerContext<MessageContext>(ctx, { rank: () => 0 }));
 });
 
 const ignoresLowerCoordinator = wrapMessageHandler('COORDINATOR', (handle) => (s, m, ctx) => {
@@ -35,7 +35,7 @@ const ignoresLowerCoordinator = wrapMessageHandler('COORDINATOR', (handle) => (s
 /** Also sends the first ELECTION message of an election to the nodes with lower IDs. */
 const sendsElectionToAll = wrapHandlerContexts(MESSAGE_TYPES, (ctx) => {
   let hasAsked = false;
-  return overrideContext(ctx, {
+  return overrideHandlerContext(ctx, {
     send: (to, message) => {
       ctx.send(to, message);
       if (message.type !== 'ELECTION' || hasAsked) return;
@@ -51,7 +51,7 @@ const repliesOkToCoordinator = wrapMessageHandler('COORDINATOR', (handle) => (s,
 });
 
 const shortensOkTimeout = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
-  overrideContext(ctx, {
+  overrideHandlerContext(ctx, {
     setTimer: (name, us, key) => {
       ctx.setTimer(name, name === 'okWait' ? Math.floor(us / 8) : us, key);
     },
@@ -59,7 +59,7 @@ const shortensOkTimeout = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
 );
 
 const skipsAnnouncement = wrapTimerHandler('okWait', (handle) => (s, ctx, key) => {
-  const mutedContext = overrideContext(ctx, {
+  const mutedContext = overrideHandlerContext(ctx, {
     send: (to, message) => {
       if (message.type !== 'COORDINATOR') ctx.send(to, message);
     },
@@ -73,7 +73,7 @@ const repliesWithoutElecting = wrapMessageHandler(
 );
 
 const neverSuspects = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
-  overrideContext(ctx, {
+  overrideHandlerContext(ctx, {
     setTimer: (name, us, key) => {
       if (name !== 'pingWait') ctx.setTimer(name, us, key);
     },
@@ -81,7 +81,7 @@ const neverSuspects = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
 );
 
 const omitsCoordinatorTimeout = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
-  overrideContext(ctx, {
+  overrideHandlerContext(ctx, {
     setTimer: (name, us, key) => {
       if (name !== 'coordWait') ctx.setTimer(name, us, key);
     },
@@ -90,7 +90,7 @@ const omitsCoordinatorTimeout = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
 
 const restartsSilently: LayerMutation = (part) => ({
   ...part,
-  onRestart: (s, ctx) => part.onRestart(s, overrideContext(ctx, { send: () => undefined })),
+  onRestart: (s, ctx) => part.onRestart(s, overrideHandlerContext(ctx, { send: () => undefined })),
 });
 
 export const mutants: readonly Mutant[] = [

@@ -5,8 +5,8 @@
 import type { NodeId, LayerState } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
-  castState,
-  overrideContext,
+  castLayerState,
+  overrideHandlerContext,
   wrapHandlerContexts,
   wrapMessageHandler,
   wrapTimerHandler,
@@ -34,7 +34,7 @@ const createMutant = createMutantFactory('bully', {
 /** A mutation that never sends messages of the given type. */
 const suppressMessages = (type: string): LayerMutation =>
   wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
-    overrideContext(ctx, {
+    overrideHandlerContext(ctx, {
       send: (to, message) => {
         if (message.type !== type) ctx.send(to, message);
       },
@@ -46,7 +46,7 @@ const suppressMessages = (type: string): LayerMutation =>
  */
 const overrideTimer = (name: string, change: (us: number) => number | null): LayerMutation =>
   wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
-    overrideContext(ctx, {
+    overrideHandlerContext(ctx, {
       setTimer: (timer, us, key) => {
         const changed = timer === name ? change(us) : us;
         if (changed !== null) ctx.setTimer(timer, changed, key);
@@ -57,14 +57,14 @@ const overrideTimer = (name: string, change: (us: number) => number | null): Lay
 const ignoresHigherReply = wrapMessageHandler(
   'AreYouThereReply',
   (handle) => (state, message, ctx) => {
-    if (castState<MutatedState>(state).stage !== 'higher') handle(state, message, ctx);
+    if (castLayerState<MutatedState>(state).stage !== 'higher') handle(state, message, ctx);
   },
 );
 
 const acceptsAnyCoordinator = wrapMessageHandler(
   'NewCoordinator',
   (handle) => (state, message, ctx) => {
-    const s = castState<MutatedState>(state);
+    const s = castLayerState<MutatedState>(state);
     s.h = ctx.from;
     s.s = 'ELECTION';
     handle(s, message, ctx);
@@ -72,7 +72,7 @@ const acceptsAnyCoordinator = wrapMessageHandler(
 );
 
 const leaderIgnoresHalt = wrapMessageHandler('Halt', (handle) => (state, message, ctx) => {
-  const { c, s } = castState<MutatedState>(state);
+  const { c, s } = castLayerState<MutatedState>(state);
   if (c !== ctx.self || s !== 'NORMAL') handle(state, message, ctx);
   else ctx.reply({ ...message, type: 'HaltReply' });
 });
@@ -86,7 +86,7 @@ const ignoresNotNormal = wrapMessageHandler(
 
 /** The candidate takes over after the first HaltReply, without halting the remaining nodes. */
 const leadsTooSoon = wrapMessageHandler('HaltReply', (handle) => (state, message, ctx) => {
-  const s = castState<MutatedState>(state);
+  const s = castLayerState<MutatedState>(state);
   s.calling = s.calling.slice(0, 1);
   handle(s, message, ctx);
 });

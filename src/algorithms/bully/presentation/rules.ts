@@ -2,20 +2,20 @@
  * The rule table of the textbook Bully algorithm: pseudocode, conditions and captions. `i` is the
  * node itself and `j` is the sender. The handlers decide which rule applies.
  */
-import type { Json, Micros, NodeId, Step, ConditionValues } from '../../../engine/protocol';
+import type { Json, Micros, NodeId, Step, RuleConditionValues } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/conditions';
-import type { RuleCondition, TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
+import type { RuleCondition, TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import {
   createRuleCondition,
   createEqualsCondition,
-  HAS_INITIAL_LEADER,
-  NO_INITIAL_LEADER,
+  HAS_INITIAL_LEADER_TEXT,
+  NO_INITIAL_LEADER_TEXT,
 } from '../../shared/ruleConditions';
-import { appliesRule } from '../../shared/stepPredicates';
+import { didStepApplyRule } from '../../shared/stepPredicates';
 import { createPingRules } from '../../shared/pingRules';
 import type { BullyParams, BullyState } from '../protocol/types';
 
-type BullyStep = RuleContext<BullyState, BullyParams>;
+type BullyStep = RuleCaptionContext<BullyState, BullyParams>;
 
 const TEXTBOOK = 'Coulouris et al., elections, bully algorithm';
 
@@ -71,7 +71,7 @@ function findRecipients({ effects }: Step, type: string): readonly NodeId[] {
 }
 
 /** Placeholder values that are available to every caption. */
-export function getCommonCaptionValues({ step, before, params }: BullyStep): ConditionValues {
+export function getBullyCaptionValues({ step, before, params }: BullyStep): RuleConditionValues {
   // The first timeout of a run may be shorter than the configured one.
   const okWait = step.effects.find(
     (effect) => effect.do === 'setTimer' && effect.name === 'okWait',
@@ -96,8 +96,8 @@ function markIfAlone(name: string, step: Step): string {
  * led to them describes the outcome.
  */
 function getOutcome(step: Step): string {
-  if (appliesRule(step, 'EL2')) return 'asks';
-  return appliesRule(step, 'EL1') ? 'busy' : markIfAlone('wins', step);
+  if (didStepApplyRule(step, 'EL2')) return 'asks';
+  return didStepApplyRule(step, 'EL1') ? 'busy' : markIfAlone('wins', step);
 }
 
 /**
@@ -109,14 +109,14 @@ function getWaitedMs({ before, after }: BullyStep): number {
   return roundToMs(Math.max(0, nowUs - before.waitingSinceUs));
 }
 
-function describeSuspicion({ step, before }: BullyStep): ConditionValues {
+function describeSuspicion({ step, before }: BullyStep): RuleConditionValues {
   if (before.leader === null) return { case: 'busy' };
   // The length of the wait is known only if the timer was not fired manually.
   const cause = before.awaitingPong && !step.byHand ? 'silent' : 'suspects';
   return { case: `${before.leader === step.node ? 'self' : cause}.${getOutcome(step)}` };
 }
 
-function describeIgnoredOk({ step, before }: BullyStep): ConditionValues {
+function describeIgnoredOk({ step, before }: BullyStep): RuleConditionValues {
   const { world, node, from } = step;
   if (before.status === 'waiting') return { case: 'again' };
   if (node === null || from === null || before.leader !== node) return { case: 'follower' };
@@ -131,7 +131,7 @@ function describeIgnoredOk({ step, before }: BullyStep): ConditionValues {
   };
 }
 
-function describeAnnouncement({ step, before, after }: BullyStep): ConditionValues {
+function describeAnnouncement({ step, before, after }: BullyStep): RuleConditionValues {
   if (before.leader === step.node) return { case: 'stepsDown' };
   if (before.leader === after.leader) return { case: 'again' };
   return { case: before.leader === null ? 'accepts' : 'switches', old: before.leader };
@@ -140,7 +140,7 @@ function describeAnnouncement({ step, before, after }: BullyStep): ConditionValu
 export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
   ST1: {
     ...START,
-    else: { of: 'ST3', if: NO_INITIAL_LEADER },
+    else: { of: 'ST3', if: NO_INITIAL_LEADER_TEXT },
     if: 'i has the highest ID',
     lines: ['if i has the highest ID:', '  leader := i', '  send COORDINATOR to all other nodes'],
     caption: {
@@ -172,7 +172,7 @@ export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
   ST3: {
     ...START,
     source: 'Scenario setup',
-    if: HAS_INITIAL_LEADER,
+    if: HAS_INITIAL_LEADER_TEXT,
     lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
     caption: {
       by: 'leads',

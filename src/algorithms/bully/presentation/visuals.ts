@@ -7,13 +7,13 @@ import type {
   Presentation,
   Json,
   MessageStyle,
-  Decoration,
+  NodeDecoration,
   LayerState,
 } from '../../../engine/protocol';
-import { appliesRule } from '../../shared/stepPredicates';
+import { didStepApplyRule } from '../../shared/stepPredicates';
 import { getElectionReason } from './electionReason';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
-import { getCommonCaptionValues, bullyRules } from './rules';
+import { getBullyCaptionValues, bullyRules } from './rules';
 import { englishTexts } from './texts';
 import type { BullyParams, BullyState } from '../protocol/types';
 
@@ -41,7 +41,7 @@ function isRoutine(message: AnyMessage): boolean {
   return message.type === 'PING' || message.type === 'PONG';
 }
 
-function getDecorations(state: LayerState): readonly Decoration[] {
+function getDecorations(state: LayerState): readonly NodeDecoration[] {
   const { status } = state as BullyState;
   if (status === 'electing') return [{ kind: 'window', timer: 'okWait', label: 'until.okWait' }];
   if (status === 'waiting') {
@@ -92,7 +92,7 @@ export const presentation: Presentation = {
   },
   electedBy: getElectionReason,
   badge: () => null,
-  sentences: buildCaptionFunctions(bullyRules, getCommonCaptionValues),
+  sentences: buildCaptionFunctions(bullyRules, getBullyCaptionValues),
   variables: getVariables,
   keyVariables: ['bids'],
   decorations: getDecorations,
@@ -101,7 +101,7 @@ export const presentation: Presentation = {
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
   },
   deviations: [
-    { key: 'about.differs.2', appliesTo: (step) => appliesRule(step, 'ER3'), isRoutine: true },
+    { key: 'about.differs.2', appliesTo: (step) => didStepApplyRule(step, 'ER3'), isRoutine: true },
   ],
   layout: 'circle',
   texts: { en: { ...englishTexts, ...buildCaptionTexts(bullyRules) } },

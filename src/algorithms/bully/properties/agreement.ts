@@ -9,15 +9,15 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
-import type { Violation, Property, RunInfo } from '../../../properties/types';
+import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
 import {
-  ASSUMPTIONS_TEXT,
-  checkAssumptions,
-  findUnmetAssumptionWithinGroup,
+  BULLY_ASSUMPTIONS_TEXT,
+  checkBullyAssumptions,
+  findUnmetAssumptionIgnoringPartitions,
   createAssumptionTracker,
 } from './assumptions';
 import {
-  getMaxDetectionUs,
+  getMaxCrashDetectionUs,
   findHighestLiveNode,
   isElectionMessageType,
   getMaxConvergenceUs,
@@ -43,7 +43,7 @@ function hasElectionActivityOrFault(step: Step, facts: readonly Fact[]): boolean
 }
 
 /** A live node that does not follow the highest live node of its group. */
-export interface Disagreement {
+export interface LeaderDisagreement {
   readonly node: NodeId;
   readonly believedLeader: NodeId | null;
   readonly highest: NodeId;
@@ -55,8 +55,8 @@ export interface Disagreement {
 function findDisagreement(
   world: WorldView,
   group: readonly NodeId[],
-  run: RunInfo,
-): Disagreement | null {
+  run: CheckerRunInfo,
+): LeaderDisagreement | null {
   const highest = findHighestLiveNode(world, group, run.rank);
   if (highest === null) return null;
   for (const node of group) {
@@ -84,7 +84,7 @@ export const stableAgreementProperty: Property = {
   kind: 'IF',
   claim:
     'Once the cluster is stable, all live nodes agree that the live node with the highest ID is the coordinator.',
-  assumes: ASSUMPTIONS_TEXT,
+  assumes: BULLY_ASSUMPTIONS_TEXT,
   source: 'Garcia-Molina 1982; Coulouris et al., election properties E1 and E2',
   start: (run) => {
     const tracker = createAssumptionTracker(run.params as AnyBullyParams);
@@ -94,7 +94,7 @@ export const stableAgreementProperty: Property = {
      */
     const lastChecked = createRewindableMap<'us', Micros>();
     const describeDisagreement = (world: WorldView): string => {
-      const quietUs = getMaxDetectionUs(tracker.waits.longest(), world.candidates.length);
+      const quietUs = getMaxCrashDetectionUs(tracker.timeouts.longest(), world.candidates.length);
       const isQuiet = world.us - (lastChange.get('us') ?? 0) > quietUs;
       if (!isQuiet || tracker.countInFlight() > 0) return '';
       const found = findDisagreement(world, run.candidates, run);
@@ -112,7 +112,7 @@ export const stableAgreementProperty: Property = {
         tracker.see(step);
         if (hasElectionActivityOrFault(step, facts)) lastChange.set('us', step.event.us);
         const since = lastChange.get('us') ?? 0;
-        const quietUs = getMaxDetectionUs(tracker.waits.longest(), step.world.candidates.length);
+        const quietUs = getMaxCrashDetectionUs(tracker.timeouts.longest(), step.world.candidates.length);
         if (lastChecked.get('us') === since || step.event.us - since <= quietUs) return null;
         lastChecked.set('us', since);
         const why = describeDisagreement(step.world);
@@ -123,7 +123,7 @@ export const stableAgreementProperty: Property = {
         const event = world.events - 1;
         return why === '' ? null : { event, us: world.us, why, nodes: run.candidates };
       },
-      assumed: (faultStats) => checkAssumptions(faultStats, tracker),
+      assumed: (faultStats) => checkBullyAssumptions(faultStats, tracker),
     });
   },
 };
@@ -133,7 +133,7 @@ export const stableAgreementProperty: Property = {
  * in time.
  */
 export function createConvergenceChecker(
-  run: RunInfo,
+  run: CheckerRunInfo,
   getGroups: (world: WorldView) => readonly (readonly NodeId[])[],
   findInGroup: typeof findDisagreement = findDisagreement,
 ) {
@@ -142,7 +142,7 @@ export function createConvergenceChecker(
   const getProgress = (): { readonly since: Micros; readonly crashes: number } => {
     return { since: progress.get('since') ?? 0, crashes: progress.get('crashes') ?? 0 };
   };
-  const findFirstDisagreement = (world: WorldView): Disagreement | null => {
+  const findFirstDisagreement = (world: WorldView): LeaderDisagreement | null => {
     for (const group of getGroups(world)) {
       const found = findInGroup(world, group, run);
       if (found !== null) return found;
@@ -152,7 +152,7 @@ export function createConvergenceChecker(
   const describeNonConvergence = (world: WorldView): string => {
     const { since, crashes } = getProgress();
     const waitedUs = world.us - since;
-    if (waitedUs <= getMaxConvergenceUs(tracker.waits.longest(), crashes, world.candidates.length))
+    if (waitedUs <= getMaxConvergenceUs(tracker.timeouts.longest(), crashes, world.candidates.length))
       return '';
     const found = findFirstDisagreement(world);
     if (found === null) return '';
@@ -174,7 +174,7 @@ export function createConvergenceChecker(
     if (isSettled) progress.set('crashes', 0);
     const change = progress.get('change') ?? 0;
     const allowedUs = getMaxConvergenceUs(
-      tracker.waits.longest(),
+      tracker.timeouts.longest(),
       getProgress().crashes,
       step.world.candidates.length,
     );
@@ -201,7 +201,7 @@ export const timelyAgreementProperty: Property = {
   kind: 'IF',
   liveness: true,
   claim: 'Soon after the last fault, all live nodes agree on a coordinator.',
-  assumes: ASSUMPTIONS_TEXT,
+  assumes: BULLY_ASSUMPTIONS_TEXT,
   source:
     'Coulouris et al., bully algorithm: every reply arrives within T = 2 × delay + processing time',
   start: (run) => {
@@ -214,7 +214,7 @@ export const timelyAgreementProperty: Property = {
     return createStatefulChecker(memory, {
       see,
       judge,
-      assumed: (faultStats) => checkAssumptions(faultStats, tracker),
+      assumed: (faultStats) => checkBullyAssumptions(faultStats, tracker),
     });
   },
 };
@@ -262,7 +262,7 @@ export const partitionAgreementProperty: Property = {
       },
       judge,
       assumed: (faultStats) => {
-        const why = findUnmetAssumptionWithinGroup(faultStats, tracker);
+        const why = findUnmetAssumptionIgnoringPartitions(faultStats, tracker);
         return { held: why === '', why };
       },
       remark: () =>

@@ -6,11 +6,11 @@ import type { BullyParams, GarciaMolinaState } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import { createRewindableValue, createRewindableMap } from '../../../properties/rewindable';
 import type { Rewindable } from '../../../properties/rewindable';
-import type { AssumptionStatus, FaultStats } from '../../../properties/types';
-import { isElectionMessageType, isGarciaMolinaVariant, getNodeTransition } from './stateAccessors';
+import type { PropertyAssumptionStatus, FaultStats } from '../../../properties/types';
+import { isElectionMessageType, isGarciaMolinaVariant, getBullyNodeTransition } from './stateAccessors';
 import type { AnyBullyParams } from './stateAccessors';
 
-export const ASSUMPTIONS_TEXT =
+export const BULLY_ASSUMPTIONS_TEXT =
   'Every reply arrives before its timeout, no messages are lost, the network is not partitioned, clocks run at the same rate, and no node pauses for long.';
 
 /**
@@ -24,7 +24,7 @@ export interface AssumptionTracker {
   /** The number of election messages in flight. */
   countInFlight(): number;
   /** The timeout settings so far. The user can change them during a run. */
-  readonly waits: TimeoutHistory;
+  readonly timeouts: TimeoutHistory;
   /**
    * Describes the manual action that made a timeout unreliable as proof of a crash. Empty if there
    * was none.
@@ -103,7 +103,7 @@ export function createAssumptionTracker(params: AnyBullyParams): AssumptionTrack
   };
   const trackOkTimeouts = (step: Step): void => {
     const { node, event } = step;
-    const transition = getNodeTransition(step);
+    const transition = getBullyNodeTransition(step);
     if (node === null || transition === null) return;
     if (event.kind === 'timer' && event.timer?.name === 'okWait') {
       const isEarly = event.us < (deadlines.get(node) ?? 0);
@@ -141,7 +141,7 @@ export function createAssumptionTracker(params: AnyBullyParams): AssumptionTrack
       else trackOkTimeouts(step);
     },
     countInFlight: () => count.get('afloat') ?? 0,
-    waits,
+    timeouts: waits,
     describeInterference: () =>
       isHolding.now
         ? 'messages or timers are being held manually'
@@ -180,7 +180,7 @@ function describeTimingViolation(params: AnyBullyParams, faultStats: FaultStats)
 }
 
 /** Describes the first unmet assumption other than "no partition". Empty if all of them held. */
-export function findUnmetAssumptionWithinGroup(
+export function findUnmetAssumptionIgnoringPartitions(
   faultStats: FaultStats,
   tracker: AssumptionTracker,
 ): string {
@@ -188,7 +188,7 @@ export function findUnmetAssumptionWithinGroup(
   if (faultStats.duplicated > 0) return 'a message was duplicated';
   if (faultStats.blocked > 0) return 'messages were blocked';
   if (faultStats.byHand > 0) return 'messages or timers were scheduled manually';
-  const timingViolation = tracker.waits
+  const timingViolation = tracker.timeouts
     .all()
     .map((params) => describeTimingViolation(params, faultStats))
     .find((why) => why !== '');
@@ -196,13 +196,13 @@ export function findUnmetAssumptionWithinGroup(
 }
 
 /** Reports whether all of Bully's assumptions have held so far. */
-export function checkAssumptions(
+export function checkBullyAssumptions(
   faultStats: FaultStats,
   tracker: AssumptionTracker,
-): AssumptionStatus {
+): PropertyAssumptionStatus {
   const isPartitioned = faultStats.partitions > 0 || faultStats.cut > 0;
   const why = isPartitioned
     ? 'the network was partitioned'
-    : findUnmetAssumptionWithinGroup(faultStats, tracker);
+    : findUnmetAssumptionIgnoringPartitions(faultStats, tracker);
   return { held: why === '', why };
 }

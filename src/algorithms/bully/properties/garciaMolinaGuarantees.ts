@@ -10,14 +10,14 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
-import type { Violation, Property, RunInfo } from '../../../properties/types';
+import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
 import { createConvergenceChecker } from './agreement';
-import type { Disagreement } from './agreement';
-import { ASSUMPTIONS_TEXT, checkAssumptions, createAssumptionTracker } from './assumptions';
+import type { LeaderDisagreement } from './agreement';
+import { BULLY_ASSUMPTIONS_TEXT, checkBullyAssumptions, createAssumptionTracker } from './assumptions';
 import {
   findHighestLiveNode,
-  restrictToVariant,
-  getRecipients,
+  restrictToBullyVariant,
+  getMessageRecipients,
   getGarciaMolinaTransition,
 } from './stateAccessors';
 
@@ -32,11 +32,11 @@ function hasCoordinator({ s }: GarciaMolinaState): boolean {
   return s !== 'ELECTION';
 }
 
-export const sameCoordinatorProperty: Property = restrictToVariant('original', {
+export const sameCoordinatorProperty: Property = restrictToBullyVariant('original', {
   id: 'B7',
   kind: 'IF',
   claim: 'All nodes that have a coordinator agree on which node it is.',
-  assumes: ASSUMPTIONS_TEXT,
+  assumes: BULLY_ASSUMPTIONS_TEXT,
   source: `${SOURCE}, first assertion`,
   start: (run) => {
     const tracker = createAssumptionTracker(run.params as GarciaMolinaParams);
@@ -56,7 +56,7 @@ export const sameCoordinatorProperty: Property = restrictToVariant('original', {
         const why = `${node} recognizes ${after.c ?? 'no node'} as coordinator, but ${other} recognizes ${otherCoordinator}`;
         return createViolation(step, why, [node, other]);
       },
-      assumed: (faultStats) => checkAssumptions(faultStats, tracker),
+      assumed: (faultStats) => checkBullyAssumptions(faultStats, tracker),
     });
   },
 });
@@ -68,8 +68,8 @@ export const sameCoordinatorProperty: Property = restrictToVariant('original', {
 function findNodeNotNormal(
   world: WorldView,
   group: readonly NodeId[],
-  run: RunInfo,
-): Disagreement | null {
+  run: CheckerRunInfo,
+): LeaderDisagreement | null {
   const highest = findHighestLiveNode(world, group, run.rank);
   if (highest === null) return null;
   for (const node of group) {
@@ -80,13 +80,13 @@ function findNodeNotNormal(
   return null;
 }
 
-export const allNodesNormalProperty: Property = restrictToVariant('original', {
+export const allNodesNormalProperty: Property = restrictToBullyVariant('original', {
   id: 'B8',
   kind: 'IF',
   liveness: true,
   claim:
     'Soon after the last fault, all live nodes are in the NORMAL state, with the highest live node as their coordinator.',
-  assumes: ASSUMPTIONS_TEXT,
+  assumes: BULLY_ASSUMPTIONS_TEXT,
   source: `${SOURCE}, second assertion; the time bound is derived from the number of calls`,
   start: (run) => {
     const {
@@ -98,7 +98,7 @@ export const allNodesNormalProperty: Property = restrictToVariant('original', {
     return createStatefulChecker(memory, {
       see,
       judge,
-      assumed: (faultStats) => checkAssumptions(faultStats, tracker),
+      assumed: (faultStats) => checkBullyAssumptions(faultStats, tracker),
     });
   },
 });
@@ -125,9 +125,9 @@ function addStepCounts(count: CallCounts, step: Step, second: NodeId): CallCount
   const begins =
     step.node === second && step.effects.some((effect) => effect.do === 'attempt') ? 1 : 0;
   return {
-    Halt: count.Halt + getRecipients(step, 'Halt').length,
-    NewCoordinator: count.NewCoordinator + getRecipients(step, 'NewCoordinator').length,
-    Ready: count.Ready + getRecipients(step, 'Ready').length,
+    Halt: count.Halt + getMessageRecipients(step, 'Halt').length,
+    NewCoordinator: count.NewCoordinator + getMessageRecipients(step, 'NewCoordinator').length,
+    Ready: count.Ready + getMessageRecipients(step, 'Ready').length,
     begun: count.begun + begins,
   };
 }
@@ -144,14 +144,14 @@ function checkCounts(step: Step, count: CallCounts, expected: number): Violation
   return null;
 }
 
-function isSettled(world: WorldView, run: RunInfo, leader: NodeId): boolean {
+function isSettled(world: WorldView, run: CheckerRunInfo, leader: NodeId): boolean {
   return run.candidates.every((id) => {
     const { s, c } = getState(world, id);
     return !world.node(id).up || (s === 'NORMAL' && c === leader);
   });
 }
 
-export const callCountProperty: Property = restrictToVariant('original', {
+export const electionCallCountProperty: Property = restrictToBullyVariant('original', {
   id: 'B10',
   kind: 'COUNT',
   claim:
@@ -198,7 +198,7 @@ export const callCountProperty: Property = restrictToVariant('original', {
         done.set('yes', true);
         return checkCounts(step, count, run.candidates.length - 2);
       },
-      assumed: (faultStats) => checkAssumptions(faultStats, tracker),
+      assumed: (faultStats) => checkBullyAssumptions(faultStats, tracker),
       occurred: () => done.get('yes') === true,
     });
   },

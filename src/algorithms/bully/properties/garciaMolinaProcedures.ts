@@ -4,7 +4,7 @@
  * handler reports.
  */
 import type {
-  CallMessage,
+  RemoteCallMessage,
   AreYouNormalReply,
   GarciaMolinaParams,
   GarciaMolinaState,
@@ -16,21 +16,21 @@ import {
   createStatefulChecker,
 } from '../../../properties/rewindable';
 import type { RewindableMap } from '../../../properties/rewindable';
-import type { Violation, Property, RunInfo } from '../../../properties/types';
+import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
 import {
   isDeliveryOf,
-  restrictToVariant,
-  getRecipients,
+  restrictToBullyVariant,
+  getMessageRecipients,
   getGarciaMolinaTransition,
 } from './stateAccessors';
 
 type Transition = NonNullable<ReturnType<typeof getGarciaMolinaTransition>>;
-type Rank = RunInfo['rank'];
+type Rank = CheckerRunInfo['rank'];
 
 /** True if the step handles the reply to the node's pending call. */
 function isExpectedReply(step: Step, before: GarciaMolinaState, type: string): boolean {
   if (!isDeliveryOf(step, type) || before.stage === null) return false;
-  const { call } = step.message as unknown as CallMessage;
+  const { call } = step.message as unknown as RemoteCallMessage;
   return call === before.call && step.from === before.calling[0];
 }
 
@@ -58,7 +58,7 @@ function checkCalledAllNodes(
   called: RewindableMap<NodeId, readonly NodeId[]>,
 ): Violation | null {
   const isNew = after.c === node && before.c !== node && step.event.kind !== 'start';
-  const isAnnouncing = after.c === node && getRecipients(step, 'NewCoordinator').length > 0;
+  const isAnnouncing = after.c === node && getMessageRecipients(step, 'NewCoordinator').length > 0;
   if (!isNew && !(isAnnouncing && before.stage === 'halting')) return null;
   if (after.h !== node)
     return createViolation(
@@ -131,7 +131,7 @@ function checkRepliesCorrectly(step: Step, { node, before }: Transition): Violat
   const type = CALL_TYPES.find((callType) => isDeliveryOf(step, callType));
   const { from } = step;
   if (type === undefined || from === null) return null;
-  if (!getRecipients(step, `${type}Reply`).includes(from)) {
+  if (!getMessageRecipients(step, `${type}Reply`).includes(from)) {
     return createViolation(step, `${node} did not reply to ${from}`, [node, from]);
   }
   if (type !== 'AreYouNormal') return null;
@@ -150,10 +150,10 @@ function checkRepliesCorrectly(step: Step, { node, before }: Transition): Violat
  * halted.
  */
 function checkRecipients(step: Step, { node, after }: Transition, rank: Rank): Violation | null {
-  const up = getRecipients(step, 'Halt').find((to) => rank(to) > rank(node));
+  const up = getMessageRecipients(step, 'Halt').find((to) => rank(to) > rank(node));
   if (up !== undefined)
     return createViolation(step, `${node} sent Halt to ${up}, which has a higher ID`, [node, up]);
-  const notified = [...getRecipients(step, 'NewCoordinator'), ...getRecipients(step, 'Ready')];
+  const notified = [...getMessageRecipients(step, 'NewCoordinator'), ...getMessageRecipients(step, 'Ready')];
   const unhaltedNode = notified.find((to) => !after.up.includes(to));
   if (unhaltedNode === undefined) return null;
   return createViolation(
@@ -233,7 +233,7 @@ function trackPendingCalls(
   }
 }
 
-export const garciaMolinaProceduresProperty: Property = restrictToVariant('original', {
+export const garciaMolinaProceduresProperty: Property = restrictToBullyVariant('original', {
   id: 'B9',
   kind: 'MUST',
   claim:

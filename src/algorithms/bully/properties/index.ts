@@ -8,27 +8,27 @@ import {
   stableAgreementProperty,
   timelyAgreementProperty,
 } from './agreement';
-import { nodeRulesProperty } from './nodeRules';
+import { bullyNodeRulesProperty } from './nodeRules';
 import { messageCountProperty } from './messageCounts';
 import {
   allNodesNormalProperty,
-  callCountProperty,
+  electionCallCountProperty,
   sameCoordinatorProperty,
 } from './garciaMolinaGuarantees';
 import { leaderOverlapProperty } from './leaderOverlap';
 import { garciaMolinaProceduresProperty } from './garciaMolinaProcedures';
-import { restrictToVariant } from './stateAccessors';
+import { restrictToBullyVariant } from './stateAccessors';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
   stableAgreementProperty,
   timelyAgreementProperty,
   leaderOverlapProperty,
-  restrictToVariant('textbook', nodeRulesProperty),
+  restrictToBullyVariant('textbook', bullyNodeRulesProperty),
   partitionAgreementProperty,
-  restrictToVariant('textbook', messageCountProperty),
+  restrictToBullyVariant('textbook', messageCountProperty),
   sameCoordinatorProperty,
   allNodesNormalProperty,
   garciaMolinaProceduresProperty,
-  callCountProperty,
+  electionCallCountProperty,
 ];

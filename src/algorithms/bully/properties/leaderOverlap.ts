@@ -10,7 +10,7 @@ import {
   createStatefulChecker,
 } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { ASSUMPTIONS_TEXT, checkAssumptions, createAssumptionTracker } from './assumptions';
+import { BULLY_ASSUMPTIONS_TEXT, checkBullyAssumptions, createAssumptionTracker } from './assumptions';
 import { getMaxSafeDelayUs } from './stateAccessors';
 import type { AnyBullyParams } from './stateAccessors';
 
@@ -63,7 +63,7 @@ export const leaderOverlapProperty: Property = {
   id: 'B3',
   kind: 'IF',
   claim: 'Two coordinators never coexist for longer than one message delay.',
-  assumes: ASSUMPTIONS_TEXT,
+  assumes: BULLY_ASSUMPTIONS_TEXT,
   source:
     'Coulouris et al., bully algorithm: a restarted node with the highest ID announces itself immediately',
   start: (run) => {
@@ -94,7 +94,7 @@ export const leaderOverlapProperty: Property = {
         const why = describeOverlap(found, limitUs);
         return { event: found.event, us: found.atUs, why, nodes: found.pair };
       },
-      assumed: (faultStats) => checkAssumptions(faultStats, tracker),
+      assumed: (faultStats) => checkBullyAssumptions(faultStats, tracker),
     });
   },
 };

@@ -10,9 +10,9 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
-import type { AssumptionStatus, Violation, Property, RunInfo } from '../../../properties/types';
-import { checkAssumptions, createAssumptionTracker } from './assumptions';
-import { getRecipients } from './stateAccessors';
+import type { PropertyAssumptionStatus, Violation, Property, CheckerRunInfo } from '../../../properties/types';
+import { checkBullyAssumptions, createAssumptionTracker } from './assumptions';
+import { getMessageRecipients } from './stateAccessors';
 
 interface ElectionCounts {
   readonly ELECTION: number;
@@ -38,13 +38,13 @@ const ZERO_COUNTS: ElectionCounts = {
  */
 type Phase = 'waiting' | 'counting' | 'over';
 
-function countFollowers(world: WorldView, run: RunInfo, leader: NodeId): number {
+function countFollowers(world: WorldView, run: CheckerRunInfo, leader: NodeId): number {
   return run.candidates.filter((id) => world.node(id).belief.leader === leader).length;
 }
 
-function addStepCounts(count: ElectionCounts, step: Step, rank: RunInfo['rank']): ElectionCounts {
+function addStepCounts(count: ElectionCounts, step: Step, rank: CheckerRunInfo['rank']): ElectionCounts {
   const { node } = step;
-  const sends = (type: string): number => getRecipients(step, type).length;
+  const sends = (type: string): number => getMessageRecipients(step, type).length;
   const asked = sends('ELECTION');
   const isInitiator = node !== null && asked > 0;
   return {
@@ -59,13 +59,13 @@ function addStepCounts(count: ElectionCounts, step: Step, rank: RunInfo['rank'])
 /**
  * The expected message counts if every node below the crashed leader starts at most one election.
  */
-function getExpectedCounts(run: RunInfo, lowest: number): Omit<ElectionCounts, 'lowest' | 'began'> {
+function getExpectedCounts(run: CheckerRunInfo, lowest: number): Omit<ElectionCounts, 'lowest' | 'began'> {
   const n = run.candidates.length;
   const m = run.candidates.filter((id) => run.rank(id) > lowest).length;
   return { ELECTION: (m * (m + 1)) / 2, OK: (m * (m - 1)) / 2, COORDINATOR: n - 2 };
 }
 
-function checkCounts(step: Step, count: ElectionCounts, run: RunInfo): Violation | null {
+function checkCounts(step: Step, count: ElectionCounts, run: CheckerRunInfo): Violation | null {
   const expected = getExpectedCounts(run, count.lowest);
   for (const type of ['ELECTION', 'OK', 'COORDINATOR'] as const) {
     if (count[type] === expected[type]) continue;
@@ -145,7 +145,7 @@ export const messageCountProperty: Property = {
         }
         return null;
       },
-      assumed: (faultStats): AssumptionStatus => checkAssumptions(faultStats, tracker),
+      assumed: (faultStats): PropertyAssumptionStatus => checkBullyAssumptions(faultStats, tracker),
       occurred: () => done.get('us') !== undefined,
     });
   },

@@ -11,8 +11,8 @@ import {
 } from '../../../properties/rewindable';
 import type { RewindableMap } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
-import { isDeliveryOf, getRecipients, getNodeTransition } from './stateAccessors';
-import type { NodeTransition } from './stateAccessors';
+import { isDeliveryOf, getMessageRecipients, getBullyNodeTransition } from './stateAccessors';
+import type { BullyNodeTransition } from './stateAccessors';
 
 type Rank = (id: NodeId) => number;
 
@@ -22,7 +22,7 @@ type Rank = (id: NodeId) => number;
  */
 function checkNoWinAfterOk(
   step: Step,
-  transition: NodeTransition,
+  transition: BullyNodeTransition,
   answered: RewindableMap<NodeId, NodeId>,
 ): Violation | null {
   const { node, before, after } = transition;
@@ -39,12 +39,12 @@ function checkNoWinAfterOk(
 /** Records which higher node has replied OK in each node's current election. */
 function trackOkReplies(
   step: Step,
-  transition: NodeTransition,
+  transition: BullyNodeTransition,
   rank: Rank,
   answered: RewindableMap<NodeId, NodeId>,
 ): void {
   const { node, before, after } = transition;
-  if (after.status === 'normal' || getRecipients(step, 'ELECTION').length > 0)
+  if (after.status === 'normal' || getMessageRecipients(step, 'ELECTION').length > 0)
     answered.delete(node);
   const isOkReply = isDeliveryOf(step, 'OK') && before.status === 'electing' && step.from !== null;
   if (isOkReply && rank(step.from ?? '') > rank(node)) answered.set(node, step.from ?? '');
@@ -62,7 +62,7 @@ interface PendingElection {
  */
 function checkFullTimeoutElapsed(
   step: Step,
-  transition: NodeTransition,
+  transition: BullyNodeTransition,
   asked: RewindableMap<NodeId, PendingElection>,
 ): Violation | null {
   const { node, before, after } = transition;
@@ -81,12 +81,12 @@ function checkFullTimeoutElapsed(
  */
 function trackPendingElections(
   step: Step,
-  transition: NodeTransition,
+  transition: BullyNodeTransition,
   asked: RewindableMap<NodeId, PendingElection>,
 ): void {
   const { node, after } = transition;
   if (after.status !== 'electing' || step.event.kind === 'start') asked.delete(node);
-  else if (getRecipients(step, 'ELECTION').length > 0) {
+  else if (getMessageRecipients(step, 'ELECTION').length > 0) {
     const { okWaitUs } = step.params as BullyParams;
     asked.set(node, { localUs: step.world.node(node).clock.localUs, waitUs: okWaitUs });
   }
@@ -98,14 +98,14 @@ function trackPendingElections(
  */
 function getExpectedTimer({
   after,
-}: NodeTransition): { readonly timer: string; readonly what: string } | null {
+}: BullyNodeTransition): { readonly timer: string; readonly what: string } | null {
   if (after.status === 'electing') return { timer: 'okWait', what: 'an OK' };
   if (after.status === 'waiting') return { timer: 'coordWait', what: 'a COORDINATOR message' };
   return after.awaitingPong ? { timer: 'pingWait', what: 'a PONG' } : null;
 }
 
 /** A node that is waiting for a message must have a timeout running. */
-function checkTimerIsRunning(step: Step, transition: NodeTransition): Violation | null {
+function checkTimerIsRunning(step: Step, transition: BullyNodeTransition): Violation | null {
   const wait = getExpectedTimer(transition);
   const { node } = transition;
   if (wait === null) return null;
@@ -116,18 +116,18 @@ function checkTimerIsRunning(step: Step, transition: NodeTransition): Violation 
 /** A node that replies OK must start its own election, unless a leader has just been announced. */
 function checkTakesOverElection(
   step: Step,
-  { node, before, after }: NodeTransition,
+  { node, before, after }: BullyNodeTransition,
 ): Violation | null {
   const { from } = step;
   if (
     !isDeliveryOf(step, 'ELECTION') ||
     from === null ||
-    !getRecipients(step, 'OK').includes(from)
+    !getMessageRecipients(step, 'OK').includes(from)
   ) {
     return null;
   }
   const isInElection = before.status !== 'normal' || after.status !== 'normal';
-  if (isInElection || getRecipients(step, 'COORDINATOR').length > 0) return null;
+  if (isInElection || getMessageRecipients(step, 'COORDINATOR').length > 0) return null;
   const { okWaitUs } = step.params as BullyParams;
   const sinceUs = step.world.node(node).clock.localUs - (before.announcedUs ?? 0);
   const isSettled = before.announcedUs !== null && sinceUs >= 0 && sinceUs <= okWaitUs;
@@ -139,11 +139,11 @@ function checkTakesOverElection(
 }
 
 /** ELECTION may be sent only to higher nodes, and OK only to a lower node in reply to ELECTION. */
-function checkRecipients(step: Step, { node }: NodeTransition, rank: Rank): Violation | null {
-  const asked = getRecipients(step, 'ELECTION').find((to) => rank(to) < rank(node));
+function checkRecipients(step: Step, { node }: BullyNodeTransition, rank: Rank): Violation | null {
+  const asked = getMessageRecipients(step, 'ELECTION').find((to) => rank(to) < rank(node));
   if (asked !== undefined)
     return createViolation(step, `${node} sent ELECTION to ${asked}, which has a lower ID`, [node]);
-  const answered = getRecipients(step, 'OK');
+  const answered = getMessageRecipients(step, 'OK');
   const wrong = answered.find((to) => rank(to) > rank(node));
   if (wrong !== undefined) {
     return createViolation(step, `${node} replied OK to ${wrong}, which has a higher ID`, [node]);
@@ -161,7 +161,7 @@ function checkRecipients(step: Step, { node }: NodeTransition, rank: Rank): Viol
 /** A node must respond to COORDINATOR from a lower node with an election, and never accept it. */
 function checkRejectsLowerCoordinator(
   step: Step,
-  transition: NodeTransition,
+  transition: BullyNodeTransition,
   rank: Rank,
 ): Violation | null {
   const { node, before, after } = transition;
@@ -175,7 +175,7 @@ function checkRejectsLowerCoordinator(
     );
   }
   const holdsElection = after.status !== 'normal';
-  const wonAtOnce = after.leader === node && getRecipients(step, 'COORDINATOR').includes(from);
+  const wonAtOnce = after.leader === node && getMessageRecipients(step, 'COORDINATOR').includes(from);
   if (holdsElection || wonAtOnce) return null;
   const state = before.status === 'normal' ? 'did not start an election' : 'abandoned its election';
   return createViolation(
@@ -185,7 +185,7 @@ function checkRejectsLowerCoordinator(
   );
 }
 
-export const nodeRulesProperty: Property = {
+export const bullyNodeRulesProperty: Property = {
   id: 'B4',
   kind: 'MUST',
   claim:
@@ -202,7 +202,7 @@ export const nodeRulesProperty: Property = {
     return createStatefulChecker([answered, asked], {
       see: (step, facts) => {
         facts.forEach(forget);
-        const transition = getNodeTransition(step);
+        const transition = getBullyNodeTransition(step);
         if (transition === null) return null;
         const found =
           checkNoWinAfterOk(step, transition, answered) ??

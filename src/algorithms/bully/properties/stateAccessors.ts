@@ -10,9 +10,9 @@ import type {
 } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { Property } from '../../../properties/types';
-import { readStep } from '../../../properties/steps';
+import { readNodeTransition } from '../../../properties/steps';
 import type { NodeTransition as SteppedNode } from '../../../properties/steps';
-import { checkOnlyIf } from '../../../properties/inactive';
+import { checkPropertyOnlyIf } from '../../../properties/inactive';
 
 /** The parameters of either Bully variant. */
 export type AnyBullyParams = BullyParams | GarciaMolinaParams;
@@ -22,8 +22,8 @@ export function isGarciaMolinaVariant(params: object): params is GarciaMolinaPar
 }
 
 /** Wraps a property so that it is checked in only one Bully variant. */
-export function restrictToVariant(variant: 'textbook' | 'original', property: Property): Property {
-  return checkOnlyIf(
+export function restrictToBullyVariant(variant: 'textbook' | 'original', property: Property): Property {
+  return checkPropertyOnlyIf(
     (run) => isGarciaMolinaVariant(run.params) === (variant === 'original'),
     property,
   );
@@ -33,16 +33,16 @@ export function restrictToVariant(variant: 'textbook' | 'original', property: Pr
  * Returns the Garcia-Molina node that ran in this step with its state before and after, or null if
  * no node ran.
  */
-export const getGarciaMolinaTransition = readStep<GarciaMolinaState>;
+export const getGarciaMolinaTransition = readNodeTransition<GarciaMolinaState>;
 
 /** A node with its state before and after a step. */
-export type NodeTransition = SteppedNode<BullyState>;
+export type BullyNodeTransition = SteppedNode<BullyState>;
 
 /**
  * Returns the Bully node that ran in this step with its state before and after, or null if no node
  * ran.
  */
-export const getNodeTransition = readStep<BullyState>;
+export const getBullyNodeTransition = readNodeTransition<BullyState>;
 
 /** True if the step delivered a message of this type. */
 export function isDeliveryOf(step: Step, type: string): boolean {
@@ -59,7 +59,7 @@ export function isElectionMessageType(type: string | undefined): boolean {
 }
 
 /** The nodes to which the step sent a message of this type, without duplicates. */
-export function getRecipients(step: Step, type: string): readonly NodeId[] {
+export function getMessageRecipients(step: Step, type: string): readonly NodeId[] {
   const found: NodeId[] = [];
   for (const effect of step.effects) {
     if (effect.do !== 'send' || effect.message.type !== type) continue;
@@ -90,7 +90,7 @@ function getCallRoundUs({ okWaitUs }: AnyBullyParams, nodes: number): Micros {
  * The longest time for which a leader crash can go undetected, plus 1% for slow clocks. The
  * Garcia-Molina variant makes its calls sequentially, so its bound depends on the number of nodes.
  */
-export function getMaxDetectionUs(params: AnyBullyParams, nodes: number): Micros {
+export function getMaxCrashDetectionUs(params: AnyBullyParams, nodes: number): Micros {
   const { pingEveryUs, pingWaitUs } = params;
   const calls = isGarciaMolinaVariant(params) ? getCallRoundUs(params, nodes + 1) : 0;
   return Math.ceil((pingEveryUs + pingWaitUs + calls) * 1.01);
@@ -107,7 +107,7 @@ export function getMaxConvergenceUs(
   nodes: number,
 ): Micros {
   const { okWaitUs, coordinatorWaitUs, pingEveryUs } = params;
-  const detectionTimeUs = getMaxDetectionUs(params, nodes);
+  const detectionTimeUs = getMaxCrashDetectionUs(params, nodes);
   if (!isGarciaMolinaVariant(params)) {
     return (
       detectionTimeUs + (crashes + 1) * (okWaitUs + coordinatorWaitUs) + getMaxSafeDelayUs(params)

@@ -5,12 +5,12 @@
  * set again for 0 ms, which queues it behind the messages that arrive at the same time.
  */
 import type { Context, MessageMap, Micros } from '../../../engine/protocol';
-import type { DeadlineState } from './types';
+import type { ReplyDeadlineState } from './types';
 
 type TimerContext<T extends string> = Pick<Context<MessageMap, T>, 'now' | 'setTimer' | 'rule'>;
 
-export function startWait<T extends string>(
-  s: DeadlineState,
+export function startReplyTimeout<T extends string>(
+  s: ReplyDeadlineState,
   timer: T,
   us: Micros,
   ctx: TimerContext<T>,
@@ -21,7 +21,7 @@ export function startWait<T extends string>(
 
 /** False for a timer that is fired early by a command, or late after a pause. */
 function isAtDeadline(
-  { deadline }: DeadlineState,
+  { deadline }: ReplyDeadlineState,
   timer: string | undefined,
   localUs: Micros,
 ): boolean {
@@ -29,7 +29,7 @@ function isAtDeadline(
 }
 
 /** Wraps the timeout handler of a wait, so that it runs after the messages that arrive at the deadline. */
-export function deferTimeout<S extends DeadlineState, T extends string, C extends TimerContext<T>>(
+export function deferTimeoutAfterMessages<S extends ReplyDeadlineState, T extends string, C extends TimerContext<T>>(
   rule: string,
   timer: T,
   onTimeout: (s: S, ctx: C) => void,

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { stopPinging, startPinging } from '../../shared/pingFailureDetector';
-import { startWait } from './deadline';
+import { startReplyTimeout } from './deadline';
 import type { BullyContext, BullyMessageContext, BullyState, CoordinatorMessage } from './types';
 
 /** The nodes with a higher ID than this node, in list order. */
@@ -24,12 +24,12 @@ export function startElection(s: BullyState, why: string, ctx: BullyContext): vo
   if (ctx.when('EL1', s.status !== 'normal', { status: s.status })) return;
   const higherNodes = getHigherNodes(ctx);
   if (ctx.when('EL3', higherNodes.length === 0, { higherNodes })) {
-    recordAttempt(s, ctx);
+    recordElectionAttempt(s, ctx);
     becomeLeader(s, 'highest', ctx);
     return;
   }
   ctx.rule('EL2');
-  recordAttempt(s, ctx);
+  recordElectionAttempt(s, ctx);
   stopTimers(s, ctx);
   s.status = 'electing';
   s.leader = null;
@@ -37,7 +37,7 @@ export function startElection(s: BullyState, why: string, ctx: BullyContext): vo
   ctx.believes(null, null);
   for (const node of higherNodes) ctx.send(node, { type: 'ELECTION' });
   s.waitingSinceUs = ctx.now;
-  startWait(s, 'okWait', ctx.params.okWaitUs, ctx);
+  startReplyTimeout(s, 'okWait', ctx.params.okWaitUs, ctx);
 }
 
 /**
@@ -52,7 +52,7 @@ function wasLeaderJustAnnounced(s: BullyState, ctx: BullyContext): boolean {
 }
 
 /** Handles ELECTION, with which a lower node asks whether any higher node is alive. */
-export function onElection(s: BullyState, _m: object, ctx: BullyMessageContext): void {
+export function onElectionMessage(s: BullyState, _m: object, ctx: BullyMessageContext): void {
   const { leader, status, announcedUs } = s;
   const { incumbent } = ctx.params;
   if (ctx.when('ER2', leader === ctx.self && incumbent === 'coordinator', { leader, incumbent })) {
@@ -73,7 +73,7 @@ export function onElection(s: BullyState, _m: object, ctx: BullyMessageContext):
  * Handles OK: a higher node is alive and takes over the election, so this node waits for
  * COORDINATOR.
  */
-export function onOk(s: BullyState, _m: object, ctx: BullyMessageContext): void {
+export function onOkMessage(s: BullyState, _m: object, ctx: BullyMessageContext): void {
   if (!ctx.when('OK1', s.status === 'electing', { status: s.status })) {
     ctx.rule('OK2');
     return;
@@ -82,13 +82,13 @@ export function onOk(s: BullyState, _m: object, ctx: BullyMessageContext): void 
   s.status = 'waiting';
   ctx.becomes('waiting', 'answered');
   s.waitingSinceUs = ctx.now;
-  startWait(s, 'coordWait', ctx.params.coordinatorWaitUs, ctx);
+  startReplyTimeout(s, 'coordWait', ctx.params.coordinatorWaitUs, ctx);
 }
 
 /**
  * Handles the OK timeout: no higher node replied, so this node assumes that they have all crashed.
  */
-export function onOkWait(s: BullyState, ctx: BullyContext): void {
+export function onOkTimeout(s: BullyState, ctx: BullyContext): void {
   // A timer that is fired manually can find the node in any status.
   if (!ctx.when('WN1', s.status === 'electing', { status: s.status })) return;
   becomeLeader(s, 'silence', ctx);
@@ -98,13 +98,13 @@ export function onOkWait(s: BullyState, ctx: BullyContext): void {
  * Handles the COORDINATOR timeout: the node that replied OK announced no leader, so it is assumed
  * to have crashed.
  */
-export function onCoordWait(s: BullyState, ctx: BullyContext): void {
+export function onCoordinatorTimeout(s: BullyState, ctx: BullyContext): void {
   if (!ctx.when('CW1', s.status === 'waiting', { status: s.status })) return;
   s.status = 'normal';
   startElection(s, 'noAnnouncement', ctx);
 }
 
-export function onCoordinator(
+export function onCoordinatorMessage(
   s: BullyState,
   m: CoordinatorMessage,
   ctx: BullyMessageContext,
@@ -146,7 +146,7 @@ export function followLeader(s: BullyState, leader: NodeId, why: string, ctx: Bu
  * Gives this election an attempt number for the UI. Bully has no terms, so the number is derived
  * from the node's index and its election count. It is unique across nodes and is never sent.
  */
-export function recordAttempt(s: BullyState, ctx: BullyContext): void {
+export function recordElectionAttempt(s: BullyState, ctx: BullyContext): void {
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
   s.bids += 1;
 }

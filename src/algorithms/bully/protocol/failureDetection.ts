@@ -3,7 +3,7 @@
  * algorithm, so followers use the shared ping-based detector.
  */
 import { onPingDue } from '../../shared/pingFailureDetector';
-import { getHigherNodes, becomeLeader, recordAttempt, startElection } from './election';
+import { getHigherNodes, becomeLeader, recordElectionAttempt, startElection } from './election';
 import type { BullyContext, BullyState } from './types';
 
 /** Pings the leader and, if that starts the ping timeout, records its deadline. */
@@ -18,7 +18,7 @@ export function onPingTimer(s: BullyState, ctx: BullyContext): void {
  * Runs when the node suspects its leader, because a PING timed out or the user fired the timeout
  * manually.
  */
-export function onSuspect(s: BullyState, ctx: BullyContext): void {
+export function onLeaderSuspected(s: BullyState, ctx: BullyContext): void {
   ctx.rule('SU1');
   const { leader } = s;
   const { shortcut } = ctx.params;
@@ -28,7 +28,7 @@ export function onSuspect(s: BullyState, ctx: BullyContext): void {
     ctx.given('SU2', shortcut, { shortcut }) &&
     ctx.when('SU2', isOnlyLeaderHigher, { higherNodes, leader })
   ) {
-    recordAttempt(s, ctx);
+    recordElectionAttempt(s, ctx);
     becomeLeader(s, 'onlyDeadAbove', ctx);
     return;
   }

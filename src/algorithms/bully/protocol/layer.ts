@@ -2,33 +2,33 @@
 import type { ProtocolLayer } from '../../../engine/protocol';
 import { MESSAGE_SCHEMAS } from './messages';
 import { onPing, onPong } from '../../shared/pingFailureDetector';
-import { deferTimeout } from './deadline';
-import { onPingTimer, onSuspect } from './failureDetection';
-import { onCoordinator, onCoordWait, onElection, onOk, onOkWait } from './election';
-import { onInitialState, onStart } from './startup';
-import { copyState, createState } from './state';
+import { deferTimeoutAfterMessages } from './deadline';
+import { onPingTimer, onLeaderSuspected } from './failureDetection';
+import { onCoordinatorMessage, onCoordinatorTimeout, onElectionMessage, onOkMessage, onOkTimeout } from './election';
+import { onInitialState, onNodeStart } from './startup';
+import { copyBullyState, createBullyState } from './state';
 import type { BullyMessages, BullyParams, BullyState, BullyTimer } from './types';
 
 export const bullyLayer: ProtocolLayer<BullyState, BullyMessages, BullyTimer, BullyParams> = {
   messages: MESSAGE_SCHEMAS,
   timers: ['ping', 'pingWait', 'okWait', 'coordWait'],
   suspect: 'pingWait',
-  init: createState,
-  copyState,
-  onStart,
-  onRestart: onStart,
+  init: createBullyState,
+  copyState: copyBullyState,
+  onStart: onNodeStart,
+  onRestart: onNodeStart,
   onInitialState,
   on: {
-    ELECTION: onElection,
-    OK: onOk,
-    COORDINATOR: onCoordinator,
+    ELECTION: onElectionMessage,
+    OK: onOkMessage,
+    COORDINATOR: onCoordinatorMessage,
     PING: onPing,
     PONG: onPong,
   },
   timeouts: {
     ping: onPingTimer,
-    pingWait: deferTimeout('DL1', 'pingWait', onSuspect),
-    okWait: deferTimeout('DL1', 'okWait', onOkWait),
-    coordWait: deferTimeout('DL1', 'coordWait', onCoordWait),
+    pingWait: deferTimeoutAfterMessages('DL1', 'pingWait', onLeaderSuspected),
+    okWait: deferTimeoutAfterMessages('DL1', 'okWait', onOkTimeout),
+    coordWait: deferTimeoutAfterMessages('DL1', 'coordWait', onCoordinatorTimeout),
   },
 };

@@ -7,16 +7,16 @@ import {
   getHigherNodes,
   becomeLeader,
   followLeader,
-  recordAttempt,
+  recordElectionAttempt,
   startElection,
 } from './election';
 import type { BullyContext, BullyState } from './types';
 
 /** No state survives a crash, so a first start and a restart are the same. */
-export function onStart(s: BullyState, ctx: BullyContext): void {
+export function onNodeStart(s: BullyState, ctx: BullyContext): void {
   const higherNodes = getHigherNodes(ctx);
   if (ctx.when('ST1', higherNodes.length === 0, { higherNodes })) {
-    recordAttempt(s, ctx);
+    recordElectionAttempt(s, ctx);
     becomeLeader(s, 'highest', ctx);
     return;
   }
@@ -29,7 +29,7 @@ export function onInitialState(s: BullyState, initialState: InitialState, ctx: B
   const { leader } = initialState;
   ctx.when('ST3', leader !== null);
   if (leader === null) {
-    onStart(s, ctx);
+    onNodeStart(s, ctx);
     return;
   }
   if (leader !== ctx.self) {

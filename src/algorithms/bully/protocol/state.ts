@@ -3,7 +3,7 @@ import type { NodeEnv } from '../../../engine/protocol';
 import type { BullyParams, BullyState } from './types';
 
 /** A new node knows its own ID and has no leader. */
-export function createState(env: NodeEnv<BullyParams>): BullyState {
+export function createBullyState(env: NodeEnv<BullyParams>): BullyState {
   return {
     stable: { id: env.self },
     status: 'normal',
@@ -16,7 +16,7 @@ export function createState(env: NodeEnv<BullyParams>): BullyState {
   };
 }
 
-export function copyState(s: BullyState): BullyState {
+export function copyBullyState(s: BullyState): BullyState {
   return {
     stable: { id: s.stable.id },
     status: s.status,

@@ -11,13 +11,13 @@ import type { MESSAGE_SCHEMAS, GARCIA_MOLINA_MESSAGE_SCHEMAS } from './messages'
  * `electing`: the node has sent ELECTION and is waiting for an OK. `waiting`: it has received an OK
  * and is waiting for COORDINATOR. `normal`: it is the leader or a follower.
  */
-export type ElectionStatus = 'normal' | 'electing' | 'waiting';
+export type BullyElectionStatus = 'normal' | 'electing' | 'waiting';
 
 /** The state of a Bully node. Everything outside `stable` is lost in a crash. */
-export interface BullyState extends DeadlineState {
+export interface BullyState extends ReplyDeadlineState {
   /** The node's own ID is the only state that the algorithm needs on disk. */
   stable: { readonly id: NodeId };
-  status: ElectionStatus;
+  status: BullyElectionStatus;
   /** The leader according to this node. Null exactly while the node is electing or waiting. */
   leader: NodeId | null;
   /** True while a follower is waiting for the leader to reply to a PING. */
@@ -41,7 +41,7 @@ export interface BullyState extends DeadlineState {
 }
 
 /** Tracks the deadline of the one message that a node is waiting for. See `deferTimeout`. */
-export interface DeadlineState {
+export interface ReplyDeadlineState {
   /**
    * The most recently started timeout and its deadline on the local clock. Null once the deadline
    * is reached.
@@ -96,7 +96,7 @@ export type GarciaMolinaStatus = 'ELECTION' | 'REORGANIZATION' | 'NORMAL';
  * coordinator. `readying`: distribute the task. `checking`: run the coordinator's periodic check.
  * `asking`: check that the coordinator is alive.
  */
-export type CallStage =
+export type ElectionCallStage =
   | 'higher'
   | 'halting'
   | 'informing'
@@ -109,7 +109,7 @@ export type CallStage =
  * The state of a Garcia-Molina node, using the paper's variable names. Everything outside `stable`
  * is lost in a crash.
  */
-export interface GarciaMolinaState extends DeadlineState {
+export interface GarciaMolinaState extends ReplyDeadlineState {
   stable: { readonly id: NodeId };
   /** The node's status. */
   s: GarciaMolinaStatus;
@@ -126,7 +126,7 @@ export interface GarciaMolinaState extends DeadlineState {
   d: readonly NodeId[];
   /** The nodes that have acknowledged this candidate's Halt. */
   up: readonly NodeId[];
-  stage: CallStage;
+  stage: ElectionCallStage;
   /** The nodes left to call in this stage. The first is the current callee. */
   calling: readonly NodeId[];
   /** The ID of the most recent call. A reply with a different ID is late. */
@@ -140,8 +140,8 @@ export interface GarciaMolinaState extends DeadlineState {
 
 export type GarciaMolinaMessages = MessagesOf<typeof GARCIA_MOLINA_MESSAGE_SCHEMAS>;
 /** A call or reply that carries only the call ID. */
-export type CallMessage = GarciaMolinaMessages['Halt'];
-export type ReadyCall = GarciaMolinaMessages['Ready'];
+export type RemoteCallMessage = GarciaMolinaMessages['Halt'];
+export type ReadyCallMessage = GarciaMolinaMessages['Ready'];
 export type AreYouNormalReply = GarciaMolinaMessages['AreYouNormalReply'];
 
 /**

@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
-import { selectVariant } from '../../../engine/variants';
+import { selectAlgorithmVariant } from '../../../engine/variants';
 import type { Algorithm, Step } from '../../../engine/protocol';
 import { findEffectiveLeader } from '../../../sdk/effectiveLeader';
 import { algorithm } from '../index';
 import { bullyLayer } from '../protocol/layer';
-import { startPreset, startScenario } from './runScenario';
+import { startPresetRun, startScenarioRun } from './runScenario';
 import type { TestRun } from './runScenario';
 import type { BullyMessageContext, BullyState } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
@@ -18,7 +18,7 @@ const base = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
 
 describe('reordered COORDINATOR messages', () => {
   it('leave a node following a stale leader until its next ping goes unanswered', () => {
-    const run = startPreset('overtaken').to(280);
+    const run = startPresetRun('overtaken').to(280);
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n5', 'n3>n5', 'n4>n5', 'n5>n5']);
 
     run.to(270 + 1000 + 49);
@@ -45,7 +45,7 @@ describe('reordered COORDINATOR messages', () => {
       kinds: { replica: { parts: { bully: alwaysReplies }, order: ['bully'] } },
     };
     const preset = getAlgorithmPresets(algorithm).find((example) => example.id === 'overtaken');
-    const run = startScenario(preset?.scenario as unknown as Scenario, changed).to(60_000);
+    const run = startScenarioRun(preset?.scenario as unknown as Scenario, changed).to(60_000);
 
     expect(run.beliefs()[0]).toBe('n1>n4');
     expect(run.finding('B1')?.verdict).toBe('bug');
@@ -54,7 +54,7 @@ describe('reordered COORDINATOR messages', () => {
 
 describe('pings', () => {
   it('detect a crashed leader even when the ping interval is shorter than the ping timeout', () => {
-    const run = startScenario({
+    const run = startScenarioRun({
       ...base,
       initial: { leader: 'n5' },
       params: { pingEveryMs: 20 },
@@ -65,7 +65,7 @@ describe('pings', () => {
   });
 
   it('never trigger an election in a healthy cluster', () => {
-    const run = startScenario({ ...base, initial: { leader: 'n5' } }).to(60_000);
+    const run = startScenarioRun({ ...base, initial: { leader: 'n5' } }).to(60_000);
 
     expect(run.sends('ELECTION')).toEqual([]);
     expect(run.sends('PING')).toHaveLength(4 * 60);
@@ -75,7 +75,7 @@ describe('pings', () => {
 
 describe('effective leader', () => {
   it('is the leader that can reach the most nodes, while the other leader keeps its role', () => {
-    const run = startPreset('two-leaders').to(2000);
+    const run = startPresetRun('two-leaders').to(2000);
     const { view } = run.kernel;
 
     expect(findEffectiveLeader(view)).toEqual({ leader: 'n3', token: 3 });
@@ -83,13 +83,13 @@ describe('effective leader', () => {
   });
 
   it('is null while there is no established leader', () => {
-    expect(findEffectiveLeader(startPreset('leader-crashes').to(1000).kernel.view)).toBeNull();
+    expect(findEffectiveLeader(startPresetRun('leader-crashes').to(1000).kernel.view)).toBeNull();
   });
 });
 
 describe('simultaneous startup', () => {
   it.each([1, 2, 3, 9, 25])('%i nodes elect the highest node', (nodes) => {
-    const run = startScenario({ ...base, nodes }).to(3000);
+    const run = startScenarioRun({ ...base, nodes }).to(3000);
 
     expect(run.nodesInRole('leader')).toEqual([`n${nodes}`]);
     expect(new Set(run.beliefs().map((belief) => belief.split('>')[1]))).toEqual(
@@ -100,7 +100,7 @@ describe('simultaneous startup', () => {
 
 describe('ELECTION messages that arrive after the announcement (ER3)', () => {
   it.each([5, 9, 13, 25])('%i nodes send at most n² messages at startup', (nodes) => {
-    const run = startScenario({ ...base, nodes }).to(900);
+    const run = startScenarioRun({ ...base, nodes }).to(900);
 
     const pairs = (nodes * (nodes - 1)) / 2;
     expect(run.sends('ELECTION')).toHaveLength(pairs);
@@ -110,7 +110,7 @@ describe('ELECTION messages that arrive after the announcement (ER3)', () => {
 
   it('do not exclude a node that restarted too late to receive the announcement', () => {
     // n1 restarts 1 ms after the announcement was dropped, so its ELECTION is treated as stale.
-    const run = startScenario({
+    const run = startScenarioRun({
       ...base,
       initial: { leader: 'n5' },
       network: { delayMs: 10 },
@@ -132,7 +132,7 @@ describe('captions', () => {
   const texts = algorithm.presentation.texts.en;
 
   function getCaption(step: Step): string | null {
-    const { presentation } = selectVariant(algorithm, step.params as { readonly variant?: string });
+    const { presentation } = selectAlgorithmVariant(algorithm, step.params as { readonly variant?: string });
     const { en } = presentation.texts;
     for (const effect of step.effects.slice().reverse()) {
       if (effect.do !== 'rule') continue;
@@ -148,7 +148,7 @@ describe('captions', () => {
   it('exist and are complete for every node step in every preset', () => {
     const captions = new Set<string>();
     for (const { id } of getAlgorithmPresets(algorithm)) {
-      for (const step of startPreset(id).to(6000).steps) {
+      for (const step of startPresetRun(id).to(6000).steps) {
         if (step.effects.every((effect) => effect.do !== 'rule')) continue;
         const text = getCaption(step);
         expect(text, `${id}, event ${step.event.number}`).not.toBeNull();
@@ -160,7 +160,7 @@ describe('captions', () => {
   });
 
   it('describe what happened and why', () => {
-    const run = startPreset('lowest-notices').to(900);
+    const run = startPresetRun('lowest-notices').to(900);
     const captions = run.steps.map(getCaption);
 
     expect(captions).toContain(
@@ -189,7 +189,7 @@ describe('captions', () => {
     };
     for (let seed = 0; seed < 60; seed++) {
       const nodes = [1, 2, 4, 4, 5][seed % 5] ?? 4;
-      const run = startScenario({
+      const run = startScenarioRun({
         ...base,
         seed: String(seed),
         nodes,
@@ -212,18 +212,18 @@ describe('captions', () => {
       });
       collectKeys(run.to(8000));
     }
-    collectKeys(startPreset('highest-returns').to(3000));
+    collectKeys(startPresetRun('highest-returns').to(3000));
     // Stop at the late OK message, because its caption depends on the cluster state at that moment.
-    collectKeys(startPreset('short-wait').to(560));
+    collectKeys(startPresetRun('short-wait').to(560));
     const commands: readonly Command[] = [
       { atMs: 100, do: 'timeout', node: 'n3' },
       { atMs: 101, do: 'timeout', node: 'n3' },
       { atMs: 990, do: 'crash', node: 'n1' },
     ];
     collectKeys(
-      startScenario({ ...base, initial: { leader: 'n1' }, commands: commands.slice(2) }).to(3000),
+      startScenarioRun({ ...base, initial: { leader: 'n1' }, commands: commands.slice(2) }).to(3000),
     );
-    collectKeys(startScenario({ ...base, initial: { leader: 'n5' }, commands }).to(3000));
+    collectKeys(startScenarioRun({ ...base, initial: { leader: 'n5' }, commands }).to(3000));
     // Fire timeouts manually.
     const manualTimeouts: readonly Command[] = [
       { atMs: 100, do: 'timeout', node: 'n1' },
@@ -235,7 +235,7 @@ describe('captions', () => {
       { atMs: 545, do: 'timeout', node: 'n2', timer: 'coordWait' },
     ];
     collectKeys(
-      startScenario({ ...base, initial: { leader: 'n5' }, commands: manualTimeouts }).to(600),
+      startScenarioRun({ ...base, initial: { leader: 'n5' }, commands: manualTimeouts }).to(600),
     );
     for (const why of reasons) expect(texts[why], why).toBeTypeOf('string');
     for (const key of keys) expect(texts[key], key).toBeTypeOf('string');

@@ -2,7 +2,7 @@
  * The outcome that theory predicts for Bully under each fault, and the reasons why some observed
  * outcomes differ.
  */
-import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // A timeout counts as proof of a crash, so any fault that silences a live node causes split
@@ -13,7 +13,7 @@ export const expected: readonly ExpectedFaultResults[] = [
   ['bully garcia-molina', 'H, H, H, H, V, H, V, V, V, V, H, V, H, X'],
 ];
 
-export const reasons: readonly DeviationReason[] = [
+export const reasons: readonly UnexpectedResultExplanation[] = [
   {
     columns: 'bully textbook',
     row: 'duplicate',

@@ -4,7 +4,7 @@
  * exact.
  */
 import { describe, expect, it } from 'vitest';
-import { ClusterDriver } from '../../../engine/testing/clusterDriver';
+import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
 import { algorithm } from '../index';
 
 const DELAY_MS = 10;
@@ -13,8 +13,8 @@ const OK_WAIT_MS = 50;
 type Params = { readonly [name: string]: boolean | string | number };
 
 /** A cluster of n nodes whose leader, the highest node, has just crashed. */
-function createClusterAfterLeaderCrash(n: number, params: Params = {}): ClusterDriver {
-  const cluster = new ClusterDriver(algorithm, {
+function createClusterAfterLeaderCrash(n: number, params: Params = {}): TestClusterDriver {
+  const cluster = new TestClusterDriver(algorithm, {
     nodes: n,
     leader: `n${n}`,
     delayUs: DELAY_MS * 1000,
@@ -27,14 +27,14 @@ function createClusterAfterLeaderCrash(n: number, params: Params = {}): ClusterD
 /**
  * Node k detects the crash first. Runs until all nodes agree, and stops well before the next ping.
  */
-function runElection(n: number, k: number, params: Params = {}): ClusterDriver {
+function runElection(n: number, k: number, params: Params = {}): TestClusterDriver {
   return createClusterAfterLeaderCrash(n, params).hup(`n${k}`).advance(400_000);
 }
 
 /**
  * The time at which the last live node learned of the leader, in ms after the crash was detected.
  */
-function getAgreementTimeMs(cluster: ClusterDriver, leader: string): number {
+function getAgreementTimeMs(cluster: TestClusterDriver, leader: string): number {
   const learned = cluster.facts.filter((fact) => fact.fact === 'belief' && fact.leader === leader);
   return Math.max(...learned.map((fact) => fact.us)) / 1000;
 }
@@ -125,7 +125,7 @@ describe('O-B12: a partition', () => {
     [10, 5],
   ])('n = %i, lowest %i nodes partitioned: the split brain is permanent', (n, size) => {
     const low = Array.from({ length: size }, (_, i) => `n${i + 1}`);
-    const cluster = new ClusterDriver(algorithm, { nodes: n, leader: `n${n}`, timers: true });
+    const cluster = new TestClusterDriver(algorithm, { nodes: n, leader: `n${n}`, timers: true });
     cluster.do({ do: 'partition', groups: [low, ['rest']] }).advance(3_000_000);
     const seats = cluster.kernel.view.leaderships.map((seat) => seat.node);
     expect(seats).toEqual([`n${n}`, `n${size}`]);
@@ -140,7 +140,7 @@ describe('O-B12: a partition', () => {
   });
 
   it('the split brain ends when a node starts an election after the partition heals', () => {
-    const cluster = new ClusterDriver(algorithm, { nodes: 5, leader: 'n5', timers: true });
+    const cluster = new TestClusterDriver(algorithm, { nodes: 5, leader: 'n5', timers: true });
     cluster.do({ do: 'partition', groups: [['n1', 'n2'], ['rest']] }).advance(3_000_000);
     cluster.heal().hup('n1').advance(1_000_000);
 
@@ -150,7 +150,7 @@ describe('O-B12: a partition', () => {
 
 describe('an OK timeout shorter than the round trip', () => {
   it.each(CLUSTER_SIZES)('n = %i: at least two nodes announce themselves', (n) => {
-    const cluster = new ClusterDriver(algorithm, {
+    const cluster = new TestClusterDriver(algorithm, {
       nodes: n + 1,
       leader: `n${n + 1}`,
       delayUs: 10_000,

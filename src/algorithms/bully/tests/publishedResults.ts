@@ -1,7 +1,7 @@
 /** Published results for the Bully algorithm that the tests reproduce. */
-import type { Oracle } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allOracles';
 
-export const publishedResults: readonly Oracle[] = [
+export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-B1', what: 'ELECTION messages: m(m + 1)/2' },
   { id: 'O-B2', what: 'OK messages: m(m - 1)/2' },
   { id: 'O-B3', what: 'COORDINATOR messages: n - 2' },

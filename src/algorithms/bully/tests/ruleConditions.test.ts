@@ -4,8 +4,8 @@
  */
 import { expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
-import { ClusterDriver } from '../../../engine/testing/clusterDriver';
-import { appliesRule } from '../../shared/stepPredicates';
+import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
+import { didStepApplyRule } from '../../shared/stepPredicates';
 import { algorithm } from '../index';
 
 const { guards = {} } = algorithm;
@@ -20,7 +20,7 @@ function formatConditions(step: Step | undefined, rule: string): readonly string
   return found && found.map(({ text, value, holds }) => `${holds ? '+' : '-'} ${text} | ${value}`);
 }
 
-const driver = new ClusterDriver(algorithm, { nodes: 3, leader: 'n3', timers: true });
+const driver = new TestClusterDriver(algorithm, { nodes: 3, leader: 'n3', timers: true });
 driver.do({ do: 'crash', node: 'n3' });
 driver.advance(3_000_000);
 driver.do({ do: 'restart', node: 'n3' });
@@ -29,7 +29,7 @@ driver.advance(3_000_000);
 /** The first step in which the timer takes effect. At its deadline it is only deferred (DL1). */
 function findTimeout(node: string, timer: string): Step | undefined {
   return driver.steps.find(
-    (step) => step.node === node && step.event.timer?.name === timer && !appliesRule(step, 'DL1'),
+    (step) => step.node === node && step.event.timer?.name === timer && !didStepApplyRule(step, 'DL1'),
   );
 }
 

@@ -8,7 +8,7 @@ import type { RunSpec } from '../../../engine/runSpec';
 import { Trace } from '../../../engine/trace';
 import { properties } from '../properties';
 import { PropertyMonitor } from '../../../properties/propertyMonitor';
-import type { PropertyResult, Property, RunInfo } from '../../../properties/types';
+import type { PropertyResult, Property, CheckerRunInfo } from '../../../properties/types';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Scenario } from '../../../scenario/types';
@@ -37,7 +37,7 @@ export interface TestRun {
   finding(id: string): PropertyResult | undefined;
 }
 
-function getDelayBounds(spec: RunSpec): RunInfo['delayUs'] {
+function getDelayBounds(spec: RunSpec): CheckerRunInfo['delayUs'] {
   const all = [spec.link, ...spec.links.values()].map(({ delay }) => delay);
   const bounds = all.map((delay) => {
     if (delay.dist === 'fixed') return [delay.us, delay.us];
@@ -50,7 +50,7 @@ function getDelayBounds(spec: RunSpec): RunInfo['delayUs'] {
   };
 }
 
-export function createRunFacts(spec: RunSpec): RunInfo {
+export function createRunInfo(spec: RunSpec): CheckerRunInfo {
   const ranks = new Map(spec.actors.map((actor) => [actor.id, actor.priority]));
   return {
     algorithm: spec.algorithm.id,
@@ -74,7 +74,7 @@ function createMonitor(spec: RunSpec, trace: Trace, checked: readonly Property[]
     },
   };
   const ppm = [...spec.clocks.values()].map((clock) => clock.ppm);
-  return new PropertyMonitor(createRunFacts(spec), ppm, checked, sends);
+  return new PropertyMonitor(createRunInfo(spec), ppm, checked, sends);
 }
 
 /** Creates a run from a specification. Properties are checked on every step. */
@@ -131,14 +131,14 @@ export function createTestRun(spec: RunSpec, checked: readonly Property[] = prop
 }
 
 /** Creates a run from a scenario, optionally with a modified version of Bully. */
-export function startScenario(scenario: Scenario, algorithm: Algorithm = bully): TestRun {
+export function startScenarioRun(scenario: Scenario, algorithm: Algorithm = bully): TestRun {
   return createTestRun(buildRunSpec(scenario, algorithm));
 }
 
 /** Creates a run from a preset, after validating it like any other scenario. */
-export function startPreset(id: string): TestRun {
+export function startPresetRun(id: string): TestRun {
   const preset = getAlgorithmPresets(bully).find((one) => one.id === id);
   const checked = validateScenario(preset?.scenario, bully, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
-  return startScenario(checked.value);
+  return startScenarioRun(checked.value);
 }

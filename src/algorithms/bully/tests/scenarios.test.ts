@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import { startPreset } from './runScenario';
+import { startPresetRun } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 const EXPECTED_VIOLATIONS: { readonly [preset: string]: readonly string[] } = {
@@ -19,7 +19,7 @@ describe('presets', () => {
   it.each(getAlgorithmPresets(algorithm).map((preset) => preset.id))(
     '%s violates only the properties that it demonstrates',
     (id) => {
-      const run = startPreset(id).to(12_000);
+      const run = startPresetRun(id).to(12_000);
 
       const violated = run.findings().filter((finding) => finding.verdict !== 'holds');
       expect(violated.map((finding) => finding.id)).toEqual(EXPECTED_VIOLATIONS[id] ?? []);
@@ -32,7 +32,7 @@ describe('presets', () => {
   );
 
   it('leader-crashes: all four followers detect the crash at the next ping, and only n4 gets no OK', () => {
-    const run = startPreset('leader-crashes').to(1049);
+    const run = startPresetRun('leader-crashes').to(1049);
     expect(run.beliefs()).toEqual(['n1>n5', 'n2>n5', 'n3>n5', 'n4>n5']);
     expect(run.sends('ELECTION')).toEqual([]);
 
@@ -57,7 +57,7 @@ describe('presets', () => {
   });
 
   it('lowest-notices: sends 10 ELECTION, 6 OK and 3 COORDINATOR messages', () => {
-    const run = startPreset('lowest-notices').to(900);
+    const run = startPresetRun('lowest-notices').to(900);
 
     expect(run.sends('ELECTION')).toHaveLength(10);
     expect(run.sends('OK')).toHaveLength(6);
@@ -66,7 +66,7 @@ describe('presets', () => {
   });
 
   it('second-notices: sends three COORDINATOR messages and no ELECTION, in one message delay', () => {
-    const run = startPreset('second-notices').to(515);
+    const run = startPresetRun('second-notices').to(515);
 
     expect(run.sends('ELECTION')).toEqual([]);
     expect(run.sends('COORDINATOR')).toEqual(['n4>n1@500', 'n4>n2@500', 'n4>n3@500']);
@@ -74,7 +74,7 @@ describe('presets', () => {
   });
 
   it('answerer-dies: n3 times out after 150 ms, holds a second election and wins', () => {
-    const run = startPreset('answerer-dies').to(669);
+    const run = startPresetRun('answerer-dies').to(669);
     expect(run.nodesInRole('down')).toEqual(['n4', 'n5']);
     expect(run.state('n3').status).toBe('waiting');
     expect(run.sends('OK')).toEqual(['n4>n3@510']);
@@ -88,7 +88,7 @@ describe('presets', () => {
   });
 
   it('slow-answer: n3 and n4 declare themselves 10 ms apart, and both lead until COORDINATOR reaches n3', () => {
-    const run = startPreset('slow-answer').to(565);
+    const run = startPresetRun('slow-answer').to(565);
     expect(run.nodesInRole('leader')).toEqual(['n3', 'n4']);
     expect(run.sends('COORDINATOR').map((send) => send.replace(/>n\d/, ''))).toEqual([
       'n3@550',
@@ -108,7 +108,7 @@ describe('presets', () => {
   });
 
   it('short-wait: the OK arrives 20 ms late, two nodes announce themselves, and B3 reports the cause', () => {
-    const run = startPreset('short-wait').to(555);
+    const run = startPresetRun('short-wait').to(555);
     expect(run.nodesInRole('leader')).toEqual(['n3']);
 
     // The caption reads the current cluster state, so stop at its step.
@@ -140,7 +140,7 @@ describe('presets', () => {
   });
 
   it('two-leaders: each side has its own leader, even after the partition heals (O-B12)', () => {
-    const run = startPreset('two-leaders').to(2499);
+    const run = startPresetRun('two-leaders').to(2499);
     const split = ['n1>n3', 'n2>n3', 'n3>n3', 'n4>n5', 'n5>n5'];
     expect(run.beliefs()).toEqual(split);
     expect(run.kernel.view.leaderships.map((seat) => seat.node)).toEqual(['n5', 'n3']);
@@ -156,7 +156,7 @@ describe('presets', () => {
   });
 
   it('highest-returns: n5 replaces the healthy n4 without sending ELECTION', () => {
-    const run = startPreset('highest-returns').to(1199);
+    const run = startPresetRun('highest-returns').to(1199);
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
     const elections = run.sends('ELECTION').length;
 

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Scenario } from '../../../scenario/types';
-import { startScenario } from './runScenario';
+import { startScenarioRun } from './runScenario';
 
 const base = { v: 2, algorithm: 'bully', nodes: 3, seed: '7' } as const;
 
@@ -88,7 +88,7 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const run = startScenario(scenario).to(untilMs);
+    const run = startScenarioRun(scenario).to(untilMs);
 
     await expect(formatGoldenTrace(run.steps, run.facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });

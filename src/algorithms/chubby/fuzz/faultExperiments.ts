@@ -40,12 +40,12 @@ function createScenario(
 }
 
 function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
   return {
     algorithm: 'chubby',
     properties: SAFETY_PROPERTIES,
-    unbroken: SAFETY_PROPERTIES,
+    mustHold: SAFETY_PROPERTIES,
     ...rest,
   };
 }
@@ -62,7 +62,7 @@ const clockDrift = createExperiment({
         : [{ atMs: 1000, do: 'clock' as const, node: 'n1', ppm: -20_000 }]),
       { atMs: [1000, 1200], do: 'partition', groups: [['n1'], ['rest']] },
     ]),
-  isSeen: (run) => violatesProperty(run, 'C1'),
+  showsEffect: (run) => violatesProperty(run, 'C1'),
 });
 
 const lateWrite = createExperiment({
@@ -71,7 +71,7 @@ const lateWrite = createExperiment({
   fault:
     'the lock-delay is 0 and messages are slow (control: the lock-delay exceeds the message delay)',
   properties: [...SAFETY_PROPERTIES, 'C7'],
-  unbroken: SAFETY_PROPERTIES,
+  mustHold: SAFETY_PROPERTIES,
   scenario: (seed, isFaulty) =>
     createScenario(
       seed,
@@ -85,7 +85,7 @@ const lateWrite = createExperiment({
       ],
       { lockDelayMs: isFaulty ? 0 : 4000 },
     ),
-  isSeen: (run) => violatesProperty(run, 'C7'),
+  showsEffect: (run) => violatesProperty(run, 'C7'),
 });
 
 const noMajority = createExperiment({
@@ -96,7 +96,7 @@ const noMajority = createExperiment({
     createScenario(seed, 5000, [
       { atMs: [1000, 1500], do: 'crash', node: isFaulty ? ['n1', 'n2', 'n3'] : ['n1', 'n2'] },
     ]),
-  isSeen: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderless(run),
 });
 
 const graceExpired = createExperiment({
@@ -111,7 +111,7 @@ const graceExpired = createExperiment({
       { atMs: isFaulty ? 7500 : 4000, do: 'restart', node },
     ]);
   },
-  isSeen: ({ facts }) => facts.some((fact) => fact.fact === 'role' && fact.role === 'expired'),
+  showsEffect: ({ facts }) => facts.some((fact) => fact.fact === 'role' && fact.role === 'expired'),
 });
 
 /** A client crashes before it has opened a session, then restarts. */

@@ -6,10 +6,10 @@ import type { Algorithm, Context, MessageContext } from '../../../engine/protoco
 import type { getClientTransition, getReplicaTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
-  castState,
-  overrideContext,
+  castLayerState,
+  overrideHandlerContext,
   wrapHandlerContexts,
-  withoutPersistence,
+  createContextWithoutPersistence,
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
@@ -37,8 +37,8 @@ function createClientMutant(
   change: LayerMutation,
 ): Mutant {
   return {
-    ...{ id, of: 'chubby', breaks, noticedBy },
-    exhibit: (algorithm, play) => play(withMutatedClient(algorithm, change)),
+    ...{ id, of: 'chubby', breaks, detectedBy: noticedBy },
+    runWithBug: (algorithm, play) => play(withMutatedClient(algorithm, change)),
   };
 }
 
@@ -52,7 +52,7 @@ function withMutatedClient(algorithm: Algorithm, change: LayerMutation): Algorit
 }
 
 const promisesTwice = wrapMessageHandler('VOTE_REQ', (handle) => (state, m, ctx) => {
-  const s = castState<ReplicaState>(state);
+  const s = castLayerState<ReplicaState>(state);
   if (s.role !== 'master') Object.assign(s, { promiseUntil: null, waitUntil: null });
   handle(s, m, ctx);
 });
@@ -61,7 +61,7 @@ const promisesTwice = wrapMessageHandler('VOTE_REQ', (handle) => (state, m, ctx)
 function withUnexpiredLease<C extends Context>(state: ReplicaState, ctx: C): C {
   const { role, leaseEnd } = state;
   if (role !== 'master' || leaseEnd === null || ctx.now < leaseEnd) return ctx;
-  return overrideContext<Context>(ctx, { now: leaseEnd - 1 }) as C;
+  return overrideHandlerContext<Context>(ctx, { now: leaseEnd - 1 }) as C;
 }
 
 const servesPastLease: LayerMutation = (part) => {
@@ -69,14 +69,14 @@ const servesPastLease: LayerMutation = (part) => {
     wrapMessageHandler(
       type,
       (handle) => (s, m, ctx) =>
-        handle(s, m, withUnexpiredLease<MessageContext>(castState<ReplicaState>(s), ctx)),
+        handle(s, m, withUnexpiredLease<MessageContext>(castLayerState<ReplicaState>(s), ctx)),
     ),
   );
   const timers = ['renew', 'hold', 'session'].map((name) =>
     wrapTimerHandler(
       name,
       (handle) => (s, ctx, key) =>
-        handle(s, withUnexpiredLease(castState<ReplicaState>(s), ctx), key),
+        handle(s, withUnexpiredLease(castLayerState<ReplicaState>(s), ctx), key),
     ),
   );
   const ignoreLeaseTimer = wrapTimerHandler('lease', () => () => undefined);
@@ -87,7 +87,7 @@ const servesPastLease: LayerMutation = (part) => {
 };
 
 const sameEpoch = wrapTimerHandler('takeOver', (handle) => (state, ctx, key) => {
-  const s = castState<ReplicaState>(state);
+  const s = castLayerState<ReplicaState>(state);
   const { database } = s.newest;
   s.newest = { ...s.newest, database: { ...database, epoch: Math.max(0, database.epoch - 1) } };
   handle(s, ctx, key);
@@ -95,11 +95,11 @@ const sameEpoch = wrapTimerHandler('takeOver', (handle) => (state, ctx, key) => 
 
 const noLockDelay = wrapTimerHandler('session', (handle) => (state, ctx, key) => {
   handle(state, ctx, key);
-  castState<ReplicaState>(state).freeAt = null;
+  castLayerState<ReplicaState>(state).freeAt = null;
 });
 
 const sameGeneration = wrapMessageHandler('ACQUIRE', (handle) => (state, m, ctx) => {
-  const s = castState<ReplicaState>(state);
+  const s = castLayerState<ReplicaState>(state);
   const { database } = s.stable;
   if (database.holder === null && database.generation > 0) {
     s.stable.database = { ...database, generation: database.generation - 1 };
@@ -108,14 +108,14 @@ const sameGeneration = wrapMessageHandler('ACQUIRE', (handle) => (state, m, ctx)
 });
 
 const evictsHolder = wrapMessageHandler('ACQUIRE', (handle) => (state, m, ctx) => {
-  const s = castState<ReplicaState>(state);
+  const s = castLayerState<ReplicaState>(state);
   s.stable.database = { ...s.stable.database, holder: null };
   handle(s, m, ctx);
 });
 
 const noJeopardy = wrapTimerHandler('clientLease', (handle) => (state, ctx, key) => {
   handle(state, ctx, key);
-  const { master, session, epoch } = castState<ClientState>(state);
+  const { master, session, epoch } = castLayerState<ClientState>(state);
   if (master !== null && session !== null)
     ctx.send(master, { type: 'ACQUIRE', ...{ session, epoch } });
 });
@@ -161,7 +161,7 @@ export const mutants: readonly Mutant[] = [
     'chubby-never-persists',
     'Replicas never write to disk.',
     ['M1', 'C2', 'C3', 'C1', 'liveness'],
-    wrapHandlerContexts(MESSAGE_TYPES, withoutPersistence),
+    wrapHandlerContexts(MESSAGE_TYPES, createContextWithoutPersistence),
   ),
   createClientMutant(
     'chubby-ignores-jeopardy',

@@ -3,13 +3,13 @@
  * Rules VR to WR cover voting and replication, which the paper leaves to its consensus protocol; TK
  * to CL come from the paper.
  */
-import type { ConditionValues } from '../../../engine/protocol';
+import type { RuleConditionValues } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/conditions';
 import { buildPseudocode } from '../../../sdk/ruleTable';
-import type { RuleCondition, RuleTable, RuleContext } from '../../../sdk/ruleTable';
+import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { getMajoritySize } from '../../shared/quorum';
-import { computeBackoff } from '../protocol/client';
-import type { ChubbyParams, ClientState, ReplicaState, SequencedCall } from '../protocol/types';
+import { computeRedirectBackoff } from '../protocol/client';
+import type { ChubbyParams, ChubbyClientState, ChubbyReplicaState, CallWithLockSequencer } from '../protocol/types';
 
 const CELL_SOURCE = 'Burrows 2006, section 2.1';
 const LEASE_SOURCE = 'Burrows 2006, section 2.1; the voting protocol is based on PaxosLease';
@@ -17,8 +17,8 @@ const SESSION_SOURCE = 'Burrows 2006, section 2.8';
 const FAILOVER_SOURCE = 'Burrows 2006, section 2.9';
 const LOCK_SOURCE = 'Burrows 2006, section 2.4';
 
-type ReplicaStep = RuleContext<ReplicaState, ChubbyParams>;
-type ClientStep = RuleContext<ClientState, ChubbyParams>;
+type ReplicaStep = RuleCaptionContext<ChubbyReplicaState, ChubbyParams>;
+type ClientStep = RuleCaptionContext<ChubbyClientState, ChubbyParams>;
 
 const IS_MASTER = 'role = master';
 const NOT_MASTER = 'role is not master';
@@ -50,8 +50,8 @@ const describeRejections =
 const describeSequencer =
   (text: string): RuleCondition =>
   (_, { message, before }) => {
-    const call = message as unknown as SequencedCall;
-    const { holder, generation } = (before as ReplicaState).stable.database;
+    const call = message as unknown as CallWithLockSequencer;
+    const { holder, generation } = (before as ChubbyReplicaState).stable.database;
     return {
       text,
       value: `${call.session}, ${call.generation}; ${formatPseudocodeValue(holder)}, ${generation}`,
@@ -83,27 +83,27 @@ const KEEPS_LEADING = { of: 'RN4', if: describeRejections('a majority accepts it
 const toMs = (us: number): number => Math.round(us) / 1000;
 
 /** Returns the durations, in milliseconds, that any caption may use as placeholders. */
-export const readDurations = ({ params }: RuleContext<unknown, ChubbyParams>): ConditionValues => ({
+export const getCaptionDurations = ({ params }: RuleCaptionContext<unknown, ChubbyParams>): RuleConditionValues => ({
   leaseMs: toMs(params.leaseUs),
   sessionLeaseMs: toMs(params.sessionLeaseUs),
   delayMs: toMs(params.lockDelayUs),
   graceMs: toMs(params.graceUs),
 });
 
-function readVotes({ step, after }: ReplicaStep): ConditionValues {
+function readVotes({ step, after }: ReplicaStep): RuleConditionValues {
   const count = step.world.candidates.length;
   const votes = after.votes.filter(({ granted }) => granted).length;
   return { ballot: after.ballot, votes, needed: getMajoritySize(count), count };
 }
 
-const readEpoch = ({ after }: ReplicaStep): ConditionValues => ({
+const readEpoch = ({ after }: ReplicaStep): RuleConditionValues => ({
   epoch: after.stable.database.epoch,
 });
-const readMaster = ({ after }: ReplicaStep): ConditionValues => ({
+const readMaster = ({ after }: ReplicaStep): RuleConditionValues => ({
   master: after.master ?? 'unknown',
 });
 
-export const ruleTable: RuleTable = {
+export const chubbyRuleTable: RuleTable = {
   ST1: {
     group: 'On replica start',
     source: CELL_SOURCE,
@@ -507,7 +507,7 @@ export const ruleTable: RuleTable = {
     caption:
       '{{from}} is not the master, so {{node}} waits {{waitMs}} ms before looking for the master again.',
     getValues: ({ before, params }: ClientStep) => ({
-      waitMs: toMs(computeBackoff(before, params)),
+      waitMs: toMs(computeRedirectBackoff(before, params)),
     }),
   },
   CS4: {
@@ -602,4 +602,4 @@ export const ruleTable: RuleTable = {
   },
 };
 
-export const rules = buildPseudocode(ruleTable);
+export const rules = buildPseudocode(chubbyRuleTable);

@@ -2,7 +2,7 @@
  * English text for Chubby. Captions state what happened and why, and never claim more than the step
  * did.
  */
-export const en: { readonly [key: string]: string } = {
+export const englishTexts: { readonly [key: string]: string } = {
   toWin: 'A replica becomes the master once a majority has voted for it.',
   'kind.replica': 'replica',
   'kind.client': 'client',

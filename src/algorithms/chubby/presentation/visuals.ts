@@ -12,16 +12,16 @@ import type {
   NodeKindStyle,
   MessageStyle,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
   WorldView,
 } from '../../../engine/protocol';
 import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quorum';
 import { findActiveMaster } from '../protocol/activeMaster';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
-import { readDurations, ruleTable } from './rules';
-import { en } from './texts';
-import type { ChubbyParams, ClientState, ReplicaState } from '../protocol/types';
+import { getCaptionDurations, chubbyRuleTable } from './rules';
+import { englishTexts } from './texts';
+import type { ChubbyParams, ChubbyClientState, ChubbyReplicaState } from '../protocol/types';
 
 function createStyle(
   word: string,
@@ -98,10 +98,10 @@ const ROUTINE_MESSAGES: readonly string[] = ['RENEW', 'RENEW_ACK'];
 // Returns the decorations drawn on a replica.
 
 function getReplicaDecorations(
-  s: ReplicaState,
+  s: ChubbyReplicaState,
   world: WorldView,
   node: NodeId,
-): readonly Decoration[] {
+): readonly NodeDecoration[] {
   const { leaseUs, lockDelayUs } = world.params as ChubbyParams;
   if (s.role === 'candidate') {
     const voteOf = (id: NodeId): 'yes' | 'no' | 'pending' => {
@@ -128,7 +128,7 @@ function getReplicaDecorations(
       ? [{ kind: 'backs', node: s.promisedTo, label: 'mark.promised' }]
       : [];
   }
-  const delay: readonly Decoration[] =
+  const delay: readonly NodeDecoration[] =
     s.freeAt === null
       ? []
       : [
@@ -158,7 +158,7 @@ function findMajorityPromiseEnd(
 ): { readonly untilUs: number; readonly clock: NodeId } | null {
   const ends = world.candidates.map((id) => {
     const { up, state, clock } = world.node(id);
-    const { promisedTo, promiseUntil } = state as ReplicaState;
+    const { promisedTo, promiseUntil } = state as ChubbyReplicaState;
     const isBound = up && promisedTo === master && promiseUntil !== null;
     return { id, promiseUntil, left: isBound ? Math.max(0, promiseUntil - clock.localUs) : 0 };
   });
@@ -176,7 +176,7 @@ function findBlockingLease(world: WorldView): BlockingLease | null {
   const live = world.candidates.filter((id) => world.node(id).up);
   const bound = live.flatMap((id) => {
     const { state, clock } = world.node(id);
-    const { promisedTo: of, promiseUntil: untilUs } = state as ReplicaState;
+    const { promisedTo: of, promiseUntil: untilUs } = state as ChubbyReplicaState;
     const left = untilUs === null ? 0 : untilUs - clock.localUs;
     return of === null || untilUs === null || left <= 0 ? [] : [{ id, of, untilUs, left }];
   });
@@ -186,7 +186,7 @@ function findBlockingLease(world: WorldView): BlockingLease | null {
   const { of, id: clock, untilUs } = last;
   const { up, state } = world.node(of);
   // The promises are votes for a current candidate, not a leftover lease.
-  if (up && (state as ReplicaState).role === 'candidate') return null;
+  if (up && (state as ChubbyReplicaState).role === 'candidate') return null;
   const { leaseUs: wholeUs } = world.params as ChubbyParams;
   return { what: 'held.lease', of, until: { untilUs, clock }, wholeUs, label: 'mark.held' };
 }
@@ -210,12 +210,12 @@ function findRestartWait({ candidates, node }: WorldView): LeaderlessExplanation
 }
 
 function getClientDecorations(
-  s: ClientState,
+  s: ChubbyClientState,
   world: WorldView,
   node: NodeId,
-): readonly Decoration[] {
+): readonly NodeDecoration[] {
   const { sessionLeaseUs, graceUs } = world.params as ChubbyParams;
-  const found: Decoration[] = [];
+  const found: NodeDecoration[] = [];
   if (s.master !== null) found.push({ kind: 'tie', to: s.master, label: 'mark.tie' });
   if (s.holds !== null) {
     const spent = isSequencerStale(s, world);
@@ -237,20 +237,20 @@ function getClientDecorations(
 }
 
 /** True if the cell would reject this client's sequencer. */
-function isSequencerStale({ holds, session }: ClientState, world: WorldView): boolean {
+function isSequencerStale({ holds, session }: ChubbyClientState, world: WorldView): boolean {
   const master = findActiveMaster(world)?.leader;
   if (master === undefined) return false;
-  const { generation, holder } = (world.node(master).state as ReplicaState).stable.database;
+  const { generation, holder } = (world.node(master).state as ChubbyReplicaState).stable.database;
   return generation !== holds || holder !== session;
 }
 
 /** Returns the time at which the master's lease for this client's session expires. */
 function findSessionLeaseEnd(
-  { master, session }: ClientState,
+  { master, session }: ChubbyClientState,
   world: WorldView,
 ): { readonly untilUs: number; readonly clock: NodeId } | null {
   if (master === null || !world.candidates.includes(master) || !world.node(master).up) return null;
-  const { leases } = world.node(master).state as ReplicaState;
+  const { leases } = world.node(master).state as ChubbyReplicaState;
   const lease = leases.find((one) => one.session === session);
   return lease === undefined ? null : { untilUs: lease.endUs, clock: master };
 }
@@ -264,7 +264,7 @@ function one(name: string, value: Json, durable = false) {
 const formatMs = (us: number | null): Json => (us === null ? null : `${us / 1000} ms`);
 
 function getReplicaVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const s = state as ReplicaState;
+  const s = state as ChubbyReplicaState;
   const { promisedBallot, acceptedMaster, acceptedBallot, version, database } = s.stable;
   return [
     one('promisedBallot', promisedBallot, true),
@@ -299,7 +299,7 @@ function getReplicaVariables(state: LayerState): ReturnType<Presentation['variab
 }
 
 function getClientVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const s = state as ClientState;
+  const s = state as ChubbyClientState;
   return [
     one('id', s.stable.id, true),
     one('status', s.status),
@@ -362,22 +362,22 @@ export const presentation: Presentation = {
   attemptWord: 'badge.ballot',
   leadsBy: 'why.votes',
   heldBy: findBlockingLease,
-  awaits: findRestartWait,
+  explainNoLeader: findRestartWait,
   badge: (state) => ({
     word: 'badge.epoch',
-    value: (state as ReplicaState).stable.database.epoch,
+    value: (state as ChubbyReplicaState).stable.database.epoch,
   }),
-  sentences: buildCaptionFunctions(ruleTable, readDurations),
+  sentences: buildCaptionFunctions(chubbyRuleTable, getCaptionDurations),
   variables: getReplicaVariables,
   keyVariables: ['generation', 'session', 'sequencer'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'client'
-      ? getClientDecorations(state as ClientState, world, node)
-      : getReplicaDecorations(state as ReplicaState, world, node),
+      ? getClientDecorations(state as ChubbyClientState, world, node)
+      : getReplicaDecorations(state as ChubbyReplicaState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
   },
   layout: 'tiers',
-  texts: { en: { ...en, ...buildCaptionTexts(ruleTable) } },
+  texts: { en: { ...englishTexts, ...buildCaptionTexts(chubbyRuleTable) } },
 };

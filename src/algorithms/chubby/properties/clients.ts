@@ -15,7 +15,7 @@ function findFirstCall({ effects }: Step): string | null {
   return null;
 }
 
-export const noCallsInJeopardy: Property = {
+export const noCallsInJeopardyProperty: Property = {
   id: 'C5',
   kind: 'MUST',
   claim: 'A client in jeopardy makes no lock or write calls until a master responds.',

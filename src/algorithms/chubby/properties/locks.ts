@@ -2,7 +2,7 @@
  * Chubby's lock properties: generation order (C2), fenced writes (C3), the lock-delay (C4) and its
  * protection against late writes (C7).
  */
-import type { ChubbyParams, SequencedCall } from '../protocol/types';
+import type { ChubbyParams, CallWithLockSequencer } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import {
   createViolation,
@@ -13,12 +13,12 @@ import {
 import type { RewindableValue } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
 import {
-  DURABILITY_ASSUMPTION,
-  explainClockDrift,
-  explainDiskWipe,
+  DURABILITY_ASSUMPTION_TEXT,
+  explainClockDriftViolation,
+  explainDiskWipeViolation,
   isActiveMaster,
   getLocalTime,
-  getParams,
+  getChubbyParams,
   getReplicaTransition,
   getSentMessages,
 } from './stateAccessors';
@@ -56,13 +56,13 @@ function checkGenerationOrder(
   return '';
 }
 
-export const increasingGenerations: Property = {
+export const increasingLockGenerationsProperty: Property = {
   id: 'C2',
   kind: 'MUST',
   claim:
     'Only one client holds the lock at a time, and each new holder gets a higher generation number.',
-  assumes: DURABILITY_ASSUMPTION,
-  unless: explainDiskWipe,
+  assumes: DURABILITY_ASSUMPTION_TEXT,
+  unless: explainDiskWipeViolation,
   source: 'Burrows 2006, section 2.4: the lock generation number',
   start: () => {
     const clientOf = createRewindableMap<number, NodeId>();
@@ -111,12 +111,12 @@ export const increasingGenerations: Property = {
   },
 };
 
-export const fencedWrites: Property = {
+export const fencedWritesProperty: Property = {
   id: 'C3',
   kind: 'MUST',
   claim: 'Once a newer lock holder has written, writes from older holders are rejected.',
-  assumes: DURABILITY_ASSUMPTION,
-  unless: explainDiskWipe,
+  assumes: DURABILITY_ASSUMPTION_TEXT,
+  unless: explainDiskWipeViolation,
   source: 'Burrows 2006, section 2.4: sequencers',
   start: () => {
     const spans = createRewindableValue<readonly GenerationRange[]>([]);
@@ -137,7 +137,7 @@ export const fencedWrites: Property = {
   },
 };
 
-export const lockDelayRespected: Property = {
+export const lockDelayRespectedProperty: Property = {
   id: 'C4',
   kind: 'MUST',
   claim:
@@ -175,7 +175,7 @@ export const lockDelayRespected: Property = {
         if (!isGrant || !isActiveMaster(after) || after.stable.database.holder === null)
           return null;
         const waitedUs = maxNow - (began ?? maxNow);
-        if (waitedUs >= getParams(step).lockDelayUs) return null;
+        if (waitedUs >= getChubbyParams(step).lockDelayUs) return null;
         const why = `${node} grants the lock only ${waitedUs / 1000} ms after the previous holder’s session expired`;
         return createViolation(step, why, [node]);
       },
@@ -183,7 +183,7 @@ export const lockDelayRespected: Property = {
   },
 };
 
-export const noLateWrites: Property = {
+export const noLateWritesProperty: Property = {
   id: 'C7',
   kind: 'IF',
   claim:
@@ -213,7 +213,7 @@ export const noLateWrites: Property = {
         if (step.event.kind !== 'deliver') return null;
         if (step.message?.type !== 'SET_CONTENTS' || !isActiveMaster(transition.before))
           return null;
-        const { generation, session } = step.message as unknown as SequencedCall;
+        const { generation, session } = step.message as unknown as CallWithLockSequencer;
         const { generation: newest, holder } = transition.before.stable.database;
         if (generation >= newest || holder === null) return null;
         // LOCK does not name a session, and is sent only once a majority has stored the grant. By
@@ -235,8 +235,8 @@ export const noLateWrites: Property = {
           (mistaken.now === true
             ? 'a client mistook a grant to an earlier session for a grant to its current one'
             : '') ||
-          explainClockDrift(faultStats, params) ||
-          explainDiskWipe(faultStats);
+          explainClockDriftViolation(faultStats, params) ||
+          explainDiskWipeViolation(faultStats);
         return { held: why === '', why };
       },
     });

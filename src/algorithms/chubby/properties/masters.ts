@@ -2,7 +2,7 @@
  * Chubby's master properties: one master per epoch (M1), one valid lease at a time (C1), and timely
  * election (C6).
  */
-import type { ChubbyParams, ReplicaState } from '../protocol/types';
+import type { ChubbyParams, ChubbyReplicaState } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import {
   createViolation,
@@ -14,21 +14,21 @@ import { createFailoverProperty } from '../../../properties/election/failover';
 import { findLargestLiveGroup } from '../../../properties/livenessAssumptions';
 import type { FaultStats, Property } from '../../../properties/types';
 import {
-  DURABILITY_ASSUMPTION,
-  explainClockDrift,
-  explainDiskWipe,
+  DURABILITY_ASSUMPTION_TEXT,
+  explainClockDriftViolation,
+  explainDiskWipeViolation,
   isActiveMaster,
   hasValidLease,
   getLocalTime,
   getReplicaTransition,
 } from './stateAccessors';
 
-export const oneMasterPerEpoch: Property = {
+export const oneMasterPerEpochProperty: Property = {
   id: 'M1',
   kind: 'MUST',
   claim: 'Each epoch has at most one master.',
-  assumes: DURABILITY_ASSUMPTION,
-  unless: explainDiskWipe,
+  assumes: DURABILITY_ASSUMPTION_TEXT,
+  unless: explainDiskWipeViolation,
   source: 'Burrows 2006, section 2.9: a new master picks a new epoch number',
   start: () => {
     const masterOf = createRewindableMap<number, string>();
@@ -51,7 +51,7 @@ export const oneMasterPerEpoch: Property = {
   },
 };
 
-export const oneValidLease: Property = {
+export const oneValidLeaseProperty: Property = {
   id: 'C1',
   kind: 'IF',
   claim: 'There are never two masters at the same time.',
@@ -76,7 +76,7 @@ export const oneValidLease: Property = {
         const { world } = step;
         const valid = masters.now.filter((id) => {
           const { up, state } = world.node(id);
-          return up && hasValidLease(state as ReplicaState, getLocalTime(step, id));
+          return up && hasValidLease(state as ChubbyReplicaState, getLocalTime(step, id));
         });
         if (valid.length < 2) return null;
         return createViolation(
@@ -87,7 +87,7 @@ export const oneValidLease: Property = {
       },
       assumed: (faultStats) => {
         const why =
-          explainClockDrift(faultStats, run.params as ChubbyParams) || explainDiskWipe(faultStats);
+          explainClockDriftViolation(faultStats, run.params as ChubbyParams) || explainDiskWipeViolation(faultStats);
         return { held: why === '', why };
       },
     });
@@ -96,7 +96,7 @@ export const oneValidLease: Property = {
 
 const CLIENT_REPLY_TYPES: readonly string[] = ['KEEPALIVE_REPLY', 'OPENED', 'LOCK', 'CONTENTS_SET'];
 
-export const noServiceAfterLease: Property = {
+export const noServiceAfterLeaseProperty: Property = {
   id: 'C8',
   kind: 'MUST',
   claim: 'A master does not serve clients after its lease has expired.',
@@ -146,10 +146,10 @@ function explainTimingFailure(params: ChubbyParams, faultStats: FaultStats): str
   if (backoffUs[1] - backoffUs[0] < 5 * (faultStats.delayUsMax + faultStats.writeUsMax)) {
     return 'the backoff range is too narrow to prevent repeated split votes';
   }
-  return explainClockDrift(faultStats, params);
+  return explainClockDriftViolation(faultStats, params);
 }
 
-export const masterEventuallyElected: Property = createFailoverProperty<ChubbyParams>({
+export const masterEventuallyElectedProperty: Property = createFailoverProperty<ChubbyParams>({
   id: 'C6',
   claim: 'A master is elected soon after the last fault.',
   assumes:

@@ -2,23 +2,23 @@
  * Typed accessors that Chubby's checkers use to read states and messages from a step, without
  * importing handlers.
  */
-import type { ChubbyMessages, ChubbyParams, ClientState, ReplicaState } from '../protocol/types';
+import type { ChubbyMessages, ChubbyParams, ChubbyClientState, ChubbyReplicaState } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
-import { findSends, readStepOfKind } from '../../../properties/steps';
-import type { SendFinder, NodeTransition } from '../../../properties/steps';
+import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/steps';
+import type { SentMessageFinder, NodeTransition } from '../../../properties/steps';
 
 /** Returns null unless a replica took the step. */
-export function getReplicaTransition(step: Step): NodeTransition<ReplicaState> | null {
-  return readStepOfKind<ReplicaState>(step, 'replica');
+export function getReplicaTransition(step: Step): NodeTransition<ChubbyReplicaState> | null {
+  return readNodeTransitionOfKind<ChubbyReplicaState>(step, 'replica');
 }
 
 /** Returns null unless a client took the step. */
-export function getClientTransition(step: Step): NodeTransition<ClientState> | null {
-  return readStepOfKind<ClientState>(step, 'client');
+export function getClientTransition(step: Step): NodeTransition<ChubbyClientState> | null {
+  return readNodeTransitionOfKind<ChubbyClientState>(step, 'client');
 }
 
-export function getParams(step: Step): ChubbyParams {
+export function getChubbyParams(step: Step): ChubbyParams {
   return step.params as ChubbyParams;
 }
 
@@ -28,22 +28,22 @@ export function getLocalTime({ world }: Step, node: NodeId): Micros {
 }
 
 /** True for a master whose lease has not expired by its own clock. */
-export function hasValidLease({ role, leaseEnd }: ReplicaState, now: Micros): boolean {
+export function hasValidLease({ role, leaseEnd }: ChubbyReplicaState, now: Micros): boolean {
   return role === 'master' && leaseEnd !== null && now < leaseEnd;
 }
 
 /**
  * True for a master that has committed its epoch. Checkers count it as a master from that point.
  */
-export function isActiveMaster({ role, stage }: ReplicaState): boolean {
+export function isActiveMaster({ role, stage }: ChubbyReplicaState): boolean {
   return role === 'master' && (stage === 'keepalives' || stage === 'open');
 }
 
 /** Returns the messages of one type sent in the step, excluding duplicates made by the network. */
-export const getSentMessages: SendFinder<ChubbyMessages> = findSends;
+export const getSentMessages: SentMessageFinder<ChubbyMessages> = findSentMessages;
 
 /** Explains how clock rates broke the lease assumption; returns '' if they did not. */
-export function explainClockDrift(faultStats: FaultStats, { marginPpm }: ChubbyParams): string {
+export function explainClockDriftViolation(faultStats: FaultStats, { marginPpm }: ChubbyParams): string {
   // Leases are safe only if the fastest clock rate divided by the slowest is at most 1 / (1 - drift
   // margin).
   if (faultStats.fastestPpm * (1_000_000 - marginPpm) > faultStats.slowestPpm * 1_000_000) {
@@ -52,10 +52,10 @@ export function explainClockDrift(faultStats: FaultStats, { marginPpm }: ChubbyP
   return '';
 }
 
-export const DURABILITY_ASSUMPTION =
+export const DURABILITY_ASSUMPTION_TEXT =
   'No disk is wiped, so promised ballots and the database survive every crash.';
 
 /** Explains why persisted promises cannot be trusted in this run; returns '' if they can. */
-export function explainDiskWipe({ wiped }: FaultStats): string {
+export function explainDiskWipeViolation({ wiped }: FaultStats): string {
   return wiped > 0 ? 'a disk was wiped, so a replica forgot its promises' : '';
 }

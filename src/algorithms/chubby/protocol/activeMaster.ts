@@ -4,7 +4,7 @@
  * ballot wins, because only that master can still write.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import type { ReplicaState } from './types';
+import type { ChubbyReplicaState } from './types';
 
 /** Returns the master with a valid lease and its ballot, or null if there is none. */
 export function findActiveMaster(
@@ -14,7 +14,7 @@ export function findActiveMaster(
   for (const id of world.candidates) {
     const node = world.node(id);
     if (!node.up) continue;
-    const { role, leaseEnd, ballot } = node.state as ReplicaState;
+    const { role, leaseEnd, ballot } = node.state as ChubbyReplicaState;
     if (role !== 'master' || leaseEnd === null || node.clock.localUs >= leaseEnd) continue;
     if (best === null || ballot > best.token) best = { leader: id, token: ballot };
   }

@@ -5,33 +5,33 @@
  * the client's own clock.
  */
 import type { Micros } from '../../../engine/protocol';
-import { givenAll } from '../../../sdk/conditions';
+import { recordConditionForRules } from '../../../sdk/conditions';
 import { applyDriftMargin } from './params';
 import { FAILOVER_EVENT } from './sessions';
-import { isBefore } from './voting';
+import { isBeforeDeadline } from './voting';
 import type {
   ChubbyParams,
-  ClientContext,
+  ClientHandlerContext,
   ClientMessageContext,
-  ClientState,
-  ContentsSet,
+  ChubbyClientState,
+  SetContentsReply,
   KeepAliveReply,
-  MasterReply,
+  MasterLookupReply,
   LockReply,
-  OpenReply,
-  SessionExpired,
-  WrongEpoch,
+  OpenSessionReply,
+  SessionExpiredReply,
+  WrongEpochReply,
 } from './types';
 
 /** A client starts without a session, so it first locates the master. */
-export function onClientStart(s: ClientState, ctx: ClientContext): void {
+export function onClientStart(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   ctx.rule('CS0');
   ctx.becomes('outside', 'started');
   locateMaster(s, ctx);
 }
 
 /** Sends WHO_IS_MASTER to the next replica in turn. */
-function locateMaster(s: ClientState, ctx: ClientContext): void {
+function locateMaster(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   const replicas = ctx.of('replica');
   const to = replicas[s.asked % replicas.length];
   if (to === undefined) return;
@@ -43,7 +43,7 @@ function locateMaster(s: ClientState, ctx: ClientContext): void {
 }
 
 /** No reply arrived in time. The replica may be down, so the client tries the next one. */
-export function onLookupTimeout(s: ClientState, ctx: ClientContext): void {
+export function onMasterLookupTimeout(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   locateMaster(s, ctx);
 }
 
@@ -51,27 +51,27 @@ export function onLookupTimeout(s: ClientState, ctx: ClientContext): void {
  * True for a reply to the current search, or a redirect from the presumed master. Acting on a stale or duplicate
  * reply would send a new request for each one, and the requests would multiply.
  */
-function isRelevantReply(s: ClientState, m: MasterReply, from: string): boolean {
+function isRelevantReply(s: ChubbyClientState, m: MasterLookupReply, from: string): boolean {
   if (s.seeking) return m.number === s.number;
   return from === s.master && m.master !== from && (m.number ?? s.number) === s.number;
 }
 
 /** True for a redirect that names no master, or that follows another: replicas disagree, so retrying at once would loop. */
-function shouldBackOff(s: ClientState, m: MasterReply): boolean {
+function shouldBackOff(s: ChubbyClientState, m: MasterLookupReply): boolean {
   return !s.seeking && (m.master === null || s.redirects > 0);
 }
 
 /** One retry interval, doubled with each further redirect up to four intervals. */
-export function computeBackoff({ redirects }: ClientState, { retryUs }: ChubbyParams): Micros {
+export function computeRedirectBackoff({ redirects }: ChubbyClientState, { retryUs }: ChubbyParams): Micros {
   return retryUs * (1 << Math.min(redirects, 2));
 }
 
-export function onMaster(s: ClientState, m: MasterReply, ctx: ClientMessageContext): void {
-  if (!givenAll(ctx, ['CS2', 'CS3', 'CS11'], isRelevantReply(s, m, ctx.from))) return;
+export function onMasterLookupReply(s: ChubbyClientState, m: MasterLookupReply, ctx: ClientMessageContext): void {
+  if (!recordConditionForRules(ctx, ['CS2', 'CS3', 'CS11'], isRelevantReply(s, m, ctx.from))) return;
   const { master } = m;
   const backsOff = shouldBackOff(s, m);
   if (ctx.when('CS11', backsOff)) {
-    ctx.setTimer('seek', computeBackoff(s, ctx.params));
+    ctx.setTimer('seek', computeRedirectBackoff(s, ctx.params));
     s.redirects += 1;
     s.master = null;
     s.awaited = null;
@@ -95,7 +95,7 @@ function computeOpenTimeout(tries: number, { retryUs }: ChubbyParams): Micros {
   return retryUs * (4 << Math.min(tries, 3));
 }
 
-function sendOpen(s: ClientState, ctx: ClientContext): void {
+function sendOpen(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   if (s.master === null) return;
   s.seeking = false;
   s.number += 1;
@@ -109,7 +109,7 @@ function sendOpen(s: ClientState, ctx: ClientContext): void {
  * The client always has one KeepAlive outstanding. The master replies when the lease is about to
  * expire.
  */
-function sendKeepAlive(s: ClientState, ctx: ClientContext): void {
+function sendKeepAlive(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   if (s.master === null || s.session === null) return;
   s.seeking = false;
   s.number += 1;
@@ -121,17 +121,17 @@ function sendKeepAlive(s: ClientState, ctx: ClientContext): void {
 
 /** When the request with this number was sent; null unless the client is still waiting for its reply. */
 function findSendTime(
-  { awaited }: ClientState,
+  { awaited }: ChubbyClientState,
   number: number,
   rule: string,
-  ctx: ClientContext,
+  ctx: ClientHandlerContext,
 ): Micros | null {
   const isAwaited = awaited?.number === number;
   ctx.given(rule, isAwaited, { number, awaited: awaited?.number ?? null });
   return isAwaited ? awaited.sentUs : null;
 }
 
-export function onOpened(s: ClientState, m: OpenReply, ctx: ClientMessageContext): void {
+export function onSessionOpened(s: ChubbyClientState, m: OpenSessionReply, ctx: ClientMessageContext): void {
   if (!ctx.given('CS4', s.session === null, { session: s.session })) return;
   const sentUs = findSendTime(s, m.number, 'CS4', ctx);
   if (sentUs === null) return;
@@ -158,7 +158,7 @@ function computeLocalLeaseEnd(sentUs: Micros, m: KeepAliveReply, params: ChubbyP
 }
 
 export function onKeepAliveReply(
-  s: ClientState,
+  s: ChubbyClientState,
   m: KeepAliveReply,
   ctx: ClientMessageContext,
 ): void {
@@ -174,7 +174,7 @@ export function onKeepAliveReply(
   extendLease(s, computeLocalLeaseEnd(sentUs, m, ctx.params), ctx);
   const { holds, resting } = s;
   const safe = isSafe(s, ctx.now);
-  if (givenAll(ctx, ['CL1', 'CL3'], safe, { safe })) {
+  if (recordConditionForRules(ctx, ['CL1', 'CL3'], safe, { safe })) {
     if (ctx.given('CL3', holds !== null, { holds })) sendSetContents(s, ctx);
     if (ctx.given('CL1', holds === null, { holds }) && ctx.given('CL1', !resting, { resting }))
       sendAcquire(s, ctx);
@@ -183,7 +183,7 @@ export function onKeepAliveReply(
   sendKeepAlive(s, ctx);
 }
 
-function extendLease(s: ClientState, leaseEnd: Micros, ctx: ClientMessageContext): void {
+function extendLease(s: ChubbyClientState, leaseEnd: Micros, ctx: ClientMessageContext): void {
   if (!ctx.given('CS7', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) return;
   s.leaseEnd = leaseEnd;
   ctx.setTimer('clientLease', leaseEnd - ctx.now);
@@ -199,12 +199,12 @@ function extendLease(s: ClientState, leaseEnd: Micros, ctx: ClientMessageContext
  * True if the client may make calls: it is not in jeopardy, and its lease is valid by its own
  * clock.
  */
-function isSafe(s: ClientState, now: Micros): boolean {
-  return s.status === 'safe' && isBefore(now, s.leaseEnd);
+function isSafe(s: ChubbyClientState, now: Micros): boolean {
+  return s.status === 'safe' && isBeforeDeadline(now, s.leaseEnd);
 }
 
 /** When the local lease expires, the session is in jeopardy until a master extends it. */
-export function onClientLeaseTimeout(s: ClientState, ctx: ClientContext): void {
+export function onClientLeaseTimeout(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   if (s.leaseEnd === null || !ctx.given('CS6', s.status === 'safe', { status: s.status })) return;
   if (!ctx.when('CS6', ctx.now >= s.leaseEnd, { now: ctx.now, leaseEnd: s.leaseEnd })) {
     ctx.setTimer('clientLease', s.leaseEnd - ctx.now);
@@ -219,7 +219,7 @@ export function onClientLeaseTimeout(s: ClientState, ctx: ClientContext): void {
   if (ctx.given('CS1', !s.seeking)) locateMaster(s, ctx);
 }
 
-export function onGraceTimeout(s: ClientState, ctx: ClientContext): void {
+export function onGracePeriodTimeout(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   if (s.graceEnd === null || !ctx.given('CS8', s.status === 'jeopardy', { status: s.status }))
     return;
   if (!ctx.when('CS8', ctx.now >= s.graceEnd, { now: ctx.now, graceEnd: s.graceEnd })) {
@@ -230,7 +230,7 @@ export function onGraceTimeout(s: ClientState, ctx: ClientContext): void {
 }
 
 /** Drops the session, the lock and the cached data, then starts over by locating the master. */
-function expireSession(s: ClientState, why: string, ctx: ClientContext): void {
+function expireSession(s: ChubbyClientState, why: string, ctx: ClientHandlerContext): void {
   s.status = 'expired';
   s.session = null;
   s.leaseEnd = null;
@@ -247,8 +247,8 @@ function expireSession(s: ClientState, why: string, ctx: ClientContext): void {
 }
 
 export function onSessionExpired(
-  s: ClientState,
-  m: SessionExpired,
+  s: ChubbyClientState,
+  m: SessionExpiredReply,
   ctx: ClientMessageContext,
 ): void {
   if (!ctx.when('CS9', m.session === s.session, { reported: m.session, session: s.session }))
@@ -257,7 +257,7 @@ export function onSessionExpired(
 }
 
 /** A new master has taken over, so the client resends its KeepAlive with the new epoch. */
-export function onWrongEpoch(s: ClientState, m: WrongEpoch, ctx: ClientMessageContext): void {
+export function onWrongEpoch(s: ChubbyClientState, m: WrongEpochReply, ctx: ClientMessageContext): void {
   if (!ctx.given('CS10', s.session !== null, { session: s.session })) return;
   if (!ctx.when('CS10', m.epoch > s.epoch, { epoch: m.epoch, mine: s.epoch })) return;
   s.epoch = m.epoch;
@@ -265,7 +265,7 @@ export function onWrongEpoch(s: ClientState, m: WrongEpoch, ctx: ClientMessageCo
 }
 
 
-function sendAcquire(s: ClientState, ctx: ClientContext): void {
+function sendAcquire(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   const { master, session, epoch } = s;
   const canCall = master !== null && session !== null;
   ctx.when('CL1', canCall, { master });
@@ -276,11 +276,11 @@ function sendAcquire(s: ClientState, ctx: ClientContext): void {
  * True if the reply grants the lock, and the client has a session and does not already hold the
  * lock.
  */
-function isGranted(s: ClientState, m: LockReply): boolean {
+function isGranted(s: ChubbyClientState, m: LockReply): boolean {
   return m.generation !== null && s.session !== null && s.holds === null;
 }
 
-export function onLock(s: ClientState, m: LockReply, ctx: ClientMessageContext): void {
+export function onLockReply(s: ChubbyClientState, m: LockReply, ctx: ClientMessageContext): void {
   if (!ctx.when('CL2', isGranted(s, m), { generation: m.generation })) {
     if (s.holds === null) s.primary = m.holder;
     return;
@@ -293,14 +293,14 @@ export function onLock(s: ClientState, m: LockReply, ctx: ClientMessageContext):
 }
 
 /** The primary writes its name to the file, with the sequencer as proof that it holds the lock. */
-function sendSetContents(s: ClientState, ctx: ClientContext): void {
+function sendSetContents(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   const { master, session, epoch, holds } = s;
   const canCall = master !== null && session !== null && holds !== null;
   ctx.when('CL3', canCall, { master });
   if (canCall) ctx.send(master, { type: 'SET_CONTENTS', session, epoch, generation: holds });
 }
 
-export function onContentsSet(s: ClientState, m: ContentsSet, ctx: ClientMessageContext): void {
+export function onSetContentsReply(s: ChubbyClientState, m: SetContentsReply, ctx: ClientMessageContext): void {
   const { generation, done } = m;
   if (!ctx.given('CL4', generation === s.holds, { generation, sequencer: s.holds })) return;
   if (!ctx.when('CL4', !done, { done })) {
@@ -312,7 +312,7 @@ export function onContentsSet(s: ClientState, m: ContentsSet, ctx: ClientMessage
 }
 
 /** Handles the user action that releases the lock. */
-export function releaseLock(s: ClientState, _args: unknown, ctx: ClientContext): void {
+export function releaseLock(s: ChubbyClientState, _args: unknown, ctx: ClientHandlerContext): void {
   const { master, session, epoch, holds } = s;
   ctx.given('CL4', holds !== null, { holds });
   if (holds === null) return ctx.refuse('nothingHeld');

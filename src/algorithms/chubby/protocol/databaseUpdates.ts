@@ -4,53 +4,53 @@
  * majority has stored it.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { writeDatabase } from './renewalAndReplication';
+import { persistAndReplicateDatabase } from './renewalAndReplication';
 import {
   LOCK_FREE_EVENT,
-  admitCall,
-  checkMaster,
-  grantLease,
+  admitClientCall,
+  requireMasterOrRedirect,
+  grantSessionLease,
   findSessionLease,
   resumeServiceIfAllAcked,
   notifyAllSessions,
 } from './sessions';
-import { isBefore } from './voting';
+import { isBeforeDeadline } from './voting';
 import type {
-  SessionCall,
-  Database,
+  AcquireLockRequest,
+  ChubbyDatabase,
   SessionLease,
-  OpenRequest,
-  ReplicaContext,
+  OpenSessionRequest,
+  ReplicaHandlerContext,
   ReplicaMessageContext,
-  ReplicaState,
-  SequencedCall,
+  ChubbyReplicaState,
+  CallWithLockSequencer,
 } from './types';
 
 /** A new master first writes a new epoch on top of the newest database among its voters. */
-export function onTakeOver(s: ReplicaState, ctx: ReplicaContext): void {
+export function onMasterTakeover(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   if (!ctx.when('TK1', s.stage === 'elected', { stage: s.stage })) return;
   const { version, database } = s.newest;
   s.stage = 'epoch';
   s.stable.version = version;
-  writeDatabase(s, { ...database, epoch: database.epoch + 1 }, null, ctx);
+  persistAndReplicateDatabase(s, { ...database, epoch: database.epoch + 1 }, null, ctx);
 }
 
-export function onOpen(s: ReplicaState, m: OpenRequest, ctx: ReplicaMessageContext): void {
-  if (!checkMaster(s, m.number, ['SE8'], ctx)) return;
+export function onOpenSession(s: ChubbyReplicaState, m: OpenSessionRequest, ctx: ReplicaMessageContext): void {
+  if (!requireMasterOrRedirect(s, m.number, ['SE8'], ctx)) return;
   if (!ctx.when('SE8', s.stage === 'open', { stage: s.stage })) return;
   const { database } = s.stable;
   const session = database.lastSession + 1;
   const client = ctx.from;
-  grantLease(s, { session, client }, true, ctx);
+  grantSessionLease(s, { session, client }, true, ctx);
   const sessions = [...database.sessions, { session, client }];
   const { epoch } = database;
   const leaseLen = ctx.params.sessionLeaseUs;
   const message = { type: 'OPENED', number: m.number, session, epoch, leaseLen } as const;
-  writeDatabase(s, { ...database, lastSession: session, sessions }, { to: client, message }, ctx);
+  persistAndReplicateDatabase(s, { ...database, lastSession: session, sessions }, { to: client, message }, ctx);
 }
 
 /** Ends a session whose lease has expired. If the session held the lock, the lock-delay starts. */
-export function onSessionTimeout(s: ReplicaState, ctx: ReplicaContext, key: string): void {
+export function onSessionTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext, key: string): void {
   const lease = findSessionLease(s, Number(key));
   if (lease === undefined) return;
   if (!ctx.when('SE9', ctx.now >= lease.endUs, { now: ctx.now, endUs: lease.endUs })) {
@@ -60,7 +60,7 @@ export function onSessionTimeout(s: ReplicaState, ctx: ReplicaContext, key: stri
   endSession(s, lease, ctx);
 }
 
-function endSession(s: ReplicaState, { session, client }: SessionLease, ctx: ReplicaContext): void {
+function endSession(s: ChubbyReplicaState, { session, client }: SessionLease, ctx: ReplicaHandlerContext): void {
   const { database } = s.stable;
   s.leases = s.leases.filter((one) => one.session !== session);
   ctx.cancelTimer('hold', String(session));
@@ -69,29 +69,29 @@ function endSession(s: ReplicaState, { session, client }: SessionLease, ctx: Rep
   const message = { type: 'SESSION_EXPIRED', session } as const;
   const answer = { to: client, message };
   if (!ctx.when('LK6', database.holder === session, { holder: database.holder, session })) {
-    writeDatabase(s, { ...database, sessions }, answer, ctx);
+    persistAndReplicateDatabase(s, { ...database, sessions }, answer, ctx);
     return;
   }
   const delayUs = ctx.params.lockDelayUs;
   s.freeAt = ctx.now + delayUs;
   ctx.setTimer('lockDelay', delayUs);
   const lost = { ...database, sessions, holder: null, delayed: true, primary: null };
-  writeDatabase(s, lost, answer, ctx);
+  persistAndReplicateDatabase(s, lost, answer, ctx);
 }
 
 /** True during the lock-delay that follows the expiry of the holder's session. */
-export function isLockDelayActive(s: ReplicaState, now: number): boolean {
-  return s.stable.database.delayed && isBefore(now, s.freeAt);
+export function isLockDelayActive(s: ChubbyReplicaState, now: number): boolean {
+  return s.stable.database.delayed && isBeforeDeadline(now, s.freeAt);
 }
 
 /** True if the session already holds the lock, or the lock is free with no lock-delay. */
-function canAcquire(s: ReplicaState, session: number, now: number): boolean {
+function canAcquire(s: ChubbyReplicaState, session: number, now: number): boolean {
   const { holder } = s.stable.database;
   return holder === session || (holder === null && !isLockDelayActive(s, now));
 }
 
-export function onAcquire(s: ReplicaState, m: SessionCall, ctx: ReplicaMessageContext): void {
-  if (!admitCall(s, m, ['LK1', 'LK2'], ctx)) return;
+export function onAcquireLock(s: ChubbyReplicaState, m: AcquireLockRequest, ctx: ReplicaMessageContext): void {
+  if (!admitClientCall(s, m, ['LK1', 'LK2'], ctx)) return;
   const { database } = s.stable;
   const isAvailable = canAcquire(s, m.session, ctx.now);
   if (ctx.when('LK2', !isAvailable, { isAvailable })) {
@@ -108,20 +108,20 @@ export function onAcquire(s: ReplicaState, m: SessionCall, ctx: ReplicaMessageCo
   ctx.cancelTimer('lockDelay');
   const message = { type: 'LOCK', generation, holder: ctx.from } as const;
   const taken = { ...database, generation, holder: m.session, delayed: false };
-  writeDatabase(s, taken, { to: ctx.from, message }, ctx);
+  persistAndReplicateDatabase(s, taken, { to: ctx.from, message }, ctx);
 }
 
-function findSessionClient(database: Database, session: number | null): NodeId | null {
+function findSessionClient(database: ChubbyDatabase, session: number | null): NodeId | null {
   return database.sessions.find((one) => one.session === session)?.client ?? null;
 }
 
 /** True if the sequencer matches the lock's current generation and holder. */
-function isSequencerValid({ holder, generation }: Database, m: SequencedCall): boolean {
+function isSequencerValid({ holder, generation }: ChubbyDatabase, m: CallWithLockSequencer): boolean {
   return holder === m.session && generation === m.generation;
 }
 
-export function onSetContents(s: ReplicaState, m: SequencedCall, ctx: ReplicaMessageContext): void {
-  if (!admitCall(s, m, ['LK2', 'LK3'], ctx, false)) return;
+export function onSetFileContents(s: ChubbyReplicaState, m: CallWithLockSequencer, ctx: ReplicaMessageContext): void {
+  if (!admitClientCall(s, m, ['LK2', 'LK3'], ctx, false)) return;
   const { database } = s.stable;
   const { generation } = m;
   const valid = isSequencerValid(database, m);
@@ -131,20 +131,20 @@ export function onSetContents(s: ReplicaState, m: SequencedCall, ctx: ReplicaMes
   if (!ctx.when('LK3', valid, { valid })) return;
   const message = { type: 'CONTENTS_SET', generation, done: true } as const;
   const answer = { to: ctx.from, message };
-  writeDatabase(s, { ...database, primary: ctx.from, writtenBy: generation }, answer, ctx);
+  persistAndReplicateDatabase(s, { ...database, primary: ctx.from, writtenBy: generation }, answer, ctx);
 }
 
 /** After an explicit release, the lock is available immediately, with no lock-delay. */
-export function onRelease(s: ReplicaState, m: SequencedCall, ctx: ReplicaMessageContext): void {
-  if (!admitCall(s, m, ['LK5'], ctx)) return;
+export function onReleaseLock(s: ChubbyReplicaState, m: CallWithLockSequencer, ctx: ReplicaMessageContext): void {
+  if (!admitClientCall(s, m, ['LK5'], ctx)) return;
   const valid = isSequencerValid(s.stable.database, m);
   if (!ctx.when('LK5', valid, { valid })) return;
   notifyAllSessions(s, LOCK_FREE_EVENT, ctx);
-  writeDatabase(s, { ...s.stable.database, holder: null, primary: null }, null, ctx);
+  persistAndReplicateDatabase(s, { ...s.stable.database, holder: null, primary: null }, null, ctx);
 }
 
 /** When the lock-delay ends, notifies all sessions that they may request the lock again. */
-export function onLockDelayTimeout(s: ReplicaState, ctx: ReplicaContext): void {
+export function onLockDelayTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   if (s.freeAt === null) return;
   if (!ctx.when('LK7', ctx.now >= s.freeAt, { now: ctx.now, freeAt: s.freeAt })) {
     ctx.setTimer('lockDelay', s.freeAt - ctx.now);

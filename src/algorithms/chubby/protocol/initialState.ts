@@ -3,16 +3,16 @@
  * first ballot and has stored its epoch. Clients start normally.
  */
 import type { InitialState } from '../../../engine/protocol';
-import { broadcastRenew, computeLeaseEnd, computeNextBallot, onStart, makePromise } from './voting';
-import type { ReplicaContext, ReplicaState } from './types';
+import { broadcastLeaseRenewal, computeLeaseEnd, computeNextBallot, onReplicaStart, makeLeasePromise } from './voting';
+import type { ReplicaHandlerContext, ChubbyReplicaState } from './types';
 
 export function onInitialState(
-  s: ReplicaState,
+  s: ChubbyReplicaState,
   { leader }: InitialState,
-  ctx: ReplicaContext,
+  ctx: ReplicaHandlerContext,
 ): void {
   if (leader === null) {
-    onStart(s, ctx);
+    onReplicaStart(s, ctx);
     return;
   }
   ctx.rule('ST4');
@@ -24,7 +24,7 @@ export function onInitialState(
   s.stable.acceptedBallot = ballot;
   s.stable.version = 1;
   s.stable.database = { ...s.stable.database, epoch: 1 };
-  makePromise(s, leader, ctx);
+  makeLeasePromise(s, leader, ctx);
   ctx.believes(leader, ballot);
   if (leader === ctx.self) {
     s.role = 'master';
@@ -36,7 +36,7 @@ export function onInitialState(
     ctx.becomes('master', 'seated');
     ctx.cancelTimer('promise');
     ctx.setTimer('lease', s.leaseEnd - ctx.now);
-    broadcastRenew(s, ctx);
+    broadcastLeaseRenewal(s, ctx);
   } else {
     ctx.becomes('replica', 'seated');
   }

@@ -9,43 +9,43 @@ import { INTER_REPLICA_MESSAGES, MESSAGES_TO_CLIENTS, MESSAGES_TO_REPLICAS } fro
 import * as renewing from './renewalAndReplication';
 import { onInitialState } from './initialState';
 import * as sessions from './sessions';
-import { copyClient, copyReplica, initClient, initReplica } from './state';
+import { copyClientState, copyReplicaState, createClientState, createReplicaState } from './state';
 import type {
   ChubbyParams,
   ClientMessages,
-  ClientState,
-  ClientTimer,
-  ReplicaContext,
+  ChubbyClientState,
+  ClientTimerName,
+  ReplicaHandlerContext,
   ReplicaMessageContext,
   ReplicaMessages,
-  ReplicaState,
-  ReplicaTimer,
+  ChubbyReplicaState,
+  ReplicaTimerName,
 } from './types';
 import * as voting from './voting';
 
 /** Wraps a handler so that a master whose lease has expired steps down before the handler runs. */
 function withLeaseCheck<A extends readonly unknown[]>(
-  handle: (s: ReplicaState, ...rest: A) => void,
+  handle: (s: ChubbyReplicaState, ...rest: A) => void,
   ctxIndex: 0 | 1,
-): (s: ReplicaState, ...rest: A) => void {
+): (s: ChubbyReplicaState, ...rest: A) => void {
   return (s, ...rest) => {
-    voting.stepDownIfLeaseExpired(s, rest[ctxIndex] as ReplicaContext);
+    voting.stepDownIfLeaseExpired(s, rest[ctxIndex] as ReplicaHandlerContext);
     handle(s, ...rest);
   };
 }
 
-type OnMessage<M> = (s: ReplicaState, message: M, ctx: ReplicaMessageContext) => void;
+type OnMessage<M> = (s: ChubbyReplicaState, message: M, ctx: ReplicaMessageContext) => void;
 
 const guardMessage = <M>(handle: OnMessage<M>): OnMessage<M> => withLeaseCheck(handle, 1);
 
-type OnTimer = (s: ReplicaState, ctx: ReplicaContext, key: string) => void;
+type OnTimer = (s: ChubbyReplicaState, ctx: ReplicaHandlerContext, key: string) => void;
 
 const guardTimer = (handle: OnTimer): OnTimer => withLeaseCheck(handle, 0);
 
 export const replicaLayer: ProtocolLayer<
-  ReplicaState,
+  ChubbyReplicaState,
   ReplicaMessages,
-  ReplicaTimer,
+  ReplicaTimerName,
   ChubbyParams
 > = {
   messages: { ...INTER_REPLICA_MESSAGES, ...MESSAGES_TO_REPLICAS },
@@ -62,60 +62,60 @@ export const replicaLayer: ProtocolLayer<
     'lockDelay',
   ],
   suspect: 'backoff',
-  init: initReplica,
-  copyState: copyReplica,
-  onStart: voting.onStart,
-  onRestart: voting.onRestart,
+  init: createReplicaState,
+  copyState: copyReplicaState,
+  onStart: voting.onReplicaStart,
+  onRestart: voting.onReplicaRestart,
   onInitialState,
   on: {
-    VOTE_REQ: guardMessage(voting.onVoteReq),
+    VOTE_REQ: guardMessage(voting.onVoteRequest),
     VOTE: guardMessage(voting.onVote),
-    RENEW: guardMessage(renewing.onRenew),
-    RENEW_ACK: guardMessage(renewing.onRenewAck),
-    WRITE: guardMessage(renewing.onWrite),
+    RENEW: guardMessage(renewing.onRenewLease),
+    RENEW_ACK: guardMessage(renewing.onRenewLeaseAck),
+    WRITE: guardMessage(renewing.onReplicatedWrite),
     WRITE_ACK: guardMessage(renewing.onWriteAck),
     WHO_IS_MASTER: guardMessage(sessions.onWhoIsMaster),
-    OPEN: guardMessage(changing.onOpen),
+    OPEN: guardMessage(changing.onOpenSession),
     KEEPALIVE: guardMessage(sessions.onKeepAlive),
-    ACQUIRE: guardMessage(changing.onAcquire),
-    SET_CONTENTS: guardMessage(changing.onSetContents),
-    RELEASE: guardMessage(changing.onRelease),
+    ACQUIRE: guardMessage(changing.onAcquireLock),
+    SET_CONTENTS: guardMessage(changing.onSetFileContents),
+    RELEASE: guardMessage(changing.onReleaseLock),
   },
   timeouts: {
-    backoff: guardTimer(voting.onBackoffTimeout),
+    backoff: guardTimer(voting.onElectionBackoffTimeout),
     promise: guardTimer(voting.onPromiseTimeout),
     wait: guardTimer(voting.onRestartWaitTimeout),
     lease: guardTimer(voting.onLeaseTimeout),
-    renew: guardTimer(renewing.onRenewDue),
-    takeOver: guardTimer(changing.onTakeOver),
-    hold: guardTimer(sessions.onHoldTimeout),
+    renew: guardTimer(renewing.onLeaseRenewalDue),
+    takeOver: guardTimer(changing.onMasterTakeover),
+    hold: guardTimer(sessions.onKeepAliveHoldTimeout),
     session: guardTimer(changing.onSessionTimeout),
     lockDelay: guardTimer(changing.onLockDelayTimeout),
   },
 };
 
-export const clientLayer: ProtocolLayer<ClientState, ClientMessages, ClientTimer, ChubbyParams> = {
+export const clientLayer: ProtocolLayer<ChubbyClientState, ClientMessages, ClientTimerName, ChubbyParams> = {
   messages: MESSAGES_TO_CLIENTS,
   sends: MESSAGES_TO_REPLICAS,
   timers: ['seek', 'clientLease', 'grace'],
   suspect: 'seek',
-  init: initClient,
-  copyState: copyClient,
+  init: createClientState,
+  copyState: copyClientState,
   onStart: client.onClientStart,
   onRestart: client.onClientStart,
   on: {
-    MASTER: client.onMaster,
-    OPENED: client.onOpened,
+    MASTER: client.onMasterLookupReply,
+    OPENED: client.onSessionOpened,
     KEEPALIVE_REPLY: client.onKeepAliveReply,
     WRONG_EPOCH: client.onWrongEpoch,
     SESSION_EXPIRED: client.onSessionExpired,
-    LOCK: client.onLock,
-    CONTENTS_SET: client.onContentsSet,
+    LOCK: client.onLockReply,
+    CONTENTS_SET: client.onSetContentsReply,
   },
   timeouts: {
-    seek: client.onLookupTimeout,
+    seek: client.onMasterLookupTimeout,
     clientLease: client.onClientLeaseTimeout,
-    grace: client.onGraceTimeout,
+    grace: client.onGracePeriodTimeout,
   },
   actions: {
     release: (s, args: Json, ctx) => {

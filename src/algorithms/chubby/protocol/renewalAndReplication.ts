@@ -8,28 +8,28 @@ import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quoru
 import { onWriteCommitted } from './sessions';
 import { pickDatabaseFields } from './state';
 import {
-  broadcastRenew,
-  hasPromisedAnother,
+  broadcastLeaseRenewal,
+  hasPromisedAnotherNode,
   computeLeaseEnd,
-  makePromise,
+  makeLeasePromise,
   startElection,
   clearMasterState,
 } from './voting';
 import type {
-  PendingReply,
-  Database,
-  Renew,
-  RenewAck,
-  ReplicaContext,
+  ReplyAwaitingCommit,
+  ChubbyDatabase,
+  RenewLeaseMessage,
+  RenewLeaseAck,
+  ReplicaHandlerContext,
   ReplicaMessageContext,
-  ReplicaState,
-  WriteRequest,
+  ChubbyReplicaState,
+  ReplicaWriteRequest,
   WriteAck,
 } from './types';
 
-export function onRenewDue(s: ReplicaState, ctx: ReplicaContext): void {
+export function onLeaseRenewalDue(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   if (!ctx.when('RN1', s.role === 'master', { role: s.role })) return;
-  broadcastRenew(s, ctx);
+  broadcastLeaseRenewal(s, ctx);
   // In a single-replica cell, the master alone is a majority.
   extendLease(s, ctx);
 }
@@ -38,11 +38,11 @@ export function onRenewDue(s: ReplicaState, ctx: ReplicaContext): void {
  * True unless the replica has an active promise to another node. A replica that saw a higher ballot
  * in a failed election still follows the master, but rejects its writes.
  */
-function canFollow(s: ReplicaState, from: NodeId, now: number): boolean {
-  return !hasPromisedAnother(s, from, now);
+function canFollow(s: ChubbyReplicaState, from: NodeId, now: number): boolean {
+  return !hasPromisedAnotherNode(s, from, now);
 }
 
-export function onRenew(s: ReplicaState, m: Renew, ctx: ReplicaMessageContext): void {
+export function onRenewLease(s: ChubbyReplicaState, m: RenewLeaseMessage, ctx: ReplicaMessageContext): void {
   s.heard = Math.max(s.heard, m.ballot);
   if (!ctx.when('RN2', canFollow(s, ctx.from, ctx.now), { promisedTo: s.promisedTo })) return;
   if (s.role === 'candidate') {
@@ -50,7 +50,7 @@ export function onRenew(s: ReplicaState, m: Renew, ctx: ReplicaMessageContext): 
     ctx.becomes('replica', 'follows');
   }
   s.master = ctx.from;
-  makePromise(s, ctx.from, ctx);
+  makeLeasePromise(s, ctx.from, ctx);
   ctx.believes(ctx.from, m.ballot);
   const isNew = m.ballot > s.stable.promisedBallot;
   if (isNew) {
@@ -64,7 +64,7 @@ export function onRenew(s: ReplicaState, m: Renew, ctx: ReplicaMessageContext): 
 }
 
 /** Returns the renewal rounds with this acknowledgment added to its round. */
-function addRenewAck(s: ReplicaState, m: RenewAck, from: NodeId): ReplicaState['rounds'] {
+function addRenewAck(s: ChubbyReplicaState, m: RenewLeaseAck, from: NodeId): ChubbyReplicaState['rounds'] {
   return s.rounds.map((one) =>
     one.round === m.round && !one.acks.includes(from) ? { ...one, acks: [...one.acks, from] } : one,
   );
@@ -72,10 +72,10 @@ function addRenewAck(s: ReplicaState, m: RenewAck, from: NodeId): ReplicaState['
 
 /** True if this replica is the master and the acknowledgment is for its ballot. */
 function isAckForCurrentBallot(
-  s: ReplicaState,
+  s: ChubbyReplicaState,
   b: number,
   rule: string,
-  ctx: ReplicaContext,
+  ctx: ReplicaHandlerContext,
 ): boolean {
   const { role, ballot } = s;
   return (
@@ -83,7 +83,7 @@ function isAckForCurrentBallot(
   );
 }
 
-export function onRenewAck(s: ReplicaState, m: RenewAck, ctx: ReplicaMessageContext): void {
+export function onRenewLeaseAck(s: ChubbyReplicaState, m: RenewLeaseAck, ctx: ReplicaMessageContext): void {
   if (!isAckForCurrentBallot(s, m.ballot, 'RN4', ctx)) return;
   s.heard = Math.max(s.heard, m.promised);
   s.beyond = updateRejectors(s, m, ctx.from);
@@ -105,14 +105,14 @@ export function onRenewAck(s: ReplicaState, m: RenewAck, ctx: ReplicaMessageCont
 }
 
 /** Returns the replicas that reject this master's writes, updated with this acknowledgment. */
-function updateRejectors(s: ReplicaState, m: RenewAck, from: NodeId): readonly NodeId[] {
+function updateRejectors(s: ChubbyReplicaState, m: RenewLeaseAck, from: NodeId): readonly NodeId[] {
   const others = s.beyond.filter((id) => id !== from);
   return m.promised > s.ballot ? [...others, from] : others;
 }
 
 /** True if the replicas that still accept this master's writes are not a majority. */
 function hasLostWriteQuorum(
-  { beyond }: Pick<ReplicaState, 'beyond'>,
+  { beyond }: Pick<ChubbyReplicaState, 'beyond'>,
   all: readonly NodeId[],
 ): boolean {
   return beyond.length > all.length - getMajoritySize(all.length);
@@ -120,9 +120,9 @@ function hasLostWriteQuorum(
 
 /** Returns the newest renewal round that a majority has acknowledged. */
 function findNewestAckedRound(
-  s: ReplicaState,
+  s: ChubbyReplicaState,
   all: readonly NodeId[],
-): ReplicaState['rounds'][number] | null {
+): ChubbyReplicaState['rounds'][number] | null {
   const done = s.rounds.filter(({ acks }) => acks.length >= getMajoritySize(all.length));
   return done.at(-1) ?? null;
 }
@@ -131,7 +131,7 @@ function findNewestAckedRound(
  * Once a majority acknowledges a round, the lease is extended, measured from the time the round was
  * sent.
  */
-function extendLease(s: ReplicaState, ctx: ReplicaContext): void {
+function extendLease(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   const done = findNewestAckedRound(s, ctx.all);
   ctx.given('RN3', done !== null, { round: done?.round ?? null });
   if (done === null) return;
@@ -144,7 +144,7 @@ function extendLease(s: ReplicaState, ctx: ReplicaContext): void {
 }
 
 
-function createWriteMessage(s: ReplicaState): { readonly type: 'WRITE' } & WriteRequest {
+function createWriteMessage(s: ChubbyReplicaState): { readonly type: 'WRITE' } & ReplicaWriteRequest {
   const { version, database } = s.stable;
   return { type: 'WRITE', ballot: s.ballot, version, ...pickDatabaseFields(database) };
 }
@@ -154,11 +154,11 @@ function createWriteMessage(s: ReplicaState): { readonly type: 'WRITE' } & Write
  * stored it. Call this at most once per step, and last, because anything after it would wait for
  * the disk.
  */
-export function writeDatabase(
-  s: ReplicaState,
-  database: Database,
-  answer: Omit<PendingReply, 'version'> | null,
-  ctx: ReplicaContext,
+export function persistAndReplicateDatabase(
+  s: ChubbyReplicaState,
+  database: ChubbyDatabase,
+  answer: Omit<ReplyAwaitingCommit, 'version'> | null,
+  ctx: ReplicaHandlerContext,
 ): void {
   ctx.rule('WR1');
   const version = s.stable.version + 1;
@@ -172,13 +172,13 @@ export function writeDatabase(
 }
 
 /** True if the write is from the promised ballot and is newer than the stored database. */
-function canAcceptWrite(s: ReplicaState, m: WriteRequest): boolean {
+function canAcceptWrite(s: ChubbyReplicaState, m: ReplicaWriteRequest): boolean {
   const { promisedBallot, acceptedBallot, version } = s.stable;
   if (m.ballot !== promisedBallot) return false;
   return m.ballot > acceptedBallot || m.version > version;
 }
 
-export function onWrite(s: ReplicaState, m: WriteRequest, ctx: ReplicaMessageContext): void {
+export function onReplicatedWrite(s: ChubbyReplicaState, m: ReplicaWriteRequest, ctx: ReplicaMessageContext): void {
   const { promisedBallot } = s.stable;
   if (!ctx.when('WR2', canAcceptWrite(s, m), { b: m.ballot, promisedBallot })) return;
   s.stable.acceptedBallot = m.ballot;
@@ -190,11 +190,11 @@ export function onWrite(s: ReplicaState, m: WriteRequest, ctx: ReplicaMessageCon
 
 /** Computes the version that a majority has stored, including this acknowledgment. */
 function computeCommitProgress(
-  s: ReplicaState,
+  s: ChubbyReplicaState,
   m: WriteAck,
   from: NodeId,
   all: readonly NodeId[],
-): { readonly synced: ReplicaState['synced']; readonly committed: number } {
+): { readonly synced: ChubbyReplicaState['synced']; readonly committed: number } {
   const before = s.synced.find(({ node }) => node === from)?.version ?? 0;
   const others = s.synced.filter(({ node }) => node !== from);
   const synced = [...others, { node: from, version: Math.max(before, m.version) }];
@@ -202,7 +202,7 @@ function computeCommitProgress(
   return { synced, committed: getHighestReachedByMajority(reached) };
 }
 
-export function onWriteAck(s: ReplicaState, m: WriteAck, ctx: ReplicaMessageContext): void {
+export function onWriteAck(s: ChubbyReplicaState, m: WriteAck, ctx: ReplicaMessageContext): void {
   if (!isAckForCurrentBallot(s, m.ballot, 'WR4', ctx)) return;
   const { synced, committed } = computeCommitProgress(s, m, ctx.from, ctx.all);
   s.synced = synced;

@@ -3,18 +3,18 @@
  * accepts at each stage of failover (sections 2.8 and 2.9). Nothing here changes the database.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
-import { givenAll } from '../../../sdk/conditions';
-import { isBefore } from './voting';
+import { recordConditionForRules } from '../../../sdk/conditions';
+import { isBeforeDeadline } from './voting';
 import type {
-  SessionCall,
+  AcquireLockRequest,
   ChubbyParams,
-  KeepAlive,
+  KeepAliveRequest,
   SessionLease,
   DeferredKeepAlive,
-  ReplicaContext,
+  ReplicaHandlerContext,
   ReplicaMessageContext,
-  ReplicaState,
-  WhoIsMaster,
+  ChubbyReplicaState,
+  WhoIsMasterRequest,
 } from './types';
 
 /** Notifies a session of a failover. The client flushes its cache and acknowledges the event. */
@@ -24,7 +24,7 @@ export const SERVICE_RESUMED_EVENT = 'open';
 /** Notifies a session that the lock is available. */
 export const LOCK_FREE_EVENT = 'lockFree';
 
-export function onWhoIsMaster(s: ReplicaState, m: WhoIsMaster, ctx: ReplicaMessageContext): void {
+export function onWhoIsMaster(s: ChubbyReplicaState, m: WhoIsMasterRequest, ctx: ReplicaMessageContext): void {
   ctx.rule('SE1');
   ctx.reply({ type: 'MASTER', master: s.master, number: m.number });
 }
@@ -33,61 +33,61 @@ export function onWhoIsMaster(s: ReplicaState, m: WhoIsMaster, ctx: ReplicaMessa
 // result as a condition of the given rules.
 
 /** Only the master serves calls. Any other replica redirects the caller. */
-export function checkMaster(
-  s: ReplicaState,
+export function requireMasterOrRedirect(
+  s: ChubbyReplicaState,
   number: number | null,
   rules: readonly string[],
   ctx: ReplicaMessageContext,
 ): boolean {
   const { role, master } = s;
   if (ctx.when('SE2', role !== 'master', { role })) ctx.reply({ type: 'MASTER', master, number });
-  return givenAll(ctx, rules, role === 'master', { role });
+  return recordConditionForRules(ctx, rules, role === 'master', { role });
 }
 
 function checkEpoch(
-  s: ReplicaState,
+  s: ChubbyReplicaState,
   client: NodeId,
   callerEpoch: number,
   rules: readonly string[],
-  ctx: ReplicaContext,
+  ctx: ReplicaHandlerContext,
 ): boolean {
   const { epoch } = s.stable.database;
   if (ctx.when('SE5', callerEpoch !== epoch, { callerEpoch, epoch })) {
     ctx.send(client, { type: 'WRONG_EPOCH', epoch });
   }
-  return givenAll(ctx, rules, callerEpoch === epoch, { callerEpoch, epoch });
+  return recordConditionForRules(ctx, rules, callerEpoch === epoch, { callerEpoch, epoch });
 }
 
 /** Returns the session's lease, if the session is known. */
 function checkSession(
-  s: ReplicaState,
+  s: ChubbyReplicaState,
   client: NodeId,
   session: number,
   rules: readonly string[],
-  ctx: ReplicaContext,
+  ctx: ReplicaHandlerContext,
 ): SessionLease | undefined {
   const lease = findSessionLease(s, session);
   if (ctx.when('SE4', lease === undefined, { session })) {
     ctx.send(client, { type: 'SESSION_EXPIRED', session });
   }
-  givenAll(ctx, rules, lease !== undefined, { session });
+  recordConditionForRules(ctx, rules, lease !== undefined, { session });
   return lease;
 }
 
-export function findSessionLease(s: ReplicaState, session: number): SessionLease | undefined {
+export function findSessionLease(s: ChubbyReplicaState, session: number): SessionLease | undefined {
   return s.leases.find((lease) => lease.session === session);
 }
 
-function replaceLease(s: ReplicaState, lease: SessionLease): void {
+function replaceLease(s: ChubbyReplicaState, lease: SessionLease): void {
   s.leases = s.leases.map((one) => (one.session === lease.session ? lease : one));
 }
 
 /** Grants a full session lease, starting now. */
-export function grantLease(
-  s: ReplicaState,
+export function grantSessionLease(
+  s: ChubbyReplicaState,
   { session, client }: { readonly session: number; readonly client: NodeId },
   acknowledged: boolean,
-  ctx: ReplicaContext,
+  ctx: ReplicaHandlerContext,
 ): void {
   const { sessionLeaseUs } = ctx.params;
   const endUs = ctx.now + sessionLeaseUs;
@@ -99,11 +99,11 @@ export function grantLease(
   ctx.setTimer('session', sessionLeaseUs, String(session));
 }
 
-export function onKeepAlive(s: ReplicaState, m: KeepAlive, ctx: ReplicaMessageContext): void {
-  if (!checkMaster(s, m.number, ['SE3', 'SE4', 'SE5', 'SE6'], ctx)) return;
+export function onKeepAlive(s: ChubbyReplicaState, m: KeepAliveRequest, ctx: ReplicaMessageContext): void {
+  if (!requireMasterOrRedirect(s, m.number, ['SE3', 'SE4', 'SE5', 'SE6'], ctx)) return;
   const { stage } = s;
   const isEarly = stage === 'elected' || stage === 'epoch';
-  givenAll(ctx, ['SE4', 'SE5', 'SE6'], !isEarly, { stage });
+  recordConditionForRules(ctx, ['SE4', 'SE5', 'SE6'], !isEarly, { stage });
   if (ctx.when('SE3', isEarly, { stage })) {
     const { session, epoch, number } = m;
     const others = s.parked.filter(({ client }) => client !== ctx.from);
@@ -115,10 +115,10 @@ export function onKeepAlive(s: ReplicaState, m: KeepAlive, ctx: ReplicaMessageCo
 
 /** Validates a KeepAlive, then holds it or replies at once. */
 function acceptKeepAlive(
-  s: ReplicaState,
+  s: ChubbyReplicaState,
   { client, session, epoch, number }: DeferredKeepAlive,
   acks: readonly string[],
-  ctx: ReplicaContext,
+  ctx: ReplicaHandlerContext,
 ): void {
   const lease = checkSession(s, client, session, ['SE5', 'SE6'], ctx);
   if (lease === undefined || !checkEpoch(s, client, epoch, ['SE6'], ctx)) return;
@@ -141,11 +141,11 @@ function isReplyDue(
   { holdUs }: ChubbyParams,
 ): boolean {
   if (lease === undefined || lease.kept === null) return false;
-  return lease.events.length > 0 || !isBefore(now, lease.fromUs + holdUs);
+  return lease.events.length > 0 || !isBeforeDeadline(now, lease.fromUs + holdUs);
 }
 
 /** Replies to the held KeepAlive and extends the session lease. */
-function replyToHeldKeepAlive(s: ReplicaState, session: number, ctx: ReplicaContext): void {
+function replyToHeldKeepAlive(s: ChubbyReplicaState, session: number, ctx: ReplicaHandlerContext): void {
   const lease = findSessionLease(s, session);
   const isHeld = lease !== undefined && lease.kept !== null;
   if (!ctx.when('SE7', isHeld, { isHeld }) || !lease?.kept) return;
@@ -170,7 +170,7 @@ function replyToHeldKeepAlive(s: ReplicaState, session: number, ctx: ReplicaCont
   });
 }
 
-export function onHoldTimeout(s: ReplicaState, ctx: ReplicaContext, key: string): void {
+export function onKeepAliveHoldTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext, key: string): void {
   const lease = findSessionLease(s, Number(key));
   if (lease === undefined || lease.kept === null) return;
   const due = isReplyDue(lease, ctx.now, ctx.params);
@@ -179,7 +179,7 @@ export function onHoldTimeout(s: ReplicaState, ctx: ReplicaContext, key: string)
 }
 
 /** Queues an event for every session, and replies immediately to the KeepAlives that are held. */
-export function notifyAllSessions(s: ReplicaState, event: string, ctx: ReplicaContext): void {
+export function notifyAllSessions(s: ChubbyReplicaState, event: string, ctx: ReplicaHandlerContext): void {
   s.leases = s.leases.map((lease) =>
     lease.events.includes(event) ? lease : { ...lease, events: [...lease.events, event] },
   );
@@ -187,11 +187,11 @@ export function notifyAllSessions(s: ReplicaState, event: string, ctx: ReplicaCo
 }
 
 /** Restores the sessions once a majority has stored the new epoch. */
-export function onWriteCommitted(s: ReplicaState, ctx: ReplicaContext): void {
+export function onWriteCommitted(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   if (!ctx.when('TK2', s.stage === 'epoch', { stage: s.stage })) return;
   s.stage = 'keepalives';
   // Grant full leases starting now, so that they outlast any lease from the old master.
-  for (const session of s.stable.database.sessions) grantLease(s, session, false, ctx);
+  for (const session of s.stable.database.sessions) grantSessionLease(s, session, false, ctx);
   if (s.stable.database.delayed) {
     s.freeAt = ctx.now + ctx.params.lockDelayUs;
     ctx.setTimer('lockDelay', ctx.params.lockDelayUs);
@@ -203,7 +203,7 @@ export function onWriteCommitted(s: ReplicaState, ctx: ReplicaContext): void {
 }
 
 /** Starts serving all requests once every session has acknowledged the failover or expired. */
-export function resumeServiceIfAllAcked(s: ReplicaState, ctx: ReplicaContext): void {
+export function resumeServiceIfAllAcked(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   if (!ctx.given('TK3', s.stage === 'keepalives', { stage: s.stage })) return;
   const count = s.leases.filter(({ acknowledged }) => acknowledged).length;
   if (!ctx.when('TK3', count === s.leases.length, { count, total: s.leases.length })) return;
@@ -216,9 +216,9 @@ export function resumeServiceIfAllAcked(s: ReplicaState, ctx: ReplicaContext): v
  * current and the session is known. Otherwise any error reply is sent here. A call with a sequencer
  * needs no session check, because the sequencer is validated instead.
  */
-export function admitCall(
-  s: ReplicaState,
-  m: SessionCall,
+export function admitClientCall(
+  s: ChubbyReplicaState,
+  m: AcquireLockRequest,
   rules: readonly string[],
   ctx: ReplicaMessageContext,
   needsSession = true,
@@ -226,8 +226,8 @@ export function admitCall(
   const afterEpoch = needsSession ? ['SE4', ...rules] : rules;
   const all = ['SE5', ...afterEpoch];
   return (
-    checkMaster(s, null, all, ctx) &&
-    givenAll(ctx, all, s.stage === 'open', { stage: s.stage }) &&
+    requireMasterOrRedirect(s, null, all, ctx) &&
+    recordConditionForRules(ctx, all, s.stage === 'open', { stage: s.stage }) &&
     checkEpoch(s, ctx.from, m.epoch, afterEpoch, ctx) &&
     (!needsSession || checkSession(s, ctx.from, m.session, rules, ctx) !== undefined)
   );

@@ -1,8 +1,8 @@
 /** Creates and copies replica and client states. Contains no protocol logic. */
 import type { NodeEnv } from '../../../engine/protocol';
-import type { ChubbyParams, ClientState, Database, DurableState, ReplicaState } from './types';
+import type { ChubbyParams, ChubbyClientState, ChubbyDatabase, DurableReplicaState, ChubbyReplicaState } from './types';
 
-const EMPTY_DATABASE: Database = {
+const EMPTY_DATABASE: ChubbyDatabase = {
   epoch: 0,
   lastSession: 0,
   sessions: [],
@@ -13,7 +13,7 @@ const EMPTY_DATABASE: Database = {
   writtenBy: 0,
 };
 
-const INITIAL_DURABLE_STATE: DurableState = {
+const INITIAL_DURABLE_STATE: DurableReplicaState = {
   promisedBallot: 0,
   acceptedMaster: null,
   acceptedBallot: 0,
@@ -21,7 +21,7 @@ const INITIAL_DURABLE_STATE: DurableState = {
   database: EMPTY_DATABASE,
 };
 
-export function initReplica(): ReplicaState {
+export function createReplicaState(): ChubbyReplicaState {
   return {
     stable: { ...INITIAL_DURABLE_STATE },
     role: 'replica',
@@ -48,11 +48,11 @@ export function initReplica(): ReplicaState {
   };
 }
 
-export function copyReplica(s: ReplicaState): ReplicaState {
+export function copyReplicaState(s: ChubbyReplicaState): ChubbyReplicaState {
   return { ...s, stable: { ...s.stable } };
 }
 
-export function initClient(env: NodeEnv<ChubbyParams>): ClientState {
+export function createClientState(env: NodeEnv<ChubbyParams>): ChubbyClientState {
   return {
     stable: { id: env.self },
     status: 'outside',
@@ -74,12 +74,12 @@ export function initClient(env: NodeEnv<ChubbyParams>): ClientState {
   };
 }
 
-export function copyClient(s: ClientState): ClientState {
+export function copyClientState(s: ChubbyClientState): ChubbyClientState {
   return { ...s, stable: { ...s.stable } };
 }
 
 /** Copies only the database fields, from a database or from a message that carries one. */
-export function pickDatabaseFields(source: Database): Database {
+export function pickDatabaseFields(source: ChubbyDatabase): ChubbyDatabase {
   const { epoch, lastSession, sessions, generation, holder, delayed, primary, writtenBy } = source;
   return { epoch, lastSession, sessions, generation, holder, delayed, primary, writtenBy };
 }

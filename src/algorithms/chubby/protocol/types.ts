@@ -14,7 +14,7 @@ import type { INTER_REPLICA_MESSAGES, MESSAGES_TO_CLIENTS, MESSAGES_TO_REPLICAS 
 
 
 /** An open session, as recorded in the database. */
-export interface Session {
+export interface ChubbySessionRecord {
   readonly session: number;
   readonly client: NodeId;
 }
@@ -23,12 +23,12 @@ export interface Session {
  * The replicated state: the epoch, the sessions, and one file with its lock. Identical on all
  * replicas with the same version.
  */
-export interface Database {
+export interface ChubbyDatabase {
   /** Incremented by each new master. */
   readonly epoch: number;
   /** The highest session number issued so far. */
   readonly lastSession: number;
-  readonly sessions: readonly Session[];
+  readonly sessions: readonly ChubbySessionRecord[];
   /** The lock generation number, incremented each time the lock goes from free to held. */
   readonly generation: number;
   /** The session that holds the lock, or null if the lock is free. */
@@ -47,7 +47,7 @@ export interface Database {
 }
 
 /** The state that a replica keeps on disk. */
-export interface DurableState {
+export interface DurableReplicaState {
   /**
    * The highest ballot in which the replica made a promise. `acceptedMaster` is the node it
    * promised.
@@ -57,7 +57,7 @@ export interface DurableState {
   /** The ballot in which the database was last written. `version` counts the writes. */
   readonly acceptedBallot: number;
   readonly version: number;
-  readonly database: Database;
+  readonly database: ChubbyDatabase;
 }
 
 
@@ -76,7 +76,7 @@ export interface RecordedVote {
 }
 
 /** A lease renewal round that is still collecting acknowledgments. */
-export interface RenewalRound {
+export interface LeaseRenewalRound {
   readonly round: number;
   readonly sentUs: Micros;
   readonly acks: readonly NodeId[];
@@ -109,14 +109,14 @@ export interface DeferredKeepAlive {
 }
 
 /** A reply to send once a majority has stored this database version. */
-export interface PendingReply {
+export interface ReplyAwaitingCommit {
   readonly version: number;
   readonly to: NodeId;
   readonly message:
-    | ({ readonly type: 'OPENED' } & OpenReply)
+    | ({ readonly type: 'OPENED' } & OpenSessionReply)
     | ({ readonly type: 'LOCK' } & LockReply)
-    | ({ readonly type: 'CONTENTS_SET' } & ContentsSet)
-    | ({ readonly type: 'SESSION_EXPIRED' } & SessionExpired);
+    | ({ readonly type: 'CONTENTS_SET' } & SetContentsReply)
+    | ({ readonly type: 'SESSION_EXPIRED' } & SessionExpiredReply);
 }
 
 /** The latest database version that a replica has acknowledged in this master's ballot. */
@@ -126,8 +126,8 @@ export interface ReplicaProgress {
 }
 
 /** A replica's state. Everything outside `stable` is lost in a crash. */
-export interface ReplicaState extends LayerState {
-  stable: { -readonly [K in keyof DurableState]: DurableState[K] };
+export interface ChubbyReplicaState extends LayerState {
+  stable: { -readonly [K in keyof DurableReplicaState]: DurableReplicaState[K] };
   role: ReplicaRole;
   /** The master as far as this replica knows, or null if unknown. */
   master: NodeId | null;
@@ -148,18 +148,18 @@ export interface ReplicaState extends LayerState {
   sentUs: Micros;
   votes: readonly RecordedVote[];
   /** The newest database among the votes received. */
-  newest: DurableState;
+  newest: DurableReplicaState;
   /** Master only: the local time at which the lease ends, and the renewal rounds in progress. */
   leaseEnd: Micros | null;
   round: number;
-  rounds: readonly RenewalRound[];
+  rounds: readonly LeaseRenewalRound[];
   stage: FailoverStage | null;
   synced: readonly ReplicaProgress[];
   /** Replicas that have promised a higher ballot and therefore reject this master's writes. */
   beyond: readonly NodeId[];
   /** The latest database version that a majority has stored. */
   committed: number;
-  answers: readonly PendingReply[];
+  answers: readonly ReplyAwaitingCommit[];
   leases: readonly SessionLease[];
   parked: readonly DeferredKeepAlive[];
   /** The end of the lock-delay by the master's clock, or null if no lock-delay is active. */
@@ -171,7 +171,7 @@ export interface ReplicaState extends LayerState {
  * `outside`: the client has no session yet. `jeopardy`: the session lease has expired by the
  * client's clock.
  */
-export type ClientStatus = 'outside' | 'safe' | 'jeopardy' | 'expired';
+export type ClientSessionStatus = 'outside' | 'safe' | 'jeopardy' | 'expired';
 
 /** A request awaiting its reply. The resulting lease is measured from `sentUs`. */
 export interface PendingRequest {
@@ -183,9 +183,9 @@ export interface PendingRequest {
  * A client's state. The client is a library inside an application, so it loses its session in a
  * crash.
  */
-export interface ClientState extends LayerState {
+export interface ChubbyClientState extends LayerState {
   stable: { readonly id: NodeId };
-  status: ClientStatus;
+  status: ClientSessionStatus;
   session: number | null;
   epoch: number;
   /** The replica that the client believes is the master. `asked` counts the lookups sent. */
@@ -224,31 +224,31 @@ export interface ClientState extends LayerState {
 export type ReplicaMessages = MessagesOf<
   typeof INTER_REPLICA_MESSAGES & typeof MESSAGES_TO_REPLICAS
 >;
-export type VoteReq = ReplicaMessages['VOTE_REQ'];
-export type Vote = ReplicaMessages['VOTE'];
-export type Renew = ReplicaMessages['RENEW'];
-export type RenewAck = ReplicaMessages['RENEW_ACK'];
-export type WriteRequest = ReplicaMessages['WRITE'];
+export type VoteRequestMessage = ReplicaMessages['VOTE_REQ'];
+export type VoteMessage = ReplicaMessages['VOTE'];
+export type RenewLeaseMessage = ReplicaMessages['RENEW'];
+export type RenewLeaseAck = ReplicaMessages['RENEW_ACK'];
+export type ReplicaWriteRequest = ReplicaMessages['WRITE'];
 export type WriteAck = ReplicaMessages['WRITE_ACK'];
-export type WhoIsMaster = ReplicaMessages['WHO_IS_MASTER'];
-export type OpenRequest = ReplicaMessages['OPEN'];
-export type KeepAlive = ReplicaMessages['KEEPALIVE'];
-export type SessionCall = ReplicaMessages['ACQUIRE'];
-export type SequencedCall = ReplicaMessages['RELEASE'];
+export type WhoIsMasterRequest = ReplicaMessages['WHO_IS_MASTER'];
+export type OpenSessionRequest = ReplicaMessages['OPEN'];
+export type KeepAliveRequest = ReplicaMessages['KEEPALIVE'];
+export type AcquireLockRequest = ReplicaMessages['ACQUIRE'];
+export type CallWithLockSequencer = ReplicaMessages['RELEASE'];
 
 export type ClientMessages = MessagesOf<typeof MESSAGES_TO_CLIENTS>;
-export type MasterReply = ClientMessages['MASTER'];
-export type OpenReply = ClientMessages['OPENED'];
+export type MasterLookupReply = ClientMessages['MASTER'];
+export type OpenSessionReply = ClientMessages['OPENED'];
 export type KeepAliveReply = ClientMessages['KEEPALIVE_REPLY'];
-export type WrongEpoch = ClientMessages['WRONG_EPOCH'];
-export type SessionExpired = ClientMessages['SESSION_EXPIRED'];
+export type WrongEpochReply = ClientMessages['WRONG_EPOCH'];
+export type SessionExpiredReply = ClientMessages['SESSION_EXPIRED'];
 export type LockReply = ClientMessages['LOCK'];
-export type ContentsSet = ClientMessages['CONTENTS_SET'];
+export type SetContentsReply = ClientMessages['CONTENTS_SET'];
 
 export type ChubbyMessages = ReplicaMessages & ClientMessages;
 
 /** `backoff` is the election timeout: the replica requests votes when it fires. */
-export type ReplicaTimer =
+export type ReplicaTimerName =
   | 'backoff'
   | 'promise'
   | 'wait'
@@ -260,7 +260,7 @@ export type ReplicaTimer =
   | 'lockDelay';
 
 /** `seek` is the master lookup timer. */
-export type ClientTimer = 'seek' | 'clientLease' | 'grace';
+export type ClientTimerName = 'seek' | 'clientLease' | 'grace';
 
 
 /** Resolved parameters, as handlers read them. Durations are microseconds on the local clock. */
@@ -281,7 +281,7 @@ export interface ChubbyParams {
   readonly retryUs: Micros;
 }
 
-export type ReplicaContext = Context<ChubbyMessages, ReplicaTimer, ChubbyParams>;
-export type ReplicaMessageContext = MessageContext<ChubbyMessages, ReplicaTimer, ChubbyParams>;
-export type ClientContext = Context<ChubbyMessages, ClientTimer, ChubbyParams>;
-export type ClientMessageContext = MessageContext<ChubbyMessages, ClientTimer, ChubbyParams>;
+export type ReplicaHandlerContext = Context<ChubbyMessages, ReplicaTimerName, ChubbyParams>;
+export type ReplicaMessageContext = MessageContext<ChubbyMessages, ReplicaTimerName, ChubbyParams>;
+export type ClientHandlerContext = Context<ChubbyMessages, ClientTimerName, ChubbyParams>;
+export type ClientMessageContext = MessageContext<ChubbyMessages, ClientTimerName, ChubbyParams>;

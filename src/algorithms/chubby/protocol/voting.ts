@@ -9,33 +9,33 @@ import { applyDriftMargin } from './params';
 import { pickDatabaseFields } from './state';
 import type {
   ChubbyParams,
-  DurableState,
-  ReplicaContext,
+  DurableReplicaState,
+  ReplicaHandlerContext,
   ReplicaMessageContext,
-  ReplicaState,
-  Vote,
-  VoteReq,
+  ChubbyReplicaState,
+  VoteMessage,
+  VoteRequestMessage,
 } from './types';
 
 /** True if `endUs` is set and has not been reached yet. */
-export function isBefore(now: Micros, endUs: Micros | null): boolean {
+export function isBeforeDeadline(now: Micros, endUs: Micros | null): boolean {
   return endUs !== null && now < endUs;
 }
 
 /** True if the replica has an unexpired promise to a node other than `to`. */
-export function hasPromisedAnother(s: ReplicaState, to: NodeId | null, now: Micros): boolean {
-  return isBefore(now, s.promiseUntil) && s.promisedTo !== to;
+export function hasPromisedAnotherNode(s: ChubbyReplicaState, to: NodeId | null, now: Micros): boolean {
+  return isBeforeDeadline(now, s.promiseUntil) && s.promisedTo !== to;
 }
 
 /** Returns a ballot that is unique to this replica and higher than any it has seen. */
-export function computeNextBallot(s: ReplicaState, all: readonly NodeId[], self: NodeId): number {
+export function computeNextBallot(s: ChubbyReplicaState, all: readonly NodeId[], self: NodeId): number {
   const highest = Math.max(s.heard, s.stable.promisedBallot);
   const rounds = Math.floor(highest / all.length) + 1;
   return rounds * all.length + all.indexOf(self);
 }
 
 /** On its first start a replica has made no promises, so it need not wait. */
-export function onStart(s: ReplicaState, ctx: ReplicaContext): void {
+export function onReplicaStart(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   ctx.rule('ST1');
   s.role = 'replica';
   ctx.becomes('replica', 'started');
@@ -43,7 +43,7 @@ export function onStart(s: ReplicaState, ctx: ReplicaContext): void {
 }
 
 /** Promises are lost in a crash, so a restarted replica waits a full lease period before voting. */
-export function onRestart(s: ReplicaState, ctx: ReplicaContext): void {
+export function onReplicaRestart(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   ctx.rule('ST2');
   s.role = 'waiting';
   s.heard = s.stable.promisedBallot;
@@ -53,7 +53,7 @@ export function onRestart(s: ReplicaState, ctx: ReplicaContext): void {
 }
 
 /** Any promise made before the crash has now expired. */
-export function onRestartWaitTimeout(s: ReplicaState, ctx: ReplicaContext): void {
+export function onRestartWaitTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   if (s.waitUntil === null) return;
   if (!ctx.when('ST3', ctx.now >= s.waitUntil, { now: ctx.now, waitUntil: s.waitUntil })) {
     ctx.setTimer('wait', s.waitUntil - ctx.now);
@@ -62,16 +62,16 @@ export function onRestartWaitTimeout(s: ReplicaState, ctx: ReplicaContext): void
   s.waitUntil = null;
   s.role = 'replica';
   ctx.becomes('replica', 'waited');
-  if (!isBefore(ctx.now, s.promiseUntil)) startRandomBackoff(ctx);
+  if (!isBeforeDeadline(ctx.now, s.promiseUntil)) startRandomBackoff(ctx);
 }
 
-function startRandomBackoff(ctx: ReplicaContext): void {
+function startRandomBackoff(ctx: ReplicaHandlerContext): void {
   const [lo, hi] = ctx.params.backoffUs;
   ctx.setTimer('backoff', ctx.random.between(lo, hi));
 }
 
 /** Promises not to elect any other node for one lease period. */
-export function makePromise(s: ReplicaState, to: NodeId, ctx: ReplicaContext): void {
+export function makeLeasePromise(s: ChubbyReplicaState, to: NodeId, ctx: ReplicaHandlerContext): void {
   s.promisedTo = to;
   s.promiseUntil = ctx.now + ctx.params.leaseUs;
   ctx.cancelTimer('backoff');
@@ -79,7 +79,7 @@ export function makePromise(s: ReplicaState, to: NodeId, ctx: ReplicaContext): v
 }
 
 /** The promise has expired without a renewal. */
-export function onPromiseTimeout(s: ReplicaState, ctx: ReplicaContext): void {
+export function onPromiseTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   const { role, promiseUntil } = s;
   if (promiseUntil === null || !ctx.given('PR1', role !== 'master', { role })) return;
   if (!ctx.when('PR1', ctx.now >= promiseUntil, { now: ctx.now, promiseUntil })) {
@@ -97,21 +97,21 @@ export function onPromiseTimeout(s: ReplicaState, ctx: ReplicaContext): void {
 }
 
 /** No master or candidate was heard from during the backoff, so the replica starts an election. */
-export function onBackoffTimeout(s: ReplicaState, ctx: ReplicaContext): void {
+export function onElectionBackoffTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   if (!ctx.given('EL1', s.role !== 'master', { role: s.role })) return;
   if (canVote(s, ctx.self, 'EL1', ctx)) startElection(s, ctx);
 }
 
 /** True unless the restart wait or a promise to another replica rules out a vote for this candidate. */
-function canVote(s: ReplicaState, candidate: NodeId, rule: string, ctx: ReplicaContext): boolean {
+function canVote(s: ChubbyReplicaState, candidate: NodeId, rule: string, ctx: ReplicaHandlerContext): boolean {
   const { waitUntil, promisedTo } = s;
   if (!ctx.given(rule, waitUntil === null, { waitUntil })) return false;
-  const isPromised = hasPromisedAnother(s, candidate, ctx.now);
+  const isPromised = hasPromisedAnotherNode(s, candidate, ctx.now);
   return ctx.given(rule, !isPromised, isPromised ? { promisedTo } : undefined);
 }
 
 /** Requests votes from all replicas in a new ballot. */
-export function startElection(s: ReplicaState, ctx: ReplicaContext): void {
+export function startElection(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   ctx.rule('EL1');
   const ballot = computeNextBallot(s, ctx.all, ctx.self);
   s.role = 'candidate';
@@ -123,7 +123,7 @@ export function startElection(s: ReplicaState, ctx: ReplicaContext): void {
   s.newest = { ...s.stable };
   s.stable.promisedBallot = ballot;
   s.stable.acceptedMaster = ctx.self;
-  makePromise(s, ctx.self, ctx);
+  makeLeasePromise(s, ctx.self, ctx);
   ctx.becomes('candidate', 'stands');
   ctx.believes(null, null);
   ctx.attempt(ballot);
@@ -138,10 +138,10 @@ export function startElection(s: ReplicaState, ctx: ReplicaContext): void {
 }
 
 function createVoteMessage(
-  s: ReplicaState,
+  s: ChubbyReplicaState,
   ballot: number,
   granted: boolean,
-): { readonly type: 'VOTE' } & Vote {
+): { readonly type: 'VOTE' } & VoteMessage {
   const { promisedBallot, acceptedBallot, version, database } = s.stable;
   return {
     type: 'VOTE',
@@ -156,9 +156,9 @@ function createVoteMessage(
 
 /** True if the replica may vote for this candidate in this ballot. */
 function canGrantVote(
-  s: ReplicaState,
-  { ballot, candidate }: VoteReq,
-  ctx: ReplicaContext,
+  s: ChubbyReplicaState,
+  { ballot, candidate }: VoteRequestMessage,
+  ctx: ReplicaHandlerContext,
 ): boolean {
   if (!canVote(s, candidate, 'VR2', ctx)) return false;
   const { promisedBallot, acceptedMaster } = s.stable;
@@ -166,7 +166,7 @@ function canGrantVote(
   return ctx.given('VR2', ballot > promisedBallot || isRepeated, { ballot, promisedBallot });
 }
 
-export function onVoteReq(s: ReplicaState, m: VoteReq, ctx: ReplicaMessageContext): void {
+export function onVoteRequest(s: ChubbyReplicaState, m: VoteRequestMessage, ctx: ReplicaMessageContext): void {
   s.heard = Math.max(s.heard, m.ballot);
   if (ctx.when('VR1', !canGrantVote(s, m, ctx))) {
     ctx.reply(createVoteMessage(s, m.ballot, false));
@@ -181,7 +181,7 @@ export function onVoteReq(s: ReplicaState, m: VoteReq, ctx: ReplicaMessageContex
   ctx.believes(null, null);
   s.stable.promisedBallot = m.ballot;
   s.stable.acceptedMaster = m.candidate;
-  makePromise(s, m.candidate, ctx);
+  makeLeasePromise(s, m.candidate, ctx);
   ctx.persist();
   ctx.reply(createVoteMessage(s, m.ballot, true));
 }
@@ -190,12 +190,12 @@ export function onVoteReq(s: ReplicaState, m: VoteReq, ctx: ReplicaMessageContex
  * True if `a` was written after `b`: in a later ballot, or with a higher version in the same
  * ballot.
  */
-export function isNewerDatabase(a: DurableState, b: DurableState): boolean {
+export function isNewerDatabase(a: DurableReplicaState, b: DurableReplicaState): boolean {
   if (a.acceptedBallot !== b.acceptedBallot) return a.acceptedBallot > b.acceptedBallot;
   return a.version > b.version;
 }
 
-export function onVote(s: ReplicaState, m: Vote, ctx: ReplicaMessageContext): void {
+export function onVote(s: ChubbyReplicaState, m: VoteMessage, ctx: ReplicaMessageContext): void {
   s.heard = Math.max(s.heard, m.promised);
   if (!ctx.given('VO1', s.role === 'candidate', { role: s.role })) return;
   if (!ctx.given('VO1', m.ballot === s.ballot, { b: m.ballot, ballot: s.ballot })) return;
@@ -218,7 +218,7 @@ export function onVote(s: ReplicaState, m: Vote, ctx: ReplicaMessageContext): vo
 }
 
 /** Returns the votes with a grant from this node, replacing any earlier refusal. */
-function addGrantedVote(s: ReplicaState, from: NodeId): ReplicaState['votes'] {
+function addGrantedVote(s: ChubbyReplicaState, from: NodeId): ChubbyReplicaState['votes'] {
   const others = s.votes.filter(({ node }) => node !== from);
   return [...others, { node: from, granted: true }];
 }
@@ -227,7 +227,7 @@ function addGrantedVote(s: ReplicaState, from: NodeId): ReplicaState['votes'] {
  * A majority has promised to elect no other node, so this replica is the master until its lease
  * ends.
  */
-function becomeMaster(s: ReplicaState, leaseEnd: Micros, ctx: ReplicaContext): void {
+function becomeMaster(s: ChubbyReplicaState, leaseEnd: Micros, ctx: ReplicaHandlerContext): void {
   s.role = 'master';
   s.master = ctx.self;
   s.stage = 'elected';
@@ -246,13 +246,13 @@ function becomeMaster(s: ReplicaState, leaseEnd: Micros, ctx: ReplicaContext): v
   ctx.setTimer('lease', leaseEnd - ctx.now);
   ctx.setTimer('takeOver', 0);
   ctx.cancelTimer('promise');
-  broadcastRenew(s, ctx);
+  broadcastLeaseRenewal(s, ctx);
 }
 
 /**
  * Starts a renewal round, which announces the master and asks every replica to extend its promise.
  */
-export function broadcastRenew(s: ReplicaState, ctx: ReplicaContext): void {
+export function broadcastLeaseRenewal(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   s.round += 1;
   // Keep only the eight most recent rounds.
   s.rounds = [...s.rounds.slice(-7), { round: s.round, sentUs: ctx.now, acks: [ctx.self] }];
@@ -272,10 +272,10 @@ export function broadcastRenew(s: ReplicaState, ctx: ReplicaContext): void {
  * Runs before every handler, so that a master whose lease has expired steps down even if its timer
  * is late.
  */
-export function stepDownIfLeaseExpired(s: ReplicaState, ctx: ReplicaContext): void {
+export function stepDownIfLeaseExpired(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   const { role, leaseEnd } = s;
   if (!ctx.given('LE1', role === 'master', { role })) return;
-  if (!ctx.when('LE1', !isBefore(ctx.now, leaseEnd), { now: ctx.now, leaseEnd })) return;
+  if (!ctx.when('LE1', !isBeforeDeadline(ctx.now, leaseEnd), { now: ctx.now, leaseEnd })) return;
   clearMasterState(s, ctx);
   ctx.becomes('replica', 'leaseOver');
   ctx.believes(null, null);
@@ -284,7 +284,7 @@ export function stepDownIfLeaseExpired(s: ReplicaState, ctx: ReplicaContext): vo
 }
 
 /** Drops all master-only state and timers. */
-export function clearMasterState(s: ReplicaState, ctx: ReplicaContext): void {
+export function clearMasterState(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   s.role = 'replica';
   s.master = null;
   s.stage = null;
@@ -305,7 +305,7 @@ export function clearMasterState(s: ReplicaState, ctx: ReplicaContext): void {
  * Resets the lease timer if it fired early. Stepping down is handled by the check before every
  * step.
  */
-export function onLeaseTimeout(s: ReplicaState, ctx: ReplicaContext): void {
+export function onLeaseTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   if (s.role !== 'master' || s.leaseEnd === null) return;
   ctx.setTimer('lease', s.leaseEnd - ctx.now);
 }

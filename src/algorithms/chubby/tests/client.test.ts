@@ -1,6 +1,6 @@
 /** A client's requests stay bounded while replicas disagree about the master. */
 import { describe, expect, it } from 'vitest';
-import { runDocument } from './runScenario';
+import { runScenarioDocument } from './runScenario';
 
 /** The master restarts, so that the other replicas keep naming it while it redirects every call. */
 function playMasterRestart(network: object) {
@@ -9,7 +9,7 @@ function playMasterRestart(network: object) {
     { atMs: 5050, do: 'restart', node: ['n1', 'n2', 'n3', 'c1'] },
     { atMs: 5060, do: 'timeout', node: 'c2' },
   ];
-  const run = runDocument({ v: 2, algorithm: 'chubby', nodes: 3, network, commands });
+  const run = runScenarioDocument({ v: 2, algorithm: 'chubby', nodes: 3, network, commands });
   // Limited by events, so that a regression fails instead of running out of memory.
   while (run.view.us < 40e6 && run.view.events < 5000 && run.kernel.step());
   return run;
@@ -25,7 +25,7 @@ describe('a Chubby client that is redirected', () => {
     expect(run.view.us).toBeGreaterThanOrEqual(40e6);
     expect(run.applied('CS1').length + run.applied('CS2').length).toBeLessThan(100);
     for (const id of ['c1', 'c2']) {
-      expect(run.client(id)).toMatchObject({ status: 'safe', master: run.seated().at(-1)?.[0] });
+      expect(run.client(id)).toMatchObject({ status: 'safe', master: run.establishedLeaders().at(-1)?.[0] });
     }
   });
 

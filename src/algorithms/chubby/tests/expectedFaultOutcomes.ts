@@ -2,7 +2,7 @@
  * The outcomes that theory predicts for Chubby under each fault, and the reasons why some results
  * differ.
  */
-import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // A leaseholder's belief depends on clock rates. A holder that enforces its own deadline is safe
@@ -10,7 +10,7 @@ export const expected: readonly ExpectedFaultResults[] = [
   ['chubby', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X'],
 ];
 
-export const reasons: readonly DeviationReason[] = [
+export const reasons: readonly UnexpectedResultExplanation[] = [
   {
     columns: 'chubby',
     row: 'delay',

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
 import { paramSpecs, resolveParams, applyDriftMargin } from '../protocol/params';
-import { runDocument } from './runScenario';
+import { runScenarioDocument } from './runScenario';
 import type { ChubbyTestRun } from './runScenario';
 
 const defaults = Object.fromEntries(paramSpecs.map((spec) => [spec.name, spec.default]));
@@ -15,7 +15,7 @@ const defaults = Object.fromEntries(paramSpecs.map((spec) => [spec.name, spec.de
  */
 function runOutage(untilMs: number, seed = '7'): ChubbyTestRun {
   const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
-  return runDocument({
+  return runScenarioDocument({
     v: 2,
     algorithm: 'chubby',
     nodes: 5,
@@ -50,7 +50,7 @@ describe('O-L1', () => {
     ['within the bound', 26_000, 0],
     ['beyond the bound', 400_000, 1],
   ])('O-L1: master leases overlap only with excessive drift (%s, %s ppm)', (_, ppm, overlaps) => {
-    const run = runDocument({
+    const run = runScenarioDocument({
       v: 2,
       algorithm: 'chubby',
       nodes: 5,
@@ -79,7 +79,7 @@ describe('O-L2', () => {
 
   it('O-L2: elects a new master within 6 s of a crash in all 30 seeds', () => {
     for (let seed = 1; seed <= 30; seed++) {
-      const run = runDocument({
+      const run = runScenarioDocument({
         v: 2,
         algorithm: 'chubby',
         nodes: 5,
@@ -93,7 +93,7 @@ describe('O-L2', () => {
   });
 
   it('O-L2: replaces a crashed primary after its session expires and the 60 s lock-delay ends', () => {
-    const run = runDocument({
+    const run = runScenarioDocument({
       v: 2,
       algorithm: 'chubby',
       nodes: 5,
@@ -158,7 +158,7 @@ describe('B6', () => {
     [7, 3],
   ])('B6: a cell of %i replicas tolerates %i crashes', (nodes, crashes) => {
     const runWithCrashes = (down: number): ChubbyTestRun =>
-      runDocument({
+      runScenarioDocument({
         v: 2,
         algorithm: 'chubby',
         nodes,

@@ -3,20 +3,20 @@ import type { Algorithm, NodeId } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as chubby } from '../index';
-import type { ClientState, ReplicaState } from '../protocol/types';
+import type { ChubbyClientState, ChubbyReplicaState } from '../protocol/types';
 
 export class ChubbyTestRun extends ServiceTestRun {
-  replica(node: NodeId): ReplicaState {
-    return this.view.node(node).state as ReplicaState;
+  replica(node: NodeId): ChubbyReplicaState {
+    return this.view.node(node).state as ChubbyReplicaState;
   }
 
-  client(node: NodeId): ClientState {
-    return this.view.node(node).state as ClientState;
+  client(node: NodeId): ChubbyClientState {
+    return this.view.node(node).state as ChubbyClientState;
   }
 }
 
 /** Runs a scenario document after validating it as strictly as a share link. */
-export function runDocument(document: unknown, algorithm: Algorithm = chubby): ChubbyTestRun {
+export function runScenarioDocument(document: unknown, algorithm: Algorithm = chubby): ChubbyTestRun {
   return new ChubbyTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }
 

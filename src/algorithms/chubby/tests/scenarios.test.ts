@@ -1,12 +1,12 @@
 /** Each Chubby scenario behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import { runDocument } from './runScenario';
+import { runScenarioDocument } from './runScenario';
 import type { ChubbyTestRun } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 function runPreset(id: string): ChubbyTestRun {
-  return runDocument(getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario);
+  return runScenarioDocument(getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario);
 }
 
 /** Returns the time at which the node first took the role, or undefined if it never did. */

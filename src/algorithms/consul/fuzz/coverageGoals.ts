@@ -2,20 +2,20 @@
 import {
   createRejectedPreVoteScenario,
   createStalePreVoteScenario,
-  createInheritedEntryScenario,
+  createEntryCommittedByNextLeaderScenario,
 } from '../../../fuzz/coverage/embeddedRaftScenarios';
-import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import {
   createCrashDuringElectionScenario,
   createLockLossNotificationScenario,
 } from './faultExperiments';
 
-export const coverageGoals: AlgorithmCoverage = {
-  elsewhere: {
+export const coverageGoals: AlgorithmCoverageGoals = {
+  scenarioOverrides: {
     'rule:LK6': createLockLossNotificationScenario,
     'restart:storeCandidate': createCrashDuringElectionScenario,
     'rule:raft:PV2': createStalePreVoteScenario('consul'),
     'rule:raft:PVR4': createRejectedPreVoteScenario('consul'),
-    'rule:raft:C2': createInheritedEntryScenario('consul'),
+    'rule:raft:C2': createEntryCommittedByNextLeaderScenario('consul'),
   },
 };

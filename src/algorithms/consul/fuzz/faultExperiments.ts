@@ -37,12 +37,12 @@ function createScenario(
 }
 
 function defineExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
   return {
     algorithm: 'consul',
     properties: SAFETY_PROPERTIES,
-    unbroken: SAFETY_PROPERTIES,
+    mustHold: SAFETY_PROPERTIES,
     ...rest,
   };
 }
@@ -61,7 +61,7 @@ const partitionedLeader = defineExperiment({
         careful: !isFaulty,
       },
     ),
-  isSeen: (run) => violatesProperty(run, 'K7'),
+  showsEffect: (run) => violatesProperty(run, 'K7'),
 });
 
 const pause = defineExperiment({
@@ -73,7 +73,7 @@ const pause = defineExperiment({
     createScenario(seed, 8000, [
       { atMs: [2000, 2400], do: 'pause', node: 'leader', forMs: isFaulty ? 4500 : 300 },
     ]),
-  isSeen: (run) => violatesProperty(run, 'K7'),
+  showsEffect: (run) => violatesProperty(run, 'K7'),
 });
 
 const drift = defineExperiment({
@@ -93,7 +93,7 @@ const drift = defineExperiment({
       ],
       { lockDelayMs: 0 },
     ),
-  isSeen: (run) => violatesProperty(run, 'K7'),
+  showsEffect: (run) => violatesProperty(run, 'K7'),
 });
 
 const noMajority = defineExperiment({
@@ -107,7 +107,7 @@ const noMajority = defineExperiment({
       [{ atMs: [2000, 2400], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
       { replicas: 3 },
     ),
-  isSeen: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderless(run),
 });
 
 /**

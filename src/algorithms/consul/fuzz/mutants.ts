@@ -5,7 +5,7 @@
 import type { Algorithm } from '../../../engine/protocol';
 import type { getClientTransition, getServerTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
+import { castLayerState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
@@ -28,8 +28,8 @@ function defineServerMutant(
     id,
     of: 'consul',
     breaks,
-    noticedBy,
-    exhibit: (algorithm, play) => play(withServers(algorithm, change)),
+    detectedBy: noticedBy,
+    runWithBug: (algorithm, play) => play(withServers(algorithm, change)),
   };
 }
 
@@ -43,13 +43,13 @@ function withServers(algorithm: Algorithm, change: LayerMutation): Algorithm {
 }
 
 const skipsLockDelay = wrapMessageHandler('Acquire', (handle) => (state, m, ctx) => {
-  castState<ServerState>(state).freeAt = null;
+  castLayerState<ServerState>(state).freeAt = null;
   handle(state, m, ctx);
 });
 
 const expiresAfterOneTtl = wrapMessageHandler('SessionRenew', (handle) => (state, m, ctx) => {
   handle(state, m, ctx);
-  const s = castState<ServerState>(state);
+  const s = castLayerState<ServerState>(state);
   const { session } = m as { readonly session: number };
   const { ttlUs } = ctx.params as { readonly ttlUs: number };
   s.timers = s.timers.map((one) =>
@@ -70,7 +70,7 @@ const writesLocalTime: LayerMutation = (part) => {
       ...part.ups,
       apply: (state, entry, ctx) => {
         apply(state, entry, ctx);
-        const s = castState<ServerState>(state);
+        const s = castLayerState<ServerState>(state);
         const { key } = s.database;
         if (key !== null) s.database = { ...s.database, key: { ...key, createIndex: ctx.now } };
       },
@@ -86,7 +86,7 @@ const resetsLockIndex: LayerMutation = (part) => {
     ups: {
       ...part.ups,
       apply: (state, entry, ctx) => {
-        const s = castState<ServerState>(state);
+        const s = castLayerState<ServerState>(state);
         const { key } = s.database;
         if (key !== null && key.session === null && key.lockIndex > 0) {
           const resetKey = { ...key, lockIndex: 0 };
@@ -102,7 +102,7 @@ const resetsLockIndex: LayerMutation = (part) => {
 const trustsSessionForTwoTtls: LayerMutation = (part) =>
   ['SessionRenewReply', 'SessionCreateReply'].reduce((changed, type) => {
     const late = wrapMessageHandler(type, (handle) => (state, m, ctx) => {
-      const s = castState<ClientState>(state);
+      const s = castLayerState<ClientState>(state);
       const { ttlUs } = ctx.params as { readonly ttlUs: number };
       handle(state, m, ctx);
       if (s.sessionEnd === null || s.session === null) return;

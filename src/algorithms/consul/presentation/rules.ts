@@ -2,11 +2,11 @@
  * The Consul server and client rules by ID, with pseudocode, conditions and captions. The handlers
  * decide which rule applies. The Raft rules come from the embedded Raft layer.
  */
-import type { Json, PseudocodeRule, ConditionValues } from '../../../engine/protocol';
-import { getEmbeddedRules } from '../../raft/embedded';
+import type { Json, PseudocodeRule, RuleConditionValues } from '../../../engine/protocol';
+import { getEmbeddedRaftRules } from '../../raft/embedded';
 import { buildPseudocode } from '../../../sdk/ruleTable';
-import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
-import type { ClientState, ConsulParams, ServerState } from '../protocol/types';
+import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
+import type { ConsulClientState, ConsulParams, ConsulServerState } from '../protocol/types';
 
 const SERVER = 'hashicorp/consul agent/consul/leader.go';
 const TTL = 'hashicorp/consul agent/consul/session_ttl.go';
@@ -18,19 +18,19 @@ const SESSION = 'hashicorp/consul api/session.go';
 const toMs = (us: number): number => Math.round(us) / 1000;
 
 
-type ServerRuleInput = RuleContext<ServerState, ConsulParams>;
+type ServerRuleInput = RuleCaptionContext<ConsulServerState, ConsulParams>;
 
-const getSessionLifetimeValue = ({ params }: ServerRuleInput): ConditionValues => ({
+const getSessionLifetimeValue = ({ params }: ServerRuleInput): RuleConditionValues => ({
   wholeMs: 2 * toMs(params.ttlUs),
 });
 
-function getRequestTypeValue({ step }: ServerRuleInput): ConditionValues {
+function getRequestTypeValue({ step }: ServerRuleInput): RuleConditionValues {
   return { what: step.message?.type ?? 'a request' };
 }
 
 /** Describes the last entry applied in this step that acquired or freed the lock. */
-function getLockChangeValues({ step }: ServerRuleInput): ConditionValues {
-  let turn: ConditionValues = { turn: 'none' };
+function getLockChangeValues({ step }: ServerRuleInput): RuleConditionValues {
+  let turn: RuleConditionValues = { turn: 'none' };
   for (const { rule, values } of step.reasons ?? []) {
     const { held = null, holder = null, lost = false } = values;
     if (rule !== 'AP1' || (held === null) === (holder === null)) continue;
@@ -165,12 +165,12 @@ const serverRules = {
     do: 'reply with the unchanged key',
     caption: 'A blocking query times out, so {{node}} replies that the lock has not changed.',
   },
-} satisfies TypedRuleTable<ServerState, ConsulParams>;
+} satisfies TypedRuleTable<ConsulServerState, ConsulParams>;
 
 
-type ClientRuleInput = RuleContext<ClientState, ConsulParams>;
+type ClientRuleInput = RuleCaptionContext<ConsulClientState, ConsulParams>;
 
-const store = ({ after }: ClientRuleInput): ConditionValues => ({ store: after.store });
+const store = ({ after }: ClientRuleInput): RuleConditionValues => ({ store: after.store });
 const ttlMs = ({ params }: ClientRuleInput): Json => toMs(params.ttlUs);
 
 const onRenewed = { group: 'On SessionRenewReply', source: SESSION };
@@ -364,7 +364,7 @@ const clientRules = {
     do: 'send SessionCreate',
     caption: '{{node}} learns that its session has been destroyed and requests a new one.',
   },
-} satisfies TypedRuleTable<ClientState, ConsulParams>;
+} satisfies TypedRuleTable<ConsulClientState, ConsulParams>;
 
 export const consulRuleTable = { ...serverRules, ...clientRules };
 
@@ -383,8 +383,8 @@ function withLeaderLeaseText(rule: PseudocodeRule): PseudocodeRule {
   };
 }
 
-export const consulRules = [
+export const consulPseudocodeRules = [
   ...buildPseudocode(consulRuleTable),
-  ...getEmbeddedRules().map(withLeaderLeaseText),
+  ...getEmbeddedRaftRules().map(withLeaderLeaseText),
 ];
-export type ConsulRule = keyof typeof consulRuleTable;
+export type ConsulRuleId = keyof typeof consulRuleTable;

@@ -9,21 +9,21 @@ import type {
   Json,
   MessageStyle,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
   WorldView,
 } from '../../../engine/protocol';
-import { createEmbeddedPresentation } from '../../raft/embedded';
+import { createEmbeddedRaftPresentation } from '../../raft/embedded';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import type { RaftState } from '../../raft/protocol/types';
-import { deviations } from './deviations';
+import { deviationsFromConsul } from './deviations';
 import { RAFT_EMBEDDING, findLatestDatabase } from '../protocol/authority';
 import { EMPTY_LOCK_KEY } from '../protocol/database';
 import { consulRuleTable } from './rules';
-import { en } from './texts';
-import type { ClientState, ConsulParams, ServerState } from '../protocol/types';
+import { englishTexts } from './texts';
+import type { ConsulClientState, ConsulParams, ConsulServerState } from '../protocol/types';
 
-const raft = createEmbeddedPresentation(RAFT_EMBEDDING);
+const raft = createEmbeddedRaftPresentation(RAFT_EMBEDDING);
 
 function createMessageStyle(
   word: string,
@@ -99,7 +99,7 @@ function findServerSessionExpiry(
   for (const id of world.ids) {
     const { kind, up, state } = world.node(id);
     if (kind !== 'replica' || !up) continue;
-    const found = (state as ServerState).timers.find(
+    const found = (state as ConsulServerState).timers.find(
       (describeVariable) => describeVariable.session === session,
     );
     if (found !== undefined) return { untilUs: found.endUs, clock: id };
@@ -119,14 +119,14 @@ function findLockBlocker(world: WorldView): BlockingLease | null {
     const until = findServerSessionExpiry(session, world);
     const { up, state } = world.node(of);
     // A live client that still uses this session holds the lock and is about to learn that.
-    if (until === null || (up && (state as ClientState).session === session)) return null;
+    if (until === null || (up && (state as ConsulClientState).session === session)) return null;
     const wholeUs = 2 * ttlUs;
     return { what: 'held.session', of, isOld: up, until, wholeUs, label: 'mark.held' };
   }
   for (const id of world.ids) {
     const { kind, up, state } = world.node(id);
     if (kind !== 'replica' || !up) continue;
-    const { role, freeAt } = state as ServerState;
+    const { role, freeAt } = state as ConsulServerState;
     if (role !== 'leader' || freeAt === null) continue;
     const until = { untilUs: freeAt, clock: id };
     return { what: 'held.lock', of: null, until, wholeUs: lockDelayUs, label: 'mark.lockDelay' };
@@ -135,12 +135,12 @@ function findLockBlocker(world: WorldView): BlockingLease | null {
 }
 
 function getClientDecorations(
-  s: ClientState,
+  s: ConsulClientState,
   world: WorldView,
   node: NodeId,
-): readonly Decoration[] {
+): readonly NodeDecoration[] {
   const { ttlUs } = world.params as ConsulParams;
-  const decorations: Decoration[] = [];
+  const decorations: NodeDecoration[] = [];
   if (s.store !== null) decorations.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
   if (s.lockIndex !== null) {
     const key = findLatestDatabase(world)?.key;
@@ -160,10 +160,10 @@ function getClientDecorations(
 }
 
 function getServerDecorations(
-  s: ServerState,
+  s: ConsulServerState,
   world: WorldView,
   node: NodeId,
-): readonly Decoration[] {
+): readonly NodeDecoration[] {
   const { lockDelayUs } = world.params as ConsulParams;
   const isShown = s.role === 'leader' && s.freeAt !== null;
   if (!isShown || s.freeAt === null || world.node(node).clock.localUs >= s.freeAt) {
@@ -185,7 +185,7 @@ function describeVariable(name: string, value: Json, durable = false) {
 const formatMs = (us: number | null): Json => (us === null ? null : `${us / 1000} ms`);
 
 function getClientVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const s = state as ClientState;
+  const s = state as ConsulClientState;
   return [
     describeVariable('id', s.stable.id, true),
     describeVariable('store', s.store),
@@ -198,7 +198,7 @@ function getClientVariables(state: LayerState): ReturnType<Presentation['variabl
 }
 
 function getServerVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const { database, ...s } = state as ServerState;
+  const { database, ...s } = state as ConsulServerState;
   const key = database.key ?? EMPTY_LOCK_KEY;
   return [
     describeVariable('id', s.stable.id, true),
@@ -274,8 +274,8 @@ export const presentation: Presentation = {
   keyVariables: ['session', 'holder', 'lockIndex'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
-      ? getServerDecorations(state as ServerState, world, node)
-      : getClientDecorations(state as ClientState, world, node),
+      ? getServerDecorations(state as ConsulServerState, world, node)
+      : getClientDecorations(state as ConsulClientState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: [
@@ -287,7 +287,7 @@ export const presentation: Presentation = {
       'about.differs.wipe',
     ],
   },
-  deviations,
+  deviations: deviationsFromConsul,
   layout: 'tiers',
-  texts: { en: { ...raft.texts, ...en, ...buildCaptionTexts(consulRuleTable) } },
+  texts: { en: { ...raft.texts, ...englishTexts, ...buildCaptionTexts(consulRuleTable) } },
 };

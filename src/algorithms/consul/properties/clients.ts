@@ -10,7 +10,7 @@ import {
   createStatefulChecker,
 } from '../../../properties/rewindable';
 import { createFailoverProperty } from '../../../properties/election/failover';
-import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
+import type { PropertyAssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import {
   findSelfBelievedLeaders,
   getClientTransition,
@@ -21,7 +21,7 @@ import {
   getSentMessages,
 } from './stateAccessors';
 
-export const validSessionProperty: Property = {
+export const leaderHasValidSessionProperty: Property = {
   id: 'K5',
   kind: 'MUST',
   claim:
@@ -131,7 +131,7 @@ export const singleLeaderProperty: Property = {
         if (all.length < 2) return null;
         return createViolation(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
-      assumed: (faultStats): AssumptionStatus => {
+      assumed: (faultStats): PropertyAssumptionStatus => {
         const why = findSplitBrainCause(faultStats, run.params as ConsulParams);
         return { held: why === '', why };
       },

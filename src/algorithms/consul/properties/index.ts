@@ -2,14 +2,14 @@
  * Properties of Consul sessions and locks, plus the Raft properties applied to the servers. Loaded
  * by algorithm ID.
  */
-import { eventualLeaderProperty, singleLeaderProperty, validSessionProperty } from './clients';
+import { eventualLeaderProperty, singleLeaderProperty, leaderHasValidSessionProperty } from './clients';
 import {
   noEarlySessionExpiryProperty,
   lockDelayProperty,
   consistentDatabasesProperty,
-  increasingTokenProperty,
+  increasingFencingTokenProperty,
 } from './servers';
-import { embedProperties, createRaftEmbedding } from '../../../properties/embeddedProperties';
+import { adaptPropertiesToEmbeddedLayer, createRaftEmbedding } from '../../../properties/embeddedProperties';
 import { properties as raft } from '../../raft/properties';
 import type { Property } from '../../../properties/types';
 
@@ -17,9 +17,9 @@ export const properties: readonly Property[] = [
   consistentDatabasesProperty,
   noEarlySessionExpiryProperty,
   lockDelayProperty,
-  increasingTokenProperty,
-  validSessionProperty,
+  increasingFencingTokenProperty,
+  leaderHasValidSessionProperty,
   eventualLeaderProperty,
   singleLeaderProperty,
-  ...embedProperties(raft, createRaftEmbedding('replica')),
+  ...adaptPropertiesToEmbeddedLayer(raft, createRaftEmbedding('replica')),
 ];

@@ -2,7 +2,7 @@
  * Properties of Consul servers: consistent databases (K1), no early session expiry (K2), the
  * lock-delay (K3) and increasing fencing tokens (K4).
  */
-import type { ServerState } from '../protocol/types';
+import type { ConsulServerState } from '../protocol/types';
 import type { NodeId, LayerState, Step, Micros } from '../../../engine/protocol';
 import {
   createViolation,
@@ -66,7 +66,7 @@ function createDecisionTimeTracker(): {
   return { began, decidedAt };
 }
 
-const findSessionTimer = ({ timers }: ServerState, session: number) =>
+const findSessionTimer = ({ timers }: ConsulServerState, session: number) =>
   timers.find((one) => one.session === session);
 
 export const noEarlySessionExpiryProperty: Property = {
@@ -118,7 +118,7 @@ function getRaftLogLength(states: readonly LayerState[] | null | undefined): num
 }
 
 /** True if this step removed the session that held the lock and left the lock free. */
-function losesLock({ before, after }: { before: ServerState; after: ServerState }): boolean {
+function losesLock({ before, after }: { before: ConsulServerState; after: ConsulServerState }): boolean {
   const held = before.database.key?.session ?? null;
   if (held === null || (after.database.key?.session ?? null) !== null) return false;
   return !after.database.sessions.some(({ session }) => session === held);
@@ -158,7 +158,7 @@ export const lockDelayProperty: Property = {
   },
 };
 
-export const increasingTokenProperty: Property = {
+export const increasingFencingTokenProperty: Property = {
   id: 'K4',
   kind: 'MUST',
   claim: 'Each new lock holder gets a higher fencing token than the previous holder.',

@@ -2,20 +2,20 @@
  * Reads the states and messages of a Consul step for the property checkers, without using the
  * handlers.
  */
-import type { ClientState, ConsulMessages, ConsulParams, ServerState } from '../protocol/types';
+import type { ConsulClientState, ConsulMessages, ConsulParams, ConsulServerState } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
-import { findSends, readStepOfKind } from '../../../properties/steps';
-import type { SendFinder, NodeTransition } from '../../../properties/steps';
+import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/steps';
+import type { SentMessageFinder, NodeTransition } from '../../../properties/steps';
 
 /** Returns null unless the step ran on a server. */
-export function getServerTransition(step: Step): NodeTransition<ServerState> | null {
-  return readStepOfKind<ServerState>(step, 'replica');
+export function getServerTransition(step: Step): NodeTransition<ConsulServerState> | null {
+  return readNodeTransitionOfKind<ConsulServerState>(step, 'replica');
 }
 
 /** Returns null unless the step ran on a client. */
-export function getClientTransition(step: Step): NodeTransition<ClientState> | null {
-  return readStepOfKind<ClientState>(step, 'candidate');
+export function getClientTransition(step: Step): NodeTransition<ConsulClientState> | null {
+  return readNodeTransitionOfKind<ConsulClientState>(step, 'candidate');
 }
 
 export function getConsulParams(step: Step): ConsulParams {
@@ -30,7 +30,7 @@ export const isStartOrRestart = ({ event }: Step): boolean =>
   event.kind === 'start' || event.kind === 'restart';
 
 /** Returns the messages of one type that the step sent, excluding network duplicates. */
-export const getSentMessages: SendFinder<ConsulMessages> = findSends;
+export const getSentMessages: SentMessageFinder<ConsulMessages> = findSentMessages;
 
 /** Returns the live clients that believe they are the leader. */
 export function findSelfBelievedLeaders(
@@ -39,7 +39,7 @@ export function findSelfBelievedLeaders(
 ): readonly NodeId[] {
   return clients.filter((id) => {
     const { up, state } = world.node(id);
-    return up && (state as ClientState).role === 'leader';
+    return up && (state as ConsulClientState).role === 'leader';
   });
 }
 

@@ -3,9 +3,9 @@
  * database. There is none if all servers are down.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { createRaftEmbedding, findEmbeddedLeader } from '../../raft/embedded';
+import { createRaftEmbedding, findEmbeddedRaftLeader } from '../../raft/embedded';
 import { getFencingToken } from './client';
-import type { ConsulParams, Database, ServerState } from './types';
+import type { ConsulParams, ConsulDatabase, ConsulServerState } from './types';
 
 /** Locates the Raft layer within the server nodes. */
 export const RAFT_EMBEDDING = createRaftEmbedding('replica');
@@ -14,12 +14,12 @@ export const RAFT_EMBEDDING = createRaftEmbedding('replica');
  * Returns the database of the live server that has applied the most entries, or null if all are
  * down.
  */
-export function findLatestDatabase(world: WorldView): Database | null {
-  let best: ServerState | null = null;
+export function findLatestDatabase(world: WorldView): ConsulDatabase | null {
+  let best: ConsulServerState | null = null;
   for (const id of world.ids) {
     const { kind, up, state } = world.node(id);
     if (kind !== 'replica' || !up) continue;
-    const found = state as ServerState;
+    const found = state as ConsulServerState;
     if (best === null || found.applied > best.applied) best = found;
   }
   return best?.database ?? null;
@@ -34,5 +34,5 @@ export function findLockHolder(
 }
 
 export function findRaftLeader(world: WorldView): NodeId | null {
-  return findEmbeddedLeader(world, RAFT_EMBEDDING);
+  return findEmbeddedRaftLeader(world, RAFT_EMBEDDING);
 }

@@ -6,19 +6,19 @@
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
 import type {
-  AcquireReply,
+  AcquireLockReply,
   PendingRequest,
-  ClientContext,
+  ClientHandlerContext,
   ClientMessageContext,
-  ClientState,
+  ConsulClientState,
   ConsulParams,
-  NotLeader,
-  QueryReply,
+  NotLeaderReply,
+  LockQueryReply,
   SessionReply,
 } from './types';
 
 /** Request numbers start at a random offset, so that replies from before a restart do not match. */
-export function onClientStart(s: ClientState, ctx: ClientContext): void {
+export function onClientStart(s: ConsulClientState, ctx: ClientHandlerContext): void {
   ctx.rule('CL1');
   s.number = ctx.random.between(0, 999) * 1000;
   s.store = ctx.of('replica')[0] ?? null;
@@ -29,10 +29,10 @@ export function onClientStart(s: ClientState, ctx: ClientContext): void {
 
 /** Sends a request. If it times out, it is resent to the next server. */
 function sendRequest(
-  s: ClientState,
+  s: ConsulClientState,
   what: PendingRequest['what'],
   index: number,
-  ctx: ClientContext,
+  ctx: ClientHandlerContext,
 ): void {
   const { store, session } = s;
   s.number += 1;
@@ -55,22 +55,22 @@ function sendRequest(
 }
 
 /** True if `number` identifies the pending request. */
-function isAwaited({ awaited }: ClientState, number: number): boolean {
+function isAwaited({ awaited }: ConsulClientState, number: number): boolean {
   return awaited !== null && awaited.number === number;
 }
 
-function clearPendingRequest(s: ClientState, ctx: ClientContext): void {
+function clearPendingRequest(s: ConsulClientState, ctx: ClientHandlerContext): void {
   s.awaited = null;
   ctx.cancelTimer('answer');
 }
 
 /** The server did not reply in time. It may be down, partitioned or unable to commit. */
-export function onRequestTimeout(s: ClientState, ctx: ClientContext): void {
+export function onRequestTimeout(s: ConsulClientState, ctx: ClientHandlerContext): void {
   if (s.awaited !== null) retryOnNextServer(s, ctx);
 }
 
 /** A blocking query may have missed a change, so it is resent as a non-blocking query. */
-function retryOnNextServer(s: ClientState, ctx: ClientContext): void {
+function retryOnNextServer(s: ConsulClientState, ctx: ClientHandlerContext): void {
   ctx.rule('CN1');
   if (s.awaited !== null) s.awaited = { ...s.awaited, index: 0 };
   connect(s, getNextServer(s, ctx), ctx);
@@ -80,21 +80,21 @@ function retryOnNextServer(s: ClientState, ctx: ClientContext): void {
   if (s.lockIndex !== null) ctx.setTimer('answer', Math.max(answerUs, retryUs));
 }
 
-function getNextServer(s: ClientState, ctx: ClientContext): NodeId | null {
+function getNextServer(s: ConsulClientState, ctx: ClientHandlerContext): NodeId | null {
   const servers = ctx.of('replica');
   return servers[(servers.indexOf(s.store ?? '') + 1) % servers.length] ?? null;
 }
 
 /** True if a request or renewal sent to this server is still unanswered. */
 export function hasPendingRequestTo(
-  { store, awaited, renewal }: ClientState,
+  { store, awaited, renewal }: ConsulClientState,
   server: NodeId,
 ): boolean {
   return store === server && (awaited !== null || renewal !== null);
 }
 
 /** The server process crashed and its connection closed, so pending requests to it have failed. */
-export function onClosed(s: ClientState, _m: object, ctx: ClientMessageContext): void {
+export function onConnectionClosed(s: ConsulClientState, _m: object, ctx: ClientMessageContext): void {
   if (!ctx.when('CN3', hasPendingRequestTo(s, ctx.from))) return;
   const next = getNextServer(s, ctx);
   if (s.lockIndex === null) {
@@ -108,19 +108,19 @@ export function onClosed(s: ClientState, _m: object, ctx: ClientMessageContext):
 }
 
 /** Switches to another server and resends the pending request and renewal. */
-function connect(s: ClientState, to: NodeId | null, ctx: ClientContext): void {
+function connect(s: ConsulClientState, to: NodeId | null, ctx: ClientHandlerContext): void {
   s.store = to;
   if (s.awaited !== null) sendRequest(s, s.awaited.what, s.awaited.index, ctx);
   if (s.renewal !== null) sendRenewal(s, ctx);
 }
 
 /** True if the NotLeader reply answers a pending request and names a different server. */
-function shouldFollowRedirect(s: ClientState, m: NotLeader, from: NodeId): boolean {
+function shouldFollowRedirect(s: ConsulClientState, m: NotLeaderReply, from: NodeId): boolean {
   const isMine = isAwaited(s, m.number) || s.renewal?.number === m.number;
   return isMine && from === s.store && m.leader !== null && m.leader !== from;
 }
 
-export function onNotLeader(s: ClientState, m: NotLeader, ctx: ClientMessageContext): void {
+export function onNotLeaderReply(s: ConsulClientState, m: NotLeaderReply, ctx: ClientMessageContext): void {
   const { leader } = m;
   if (ctx.when('CN2', shouldFollowRedirect(s, m, ctx.from), { leader })) {
     connect(s, leader, ctx);
@@ -137,7 +137,7 @@ function getSessionDeadline(sentUs: Micros, { ttlUs }: ConsulParams): Micros {
 }
 
 export function onSessionCreateReply(
-  s: ClientState,
+  s: ConsulClientState,
   m: SessionReply,
   ctx: ClientMessageContext,
 ): void {
@@ -160,18 +160,18 @@ function getRenewIntervalUs({ ttlUs }: ConsulParams): Micros {
   return Math.max(1, Math.floor(ttlUs / 2));
 }
 
-function extendSession(s: ClientState, end: Micros, ctx: ClientContext): void {
+function extendSession(s: ConsulClientState, end: Micros, ctx: ClientHandlerContext): void {
   s.sessionEnd = end;
   ctx.setTimer('sessionEnd', end - ctx.now);
 }
 
-export function onRenewTimer(s: ClientState, ctx: ClientContext): void {
+export function onSessionRenewTimer(s: ConsulClientState, ctx: ClientHandlerContext): void {
   if (s.session === null) return;
   if (ctx.when('CL3', s.renewal === null)) sendRenewal(s, ctx);
   else retryOnNextServer(s, ctx);
 }
 
-function sendRenewal(s: ClientState, ctx: ClientContext): void {
+function sendRenewal(s: ConsulClientState, ctx: ClientHandlerContext): void {
   if (s.session === null || s.store === null) return;
   s.number += 1;
   s.renewal = { number: s.number, sentUs: ctx.now };
@@ -180,7 +180,7 @@ function sendRenewal(s: ClientState, ctx: ClientContext): void {
 }
 
 export function onSessionRenewReply(
-  s: ClientState,
+  s: ConsulClientState,
   m: SessionReply,
   ctx: ClientMessageContext,
 ): void {
@@ -202,7 +202,7 @@ export function onSessionRenewReply(
  * True if the client acts on a possibly expired session. A leader without `careful` does not,
  * because the library renews in the background and nothing checks the result.
  */
-function reactsToSessionLoss({ lockIndex }: ClientState, ctx: ClientContext): boolean {
+function reactsToSessionLoss({ lockIndex }: ConsulClientState, ctx: ClientHandlerContext): boolean {
   return lockIndex === null || ctx.params.careful;
 }
 
@@ -210,7 +210,7 @@ function reactsToSessionLoss({ lockIndex }: ClientState, ctx: ClientContext): bo
  * Runs before every client step. Returns true if it ended an expired session, in which case the
  * step's handler is skipped.
  */
-export function endSessionIfExpired(s: ClientState, ctx: ClientContext): boolean {
+export function endSessionIfExpired(s: ConsulClientState, ctx: ClientHandlerContext): boolean {
   const { sessionEnd } = s;
   if (!ctx.given('CL6', sessionEnd !== null, { sessionEnd }) || sessionEnd === null) return false;
   const { now } = ctx;
@@ -227,7 +227,7 @@ export function endSessionIfExpired(s: ClientState, ctx: ClientContext): boolean
  * The library stops renewing without notifying the application, and no longer tracks the session's
  * deadline.
  */
-function abandonSession(s: ClientState, why: 'over' | 'unknown', ctx: ClientContext): void {
+function abandonSession(s: ConsulClientState, why: 'over' | 'unknown', ctx: ClientHandlerContext): void {
   ctx.rule('CL7', { why });
   s.sessionEnd = null;
   s.renewal = null;
@@ -239,12 +239,12 @@ function abandonSession(s: ClientState, why: 'over' | 'unknown', ctx: ClientCont
  * Expiry itself is handled by `endSessionIfExpired`. If the timer was fired early, this sets it
  * again.
  */
-export function onSessionEndTimer(s: ClientState, ctx: ClientContext): void {
+export function onSessionEndTimer(s: ConsulClientState, ctx: ClientHandlerContext): void {
   if (s.sessionEnd !== null) ctx.setTimer('sessionEnd', s.sessionEnd - ctx.now);
 }
 
 /** Discards the session and the lock, and immediately requests a new session. */
-function endSession(s: ClientState, why: string, ctx: ClientContext): void {
+function endSession(s: ConsulClientState, why: string, ctx: ClientHandlerContext): void {
   clearLock(s, ctx);
   s.session = null;
   s.sessionEnd = null;
@@ -269,7 +269,7 @@ export function getFencingToken(
   return behavior === 'delete' ? m.lockedAt : m.lockIndex;
 }
 
-export function onAcquireReply(s: ClientState, m: AcquireReply, ctx: ClientMessageContext): void {
+export function onAcquireLockReply(s: ConsulClientState, m: AcquireLockReply, ctx: ClientMessageContext): void {
   const { number, lockIndex } = m;
   if (!ctx.given('LK1', isAwaited(s, number), { number })) return;
   clearPendingRequest(s, ctx);
@@ -285,7 +285,7 @@ export function onAcquireReply(s: ClientState, m: AcquireReply, ctx: ClientMessa
  * Takes leadership and sends a blocking query on the lock. If the query gets no reply within its
  * wait time, the connection is dead, and TCP times it out later.
  */
-function becomeLeader(s: ClientState, m: AcquireReply | QueryReply, ctx: ClientContext): void {
+function becomeLeader(s: ConsulClientState, m: AcquireLockReply | LockQueryReply, ctx: ClientHandlerContext): void {
   const { waitUs, tcpUs } = ctx.params;
   ctx.setTimer('connection', waitUs + tcpUs);
   sendRequest(s, 'query', m.modifyIndex, ctx);
@@ -300,7 +300,7 @@ function becomeLeader(s: ClientState, m: AcquireReply | QueryReply, ctx: ClientC
 }
 
 /** Called when the client has lost the lock or cannot be sure that it holds it. */
-function clearLock(s: ClientState, ctx: ClientContext): void {
+function clearLock(s: ConsulClientState, ctx: ClientHandlerContext): void {
   s.lockIndex = null;
   s.token = null;
   ctx.cancelTimer('connection');
@@ -310,7 +310,7 @@ function clearLock(s: ClientState, ctx: ClientContext): void {
 /**
  * Returns false if the session was no longer being renewed, in which case a new one is requested.
  */
-function stepDown(s: ClientState, why: string, ctx: ClientContext): boolean {
+function stepDown(s: ConsulClientState, why: string, ctx: ClientHandlerContext): boolean {
   if (s.sessionEnd === null) {
     endSession(s, why, ctx);
     return false;
@@ -322,18 +322,18 @@ function stepDown(s: ClientState, why: string, ctx: ClientContext): boolean {
 }
 
 /** The blocking query's connection has been silent for so long that TCP gives up. */
-export function onConnectionTimeout(s: ClientState, ctx: ClientContext): void {
+export function onConnectionTimeout(s: ConsulClientState, ctx: ClientHandlerContext): void {
   if (s.lockIndex === null) return; // The early return above covers a timer fired manually on a client that is not the leader.
   ctx.rule('LK8', { why: 'silent' });
   handleQueryFailure(s, ctx);
 }
 
 /** The lock may be lost, so the leader steps down and reads the key again. */
-function handleQueryFailure(s: ClientState, ctx: ClientContext): void {
+function handleQueryFailure(s: ConsulClientState, ctx: ClientHandlerContext): void {
   if (stepDown(s, 'queryFailed', ctx)) sendRequest(s, 'query', 0, ctx);
 }
 
-export function onQueryReply(s: ClientState, m: QueryReply, ctx: ClientMessageContext): void {
+export function onLockQueryReply(s: ConsulClientState, m: LockQueryReply, ctx: ClientMessageContext): void {
   const { awaited } = s;
   const { number, session, holder, lockIndex } = m;
   if (!ctx.given('LK3', isAwaited(s, number), { number }) || awaited === null) return;
@@ -365,7 +365,7 @@ export function onQueryReply(s: ClientState, m: QueryReply, ctx: ClientMessageCo
   ctx.setTimer('retry', ctx.params.retryUs);
 }
 
-export function onRetryTimer(s: ClientState, ctx: ClientContext): void {
+export function onLockRetryTimer(s: ConsulClientState, ctx: ClientHandlerContext): void {
   if (s.session === null || s.awaited !== null) return;
   ctx.rule('LK9');
   sendRequest(s, 'query', 0, ctx);
@@ -373,7 +373,7 @@ export function onRetryTimer(s: ClientState, ctx: ClientContext): void {
 
 
 /** Handles the release action. The client steps down before it sends Release. */
-export function releaseLock(s: ClientState, _args: unknown, ctx: ClientContext): void {
+export function releaseLock(s: ConsulClientState, _args: unknown, ctx: ClientHandlerContext): void {
   if (!ctx.when('RL1', s.session !== null && s.lockIndex !== null))
     return ctx.refuse('nothingHeld');
   clearLock(s, ctx);
@@ -386,7 +386,7 @@ export function releaseLock(s: ClientState, _args: unknown, ctx: ClientContext):
  * Handles the destroy action. Destroying the holder's session frees the lock and starts the
  * lock-delay.
  */
-export function destroySession(s: ClientState, _args: unknown, ctx: ClientContext): void {
+export function destroySession(s: ConsulClientState, _args: unknown, ctx: ClientHandlerContext): void {
   if (!ctx.when('RL2', s.session !== null)) return ctx.refuse('noSession');
   clearLock(s, ctx);
   s.role = 'standby';
@@ -395,7 +395,7 @@ export function destroySession(s: ClientState, _args: unknown, ctx: ClientContex
   sendRequest(s, 'destroy', 0, ctx);
 }
 
-export function onReleaseReply(s: ClientState, m: SessionReply, ctx: ClientMessageContext): void {
+export function onReleaseLockReply(s: ConsulClientState, m: SessionReply, ctx: ClientMessageContext): void {
   if (!ctx.when('RL3', isAwaited(s, m.number))) return;
   clearPendingRequest(s, ctx);
   // A session that is no longer being renewed cannot be used to acquire the lock again.
@@ -404,7 +404,7 @@ export function onReleaseReply(s: ClientState, m: SessionReply, ctx: ClientMessa
 }
 
 export function onSessionDestroyReply(
-  s: ClientState,
+  s: ConsulClientState,
   m: SessionReply,
   ctx: ClientMessageContext,
 ): void {

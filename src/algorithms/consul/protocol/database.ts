@@ -2,9 +2,9 @@
  * Consul's replicated state machine: pure functions that apply a command to the database. Based on
  * hashicorp/consul agent/consul/state/kvs.go and session.go.
  */
-import type { Command, Database, LockKey } from './types';
+import type { ConsulLogCommand, ConsulDatabase, LockKeyEntry } from './types';
 
-export const EMPTY_DATABASE: Database = {
+export const EMPTY_DATABASE: ConsulDatabase = {
   index: 0,
   lastSession: 0,
   sessions: [],
@@ -13,7 +13,7 @@ export const EMPTY_DATABASE: Database = {
 };
 
 /** Default field values for a key that does not exist. */
-export const EMPTY_LOCK_KEY: LockKey = {
+export const EMPTY_LOCK_KEY: LockKeyEntry = {
   session: null,
   holder: null,
   lockIndex: 0,
@@ -22,19 +22,19 @@ export const EMPTY_LOCK_KEY: LockKey = {
 };
 
 /** The result of applying a command. `lost` is true if the session that held the lock ended. */
-export interface CommandOutcome {
-  readonly database: Database;
+export interface DatabaseCommandOutcome {
+  readonly database: ConsulDatabase;
   /** The session that the reply refers to. */
   readonly session: number;
   readonly done: boolean;
   readonly lost: boolean;
 }
 
-function createOutcome(database: Database, session: number, done: boolean): CommandOutcome {
+function createOutcome(database: ConsulDatabase, session: number, done: boolean): DatabaseCommandOutcome {
   return { database, session, done, lost: false };
 }
 
-export function applyCommand(database: Database, command: Command): CommandOutcome {
+export function applyDatabaseCommand(database: ConsulDatabase, command: ConsulLogCommand): DatabaseCommandOutcome {
   switch (command.op) {
     case 'create': {
       const session = database.lastSession + 1;
@@ -58,7 +58,7 @@ export function applyCommand(database: Database, command: Command): CommandOutco
  * Acquiring a free lock increments the LockIndex, and re-acquiring it does not. Fails if another
  * session holds the lock or the session does not exist.
  */
-function applyAcquire(database: Database, session: number): CommandOutcome {
+function applyAcquire(database: ConsulDatabase, session: number): DatabaseCommandOutcome {
   const owner = database.sessions.find((one) => one.session === session);
   const { key } = database;
   if (owner === undefined) return createOutcome(database, session, false);
@@ -69,7 +69,7 @@ function applyAcquire(database: Database, session: number): CommandOutcome {
   }
   if (key !== null && key.session !== null) return createOutcome(database, session, false);
   const index = database.index + 1;
-  const held: LockKey = {
+  const held: LockKeyEntry = {
     session,
     holder: owner.client,
     lockIndex: (key?.lockIndex ?? 0) + 1,
@@ -80,11 +80,11 @@ function applyAcquire(database: Database, session: number): CommandOutcome {
 }
 
 /** Only the holding session can release the lock. The LockIndex is unchanged. */
-function applyRelease(database: Database, session: number): CommandOutcome {
+function applyRelease(database: ConsulDatabase, session: number): DatabaseCommandOutcome {
   const { key } = database;
   if (key === null || key.session !== session) return createOutcome(database, session, false);
   const index = database.index + 1;
-  const free: LockKey = { ...key, session: null, holder: null };
+  const free: LockKeyEntry = { ...key, session: null, holder: null };
   return createOutcome({ ...database, index, key: free, modifyIndex: index }, session, true);
 }
 
@@ -92,7 +92,7 @@ function applyRelease(database: Database, session: number): CommandOutcome {
  * If one of the sessions holds the lock, its `behavior` decides whether the lock is released or the
  * key is deleted.
  */
-function removeSessions(database: Database, sessionIds: readonly number[]): CommandOutcome {
+function removeSessions(database: ConsulDatabase, sessionIds: readonly number[]): DatabaseCommandOutcome {
   const session = sessionIds[0] ?? 0;
   const ended = database.sessions.filter((one) => sessionIds.includes(one.session));
   if (ended.length === 0) return createOutcome(database, session, false);
@@ -103,7 +103,7 @@ function removeSessions(database: Database, sessionIds: readonly number[]): Comm
   if (key === null || holderSession === undefined) {
     return createOutcome({ ...database, index, sessions }, session, true);
   }
-  const remainingKey: LockKey | null =
+  const remainingKey: LockKeyEntry | null =
     holderSession.behavior === 'delete' ? null : { ...key, session: null, holder: null };
   const changed = { ...database, index, sessions, key: remainingKey, modifyIndex: index };
   return { database: changed, session, done: true, lost: true };

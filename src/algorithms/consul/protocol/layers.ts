@@ -8,22 +8,22 @@ import { EMPTY_DATABASE } from './database';
 import { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
 import * as server from './server';
 import type {
-  ClientContext,
+  ClientHandlerContext,
   ClientMessageContext,
   ClientMessages,
-  ClientState,
-  ClientTimer,
+  ConsulClientState,
+  ClientTimerName,
   ConsulParams,
   ServerMessages,
-  ServerState,
-  ServerTimer,
+  ConsulServerState,
+  ServerTimerName,
 } from './types';
 
 /** The server's store layer, which runs on top of the Raft layer. */
 export const consulServerLayer: ProtocolLayer<
-  ServerState,
+  ConsulServerState,
   ServerMessages,
-  ServerTimer,
+  ServerTimerName,
   ConsulParams
 > = {
   messages: SERVER_MESSAGE_SCHEMAS,
@@ -50,16 +50,16 @@ export const consulServerLayer: ProtocolLayer<
   on: {
     SessionCreate: server.onSessionCreate,
     SessionRenew: server.onSessionRenew,
-    SessionDestroy: server.createLoggedRequestHandler('destroy'),
-    Acquire: server.onAcquire,
-    Release: server.createLoggedRequestHandler('release'),
-    Query: server.onQuery,
+    SessionDestroy: server.createReplicatedRequestHandler('destroy'),
+    Acquire: server.onAcquireLock,
+    Release: server.createReplicatedRequestHandler('release'),
+    Query: server.onBlockingQuery,
   },
-  timeouts: { session: server.onSessionTimer, block: server.onQueryTimeout },
-  ups: { role: server.onRaftRoleChange, apply: server.onApply },
+  timeouts: { session: server.onSessionExpiryTimer, block: server.onBlockingQueryTimeout },
+  ups: { role: server.onRaftRoleChange, apply: server.onApplyLogEntry },
 };
 
-type MessageHandler<M> = (s: ClientState, message: M, ctx: ClientMessageContext) => void;
+type MessageHandler<M> = (s: ConsulClientState, message: M, ctx: ClientMessageContext) => void;
 
 /** Wraps a handler so that the client first checks whether its session has expired. */
 function guardMessageHandler<M>(handle: MessageHandler<M>): MessageHandler<M> {
@@ -68,7 +68,7 @@ function guardMessageHandler<M>(handle: MessageHandler<M>): MessageHandler<M> {
   };
 }
 
-type TimerHandler = (s: ClientState, ctx: ClientContext) => void;
+type TimerHandler = (s: ConsulClientState, ctx: ClientHandlerContext) => void;
 
 function guardTimerHandler(handle: TimerHandler): TimerHandler {
   return (s, ctx) => {
@@ -76,7 +76,7 @@ function guardTimerHandler(handle: TimerHandler): TimerHandler {
   };
 }
 
-type ActionHandler = (s: ClientState, args: Json, ctx: ClientContext) => void;
+type ActionHandler = (s: ConsulClientState, args: Json, ctx: ClientHandlerContext) => void;
 
 function guardActionHandler(handle: ActionHandler): ActionHandler {
   return (s, args, ctx) => {
@@ -86,9 +86,9 @@ function guardActionHandler(handle: ActionHandler): ActionHandler {
 }
 
 export const consulClientLayer: ProtocolLayer<
-  ClientState,
+  ConsulClientState,
   ClientMessages,
-  ClientTimer,
+  ClientTimerName,
   ConsulParams
 > = {
   messages: CLIENT_MESSAGE_SCHEMAS,
@@ -114,17 +114,17 @@ export const consulClientLayer: ProtocolLayer<
     SessionCreateReply: guardMessageHandler(client.onSessionCreateReply),
     SessionRenewReply: guardMessageHandler(client.onSessionRenewReply),
     SessionDestroyReply: guardMessageHandler(client.onSessionDestroyReply),
-    AcquireReply: guardMessageHandler(client.onAcquireReply),
-    ReleaseReply: guardMessageHandler(client.onReleaseReply),
-    QueryReply: guardMessageHandler(client.onQueryReply),
-    NotLeader: guardMessageHandler(client.onNotLeader),
-    Closed: guardMessageHandler(client.onClosed),
+    AcquireReply: guardMessageHandler(client.onAcquireLockReply),
+    ReleaseReply: guardMessageHandler(client.onReleaseLockReply),
+    QueryReply: guardMessageHandler(client.onLockQueryReply),
+    NotLeader: guardMessageHandler(client.onNotLeaderReply),
+    Closed: guardMessageHandler(client.onConnectionClosed),
   },
   timeouts: {
     answer: guardTimerHandler(client.onRequestTimeout),
-    renew: guardTimerHandler(client.onRenewTimer),
+    renew: guardTimerHandler(client.onSessionRenewTimer),
     sessionEnd: guardTimerHandler(client.onSessionEndTimer),
-    retry: guardTimerHandler(client.onRetryTimer),
+    retry: guardTimerHandler(client.onLockRetryTimer),
     connection: guardTimerHandler(client.onConnectionTimeout),
   },
   connection: { closed: 'Closed', isOpen: client.hasPendingRequestTo },

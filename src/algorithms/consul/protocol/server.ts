@@ -4,38 +4,38 @@
  * kvs_endpoint.go and rpc.go.
  */
 import {
-  STORE_ROLE_NAMES,
+  STORE_REPLICA_ROLE_NAMES,
   takePendingRequest,
-  proposeCommand as propose,
+  proposeRaftCommand as propose,
   applyRaftRoleChange,
 } from '../../shared/replicatedStore';
-import { EMPTY_LOCK_KEY, applyCommand } from './database';
-import type { CommandOutcome } from './database';
+import { EMPTY_LOCK_KEY, applyDatabaseCommand } from './database';
+import type { DatabaseCommandOutcome } from './database';
 import type {
   BlockingQuery,
-  Command,
+  ConsulLogCommand,
   NumberedRequest,
   SessionRequest,
-  Query,
-  ServerContext,
+  LockQueryRequest,
+  ServerHandlerContext,
   ServerMessageContext,
-  ServerState,
-  SessionCreate,
+  ConsulServerState,
+  SessionCreateRequest,
   UncommittedRequest,
 } from './types';
 
 /** Only the Raft log survives a crash. All other state is rebuilt from it. */
 export function createServerStartHandler(call: 'start' | 'restart') {
-  return (_s: ServerState, ctx: ServerContext): void => {
+  return (_s: ConsulServerState, ctx: ServerHandlerContext): void => {
     ctx.rule('SV1', { call });
-    ctx.becomes(STORE_ROLE_NAMES.follower, call);
+    ctx.becomes(STORE_REPLICA_ROLE_NAMES.follower, call);
     ctx.down({ call });
   };
 }
 
 
 /** Session timers run only on the Raft leader, so they start and stop with its leadership. */
-export function onRaftRoleChange(s: ServerState, update: object, ctx: ServerContext): void {
+export function onRaftRoleChange(s: ConsulServerState, update: object, ctx: ServerHandlerContext): void {
   const change = applyRaftRoleChange(s, update, ctx);
   if (change === 'won') establishLeadership(s, ctx);
   if (change === 'lost') stepDown(s, ctx);
@@ -45,7 +45,7 @@ export function onRaftRoleChange(s: ServerState, update: object, ctx: ServerCont
  * Starts serving once an entry of the current term is applied, which proves that the database is up
  * to date.
  */
-function establishLeadership(s: ServerState, ctx: ServerContext): void {
+function establishLeadership(s: ConsulServerState, ctx: ServerHandlerContext): void {
   const { appliedTerm, term } = s;
   if (!ctx.when('SV2', appliedTerm === term, { appliedTerm, term })) return;
   s.ready = true;
@@ -55,7 +55,7 @@ function establishLeadership(s: ServerState, ctx: ServerContext): void {
 }
 
 /** Cancels the session timers and rejects pending blocking queries. */
-function stepDown(s: ServerState, ctx: ServerContext): void {
+function stepDown(s: ConsulServerState, ctx: ServerHandlerContext): void {
   ctx.rule('SV3');
   s.ready = false;
   for (const { session } of s.timers) ctx.cancelTimer('session', String(session));
@@ -68,7 +68,7 @@ function stepDown(s: ServerState, ctx: ServerContext): void {
 }
 
 /** The server keeps a session for twice its TTL, because the TTL is only a lower bound. */
-function resetSessionTimer(s: ServerState, session: number, ctx: ServerContext): void {
+function resetSessionTimer(s: ConsulServerState, session: number, ctx: ServerHandlerContext): void {
   const wholeUs = 2 * ctx.params.ttlUs;
   const others = s.timers.filter((one) => one.session !== session);
   const timer = { session, fromUs: ctx.now, endUs: ctx.now + wholeUs, ending: false };
@@ -77,7 +77,7 @@ function resetSessionTimer(s: ServerState, session: number, ctx: ServerContext):
 }
 
 /** True for a Raft leader that has applied all entries committed in earlier terms. */
-export function isServing({ role, ready }: ServerState): boolean {
+export function isReadyToServeRequests({ role, ready }: ConsulServerState): boolean {
   return role === 'leader' && ready;
 }
 
@@ -85,23 +85,23 @@ export function isServing({ role, ready }: ServerState): boolean {
  * Returns true if this server can serve the request. Otherwise replies NotLeader and returns false.
  */
 function ensureServing(
-  s: ServerState,
+  s: ConsulServerState,
   { number }: NumberedRequest,
   ctx: ServerMessageContext,
 ): boolean {
   const { role } = s;
   const leader = role === 'leader' ? null : s.leader;
-  if (!ctx.when('SV4', !isServing(s), { role, leader })) return true;
+  if (!ctx.when('SV4', !isReadyToServeRequests(s), { role, leader })) return true;
   ctx.reply({ type: 'NotLeader', number, leader });
   return false;
 }
 
 
-function proposeCommand(s: ServerState, command: Command, ctx: ServerContext): void {
+function proposeCommand(s: ConsulServerState, command: ConsulLogCommand, ctx: ServerHandlerContext): void {
   propose(s, command as Partial<UncommittedRequest>, ctx);
 }
 
-export function onSessionCreate(s: ServerState, m: SessionCreate, ctx: ServerMessageContext): void {
+export function onSessionCreate(s: ConsulServerState, m: SessionCreateRequest, ctx: ServerMessageContext): void {
   if (!ensureServing(s, m, ctx)) return;
   ctx.rule('SV5');
   const behavior = m.behavior === 'delete' ? 'delete' : 'release';
@@ -110,8 +110,8 @@ export function onSessionCreate(s: ServerState, m: SessionCreate, ctx: ServerMes
 }
 
 /** Creates a handler that appends a session's request to the log and replies once it is applied. */
-export function createLoggedRequestHandler(op: 'release' | 'destroy') {
-  return (s: ServerState, m: SessionRequest, ctx: ServerMessageContext): void => {
+export function createReplicatedRequestHandler(op: 'release' | 'destroy') {
+  return (s: ConsulServerState, m: SessionRequest, ctx: ServerMessageContext): void => {
     if (!ensureServing(s, m, ctx)) return;
     ctx.rule('SV5');
     proposeSessionCommand(s, op, m, ctx);
@@ -119,7 +119,7 @@ export function createLoggedRequestHandler(op: 'release' | 'destroy') {
 }
 
 function proposeSessionCommand(
-  s: ServerState,
+  s: ConsulServerState,
   op: 'acquire' | 'release' | 'destroy',
   { number, session }: SessionRequest,
   ctx: ServerMessageContext,
@@ -131,7 +131,7 @@ function proposeSessionCommand(
  * The lock-delay is checked before the request is logged, so that applying the log never depends on
  * a clock.
  */
-export function onAcquire(s: ServerState, m: SessionRequest, ctx: ServerMessageContext): void {
+export function onAcquireLock(s: ConsulServerState, m: SessionRequest, ctx: ServerMessageContext): void {
   if (!ensureServing(s, m, ctx)) return;
   const { now } = ctx;
   const { freeAt } = s;
@@ -144,14 +144,14 @@ export function onAcquire(s: ServerState, m: SessionRequest, ctx: ServerMessageC
   proposeSessionCommand(s, 'acquire', m, ctx);
 }
 
-function getKeyFields({ database }: ServerState) {
+function getKeyFields({ database }: ConsulServerState) {
   const { lockIndex, lockedAt } = database.key ?? EMPTY_LOCK_KEY;
   return { lockIndex, lockedAt, modifyIndex: database.modifyIndex };
 }
 
 
 /** Applies one committed Raft log entry. */
-export function onApply(s: ServerState, entry: object, ctx: ServerContext): void {
+export function onApplyLogEntry(s: ConsulServerState, entry: object, ctx: ServerHandlerContext): void {
   const { command: text, term } = entry as {
     readonly command: string | null;
     readonly term: number;
@@ -164,10 +164,10 @@ export function onApply(s: ServerState, entry: object, ctx: ServerContext): void
 }
 
 /** Every server applies the command. Only the serving Raft leader replies. */
-function execute(s: ServerState, text: string, ctx: ServerContext): void {
-  const command = JSON.parse(text) as Command;
+function execute(s: ConsulServerState, text: string, ctx: ServerHandlerContext): void {
+  const command = JSON.parse(text) as ConsulLogCommand;
   const previous = s.database;
-  const outcome = applyCommand(previous, command);
+  const outcome = applyDatabaseCommand(previous, command);
   s.database = outcome.database;
   const { holder, lockIndex } = outcome.database.key ?? EMPTY_LOCK_KEY;
   ctx.rule('AP1', { held: previous.key?.holder ?? null, holder, lockIndex, lost: outcome.lost });
@@ -176,7 +176,7 @@ function execute(s: ServerState, text: string, ctx: ServerContext): void {
   } else if (command.op === 'acquire' && outcome.done) {
     s.freeAt = null;
   }
-  if (!isServing(s)) return;
+  if (!isReadyToServeRequests(s)) return;
   pruneSessionTimers(s, ctx);
   if (command.op === 'create') resetSessionTimer(s, outcome.session, ctx);
   if (takePendingRequest(s, command)) replyToCommand(s, command, outcome, ctx);
@@ -185,7 +185,7 @@ function execute(s: ServerState, text: string, ctx: ServerContext): void {
 }
 
 /** Cancels the timers of sessions that no longer exist. */
-function pruneSessionTimers(s: ServerState, ctx: ServerContext): void {
+function pruneSessionTimers(s: ConsulServerState, ctx: ServerHandlerContext): void {
   const gone = s.timers.filter(
     ({ session }) => !s.database.sessions.some((one) => one.session === session),
   );
@@ -195,10 +195,10 @@ function pruneSessionTimers(s: ServerState, ctx: ServerContext): void {
 }
 
 function replyToCommand(
-  s: ServerState,
-  command: Command,
-  outcome: CommandOutcome,
-  ctx: ServerContext,
+  s: ConsulServerState,
+  command: ConsulLogCommand,
+  outcome: DatabaseCommandOutcome,
+  ctx: ServerHandlerContext,
 ): void {
   if (command.op === 'expire') return;
   const { from: to, number } = command;
@@ -221,7 +221,7 @@ function replyToCommand(
 
 
 /** A renewal changes only the Raft leader's memory and is not logged. */
-export function onSessionRenew(s: ServerState, m: SessionRequest, ctx: ServerMessageContext): void {
+export function onSessionRenew(s: ConsulServerState, m: SessionRequest, ctx: ServerMessageContext): void {
   if (!ensureServing(s, m, ctx)) return;
   const { number, session } = m;
   // The renewal succeeds if the session exists and has not expired.
@@ -232,8 +232,8 @@ export function onSessionRenew(s: ServerState, m: SessionRequest, ctx: ServerMes
 }
 
 /** Proposes invalidating a session that has not been renewed for twice its TTL. */
-export function onSessionTimer(s: ServerState, ctx: ServerContext, key: string): void {
-  if (!isServing(s)) return;
+export function onSessionExpiryTimer(s: ConsulServerState, ctx: ServerHandlerContext, key: string): void {
+  if (!isReadyToServeRequests(s)) return;
   const timer = s.timers.find((one) => String(one.session) === key && !one.ending);
   if (timer === undefined) return;
   const { now } = ctx;
@@ -251,7 +251,7 @@ function getQueryTimerKey({ client, number }: Pick<BlockingQuery, 'client' | 'nu
   return `${client}.${number}`;
 }
 
-export function onQuery(s: ServerState, m: Query, ctx: ServerMessageContext): void {
+export function onBlockingQuery(s: ConsulServerState, m: LockQueryRequest, ctx: ServerMessageContext): void {
   if (!ensureServing(s, m, ctx)) return;
   const { number, index, wait } = m;
   const { modifyIndex } = s.database;
@@ -270,16 +270,16 @@ export function onQuery(s: ServerState, m: Query, ctx: ServerMessageContext): vo
 }
 
 function sendQueryReply(
-  s: ServerState,
+  s: ConsulServerState,
   { client, number }: { readonly client: string; readonly number: number },
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): void {
   const { session, holder } = s.database.key ?? EMPTY_LOCK_KEY;
   ctx.send(client, { type: 'QueryReply', number, session, holder, ...getKeyFields(s) });
 }
 
 /** Answers all blocking queries after the key has changed. */
-function notifyBlockedQueries(s: ServerState, ctx: ServerContext): void {
+function notifyBlockedQueries(s: ConsulServerState, ctx: ServerHandlerContext): void {
   if (!ctx.when('BQ3', s.blocked.length > 0)) return;
   for (const one of s.blocked) {
     ctx.cancelTimer('block', getQueryTimerKey(one));
@@ -289,7 +289,7 @@ function notifyBlockedQueries(s: ServerState, ctx: ServerContext): void {
 }
 
 /** Answers a timed-out blocking query with the unchanged key. */
-export function onQueryTimeout(s: ServerState, ctx: ServerContext, key: string): void {
+export function onBlockingQueryTimeout(s: ConsulServerState, ctx: ServerHandlerContext, key: string): void {
   const one = s.blocked.find((query) => getQueryTimerKey(query) === key);
   if (!ctx.when('BQ4', one !== undefined) || one === undefined) return;
   s.blocked = s.blocked.filter((query) => query !== one);

@@ -12,22 +12,22 @@ import type {
 } from '../../../engine/protocol';
 import type { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
 import type { RaftParams } from '../../raft/protocol/types';
-import type { ConsulRule } from '../presentation/rules';
+import type { ConsulRuleId } from '../presentation/rules';
 
 
 /** Whether the lock is released or its key is deleted when the holder's session ends. */
-export type SessionBehavior = 'release' | 'delete';
+export type SessionEndBehavior = 'release' | 'delete';
 
 /** The replicated part of a session. Only the Raft leader knows its expiry time. */
-export interface Session {
+export interface ConsulSessionRecord {
   readonly session: number;
   readonly client: NodeId;
   readonly ttlUs: Micros;
-  readonly behavior: SessionBehavior;
+  readonly behavior: SessionEndBehavior;
 }
 
 /** The key-value entry that serves as the lock. */
-export interface LockKey {
+export interface LockKeyEntry {
   /** The session that holds the lock, or null if the lock is free. */
   readonly session: number | null;
   readonly holder: NodeId | null;
@@ -41,13 +41,13 @@ export interface LockKey {
 /**
  * The replicated state, identical on all servers that have applied the same number of log entries.
  */
-export interface Database {
+export interface ConsulDatabase {
   /** Incremented by every command that changes the database. */
   readonly index: number;
   readonly lastSession: number;
-  readonly sessions: readonly Session[];
+  readonly sessions: readonly ConsulSessionRecord[];
   /** Null if the key does not exist. */
-  readonly key: LockKey | null;
+  readonly key: LockKeyEntry | null;
   /** The index at which the key was last changed or deleted. */
   readonly modifyIndex: number;
 }
@@ -56,13 +56,13 @@ export interface Database {
  * A command in the Raft log. If it has `from`, the server that received the request replies to that
  * client.
  */
-export type Command =
+export type ConsulLogCommand =
   | {
       readonly op: 'create';
       readonly from: NodeId;
       readonly number: number;
       readonly ttlUs: Micros;
-      readonly behavior: SessionBehavior;
+      readonly behavior: SessionEndBehavior;
     }
   | {
       readonly op: 'acquire' | 'release' | 'destroy';
@@ -81,7 +81,7 @@ export interface UncommittedRequest {
 }
 
 /** A session's timer on the Raft leader's clock. Timers are not replicated. */
-export interface SessionTimer {
+export interface SessionExpiryTimer {
   readonly session: number;
   readonly fromUs: Micros;
   readonly endUs: Micros;
@@ -97,12 +97,12 @@ export interface BlockingQuery {
   readonly untilUs: Micros;
 }
 
-export type ServerRole = 'follower' | 'candidate' | 'leader';
+export type RaftServerRole = 'follower' | 'candidate' | 'leader';
 
 /** The server's state outside Raft. It is rebuilt from the log after a crash. */
-export interface ServerState extends LayerState {
+export interface ConsulServerState extends LayerState {
   stable: { readonly id: NodeId };
-  role: ServerRole;
+  role: RaftServerRole;
   leader: NodeId | null;
   term: number;
   /** The number of log entries applied, and the term of the last one. */
@@ -112,11 +112,11 @@ export interface ServerState extends LayerState {
    * Raft leader: true once it has applied all entries from earlier terms and may serve requests.
    */
   ready: boolean;
-  database: Database;
+  database: ConsulDatabase;
   /** Raft leader: requests whose commands are waiting to be committed. */
   waiting: readonly UncommittedRequest[];
   /** Raft leader: when each session expires unless it is renewed. Empty on other servers. */
-  timers: readonly SessionTimer[];
+  timers: readonly SessionExpiryTimer[];
   blocked: readonly BlockingQuery[];
   /** The end of the lock-delay on the local clock, or null if there is none. */
   freeAt: Micros | null;
@@ -124,7 +124,7 @@ export interface ServerState extends LayerState {
 
 
 /** An `outside` client has no session. A `standby` client has a session but not the lock. */
-export type ClientRole = 'outside' | 'standby' | 'leader';
+export type ConsulClientRole = 'outside' | 'standby' | 'leader';
 
 /**
  * An unanswered request. The kind `why` is a query sent after a denied Acquire or a Release, which
@@ -139,9 +139,9 @@ export interface PendingRequest {
 }
 
 /** The state of a client application and its lock library. It is lost in a crash. */
-export interface ClientState extends LayerState {
+export interface ConsulClientState extends LayerState {
   stable: { readonly id: NodeId };
-  role: ClientRole;
+  role: ConsulClientRole;
   /** The server that the client is connected to. */
   store: NodeId | null;
   number: number;
@@ -161,28 +161,28 @@ export interface ClientState extends LayerState {
 
 
 export type ServerMessages = MessagesOf<typeof SERVER_MESSAGE_SCHEMAS>;
-export type SessionCreate = ServerMessages['SessionCreate'];
+export type SessionCreateRequest = ServerMessages['SessionCreate'];
 export type SessionRequest = ServerMessages['Acquire'];
-export type Query = ServerMessages['Query'];
+export type LockQueryRequest = ServerMessages['Query'];
 /** Any request, identified by the number that its reply repeats. */
-export type NumberedRequest = Pick<Query, 'number'>;
+export type NumberedRequest = Pick<LockQueryRequest, 'number'>;
 
 export type ClientMessages = MessagesOf<typeof CLIENT_MESSAGE_SCHEMAS>;
 export type SessionReply = ClientMessages['SessionRenewReply'];
-export type AcquireReply = ClientMessages['AcquireReply'];
-export type QueryReply = ClientMessages['QueryReply'];
-export type NotLeader = ClientMessages['NotLeader'];
+export type AcquireLockReply = ClientMessages['AcquireReply'];
+export type LockQueryReply = ClientMessages['QueryReply'];
+export type NotLeaderReply = ClientMessages['NotLeader'];
 
 export type ConsulMessages = ServerMessages & ClientMessages;
 
 /** `session` expires a session, and `block` times out a blocking query. Both timers are keyed. */
-export type ServerTimer = 'session' | 'block';
+export type ServerTimerName = 'session' | 'block';
 
 /**
  * `answer` is the request timeout, `renew` sends the next renewal, `retry` checks the lock again,
  * and `connection` is the TCP timeout of a leader's query.
  */
-export type ClientTimer = 'answer' | 'renew' | 'sessionEnd' | 'retry' | 'connection';
+export type ClientTimerName = 'answer' | 'renew' | 'sessionEnd' | 'retry' | 'connection';
 
 
 /**
@@ -191,7 +191,7 @@ export type ClientTimer = 'answer' | 'renew' | 'sessionEnd' | 'retry' | 'connect
 export interface ConsulParams extends RaftParams {
   readonly ttlUs: Micros;
   readonly lockDelayUs: Micros;
-  readonly behavior: SessionBehavior;
+  readonly behavior: SessionEndBehavior;
   readonly replicas: number;
   /**
    * If true, a leader steps down when its session may have expired. Otherwise it relies on its
@@ -208,17 +208,17 @@ export interface ConsulParams extends RaftParams {
   readonly answerUs: Micros;
 }
 
-export type ServerContext = Context<ConsulMessages, ServerTimer, ConsulParams, ConsulRule>;
+export type ServerHandlerContext = Context<ConsulMessages, ServerTimerName, ConsulParams, ConsulRuleId>;
 export type ServerMessageContext = MessageContext<
   ConsulMessages,
-  ServerTimer,
+  ServerTimerName,
   ConsulParams,
-  ConsulRule
+  ConsulRuleId
 >;
-export type ClientContext = Context<ConsulMessages, ClientTimer, ConsulParams, ConsulRule>;
+export type ClientHandlerContext = Context<ConsulMessages, ClientTimerName, ConsulParams, ConsulRuleId>;
 export type ClientMessageContext = MessageContext<
   ConsulMessages,
-  ClientTimer,
+  ClientTimerName,
   ConsulParams,
-  ConsulRule
+  ConsulRuleId
 >;

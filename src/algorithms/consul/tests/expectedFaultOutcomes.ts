@@ -2,14 +2,14 @@
  * The outcomes that theory predicts for Consul under each fault, and the reasons why some
  * experiments differ.
  */
-import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // The service decides who leads, but what its clients believe depends on clocks and pauses.
   ['consul', 'H, H, H, H, H, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 
-export const reasons: readonly DeviationReason[] = [
+export const reasons: readonly UnexpectedResultExplanation[] = [
   {
     columns: 'consul',
     row: 'drift-beyond',

@@ -25,7 +25,7 @@ function createRun(commands: readonly Command[], overrides: object = {}): Consul
 
 /** Returns when the first leader stepped down, in milliseconds, or Infinity if it never did. */
 function getStepDownMs(run: ConsulTestRun): number {
-  const [node, since] = run.led()[0] ?? ['', 0];
+  const [node, since] = run.leaderRoleStarts()[0] ?? ['', 0];
   return run.roles(node).find(([ms, role]) => ms > since && role !== 'leader')?.[0] ?? Infinity;
 }
 
@@ -34,7 +34,7 @@ const PARTITION_LEADER: Command = { atMs: 60_000, do: 'partition', groups: [['le
 describe('a partitioned leader (issue 18271)', () => {
   it('keeps leading until its query’s TCP timeout, minutes after another client has the lock', () => {
     const run = createRun([PARTITION_LEADER]).to(500_000);
-    const next = run.led()[1]?.[1] ?? 0;
+    const next = run.leaderRoleStarts()[1]?.[1] ?? 0;
     expect(next).toBeGreaterThan(60_000 + 30_000);
     expect(next).toBeLessThan(60_000 + 30_000 + 15_000 + 6000);
     expect(getStepDownMs(run)).toBeGreaterThan(60_000 + 300_000);
@@ -46,13 +46,13 @@ describe('a partitioned leader (issue 18271)', () => {
     const run = createRun([PARTITION_LEADER], { careful: true }).to(200_000);
     expect(getStepDownMs(run)).toBeGreaterThan(60_000);
     expect(getStepDownMs(run)).toBeLessThan(60_000 + 15_000);
-    expect(run.led()).toHaveLength(2);
+    expect(run.leaderRoleStarts()).toHaveLength(2);
     expect(countMaxConcurrentLeaders(run)).toBe(1);
   });
 
   it('stops renewing after one TTL without a reply, even after the partition heals', () => {
     const run = createRun([PARTITION_LEADER, { atMs: 78_000, do: 'heal' }]).to(200_000);
-    const [first = ''] = run.led()[0] ?? [];
+    const [first = ''] = run.leaderRoleStarts()[0] ?? [];
     expect(run.applied('CL7', first)).toHaveLength(1);
     const renewals = run
       .applied('CL3', first)
@@ -71,7 +71,7 @@ describe('a server crash', () => {
     const crash: Command = { atMs: 60_000, do: 'crash', node: 's1' };
     const run = createRun([crash, restart], { ttlMs: 30_000 }).to(100_000);
     expect(getStepDownMs(run)).toBeCloseTo(60_010, 1);
-    expect(run.led().map(([node]) => node)).toEqual([run.led()[0]?.[0], run.led()[0]?.[0]]);
+    expect(run.leaderRoleStarts().map(([node]) => node)).toEqual([run.leaderRoleStarts()[0]?.[0], run.leaderRoleStarts()[0]?.[0]]);
     expect(run.database().key?.lockIndex).toBe(1);
   });
 
@@ -87,7 +87,7 @@ describe('a client that was denied the lock', () => {
     for (const lockDelayMs of [12_000, 60_000]) {
       const end: Command = { atMs: 60_000, do: 'act', node: 'leader', action: 'destroy' };
       const run = createRun([end], { lockDelayMs }).to(80_000);
-      const node = run.led()[0]?.[0] === 'n1' ? 'n2' : 'n1';
+      const node = run.leaderRoleStarts()[0]?.[0] === 'n1' ? 'n2' : 'n1';
       const waitStarts = run.applied('LK7', node);
       const retries = run.applied('LK9', node);
       expect(retries.length).toBeGreaterThan(2);

@@ -3,11 +3,11 @@
  * its oracle ID.
  */
 import { describe, expect, it } from 'vitest';
-import { EMPTY_DATABASE, applyCommand } from '../protocol/database';
+import { EMPTY_DATABASE, applyDatabaseCommand } from '../protocol/database';
 import { consulParamSpecs, resolveParams } from '../protocol/params';
 import { runScenarioDocument } from './runScenario';
 import type { ConsulTestRun } from './runScenario';
-import type { Command, Database } from '../protocol/types';
+import type { ConsulLogCommand, ConsulDatabase } from '../protocol/types';
 
 const defaults = Object.fromEntries(consulParamSpecs.map((spec) => [spec.name, spec.default]));
 
@@ -24,13 +24,13 @@ function createRun(overrides: object): ConsulTestRun {
 
 /** Applies the commands in order and returns the database and whether each succeeded. */
 function applyCommands(commands: readonly object[]): {
-  database: Database;
+  database: ConsulDatabase;
   done: readonly boolean[];
 } {
   let database = EMPTY_DATABASE;
   const done: boolean[] = [];
   for (const [number, command] of commands.entries()) {
-    const outcome = applyCommand(database, { from: 'n1', number, ...command } as Command);
+    const outcome = applyDatabaseCommand(database, { from: 'n1', number, ...command } as ConsulLogCommand);
     database = outcome.database;
     done.push(outcome.done);
   }
@@ -46,7 +46,7 @@ describe('O-L21', () => {
     expect(defaults).toMatchObject({ ttlMs: 15_000, lockDelayMs: 15_000 });
     const run = createRun({ commands: [{ atMs: 20_000, do: 'crash', node: 'leader' }] }).to(80_000);
     const [ended = 0] = run.applied('SE4');
-    const client = run.led()[0]?.[0];
+    const client = run.leaderRoleStarts()[0]?.[0];
     const renewals = run.steps.filter(
       ({ from, message, event }) =>
         from === client && message?.type === 'SessionRenew' && event.kind === 'deliver',
@@ -58,7 +58,7 @@ describe('O-L21', () => {
   it('O-L21: another client acquires the lock on its first retry after the 15 s lock-delay', () => {
     const run = createRun({ commands: [{ atMs: 20_000, do: 'crash', node: 'leader' }] }).to(80_000);
     const [lost = 0] = run.applied('LD2');
-    const next = run.led()[1]?.[1] ?? 0;
+    const next = run.leaderRoleStarts()[1]?.[1] ?? 0;
     expect(next - lost).toBeGreaterThan(15_000);
     expect(next - lost).toBeLessThan(15_000 + resolveParams(defaults).retryUs / 1000 + 20);
   });
@@ -69,9 +69,9 @@ describe('O-L23', () => {
     const run = createRun({
       commands: [{ atMs: 20_000, do: 'act', node: 'leader', action: 'release' }],
     }).to(25_000);
-    expect(run.led()).toHaveLength(2);
+    expect(run.leaderRoleStarts()).toHaveLength(2);
     // Release, QueryReply, Acquire and AcquireReply take 1 ms each.
-    expect(run.led()[1]?.[1]).toBeCloseTo(20_004, 1);
+    expect(run.leaderRoleStarts()[1]?.[1]).toBeCloseTo(20_004, 1);
     expect(run.applied('LD1')).toEqual([]);
   });
 });
@@ -125,7 +125,7 @@ describe('C-K8', () => {
         CREATE_SESSION,
         acquire(1),
       ]).database;
-      const { database, lost } = applyCommand(before, {
+      const { database, lost } = applyDatabaseCommand(before, {
         ...createRequestFields(9),
         op: 'destroy',
         session: 1,
@@ -146,7 +146,7 @@ describe('C-K8', () => {
     const refused = run.applied('LD1');
     expect(refused.length).toBeGreaterThan(2);
     for (const ms of refused) expect(ms - lost).toBeLessThan(6000);
-    expect(run.led()[1]?.[1]).toBeGreaterThan(lost + 6000);
+    expect(run.leaderRoleStarts()[1]?.[1]).toBeGreaterThan(lost + 6000);
   });
 });
 

@@ -1,7 +1,7 @@
 /** Published results and test cases for Consul that the tests reproduce. */
-import type { Oracle } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allOracles';
 
-export const publishedResults: readonly Oracle[] = [
+export const publishedResults: readonly PublishedResult[] = [
   {
     id: 'O-L21',
     what: 'Consul: a session lasts for twice its TTL and is followed by the lock-delay',

@@ -3,19 +3,19 @@ import type { Algorithm, NodeId } from '../../../engine/protocol';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as consul } from '../index';
 import { findLatestDatabase } from '../protocol/authority';
-import type { ClientState, Database, ServerState } from '../protocol/types';
+import type { ConsulClientState, ConsulDatabase, ConsulServerState } from '../protocol/types';
 
 export class ConsulTestRun extends ServiceTestRun {
-  server(node: NodeId): ServerState {
-    return this.view.node(node).state as ServerState;
+  server(node: NodeId): ConsulServerState {
+    return this.view.node(node).state as ConsulServerState;
   }
 
-  client(node: NodeId): ClientState {
-    return this.view.node(node).state as ClientState;
+  client(node: NodeId): ConsulClientState {
+    return this.view.node(node).state as ConsulClientState;
   }
 
   /** Returns the most up-to-date database among the live servers. */
-  database(): Database {
+  database(): ConsulDatabase {
     const found = findLatestDatabase(this.view);
     if (found === null) throw new Error('no server is up');
     return found;

@@ -14,7 +14,7 @@ function runPreset(id: string, overrides: object = {}): ConsulTestRun {
 }
 
 /** Returns the start of the second leadership period, in milliseconds. */
-const getFailoverMs = (run: ConsulTestRun): number => run.led()[1]?.[1] ?? 0;
+const getFailoverMs = (run: ConsulTestRun): number => run.leaderRoleStarts()[1]?.[1] ?? 0;
 
 describe('presets of Consul', () => {
   it('typical: fails over after twice the TTL plus the lock-delay', () => {
@@ -36,7 +36,7 @@ describe('presets of Consul', () => {
     expect(getFailoverMs(run)).toBeGreaterThan(3000);
     expect(getFailoverMs(run)).toBeLessThan(3080);
     expect(run.applied('LD1')).toEqual([]);
-    expect(run.led()[1]?.[0]).not.toBe(run.led()[0]?.[0]);
+    expect(run.leaderRoleStarts()[1]?.[0]).not.toBe(run.leaderRoleStarts()[0]?.[0]);
   });
 
   it('worst: restarts the session timer on the new Raft leader', () => {
@@ -66,7 +66,7 @@ describe('presets of Consul', () => {
 
   it('cut-off: has two leaders until the TCP timeout, unless “careful” stops the old one after a TTL', () => {
     const run = runPreset('cut-off').to(30_000);
-    const [old, next] = run.led();
+    const [old, next] = run.leaderRoleStarts();
     const getStepDownMs = (of: ConsulTestRun): number =>
       of.roles(old?.[0] ?? '').find(([ms, role]) => ms > 3000 && role !== 'leader')?.[0] ??
       Infinity;
@@ -75,7 +75,7 @@ describe('presets of Consul', () => {
     expect(run.applied('LK8', old?.[0])).toEqual([getStepDownMs(run)]);
 
     const careful = runPreset('cut-off', { careful: true }).to(30_000);
-    expect(careful.led()).toEqual(run.led());
+    expect(careful.leaderRoleStarts()).toEqual(run.leaderRoleStarts());
     expect(getStepDownMs(careful)).toBeLessThan(4000);
     expect(countMaxConcurrentLeaders(careful)).toBe(1);
   });
@@ -83,9 +83,9 @@ describe('presets of Consul', () => {
   it('store-leader: restores the same client as leader after a Raft failover', () => {
     const run = runPreset('store-leader').to(9000);
     expect(run.applied('SV2')).toHaveLength(2);
-    const [first, again] = run.led();
+    const [first, again] = run.leaderRoleStarts();
     expect(again?.[0]).toBe(first?.[0]);
-    expect(run.led()).toHaveLength(2);
+    expect(run.leaderRoleStarts()).toHaveLength(2);
     expect(run.database().key?.lockIndex).toBe(1);
     expect(run.applied('CL6')).toEqual([]);
   });
@@ -103,7 +103,7 @@ describe('presets of Consul', () => {
     expect(restarts).toHaveLength(3);
     expect(run.database().sessions.length).toBeGreaterThanOrEqual(3);
     expect(run.database().key?.lockIndex).toBe(1);
-    const [first, again] = run.led();
+    const [first, again] = run.leaderRoleStarts();
     expect(again?.[0]).toBe(first?.[0]);
   });
 
@@ -115,7 +115,7 @@ describe('presets of Consul', () => {
 
   it('delete: resets the LockIndex while the fencing token keeps increasing', () => {
     const run = runPreset('delete').to(9000);
-    expect(run.led()).toHaveLength(3);
+    expect(run.leaderRoleStarts()).toHaveLength(3);
     expect(run.database().key?.lockIndex).toBe(1);
     const tokens = run.facts.flatMap((fact) => (fact.fact === 'attempt' ? [fact.key] : []));
     expect(tokens).toHaveLength(3);

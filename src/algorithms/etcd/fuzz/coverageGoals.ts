@@ -4,19 +4,19 @@
 import {
   createRejectedPreVoteScenario,
   createStalePreVoteScenario,
-  createInheritedEntryScenario,
+  createEntryCommittedByNextLeaderScenario,
 } from '../../../fuzz/coverage/embeddedRaftScenarios';
-import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import { createCrashDuringElectionScenario, createLateProclaimScenario } from './faultExperiments';
 
-export const coverageGoals: AlgorithmCoverage = {
-  elsewhere: {
+export const coverageGoals: AlgorithmCoverageGoals = {
+  scenarioOverrides: {
     'rule:PR3': createLateProclaimScenario,
     'restart:outside': createCrashDuringElectionScenario,
     'restart:campaigning': createCrashDuringElectionScenario,
     'restart:storeCandidate': createCrashDuringElectionScenario,
     'rule:raft:PV2': createStalePreVoteScenario('etcd'),
     'rule:raft:PVR4': createRejectedPreVoteScenario('etcd'),
-    'rule:raft:C2': createInheritedEntryScenario('etcd'),
+    'rule:raft:C2': createEntryCommittedByNextLeaderScenario('etcd'),
   },
 };

@@ -5,9 +5,9 @@
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import type { Micros } from '../../../engine/protocol';
-import type { ObservedRun } from '../../../fuzz/observedRun';
+import type { PropertyCheckedRun } from '../../../fuzz/observedRun';
 import {
-  SelfBeliefTracker,
+  SelfDeclaredLeaderTracker,
   violatesProperty,
   isLeaderless,
   getSelfDeclaredLeaders,
@@ -35,17 +35,17 @@ function createScenario(
 }
 
 function defineExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
-  return { algorithm: 'etcd', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
+  return { algorithm: 'etcd', properties: SAFETY_PROPERTIES, mustHold: SAFETY_PROPERTIES, ...rest };
 }
 
 /**
  * A client notices lease expiry up to a second late, so only a split brain clearly longer than that
  * counts.
  */
-function hasProlongedSplitBrain({ facts, kernel }: ObservedRun): boolean {
-  const believers = new SelfBeliefTracker();
+function hasProlongedSplitBrain({ facts, kernel }: PropertyCheckedRun): boolean {
+  const believers = new SelfDeclaredLeaderTracker();
   let sinceUs: Micros | null = null;
   const isLong = (us: Micros): boolean => sinceUs !== null && us - sinceUs > 1_500_000;
   for (const fact of facts) {
@@ -64,7 +64,7 @@ const pause = defineExperiment({
     createScenario(seed, 11_000, [
       { atMs: [4000, 5000], do: 'pause', node: 'leader', forMs: isFaulty ? 6000 : 1000 },
     ]),
-  isSeen: hasProlongedSplitBrain,
+  showsEffect: hasProlongedSplitBrain,
 });
 
 const drift = defineExperiment({
@@ -76,7 +76,7 @@ const drift = defineExperiment({
       { atMs: 4000, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : 0 },
       { atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] },
     ]),
-  isSeen: hasProlongedSplitBrain,
+  showsEffect: hasProlongedSplitBrain,
 });
 
 const ignoresSessionEnd = defineExperiment({
@@ -92,7 +92,7 @@ const ignoresSessionEnd = defineExperiment({
         careful: !isFaulty,
       },
     ),
-  isSeen: (run) => getSelfDeclaredLeaders(run).length > 1,
+  showsEffect: (run) => getSelfDeclaredLeaders(run).length > 1,
 });
 
 const skipsKeyCheck = defineExperiment({
@@ -114,7 +114,7 @@ const skipsKeyCheck = defineExperiment({
     // A constant delay puts n1 first in the queue and n2 second.
     network: { delayMs: 10 },
   }),
-  isSeen: (run) => violatesProperty(run, 'K5'),
+  showsEffect: (run) => violatesProperty(run, 'K5'),
 });
 
 const noMajority = defineExperiment({
@@ -128,7 +128,7 @@ const noMajority = defineExperiment({
       [{ atMs: [4000, 4500], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
       { replicas: 3 },
     ),
-  isSeen: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderless(run),
 });
 
 const leasesResetOnFailover = defineExperiment({
@@ -145,7 +145,7 @@ const leasesResetOnFailover = defineExperiment({
       ],
       { replicas: 3 },
     ),
-  isSeen: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderless(run),
 });
 
 /**

@@ -10,8 +10,8 @@ import type {
 } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
-  castState,
-  overrideContext,
+  castLayerState,
+  overrideHandlerContext,
   wrapMessageHandler,
   wrapTimerHandler,
   withMutatedLayer,
@@ -49,8 +49,8 @@ function defineServerMutant(
     id,
     of: 'etcd',
     breaks,
-    noticedBy,
-    exhibit: (algorithm, play) => play(withStore(algorithm, change)),
+    detectedBy: noticedBy,
+    runWithBug: (algorithm, play) => play(withStore(algorithm, change)),
   };
 }
 
@@ -73,29 +73,29 @@ function onApply(
  */
 const expiresLeasesEarly = wrapTimerHandler('expiry', (handle) => (state, ctx, key) => {
   const { ttlUs } = ctx.params as EtcdParams;
-  handle(state, overrideContext(ctx, { now: ctx.now + Math.floor(ttlUs / 3) }), key);
+  handle(state, overrideHandlerContext(ctx, { now: ctx.now + Math.floor(ttlUs / 3) }), key);
 });
 
 const keepsKeys = onApply((handle) => (state, entry, ctx) => {
-  const s = castState<StoreState>(state);
+  const s = castLayerState<StoreState>(state);
   const previousKeys = s.database.keys;
   handle(state, entry, ctx);
-  const { database } = castState<StoreState>(state);
+  const { database } = castLayerState<StoreState>(state);
   if (database.leases.length > 0 && database.keys.length < previousKeys.length) {
-    castState<StoreState>(state).database = { ...database, keys: previousKeys };
+    castLayerState<StoreState>(state).database = { ...database, keys: previousKeys };
   }
 });
 
 /** Server s2 numbers revisions differently, so the same log yields different databases. */
 const divergesRevisions = onApply((handle) => (state, entry, ctx) => {
   handle(state, entry, ctx);
-  const s = castState<StoreState>(state);
+  const s = castLayerState<StoreState>(state);
   if (ctx.self === 's2') s.database = { ...s.database, revision: s.database.revision + 1 };
 });
 
 const reversesKeyOrder = onApply((handle) => (state, entry, ctx) => {
   handle(state, entry, ctx);
-  const s = castState<StoreState>(state);
+  const s = castLayerState<StoreState>(state);
   s.database = { ...s.database, keys: s.database.keys.slice().reverse() };
 });
 
@@ -103,7 +103,7 @@ const acceptsAllGuardedWrites = onApply((handle) => (state, entry, ctx) => {
   handle(
     state,
     entry,
-    overrideContext(ctx, {
+    overrideHandlerContext(ctx, {
       send: (to, message) => {
         const reply = message as { readonly type: string; readonly done?: boolean };
         ctx.send(to, (reply.done === false ? { ...reply, done: true } : message) as typeof message);
@@ -113,7 +113,7 @@ const acceptsAllGuardedWrites = onApply((handle) => (state, entry, ctx) => {
 });
 
 const leadsWithoutRange = wrapMessageHandler('Deleted', (handle) => (state, m, ctx) => {
-  const s = castState<ClientState>(state);
+  const s = castLayerState<ClientState>(state);
   if (s.before === null || s.awaited !== null) return handle(state, m, ctx);
   s.role = 'leader';
   ctx.becomes('leader', 'first');
@@ -140,7 +140,7 @@ const ignoresMissingKey = wrapMessageHandler(
 const leadsWhileResigning: LayerMutation = (part) =>
   wrapMessageHandler('LeaseKeepAliveReply', (handle) => (state, m, ctx) => {
     handle(state, m, ctx);
-    const s = castState<ClientState>(state);
+    const s = castLayerState<ClientState>(state);
     if (s.role !== 'leader' || s.awaited !== null) return;
     part.actions?.['resign']?.(state, null, ctx);
     s.role = 'leader';
@@ -182,8 +182,8 @@ export const mutants: readonly Mutant[] = [
     id: 'etcd-ignores-write-guard',
     of: 'etcd',
     breaks: 'Guarded writes are always accepted.',
-    noticedBy: ['K4'],
-    exhibit: (algorithm, play) =>
+    detectedBy: ['K4'],
+    runWithBug: (algorithm, play) =>
       play(
         withMutatedLayer(
           withStore(algorithm, acceptsAllGuardedWrites),

@@ -3,7 +3,7 @@
  * names. The handlers decide which rule applies.
  */
 import type { TypedRuleTable } from '../../../sdk/ruleTable';
-import type { ClientState, EtcdParams } from '../protocol/types';
+import type { EtcdClientState, EtcdParams } from '../protocol/types';
 
 const ELECTION = 'client/v3/concurrency/election.go';
 const SESSION = 'client/v3/concurrency/session.go';
@@ -15,7 +15,7 @@ const onProclaimed = { group: 'On ProclaimReply', source: ELECTION };
 const onRenewed = { group: 'On LeaseKeepAliveReply', source: LEASE };
 const onRanged = { group: 'On RangeReply', source: ELECTION };
 
-export const clientRules = {
+export const etcdClientRuleTable = {
   SE1: {
     group: 'To start a session',
     source: SESSION,
@@ -217,4 +217,4 @@ export const clientRules = {
       owner: observed?.owner ?? null,
     }),
   },
-} satisfies TypedRuleTable<ClientState, EtcdParams>;
+} satisfies TypedRuleTable<EtcdClientState, EtcdParams>;

@@ -1,9 +1,9 @@
 /** Combines the client, server and embedded Raft rules into etcd's numbered pseudocode. */
-import { getEmbeddedRules } from '../../raft/embedded';
+import { getEmbeddedRaftRules } from '../../raft/embedded';
 import { buildPseudocode } from '../../../sdk/ruleTable';
-import { clientRules } from './clientRules';
-import { storeRules } from './storeRules';
+import { etcdClientRuleTable } from './clientRules';
+import { etcdServerRuleTable } from './storeRules';
 
-export const etcdRuleTable = { ...clientRules, ...storeRules };
-export const etcdRules = [...buildPseudocode(etcdRuleTable), ...getEmbeddedRules()];
-export type EtcdRule = keyof typeof etcdRuleTable;
+export const etcdRuleTable = { ...etcdClientRuleTable, ...etcdServerRuleTable };
+export const etcdPseudocodeRules = [...buildPseudocode(etcdRuleTable), ...getEmbeddedRaftRules()];
+export type EtcdRuleId = keyof typeof etcdRuleTable;

@@ -3,8 +3,8 @@
  * etcd's lessor and server. The handlers decide which rule applies.
  */
 import type { TypedRuleTable } from '../../../sdk/ruleTable';
-import { getQueueHead } from '../protocol/database';
-import type { EtcdParams, StoreState } from '../protocol/types';
+import { getElectionQueueHead } from '../protocol/database';
+import type { EtcdParams, EtcdServerState } from '../protocol/types';
 
 const ELECTION = 'client/v3/concurrency/election.go';
 const LESSOR = 'server/lease/lessor.go';
@@ -13,7 +13,7 @@ const SERVER = 'server/etcdserver/v3_server.go';
 const onKeepAlive = { group: 'On LeaseKeepAlive', source: LESSOR };
 const onRequest = { group: 'On a client request', source: SERVER };
 
-export const storeRules = {
+export const etcdServerRuleTable = {
   SV1: {
     group: 'On server start',
     source: SERVER,
@@ -120,8 +120,8 @@ export const storeRules = {
       other: '{{node}} notifies its clients that {{owner}} is first in the queue.',
     },
     getValues: ({ after }) => {
-      const first = getQueueHead(after.database);
+      const first = getElectionQueueHead(after.database);
       return { owner: first?.owner ?? null, rev: first?.rev ?? null };
     },
   },
-} satisfies TypedRuleTable<StoreState, EtcdParams>;
+} satisfies TypedRuleTable<EtcdServerState, EtcdParams>;

@@ -11,22 +11,22 @@ import type {
   Json,
   MessageStyle,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
-  Phrase,
+  TranslatablePhrase,
   WorldView,
 } from '../../../engine/protocol';
-import { createEmbeddedPresentation } from '../../raft/embedded';
+import { createEmbeddedRaftPresentation } from '../../raft/embedded';
 import type { RaftState } from '../../raft/protocol/types';
-import { deviations } from './deviations';
+import { deviationsFromEtcd } from './deviations';
 import { RAFT_EMBEDDING, findLatestDatabase } from '../protocol/authority';
 import { getElectionQueue } from '../protocol/database';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { etcdRuleTable } from './rules';
-import { en } from './texts';
-import type { ClientState, EtcdParams, StoreState } from '../protocol/types';
+import { englishTexts } from './texts';
+import type { EtcdClientState, EtcdParams, EtcdServerState } from '../protocol/types';
 
-const raft = createEmbeddedPresentation(RAFT_EMBEDDING);
+const raft = createEmbeddedRaftPresentation(RAFT_EMBEDDING);
 
 type ShapeAndColor = Pick<MessageStyle, 'shape' | 'color'>;
 
@@ -108,7 +108,7 @@ function findServerLeaseExpiry(
   for (const id of world.ids) {
     const { kind, up, state, clock } = world.node(id);
     if (kind !== 'replica' || !up) continue;
-    const found = (state as StoreState).expiries.find(
+    const found = (state as EtcdServerState).expiries.find(
       (describeVariable) => describeVariable.lease === lease,
     );
     const aheadUs = wallClock ? clock.wallUs - clock.localUs : 0;
@@ -128,7 +128,7 @@ function findLingeringLease(world: WorldView): BlockingLease | null {
   if (first === undefined || until === null) return null;
   const { owner: of, lease } = first;
   const { up, state } = world.node(of);
-  const ownerUsesLease = up && (state as ClientState).lease === lease;
+  const ownerUsesLease = up && (state as EtcdClientState).lease === lease;
   // The lease's owner is first in the election queue and is about to learn that it is the leader.
   if (ownerUsesLease) return null;
   const { ttlUs: wholeUs } = database?.leases.find(
@@ -149,12 +149,12 @@ function describePausedSuccessor(world: WorldView): LeaderlessExplanation | null
 }
 
 /** Reports a candidate that is still waiting although its key was deleted with its lease. */
-function describeDroppedCandidate(world: WorldView, leader: NodeId): Phrase | null {
+function describeDroppedCandidate(world: WorldView, leader: NodeId): TranslatablePhrase | null {
   const database = findLatestDatabase(world);
   if (database === null) return null;
   const node = world.candidates.find((id) => {
     const { up, role, state } = world.node(id);
-    const { rev } = state as ClientState;
+    const { rev } = state as EtcdClientState;
     return (
       up &&
       role === 'waiting' &&
@@ -165,11 +165,11 @@ function describeDroppedCandidate(world: WorldView, leader: NodeId): Phrase | nu
 }
 
 function getClientDecorations(
-  s: ClientState,
+  s: EtcdClientState,
   world: WorldView,
   node: NodeId,
-): readonly Decoration[] {
-  const decorations: Decoration[] = [];
+): readonly NodeDecoration[] {
+  const decorations: NodeDecoration[] = [];
   if (s.store !== null) decorations.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
   const database = findLatestDatabase(world);
   const keys = database === null ? [] : getElectionQueue(database);
@@ -203,13 +203,13 @@ function describeVariable(name: string, value: Json, durable = false) {
 
 const formatMs = (us: number | null): Json => (us === null ? null : `${us / 1000} ms`);
 
-function describeSession({ lease, isDone }: ClientState): Json {
+function describeSession({ lease, isDone }: EtcdClientState): Json {
   if (lease === null) return null;
   return isDone ? 'ended (not noticed)' : 'active';
 }
 
 function getClientVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const s = state as ClientState;
+  const s = state as EtcdClientState;
   return [
     describeVariable('id', s.stable.id, true),
     describeVariable('store', s.store),
@@ -229,7 +229,7 @@ function getClientVariables(state: LayerState): ReturnType<Presentation['variabl
 }
 
 function getServerVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const { database, ...s } = state as StoreState;
+  const { database, ...s } = state as EtcdServerState;
   return [
     describeVariable('id', s.stable.id, true),
     describeVariable('storeLeader', s.leader),
@@ -302,7 +302,7 @@ export const presentation: Presentation = {
   attemptWord: 'badge.revision',
   leadsBy: 'why.first',
   heldBy: findLingeringLease,
-  awaits: describePausedSuccessor,
+  explainNoLeader: describePausedSuccessor,
   underLeader: describeDroppedCandidate,
   badge: () => null,
   sentences: { ...buildCaptionFunctions(etcdRuleTable), ...raft.sentences },
@@ -311,7 +311,7 @@ export const presentation: Presentation = {
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
       ? raft.decorations(world, node)
-      : getClientDecorations(state as ClientState, world, node),
+      : getClientDecorations(state as EtcdClientState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: [
@@ -323,8 +323,8 @@ export const presentation: Presentation = {
       'about.differs.wipe',
     ],
   },
-  deviations,
+  deviations: deviationsFromEtcd,
   layout: 'tiers',
   hasQueue: true,
-  texts: { en: { ...en, ...buildCaptionTexts(etcdRuleTable), ...raft.texts } },
+  texts: { en: { ...englishTexts, ...buildCaptionTexts(etcdRuleTable), ...raft.texts } },
 };

@@ -2,7 +2,7 @@
  * Properties of etcd candidates: when one may become the leader (K9, K5) and must step down (K8),
  * that a leader is eventually elected (K6), and that at most one believes it leads (K7).
  */
-import type { ClientState, EtcdParams, LeaseKeepAliveReply, RangeReply } from '../protocol/types';
+import type { EtcdClientState, EtcdParams, LeaseKeepAliveReply, RangeReply } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import {
   createViolation,
@@ -12,7 +12,7 @@ import {
 } from '../../../properties/rewindable';
 import { createFailoverProperty } from '../../../properties/election/failover';
 import type { RewindableValue } from '../../../properties/rewindable';
-import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
+import type { PropertyAssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import {
   findSelfBelievedLeaders,
   getClientTransition,
@@ -43,7 +43,7 @@ function findNewLeader(
   return { node: transition.node, reply: rangeReply as unknown as RangeReply | null };
 }
 
-export const firstInQueueProperty: Property = {
+export const leaderIsFirstInQueueProperty: Property = {
   id: 'K9',
   kind: 'MUST',
   claim: 'A candidate becomes the leader only after etcd reports that no key precedes its own.',
@@ -97,7 +97,7 @@ export const leaderKeyExistsProperty: Property = {
 };
 
 /** Returns the client that learns in this step that its session has ended, or null. */
-function findClientLosingSession(step: Step): NodeTransition<ClientState> | null {
+function findClientLosingSession(step: Step): NodeTransition<EtcdClientState> | null {
   const transition = getClientTransition(step);
   if (transition === null || transition.before.lease === null || transition.before.isDone)
     return null;
@@ -189,7 +189,7 @@ export const singleLeaderProperty: Property = {
         lost.who.now ??= all.find((id) => getClientState(step.world, id).isDone) ?? null;
         return createViolation(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
-      assumed: (faultStats, world): AssumptionStatus => {
+      assumed: (faultStats, world): PropertyAssumptionStatus => {
         const params = run.params as EtcdParams;
         // A pause that began before this checker started is missing from the fault statistics.
         const pausedReason = world.ids.some((id) => world.node(id).paused)

@@ -2,10 +2,10 @@
  * Properties of etcd's servers and clients, plus the Raft properties applied to the servers. Loaded
  * by algorithm ID.
  */
-import { embedProperties, createRaftEmbedding } from '../../../properties/embeddedProperties';
+import { adaptPropertiesToEmbeddedLayer, createRaftEmbedding } from '../../../properties/embeddedProperties';
 import {
   leaderKeyExistsProperty,
-  firstInQueueProperty,
+  leaderIsFirstInQueueProperty,
   eventualLeaderProperty,
   singleLeaderProperty,
   stepsDownOnSessionEndProperty,
@@ -13,7 +13,7 @@ import {
 import {
   guardedWritesProperty,
   consistentDatabasesProperty,
-  queueOrderProperty,
+  electionQueueOrderProperty,
   noEarlyLeaseExpiryProperty,
 } from './server';
 import { properties as raft } from '../../raft/properties';
@@ -22,12 +22,12 @@ import type { Property } from '../../../properties/types';
 export const properties: readonly Property[] = [
   consistentDatabasesProperty,
   noEarlyLeaseExpiryProperty,
-  queueOrderProperty,
+  electionQueueOrderProperty,
   guardedWritesProperty,
   leaderKeyExistsProperty,
   eventualLeaderProperty,
   singleLeaderProperty,
   stepsDownOnSessionEndProperty,
-  firstInQueueProperty,
-  ...embedProperties(raft, createRaftEmbedding('replica')),
+  leaderIsFirstInQueueProperty,
+  ...adaptPropertiesToEmbeddedLayer(raft, createRaftEmbedding('replica')),
 ];

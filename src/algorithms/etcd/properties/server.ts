@@ -2,10 +2,10 @@
  * Properties of etcd servers: consistent databases (K1), no early lease expiry (K2), queue order
  * (K3) and guarded writes (K4).
  */
-import type { Command, Database } from '../protocol/types';
+import type { EtcdLogCommand, EtcdDatabase } from '../protocol/types';
 import type { RaftState } from '../../raft/protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
-import { getItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/persistentList';
 import {
   createViolation,
   createRewindableValue,
@@ -17,23 +17,23 @@ import type { Property } from '../../../properties/types';
 import {
   DURABLE_DISK_ASSUMPTION,
   describeDiskLoss,
-  hasKey,
+  hasKeyWithCreateRevision,
   getFirstKeyRevision,
   getLocalTimeUs,
   getSentMessages,
   getServerTransition,
 } from './stateAccessors';
-import type { StoreState } from '../protocol/types';
+import type { EtcdServerState } from '../protocol/types';
 import type { NodeTransition } from '../../../properties/steps';
 
 /** Formats a database as one line for equality checks. */
-function serializeDatabase({ revision, keys, leases }: Database): string {
+function serializeDatabase({ revision, keys, leases }: EtcdDatabase): string {
   const keyTexts = keys.map(({ createRev, modRev, owner }) => `${createRev}/${modRev}/${owner}`);
   return `${revision}: ${keyTexts.join(' ')}; ${leases.map(({ lease }) => lease).join(' ')}`;
 }
 
 /** Describes an internal inconsistency of the database, or returns an empty string. */
-function findDatabaseInconsistency({ keys, leases, revision }: Database): string {
+function findDatabaseInconsistency({ keys, leases, revision }: EtcdDatabase): string {
   const orphan = keys.find(({ lease }) => !leases.some((one) => one.lease === lease));
   if (orphan !== undefined)
     return `key ${orphan.createRev} still exists after lease ${orphan.lease} was revoked`;
@@ -84,8 +84,8 @@ export const consistentDatabasesProperty: Property = {
 function getExpiredLeases(step: Step, node: NodeId): readonly number[] {
   if (step.event.kind !== 'timer' || step.event.timer?.name !== 'expiry') return [];
   const { log } = (step.world.part(node, 'raft') as RaftState).stable;
-  const text = getItem(log, log.length - 1)?.command ?? null;
-  const command = text === null ? null : (JSON.parse(text) as Command);
+  const text = getListItem(log, log.length - 1)?.command ?? null;
+  const command = text === null ? null : (JSON.parse(text) as EtcdLogCommand);
   return command?.op === 'expire' ? command.leases : [];
 }
 
@@ -99,7 +99,7 @@ export const noEarlyLeaseExpiryProperty: Property = {
     /** The last renewal time on the server's clock, keyed by server and lease. */
     const renewed = createRewindableMap<string, Micros>();
     const recordRenewals = (
-      { node, before, after }: NodeTransition<StoreState>,
+      { node, before, after }: NodeTransition<EtcdServerState>,
       step: Step,
       now: Micros,
     ): void => {
@@ -143,7 +143,7 @@ export const noEarlyLeaseExpiryProperty: Property = {
   },
 };
 
-export const queueOrderProperty: Property = {
+export const electionQueueOrderProperty: Property = {
   id: 'K3',
   kind: 'MUST',
   claim: 'Each new leader’s key has a higher create revision than the previous leader’s key.',
@@ -187,7 +187,7 @@ export const guardedWritesProperty: Property = {
       for (const type of ['ProclaimReply', 'ResignReply'] as const) {
         for (const { to, message } of getSentMessages(step, type)) {
           const { done, rev } = message;
-          const isKnown = hasKey(before.database, rev) || hasKey(after.database, rev);
+          const isKnown = hasKeyWithCreateRevision(before.database, rev) || hasKeyWithCreateRevision(after.database, rev);
           if (!done || isKnown || rev > before.database.revision) continue;
           const why = `${node} accepted a write from ${to} although the key with create revision ${rev} had been deleted`;
           return createViolation(step, why, [node, to]);

@@ -3,25 +3,25 @@
  * handlers.
  */
 import type {
-  ClientState,
-  Database,
+  EtcdClientState,
+  EtcdDatabase,
   EtcdMessages,
   EtcdParams,
-  StoreState,
+  EtcdServerState,
 } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
-import { findSends, readStepOfKind } from '../../../properties/steps';
-import type { SendFinder, NodeTransition } from '../../../properties/steps';
+import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/steps';
+import type { SentMessageFinder, NodeTransition } from '../../../properties/steps';
 
 /** Returns null unless the step ran on a server. */
-export function getServerTransition(step: Step): NodeTransition<StoreState> | null {
-  return readStepOfKind<StoreState>(step, 'replica');
+export function getServerTransition(step: Step): NodeTransition<EtcdServerState> | null {
+  return readNodeTransitionOfKind<EtcdServerState>(step, 'replica');
 }
 
 /** Returns null unless the step ran on a client. */
-export function getClientTransition(step: Step): NodeTransition<ClientState> | null {
-  return readStepOfKind<ClientState>(step, 'candidate');
+export function getClientTransition(step: Step): NodeTransition<EtcdClientState> | null {
+  return readNodeTransitionOfKind<EtcdClientState>(step, 'candidate');
 }
 
 export function getEtcdParams(step: Step): EtcdParams {
@@ -35,19 +35,19 @@ export function getLocalTimeUs(step: Step, node: NodeId): Micros {
 }
 
 /** Returns the messages of one type that the step sent, excluding network duplicates. */
-export const getSentMessages: SendFinder<EtcdMessages> = findSends;
+export const getSentMessages: SentMessageFinder<EtcdMessages> = findSentMessages;
 
 /** Returns the create revision of the first election key, or null if there is none. */
-export function getFirstKeyRevision({ keys }: Database): number | null {
+export function getFirstKeyRevision({ keys }: EtcdDatabase): number | null {
   return keys.find(({ key }) => key.startsWith('election/'))?.createRev ?? null;
 }
 
-export function hasKey({ keys }: Database, rev: number): boolean {
+export function hasKeyWithCreateRevision({ keys }: EtcdDatabase, rev: number): boolean {
   return keys.some(({ createRev }) => createRev === rev);
 }
 
-export function getClientState(world: WorldView, client: NodeId): ClientState {
-  return world.node(client).state as ClientState;
+export function getClientState(world: WorldView, client: NodeId): EtcdClientState {
+  return world.node(client).state as EtcdClientState;
 }
 
 /** Returns the live clients that believe they are the leader. */

@@ -13,13 +13,13 @@ import {
   sendToServer,
 } from './session';
 import type {
-  ClientContext,
+  ClientHandlerContext,
   ClientMessageContext,
-  ClientState,
-  Closed,
+  EtcdClientState,
+  ConnectionClosedMessage,
   LeaseGrantReply,
   LeaseKeepAliveReply,
-  NotLeader,
+  NotLeaderReply,
 } from './types';
 
 /** Delay before an unanswered keep-alive is resent or a broken keep-alive stream is reopened. */
@@ -30,7 +30,7 @@ const EXPIRY_CHECK_INTERVAL_US: Micros = 1_000_000;
 const FIRST_KEEP_ALIVE_TIMEOUT_US: Micros = 5_000_000;
 
 /** Request numbers start at a random offset, so that replies from before a restart do not match. */
-export function onClientStart(s: ClientState, ctx: ClientContext): void {
+export function onClientStart(s: EtcdClientState, ctx: ClientHandlerContext): void {
   ctx.rule('SE1');
   s.number = ctx.random.between(0, 999) * 1000;
   s.store = ctx.of('replica')[0] ?? null;
@@ -41,19 +41,19 @@ export function onClientStart(s: ClientState, ctx: ClientContext): void {
 
 
 /** The server did not reply in time. It may be down, partitioned or unable to commit. */
-export function onRequestTimeout(s: ClientState, ctx: ClientContext): void {
+export function onRequestTimeout(s: EtcdClientState, ctx: ClientHandlerContext): void {
   if (s.awaited === null) return;
   ctx.rule('CN1');
   connect(s, getNextServer(s, ctx), ctx);
 }
 
-function getNextServer(s: ClientState, ctx: ClientContext): NodeId | null {
+function getNextServer(s: EtcdClientState, ctx: ClientHandlerContext): NodeId | null {
   const replicas = ctx.of('replica');
   return replicas[(replicas.indexOf(s.store ?? '') + 1) % replicas.length] ?? null;
 }
 
 /** Switches to another server and resends the pending request and the keep-alive or watch. */
-function connect(s: ClientState, to: NodeId | null, ctx: ClientContext): void {
+function connect(s: EtcdClientState, to: NodeId | null, ctx: ClientHandlerContext): void {
   s.store = to;
   if (s.awaited?.what === 'grant') requestLease(s, ctx);
   else if (s.awaited !== null) resendPendingRequest(s, ctx);
@@ -61,7 +61,7 @@ function connect(s: ClientState, to: NodeId | null, ctx: ClientContext): void {
   else if (s.before !== null) sendToServer(s, { type: 'Watch', rev: s.before.rev }, ctx);
 }
 
-export function onNotLeader(s: ClientState, m: NotLeader, ctx: ClientMessageContext): void {
+export function onNotLeaderReply(s: EtcdClientState, m: NotLeaderReply, ctx: ClientMessageContext): void {
   const { leader } = m;
   const isRedirect = ctx.from === s.store && leader !== null && leader !== ctx.from;
   if (ctx.when('CN2', isRedirect, { leader })) connect(s, leader, ctx);
@@ -71,7 +71,7 @@ export function onNotLeader(s: ClientState, m: NotLeader, ctx: ClientMessageCont
  * The server crashed. Requests and watches move to the next server immediately, and keep-alives
  * follow after a delay.
  */
-export function onClosed(s: ClientState, _m: Closed, ctx: ClientMessageContext): void {
+export function onConnectionClosed(s: EtcdClientState, _m: ConnectionClosedMessage, ctx: ClientMessageContext): void {
   if (!ctx.when('CN3', ctx.from === s.store)) return;
   if (s.isRenewing) ctx.setTimer('renew', KEEP_ALIVE_RETRY_US);
   s.isRenewing = false;
@@ -80,7 +80,7 @@ export function onClosed(s: ClientState, _m: Closed, ctx: ClientMessageContext):
 
 
 export function onLeaseGrantReply(
-  s: ClientState,
+  s: EtcdClientState,
   m: LeaseGrantReply,
   ctx: ClientMessageContext,
 ): void {
@@ -96,7 +96,7 @@ export function onLeaseGrantReply(
 }
 
 /** The library checks the deadline only once a second, so it notices expiry up to a second late. */
-function setLeaseDeadline(s: ClientState, end: Micros, ctx: ClientContext): void {
+function setLeaseDeadline(s: EtcdClientState, end: Micros, ctx: ClientHandlerContext): void {
   s.leaseEnd = end;
   const sinceUs = end - (s.looksFromUs ?? end);
   ctx.setTimer(
@@ -106,11 +106,11 @@ function setLeaseDeadline(s: ClientState, end: Micros, ctx: ClientContext): void
 }
 
 /** Returns the configured keep-alive interval, capped at a third of the TTL. */
-function getKeepAliveDelayUs(ttl: Micros, ctx: ClientContext): Micros {
+function getKeepAliveDelayUs(ttl: Micros, ctx: ClientHandlerContext): Micros {
   return Math.max(1, Math.min(ctx.params.keepAliveUs, Math.floor(ttl / 3)));
 }
 
-export function onKeepAliveTimer(s: ClientState, ctx: ClientContext): void {
+export function onKeepAliveTimer(s: EtcdClientState, ctx: ClientHandlerContext): void {
   if (s.lease === null) return;
   if (ctx.when('SE3', !s.isRenewing)) {
     sendKeepAlive(s, ctx);
@@ -121,7 +121,7 @@ export function onKeepAliveTimer(s: ClientState, ctx: ClientContext): void {
 }
 
 /** Each keep-alive also re-registers the watch, in case the server no longer has it. */
-function sendKeepAlive(s: ClientState, ctx: ClientContext): void {
+function sendKeepAlive(s: EtcdClientState, ctx: ClientHandlerContext): void {
   if (s.lease === null) return;
   s.isRenewing = true;
   ctx.setTimer('renew', KEEP_ALIVE_RETRY_US);
@@ -133,7 +133,7 @@ function sendKeepAlive(s: ClientState, ctx: ClientContext): void {
 }
 
 export function onLeaseKeepAliveReply(
-  s: ClientState,
+  s: EtcdClientState,
   m: LeaseKeepAliveReply,
   ctx: ClientMessageContext,
 ): void {
@@ -153,7 +153,7 @@ export function onLeaseKeepAliveReply(
  * Ends the session after a full TTL without a keep-alive reply, regardless of the lease's state on
  * the server.
  */
-export function onLeaseDeadlineCheck(s: ClientState, ctx: ClientContext): void {
+export function onLeaseDeadlineCheck(s: EtcdClientState, ctx: ClientHandlerContext): void {
   const { leaseEnd: end } = s;
   if (end === null) return;
   const { now } = ctx;

@@ -2,19 +2,19 @@
  * etcd's replicated state machine: pure functions that apply a command to the database. Based on
  * etcd-io/etcd client/v3/concurrency/{election,key}.go and server/lease/lessor.go.
  */
-import type { Command, Database, Key, ObservedLeader } from './types';
+import type { EtcdLogCommand, EtcdDatabase, KeyValueEntry, ObservedLeader } from './types';
 
 /** The trailing slash keeps keys such as "electionist" out of the election. */
 export const ELECTION_KEY_PREFIX = 'election/';
 
-export const EMPTY_DATABASE: Database = { revision: 0, lastLease: 0, leases: [], keys: [] };
+export const EMPTY_DATABASE: EtcdDatabase = { revision: 0, lastLease: 0, leases: [], keys: [] };
 
 export function getElectionKeyName(lease: number): string {
   return `${ELECTION_KEY_PREFIX}${lease.toString(16)}`;
 }
 
 /** Returns the keys under the election prefix, in creation order. */
-export function getElectionQueue({ keys }: Database): readonly Key[] {
+export function getElectionQueue({ keys }: EtcdDatabase): readonly KeyValueEntry[] {
   return keys.filter(({ key }) => key.startsWith(ELECTION_KEY_PREFIX));
 }
 
@@ -22,31 +22,31 @@ export function getElectionQueue({ keys }: Database): readonly Key[] {
  * Returns the election leader, whose key has the lowest create revision, or null if the queue is
  * empty.
  */
-export function getQueueHead(database: Database): ObservedLeader | null {
+export function getElectionQueueHead(database: EtcdDatabase): ObservedLeader | null {
   const first = getElectionQueue(database)[0];
   return first === undefined
     ? null
     : { rev: first.createRev, owner: first.owner, value: first.value };
 }
 
-export function findKeyByLease({ keys }: Database, lease: number): Key | undefined {
+export function findKeyByLease({ keys }: EtcdDatabase, lease: number): KeyValueEntry | undefined {
   const name = getElectionKeyName(lease);
   return keys.find(({ key }) => key === name);
 }
 
-export type CommandResult =
+export type DatabaseCommandResult =
   | { readonly op: 'grant'; readonly lease: number; readonly ttlUs: number }
   | { readonly op: 'create'; readonly rev: number; readonly value: string }
-  | { readonly op: 'range'; readonly before: Key | null; readonly mine: boolean }
+  | { readonly op: 'range'; readonly before: KeyValueEntry | null; readonly mine: boolean }
   | { readonly op: 'proclaim' | 'resign'; readonly done: boolean; readonly rev: number }
   | { readonly op: 'close' | 'expire' };
 
 interface Outcome {
-  readonly database: Database;
-  readonly result: CommandResult;
+  readonly database: EtcdDatabase;
+  readonly result: DatabaseCommandResult;
 }
 
-export function applyCommand(database: Database, command: Command): Outcome {
+export function applyDatabaseCommand(database: EtcdDatabase, command: EtcdLogCommand): Outcome {
   switch (command.op) {
     case 'grant': {
       const lease = database.lastLease + 1;
@@ -76,7 +76,7 @@ export function applyCommand(database: Database, command: Command): Outcome {
 }
 
 /** Creates the lease's key at the back of the queue, or reads the key if it already exists. */
-function applyCreate(database: Database, lease: number, value: string): Outcome {
+function applyCreate(database: EtcdDatabase, lease: number, value: string): Outcome {
   const known = findKeyByLease(database, lease);
   const held = database.leases.find((one) => one.lease === lease);
   if (known !== undefined || held === undefined) {
@@ -84,7 +84,7 @@ function applyCreate(database: Database, lease: number, value: string): Outcome 
     return { database, result: { op: 'create', rev, value: known?.value ?? '' } };
   }
   const rev = database.revision + 1;
-  const key: Key = {
+  const key: KeyValueEntry = {
     key: getElectionKeyName(lease),
     value,
     createRev: rev,
@@ -101,8 +101,8 @@ function applyCreate(database: Database, lease: number, value: string): Outcome 
 
 /** Updates or deletes the key only if its create revision still matches. */
 function applyGuardedWrite(
-  database: Database,
-  command: Extract<Command, { readonly op: 'proclaim' | 'resign' }>,
+  database: EtcdDatabase,
+  command: Extract<EtcdLogCommand, { readonly op: 'proclaim' | 'resign' }>,
 ): Outcome {
   const { op, lease, rev, value } = command;
   const known = findKeyByLease(database, lease);
@@ -118,7 +118,7 @@ function applyGuardedWrite(
 }
 
 /** Removes the leases and deletes their keys in a single revision. */
-function revokeLeases(database: Database, leaseIds: readonly number[]): Database {
+function revokeLeases(database: EtcdDatabase, leaseIds: readonly number[]): EtcdDatabase {
   const leases = database.leases.filter(({ lease }) => !leaseIds.includes(lease));
   const keys = database.keys.filter(({ lease }) => !leaseIds.includes(lease));
   const isChanged = keys.length < database.keys.length;

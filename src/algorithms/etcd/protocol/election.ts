@@ -13,24 +13,24 @@ import {
 } from './session';
 import type {
   CampaignReply,
-  ClientContext,
+  ClientHandlerContext,
   ClientMessageContext,
-  ClientState,
-  Deleted,
-  GuardedReply,
-  Leader,
+  EtcdClientState,
+  KeyDeletedNotification,
+  GuardedWriteReply,
+  LeaderNotification,
   NumberedReply,
   RangeReply,
 } from './types';
 
 /** Starts campaigning once the session's lease is granted. */
-export function joinElection(s: ClientState, ctx: ClientContext): void {
+export function joinElection(s: EtcdClientState, ctx: ClientHandlerContext): void {
   s.role = 'campaigning';
   ctx.becomes('campaigning', 'session');
   campaign(s, ctx);
 }
 
-function campaign(s: ClientState, ctx: ClientContext): void {
+function campaign(s: EtcdClientState, ctx: ClientHandlerContext): void {
   if (s.lease === null) return;
   ctx.rule('EL1');
   s.wanted ??= s.value === '' ? ctx.self : s.value;
@@ -39,7 +39,7 @@ function campaign(s: ClientState, ctx: ClientContext): void {
 }
 
 /** The reply reports the client's new or existing key, or revision 0 if the lease is gone. */
-export function onCampaignReply(s: ClientState, m: CampaignReply, ctx: ClientMessageContext): void {
+export function onCampaignReply(s: EtcdClientState, m: CampaignReply, ctx: ClientMessageContext): void {
   if (!isPendingRequest(s, 'create', m.number) || s.lease === null) return;
   clearPendingRequest(s, ctx);
   if (!ctx.when('EL2', m.rev > 0, { rev: m.rev })) {
@@ -56,7 +56,7 @@ export function onCampaignReply(s: ClientState, m: CampaignReply, ctx: ClientMes
 }
 
 /** Asks the server for the key directly ahead of this client's key. */
-function queryPredecessor(s: ClientState, ctx: ClientContext): void {
+function queryPredecessor(s: EtcdClientState, ctx: ClientHandlerContext): void {
   if (s.lease === null || s.rev === null) return;
   ctx.rule('EL3');
   s.before = null;
@@ -64,7 +64,7 @@ function queryPredecessor(s: ClientState, ctx: ClientContext): void {
   sendToServer(s, { type: 'Range', number, lease: s.lease, rev: s.rev }, ctx);
 }
 
-export function onRangeReply(s: ClientState, m: RangeReply, ctx: ClientMessageContext): void {
+export function onRangeReply(s: EtcdClientState, m: RangeReply, ctx: ClientMessageContext): void {
   if (!isPendingRequest(s, 'range', m.number) || s.rev === null) return;
   clearPendingRequest(s, ctx);
   const { mine, before } = m;
@@ -90,7 +90,7 @@ export function onRangeReply(s: ClientState, m: RangeReply, ctx: ClientMessageCo
  * The watched key was deleted. Other keys may still be ahead, so the client queries the queue
  * again.
  */
-export function onDeleted(s: ClientState, m: Deleted, ctx: ClientMessageContext): void {
+export function onWatchedKeyDeleted(s: EtcdClientState, m: KeyDeletedNotification, ctx: ClientMessageContext): void {
   if (s.before === null || s.before.rev !== m.rev || s.awaited !== null) return;
   queryPredecessor(s, ctx);
 }
@@ -99,7 +99,7 @@ export function onDeleted(s: ClientState, m: Deleted, ctx: ClientMessageContext)
  * Records the leader that the server reports (Observe). A client that is leading does not act on
  * the report.
  */
-export function onLeader(s: ClientState, m: Leader, ctx: ClientMessageContext): void {
+export function onLeaderNotification(s: EtcdClientState, m: LeaderNotification, ctx: ClientMessageContext): void {
   if (ctx.from !== s.store) return;
   ctx.rule('OB2');
   s.observed = m.owner === null ? null : { rev: m.rev, owner: m.owner, value: m.value };
@@ -111,7 +111,7 @@ export function onLeader(s: ClientState, m: Leader, ctx: ClientMessageContext): 
 
 
 /** Publishes a new value to all observers, provided the key's create revision is unchanged. */
-function proclaim(s: ClientState, ctx: ClientContext): void {
+function proclaim(s: EtcdClientState, ctx: ClientHandlerContext): void {
   if (s.lease === null || s.rev === null || s.wanted === null) return;
   ctx.rule('PR1', { value: s.wanted });
   const number = beginRequest(s, 'proclaim', ctx);
@@ -119,20 +119,20 @@ function proclaim(s: ClientState, ctx: ClientContext): void {
   sendToServer(s, { type: 'Proclaim', number, lease, rev, value }, ctx);
 }
 
-function resign(s: ClientState, ctx: ClientContext): void {
+function resign(s: EtcdClientState, ctx: ClientHandlerContext): void {
   if (s.lease === null || s.rev === null) return;
   const number = beginRequest(s, 'resign', ctx);
   const { lease, rev, value } = s;
   sendToServer(s, { type: 'Resign', number, lease, rev, value }, ctx);
 }
 
-function closeSession(s: ClientState, ctx: ClientContext): void {
+function closeSession(s: EtcdClientState, ctx: ClientHandlerContext): void {
   if (s.lease === null) return;
   const number = beginRequest(s, 'close', ctx);
   sendToServer(s, { type: 'LeaseRevoke', number, lease: s.lease }, ctx);
 }
 
-export function resendPendingRequest(s: ClientState, ctx: ClientContext): void {
+export function resendPendingRequest(s: EtcdClientState, ctx: ClientHandlerContext): void {
   switch (s.awaited?.what) {
     case 'create':
       return campaign(s, ctx);
@@ -148,7 +148,7 @@ export function resendPendingRequest(s: ClientState, ctx: ClientContext): void {
   }
 }
 
-export function onProclaimReply(s: ClientState, m: GuardedReply, ctx: ClientMessageContext): void {
+export function onProclaimReply(s: EtcdClientState, m: GuardedWriteReply, ctx: ClientMessageContext): void {
   if (!isPendingRequest(s, 'proclaim', m.number)) return;
   clearPendingRequest(s, ctx);
   if (!ctx.when('PR2', m.done)) {
@@ -164,7 +164,7 @@ export function onProclaimReply(s: ClientState, m: GuardedReply, ctx: ClientMess
 }
 
 /** After resigning, the client campaigns again from the back of the queue. */
-export function onResignReply(s: ClientState, m: GuardedReply, ctx: ClientMessageContext): void {
+export function onResignReply(s: EtcdClientState, m: GuardedWriteReply, ctx: ClientMessageContext): void {
   if (!isPendingRequest(s, 'resign', m.number)) return;
   ctx.rule('RE2');
   clearPendingRequest(s, ctx);
@@ -174,7 +174,7 @@ export function onResignReply(s: ClientState, m: GuardedReply, ctx: ClientMessag
 
 /** The lease and its key are gone, so the client starts a new session. */
 export function onLeaseRevokeReply(
-  s: ClientState,
+  s: EtcdClientState,
   m: NumberedReply,
   ctx: ClientMessageContext,
 ): void {
@@ -184,7 +184,7 @@ export function onLeaseRevokeReply(
 }
 
 /** Stops leading or waiting. This must happen before the server is notified. */
-function withdraw(s: ClientState, why: string, ctx: ClientContext): void {
+function withdraw(s: EtcdClientState, why: string, ctx: ClientHandlerContext): void {
   const wasLeader = s.role === 'leader';
   s.role = 'campaigning';
   s.before = null;
@@ -193,7 +193,7 @@ function withdraw(s: ClientState, why: string, ctx: ClientContext): void {
 }
 
 /** Handles the resign action. The client steps down before it sends Resign. */
-export function onResign(s: ClientState, _args: Json, ctx: ClientContext): void {
+export function onResignAction(s: EtcdClientState, _args: Json, ctx: ClientHandlerContext): void {
   if (s.rev === null) return ctx.refuse('nothingHeld');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');
   ctx.rule('RE1');
@@ -202,7 +202,7 @@ export function onResign(s: ClientState, _args: Json, ctx: ClientContext): void 
 }
 
 /** Handles the action that closes the session by revoking its lease. */
-export function onClose(s: ClientState, _args: Json, ctx: ClientContext): void {
+export function onCloseSession(s: EtcdClientState, _args: Json, ctx: ClientHandlerContext): void {
   if (s.lease === null) return ctx.refuse('noSession');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');
   ctx.rule('RE1');
@@ -213,7 +213,7 @@ export function onClose(s: ClientState, _args: Json, ctx: ClientContext): void {
 /**
  * Handles the campaign action. Campaigning again with the same lease only changes the key's value.
  */
-export function onCampaign(s: ClientState, args: Json, ctx: ClientContext): void {
+export function onCampaignAction(s: EtcdClientState, args: Json, ctx: ClientHandlerContext): void {
   if (s.lease === null) return ctx.refuse('noSession');
   if (s.rev === null) return ctx.refuse('nothingHeld');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');

@@ -10,19 +10,19 @@ import { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
 import * as store from './store';
 import type {
   ClientMessages,
-  ClientState,
-  ClientTimer,
+  EtcdClientState,
+  ClientTimerName,
   EtcdParams,
-  StoreMessages,
-  StoreState,
-  StoreTimer,
+  EtcdServerMessages,
+  EtcdServerState,
+  ServerTimerName,
 } from './types';
 
 /**
  * The server's store layer, which runs on top of the Raft layer. Client messages arrive in order,
  * as on a gRPC stream.
  */
-export const etcdServerLayer: ProtocolLayer<StoreState, StoreMessages, StoreTimer, EtcdParams> = {
+export const etcdServerLayer: ProtocolLayer<EtcdServerState, EtcdServerMessages, ServerTimerName, EtcdParams> = {
   messages: SERVER_MESSAGE_SCHEMAS,
   sends: CLIENT_MESSAGE_SCHEMAS,
   timers: ['expiry'],
@@ -46,27 +46,27 @@ export const etcdServerLayer: ProtocolLayer<StoreState, StoreMessages, StoreTime
   onStart: store.createServerStartHandler('start'),
   onRestart: store.createServerStartHandler('restart'),
   on: {
-    LeaseGrant: store.createLoggedRequestHandler('grant'),
+    LeaseGrant: store.createReplicatedRequestHandler('grant'),
     LeaseKeepAlive: store.onLeaseKeepAlive,
-    LeaseRevoke: store.createLoggedRequestHandler('close'),
-    Campaign: store.createLoggedRequestHandler('create'),
-    Range: store.createLoggedRequestHandler('range'),
-    Proclaim: store.createLoggedRequestHandler('proclaim'),
-    Resign: store.createLoggedRequestHandler('resign'),
-    Watch: store.onWatch,
+    LeaseRevoke: store.createReplicatedRequestHandler('close'),
+    Campaign: store.createReplicatedRequestHandler('create'),
+    Range: store.createReplicatedRequestHandler('range'),
+    Proclaim: store.createReplicatedRequestHandler('proclaim'),
+    Resign: store.createReplicatedRequestHandler('resign'),
+    Watch: store.onWatchRequest,
   },
   timeouts: { expiry: store.onLeaseExpiryCheck },
-  ups: { role: store.onRaftRoleChange, apply: store.onApply },
+  ups: { role: store.onRaftRoleChange, apply: store.onApplyLogEntry },
 };
 
-export const etcdClientLayer: ProtocolLayer<ClientState, ClientMessages, ClientTimer, EtcdParams> =
+export const etcdClientLayer: ProtocolLayer<EtcdClientState, ClientMessages, ClientTimerName, EtcdParams> =
   {
     messages: CLIENT_MESSAGE_SCHEMAS,
     sends: SERVER_MESSAGE_SCHEMAS,
     timers: ['answer', 'renew', 'leaseEnd'],
     suspect: 'leaseEnd',
     ordered: true,
-    connection: { closed: 'Closed', isOpen: (s: ClientState, other) => s.store === other },
+    connection: { closed: 'Closed', isOpen: (s: EtcdClientState, other) => s.store === other },
     init: (env) => ({
       stable: { id: env.self },
       role: 'outside',
@@ -96,10 +96,10 @@ export const etcdClientLayer: ProtocolLayer<ClientState, ClientMessages, ClientT
       RangeReply: election.onRangeReply,
       ProclaimReply: election.onProclaimReply,
       ResignReply: election.onResignReply,
-      Deleted: election.onDeleted,
-      Leader: election.onLeader,
-      NotLeader: client.onNotLeader,
-      Closed: client.onClosed,
+      Deleted: election.onWatchedKeyDeleted,
+      Leader: election.onLeaderNotification,
+      NotLeader: client.onNotLeaderReply,
+      Closed: client.onConnectionClosed,
     },
     timeouts: {
       answer: client.onRequestTimeout,
@@ -107,8 +107,8 @@ export const etcdClientLayer: ProtocolLayer<ClientState, ClientMessages, ClientT
       leaseEnd: client.onLeaseDeadlineCheck,
     },
     actions: {
-      resign: (s, args: Json, ctx) => election.onResign(s, args, ctx),
-      close: (s, args: Json, ctx) => election.onClose(s, args, ctx),
-      campaign: (s, args: Json, ctx) => election.onCampaign(s, args, ctx),
+      resign: (s, args: Json, ctx) => election.onResignAction(s, args, ctx),
+      close: (s, args: Json, ctx) => election.onCloseSession(s, args, ctx),
+      campaign: (s, args: Json, ctx) => election.onCampaignAction(s, args, ctx),
     },
   };

@@ -4,9 +4,9 @@
  */
 import type {
   PendingRequest,
-  ClientContext,
+  ClientHandlerContext,
   ClientMessages,
-  ClientState,
+  EtcdClientState,
   EtcdMessages,
 } from './types';
 
@@ -22,9 +22,9 @@ type ClientRequest = Exclude<
  * message.
  */
 export function beginRequest(
-  s: ClientState,
+  s: EtcdClientState,
   what: PendingRequest['what'],
-  ctx: ClientContext,
+  ctx: ClientHandlerContext,
 ): number {
   s.number += 1;
   s.awaited = { number: s.number, sentUs: ctx.now, what };
@@ -32,30 +32,30 @@ export function beginRequest(
   return s.number;
 }
 
-export function sendToServer(s: ClientState, message: ClientRequest, ctx: ClientContext): void {
+export function sendToServer(s: EtcdClientState, message: ClientRequest, ctx: ClientHandlerContext): void {
   if (s.store !== null) ctx.send(s.store, message);
 }
 
-export function requestLease(s: ClientState, ctx: ClientContext): void {
+export function requestLease(s: EtcdClientState, ctx: ClientHandlerContext): void {
   const number = beginRequest(s, 'grant', ctx);
   sendToServer(s, { type: 'LeaseGrant', number, ttl: ctx.params.ttlUs }, ctx);
 }
 
 /** True if a reply with this kind and number answers the pending request. */
 export function isPendingRequest(
-  s: ClientState,
+  s: EtcdClientState,
   what: PendingRequest['what'],
   number: number,
 ): boolean {
   return s.awaited !== null && s.awaited.what === what && s.awaited.number === number;
 }
 
-export function clearPendingRequest(s: ClientState, ctx: ClientContext): void {
+export function clearPendingRequest(s: EtcdClientState, ctx: ClientHandlerContext): void {
   s.awaited = null;
   ctx.cancelTimer('answer');
 }
 
-export function clearElectionState(s: ClientState, ctx: ClientContext): void {
+export function clearElectionState(s: EtcdClientState, ctx: ClientHandlerContext): void {
   clearPendingRequest(s, ctx);
   s.rev = null;
   s.before = null;
@@ -64,7 +64,7 @@ export function clearElectionState(s: ClientState, ctx: ClientContext): void {
   ctx.believes(null, null);
 }
 
-function stopRenewing(s: ClientState, ctx: ClientContext): void {
+function stopRenewing(s: EtcdClientState, ctx: ClientHandlerContext): void {
   s.leaseEnd = null;
   s.isRenewing = false;
   ctx.cancelTimer('renew');
@@ -74,7 +74,7 @@ function stopRenewing(s: ClientState, ctx: ClientContext): void {
 /**
  * The library stops renewing and closes `Done()`. The application reacts only if `careful` is on.
  */
-export function markSessionDone(s: ClientState, why: string, ctx: ClientContext): void {
+export function markSessionDone(s: EtcdClientState, why: string, ctx: ClientHandlerContext): void {
   if (ctx.when('DO1', ctx.params.careful)) {
     endSession(s, why, ctx);
     return;
@@ -85,7 +85,7 @@ export function markSessionDone(s: ClientState, why: string, ctx: ClientContext)
 }
 
 /** Discards the lease and the election state, and immediately starts a new session. */
-export function endSession(s: ClientState, why: string, ctx: ClientContext): void {
+export function endSession(s: EtcdClientState, why: string, ctx: ClientHandlerContext): void {
   stopRenewing(s, ctx);
   s.lease = null;
   s.isDone = false;

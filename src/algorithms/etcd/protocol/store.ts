@@ -5,37 +5,37 @@
  */
 import type { Micros } from '../../../engine/protocol';
 import {
-  STORE_ROLE_NAMES,
+  STORE_REPLICA_ROLE_NAMES,
   takePendingRequest,
-  proposeCommand,
+  proposeRaftCommand,
   applyRaftRoleChange,
 } from '../../shared/replicatedStore';
-import { applyCommand, getQueueHead, getElectionQueue } from './database';
-import type { CommandResult } from './database';
+import { applyDatabaseCommand, getElectionQueueHead, getElectionQueue } from './database';
+import type { DatabaseCommandResult } from './database';
 import type {
-  Command,
-  Database,
+  EtcdLogCommand,
+  EtcdDatabase,
   LeaseExpiry,
-  LeaseKeepAlive,
+  LeaseKeepAliveRequest,
   ObservedLeader,
-  StoreContext,
-  StoreMessageContext,
-  StoreState,
-  Watch,
+  ServerHandlerContext,
+  ServerMessageContext,
+  EtcdServerState,
+  WatchRequest,
 } from './types';
 
 /** Only the Raft log survives a crash. All other state is rebuilt from it. */
 export function createServerStartHandler(call: 'start' | 'restart') {
-  return (_s: StoreState, ctx: StoreContext): void => {
+  return (_s: EtcdServerState, ctx: ServerHandlerContext): void => {
     ctx.rule('SV1');
-    ctx.becomes(STORE_ROLE_NAMES.follower, call);
+    ctx.becomes(STORE_REPLICA_ROLE_NAMES.follower, call);
     ctx.down({ call });
   };
 }
 
 
 /** Promotes or demotes the lessor, which is primary only on the Raft leader. */
-export function onRaftRoleChange(s: StoreState, update: object, ctx: StoreContext): void {
+export function onRaftRoleChange(s: EtcdServerState, update: object, ctx: ServerHandlerContext): void {
   const change = applyRaftRoleChange(s, update, ctx);
   if (change === 'won') {
     ctx.rule('SV2');
@@ -60,7 +60,7 @@ function createExpiry(lease: number, ttlUs: Micros, now: Micros): LeaseExpiry {
  * Returns true on the Raft leader. Otherwise replies NotLeader, and drops the client's watches if
  * it is redirected to a known leader.
  */
-function ensureRaftLeader(s: StoreState, ctx: StoreMessageContext): boolean {
+function ensureRaftLeader(s: EtcdServerState, ctx: ServerMessageContext): boolean {
   if (!ctx.when('SV4', s.role !== 'leader')) return true;
   if (s.leader !== null) {
     s.observers = s.observers.filter((client) => client !== ctx.from);
@@ -71,10 +71,10 @@ function ensureRaftLeader(s: StoreState, ctx: StoreMessageContext): boolean {
 }
 
 /** Creates a handler that proposes a request to Raft and replies once it is applied. */
-export function createLoggedRequestHandler<M extends { readonly number: number }>(
-  op: Exclude<Command['op'], 'expire'>,
+export function createReplicatedRequestHandler<M extends { readonly number: number }>(
+  op: Exclude<EtcdLogCommand['op'], 'expire'>,
 ) {
-  return (s: StoreState, m: M, ctx: StoreMessageContext): void => {
+  return (s: EtcdServerState, m: M, ctx: ServerMessageContext): void => {
     if (!ensureRaftLeader(s, ctx)) return;
     ctx.rule('SV5');
     // A new session knows of no leader yet.
@@ -87,7 +87,7 @@ export function createLoggedRequestHandler<M extends { readonly number: number }
     }>;
     const ttlUs = ttl === undefined ? undefined : Math.max(ttl, ctx.params.ttlLeastUs);
     const fields = { lease, rev, value, ttlUs };
-    proposeCommand(s, { op, from: ctx.from, number: m.number, ...fields } as Command, ctx);
+    proposeRaftCommand(s, { op, from: ctx.from, number: m.number, ...fields } as EtcdLogCommand, ctx);
   };
 }
 
@@ -95,29 +95,29 @@ export function createLoggedRequestHandler<M extends { readonly number: number }
  * Subscribes the sender to leader changes and sends the current leader if the sender's view
  * differs. `seen` is the revision of the leader it knows: 0 for none, null if not reported.
  */
-function registerObserver(s: StoreState, seen: number | null, ctx: StoreMessageContext): void {
+function registerObserver(s: EtcdServerState, seen: number | null, ctx: ServerMessageContext): void {
   const isKnown = s.observers.includes(ctx.from);
   if (!isKnown) s.observers = [...s.observers, ctx.from];
-  const rev = getQueueHead(s.database)?.rev ?? 0;
+  const rev = getElectionQueueHead(s.database)?.rev ?? 0;
   if (isKnown ? seen !== null && seen !== rev : seen !== rev) sendLeaderUpdate(s, [ctx.from], ctx);
 }
 
-function sendLeaderUpdate(s: StoreState, clients: readonly string[], ctx: StoreContext): void {
-  const first = getQueueHead(s.database);
+function sendLeaderUpdate(s: EtcdServerState, clients: readonly string[], ctx: ServerHandlerContext): void {
+  const first = getElectionQueueHead(s.database);
   const update = { rev: first?.rev ?? 0, owner: first?.owner ?? null, value: first?.value ?? '' };
   for (const client of clients) ctx.send(client, { type: 'Leader', ...update });
 }
 
 
 /** Applies one committed Raft log entry. */
-export function onApply(s: StoreState, entry: object, ctx: StoreContext): void {
+export function onApplyLogEntry(s: EtcdServerState, entry: object, ctx: ServerHandlerContext): void {
   const { command: text } = entry as { readonly command: string | null };
   s.applied += 1;
   ctx.rule('AP1');
   if (text === null) return;
-  const command = JSON.parse(text) as Command;
+  const command = JSON.parse(text) as EtcdLogCommand;
   const previous = s.database;
-  const { database, result } = applyCommand(previous, command);
+  const { database, result } = applyDatabaseCommand(previous, command);
   s.database = database;
   if (s.role === 'leader') {
     if (result.op === 'grant') {
@@ -129,7 +129,7 @@ export function onApply(s: StoreState, entry: object, ctx: StoreContext): void {
   notifyWatchers(s, previous, ctx);
 }
 
-function replyToCommand(command: Command, result: CommandResult, ctx: StoreContext): void {
+function replyToCommand(command: EtcdLogCommand, result: DatabaseCommandResult, ctx: ServerHandlerContext): void {
   if (command.op === 'expire') return;
   const { from: to, number } = command;
   switch (result.op) {
@@ -162,7 +162,7 @@ function replyToCommand(command: Command, result: CommandResult, ctx: StoreConte
 /**
  * Stops tracking revoked leases and rejects the keep-alives that were waiting for the revocation.
  */
-function handleRevokedLeases(s: StoreState, ctx: StoreContext): void {
+function handleRevokedLeases(s: EtcdServerState, ctx: ServerHandlerContext): void {
   const isGone = (lease: number): boolean => !s.database.leases.some((one) => one.lease === lease);
   s.expiries = s.expiries.filter(({ lease }) => !isGone(lease));
   for (const { from, lease } of s.parked.filter((one) => isGone(one.lease))) {
@@ -172,18 +172,18 @@ function handleRevokedLeases(s: StoreState, ctx: StoreContext): void {
 }
 
 /** Notifies the watchers of deleted keys, and all observers if the first key changed. */
-function notifyWatchers(s: StoreState, previous: Database, ctx: StoreContext): void {
+function notifyWatchers(s: EtcdServerState, previous: EtcdDatabase, ctx: ServerHandlerContext): void {
   const woken = s.watchers.filter(({ rev }) => isGone(s.database, rev));
   if (ctx.when('WA2', woken.length > 0)) {
     s.watchers = s.watchers.filter(({ rev }) => !isGone(s.database, rev));
     for (const { client, rev } of woken) ctx.send(client, { type: 'Deleted', rev });
   }
-  if (!hasLeaderChanged(getQueueHead(previous), getQueueHead(s.database))) return;
+  if (!hasLeaderChanged(getElectionQueueHead(previous), getElectionQueueHead(s.database))) return;
   if (ctx.when('OB1', s.observers.length > 0)) sendLeaderUpdate(s, s.observers, ctx);
 }
 
 /** True if no election key has this create revision. */
-function isGone(database: Database, rev: number): boolean {
+function isGone(database: EtcdDatabase, rev: number): boolean {
   return !getElectionQueue(database).some(({ createRev }) => createRev === rev);
 }
 
@@ -197,7 +197,7 @@ function hasLeaderChanged(
 
 
 /** Only the primary lessor renews leases, because expiry is measured on its clock. */
-export function onLeaseKeepAlive(s: StoreState, m: LeaseKeepAlive, ctx: StoreMessageContext): void {
+export function onLeaseKeepAlive(s: EtcdServerState, m: LeaseKeepAliveRequest, ctx: ServerMessageContext): void {
   if (!ensureRaftLeader(s, ctx)) return;
   const { lease } = m;
   registerObserver(s, m.seen, ctx);
@@ -221,24 +221,24 @@ export function onLeaseKeepAlive(s: StoreState, m: LeaseKeepAlive, ctx: StoreMes
 }
 
 /** Runs every 500 ms and proposes revoking all expired leases in a single revision. */
-export function onLeaseExpiryCheck(s: StoreState, ctx: StoreContext): void {
+export function onLeaseExpiryCheck(s: EtcdServerState, ctx: ServerHandlerContext): void {
   if (s.role !== 'leader') return;
   ctx.setTimer('expiry', ctx.params.checkUs);
   const expired = s.expiries.filter((one) => !one.revoking && ctx.now >= one.endUs);
   if (!ctx.when('LE1', expired.length > 0, { count: expired.length })) return;
   s.expiries = s.expiries.map((one) => (expired.includes(one) ? { ...one, revoking: true } : one));
-  proposeCommand(s, { op: 'expire', leases: expired.map(({ lease }) => lease) } as Command, ctx);
+  proposeRaftCommand(s, { op: 'expire', leases: expired.map(({ lease }) => lease) } as EtcdLogCommand, ctx);
 }
 
 
 /** Any server can serve a watch from the entries it has applied. */
-export function onWatch(s: StoreState, m: Watch, ctx: StoreMessageContext): void {
+export function onWatchRequest(s: EtcdServerState, m: WatchRequest, ctx: ServerMessageContext): void {
   registerObserver(s, null, ctx);
   registerWatch(s, m.rev, ctx);
 }
 
 /** Watches a key for deletion. Replies immediately if the key is already gone. */
-function registerWatch(s: StoreState, rev: number, ctx: StoreMessageContext): void {
+function registerWatch(s: EtcdServerState, rev: number, ctx: ServerMessageContext): void {
   s.watchers = s.watchers.filter(({ client }) => client !== ctx.from);
   if (ctx.when('WA1', isGone(s.database, rev), { rev })) ctx.reply({ type: 'Deleted', rev });
   else s.watchers = [...s.watchers, { client: ctx.from, rev }];

@@ -12,11 +12,11 @@ import type {
 } from '../../../engine/protocol';
 import type { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
 import type { RaftParams } from '../../raft/protocol/types';
-import type { EtcdRule } from '../presentation/rules';
+import type { EtcdRuleId } from '../presentation/rules';
 
 
 /** A key-value entry. An election key's name is the election prefix followed by its lease ID. */
-export interface Key {
+export interface KeyValueEntry {
   readonly key: string;
   readonly value: string;
   /**
@@ -31,7 +31,7 @@ export interface Key {
 }
 
 /** The replicated part of a lease. Only the primary lessor knows its expiry time. */
-export interface Lease {
+export interface EtcdLeaseRecord {
   readonly lease: number;
   readonly ttlUs: Micros;
   readonly owner: NodeId;
@@ -40,20 +40,20 @@ export interface Lease {
 /**
  * The replicated state, identical on all servers that have applied the same number of log entries.
  */
-export interface Database {
+export interface EtcdDatabase {
   /** Incremented by every transaction that changes a key. */
   readonly revision: number;
   readonly lastLease: number;
-  readonly leases: readonly Lease[];
+  readonly leases: readonly EtcdLeaseRecord[];
   /** All keys, in creation order. */
-  readonly keys: readonly Key[];
+  readonly keys: readonly KeyValueEntry[];
 }
 
 /**
  * A command in the Raft log. If it has `from`, the server that received the request replies to that
  * client.
  */
-export type Command =
+export type EtcdLogCommand =
   | { readonly op: 'grant'; readonly from: NodeId; readonly number: number; readonly ttlUs: Micros }
   | {
       readonly op: 'create';
@@ -103,22 +103,22 @@ export interface DeferredKeepAlive {
   readonly lease: number;
 }
 
-export interface Watcher {
+export interface KeyWatcher {
   readonly client: NodeId;
   readonly rev: number;
 }
 
-export type StoreRole = 'follower' | 'candidate' | 'leader';
+export type RaftServerRole = 'follower' | 'candidate' | 'leader';
 
 /** The server's state outside Raft. It is rebuilt from the log after a crash. */
-export interface StoreState extends LayerState {
+export interface EtcdServerState extends LayerState {
   stable: { readonly id: NodeId };
-  role: StoreRole;
+  role: RaftServerRole;
   leader: NodeId | null;
   term: number;
   /** The number of log entries applied to the database. */
   applied: number;
-  database: Database;
+  database: EtcdDatabase;
   /** Raft leader: requests whose commands are waiting to be committed. */
   waiting: readonly UncommittedRequest[];
   /** Raft leader: the lease deadlines that it tracks as primary lessor. Empty on other servers. */
@@ -126,7 +126,7 @@ export interface StoreState extends LayerState {
   parked: readonly DeferredKeepAlive[];
   /** Clients that are notified of each new election leader. */
   observers: readonly NodeId[];
-  watchers: readonly Watcher[];
+  watchers: readonly KeyWatcher[];
 }
 
 
@@ -134,7 +134,7 @@ export interface StoreState extends LayerState {
  * An `outside` client has no session, a `campaigning` client is joining or leaving the queue, and a
  * `waiting` client is behind another key.
  */
-export type ClientRole = 'outside' | 'campaigning' | 'waiting' | 'leader';
+export type EtcdClientRole = 'outside' | 'campaigning' | 'waiting' | 'leader';
 
 /** A request that the client has sent and that has no reply yet. */
 export interface PendingRequest {
@@ -151,9 +151,9 @@ export interface ObservedLeader {
 }
 
 /** The state of a client application and its etcd library. It is lost in a crash. */
-export interface ClientState extends LayerState {
+export interface EtcdClientState extends LayerState {
   stable: { readonly id: NodeId };
-  role: ClientRole;
+  role: EtcdClientRole;
   /** The server that the client is connected to. */
   store: NodeId | null;
   number: number;
@@ -183,9 +183,9 @@ export interface ClientState extends LayerState {
 }
 
 
-export type StoreMessages = MessagesOf<typeof SERVER_MESSAGE_SCHEMAS>;
-export type LeaseKeepAlive = StoreMessages['LeaseKeepAlive'];
-export type Watch = StoreMessages['Watch'];
+export type EtcdServerMessages = MessagesOf<typeof SERVER_MESSAGE_SCHEMAS>;
+export type LeaseKeepAliveRequest = EtcdServerMessages['LeaseKeepAlive'];
+export type WatchRequest = EtcdServerMessages['Watch'];
 
 export type ClientMessages = MessagesOf<typeof CLIENT_MESSAGE_SCHEMAS>;
 export type LeaseGrantReply = ClientMessages['LeaseGrantReply'];
@@ -193,22 +193,22 @@ export type LeaseKeepAliveReply = ClientMessages['LeaseKeepAliveReply'];
 export type NumberedReply = ClientMessages['LeaseRevokeReply'];
 export type CampaignReply = ClientMessages['CampaignReply'];
 export type RangeReply = ClientMessages['RangeReply'];
-export type GuardedReply = ClientMessages['ProclaimReply'];
-export type Deleted = ClientMessages['Deleted'];
-export type Leader = ClientMessages['Leader'];
-export type Closed = ClientMessages['Closed'];
-export type NotLeader = ClientMessages['NotLeader'];
+export type GuardedWriteReply = ClientMessages['ProclaimReply'];
+export type KeyDeletedNotification = ClientMessages['Deleted'];
+export type LeaderNotification = ClientMessages['Leader'];
+export type ConnectionClosedMessage = ClientMessages['Closed'];
+export type NotLeaderReply = ClientMessages['NotLeader'];
 
-export type EtcdMessages = StoreMessages & ClientMessages;
+export type EtcdMessages = EtcdServerMessages & ClientMessages;
 
 /** `expiry` makes the primary lessor check for expired leases. */
-export type StoreTimer = 'expiry';
+export type ServerTimerName = 'expiry';
 
 /**
  * `answer` is the request timeout, `renew` sends the next keep-alive, and `leaseEnd` checks whether
  * the lease has expired.
  */
-export type ClientTimer = 'answer' | 'renew' | 'leaseEnd';
+export type ClientTimerName = 'answer' | 'renew' | 'leaseEnd';
 
 
 /** Resolved etcd parameters, including the servers' Raft parameters. Times are in microseconds. */
@@ -230,7 +230,7 @@ export interface EtcdParams extends RaftParams {
   readonly answerUs: Micros;
 }
 
-export type StoreContext = Context<EtcdMessages, StoreTimer, EtcdParams, EtcdRule>;
-export type StoreMessageContext = MessageContext<EtcdMessages, StoreTimer, EtcdParams, EtcdRule>;
-export type ClientContext = Context<EtcdMessages, ClientTimer, EtcdParams, EtcdRule>;
-export type ClientMessageContext = MessageContext<EtcdMessages, ClientTimer, EtcdParams, EtcdRule>;
+export type ServerHandlerContext = Context<EtcdMessages, ServerTimerName, EtcdParams, EtcdRuleId>;
+export type ServerMessageContext = MessageContext<EtcdMessages, ServerTimerName, EtcdParams, EtcdRuleId>;
+export type ClientHandlerContext = Context<EtcdMessages, ClientTimerName, EtcdParams, EtcdRuleId>;
+export type ClientMessageContext = MessageContext<EtcdMessages, ClientTimerName, EtcdParams, EtcdRuleId>;

@@ -74,8 +74,8 @@ describe('a server crash', () => {
     expect(watch?.[0]).toBe(10_010);
     expect(run.view.node(watch?.[1] ?? '').up).toBe(true);
     // The failover completes long before the next keep-alive is due.
-    expect(run.seated().at(-1)?.[0]).toBe('n2');
-    expect(run.seated().at(-1)?.[2]).toBeLessThan(13_000 + 1500);
+    expect(run.establishedLeaders().at(-1)?.[0]).toBe('n2');
+    expect(run.establishedLeaders().at(-1)?.[2]).toBeLessThan(13_000 + 1500);
   });
 
   it('does not delay a later leader failover beyond one lease TTL', () => {
@@ -86,8 +86,8 @@ describe('a server crash', () => {
       ],
       { ttlMs: 15_000 },
     ).to(60_000);
-    expect(run.seated().at(-1)?.[0]).toBe('n2');
-    expect(run.seated().at(-1)?.[2]).toBeLessThan(40_000 + 15_000 + 600);
+    expect(run.establishedLeaders().at(-1)?.[0]).toBe('n2');
+    expect(run.establishedLeaders().at(-1)?.[2]).toBeLessThan(40_000 + 15_000 + 600);
   });
 });
 
@@ -100,7 +100,7 @@ describe('client-side lease expiry', () => {
         12_000,
       );
       const [expiredMs = 0] = run.applied('SE6');
-      const [leader] = run.seated()[0] ?? [];
+      const [leader] = run.establishedLeaders()[0] ?? [];
       const answers = run.delivered('LeaseKeepAliveReply').filter(([, to]) => to === leader);
       const lateMs = expiredMs - ((answers.at(-1)?.[0] ?? 0) + 3000);
       expect(lateMs, `seed ${seed}`).toBeGreaterThan(0);
@@ -145,7 +145,7 @@ describe('a clock jump', () => {
   it('expires no lease by default', () => {
     const run = createRun([ahead], paramOverrides).to(20_000);
     expect(run.applied('LE1')).toEqual([]);
-    expect(run.seated()).toHaveLength(1);
+    expect(run.establishedLeaders()).toHaveLength(1);
   });
 
   it('expires all leases at once if the server uses the wall clock', () => {

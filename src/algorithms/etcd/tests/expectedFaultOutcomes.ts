@@ -2,7 +2,7 @@
  * The outcomes that theory predicts for etcd under each fault, and the reasons why some experiments
  * differ.
  */
-import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // The service decides who leads, but what its clients believe depends on pauses and clock rates.
@@ -10,7 +10,7 @@ export const expected: readonly ExpectedFaultResults[] = [
   ['etcd', 'H, H, H, H, H, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 
-export const reasons: readonly DeviationReason[] = [
+export const reasons: readonly UnexpectedResultExplanation[] = [
   {
     columns: 'etcd',
     row: 'drift-beyond',

@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
-import { EMPTY_DATABASE, applyCommand, getQueueHead, getElectionQueue } from '../protocol/database';
+import { EMPTY_DATABASE, applyDatabaseCommand, getElectionQueueHead, getElectionQueue } from '../protocol/database';
 import { etcdParamSpecs, resolveParams } from '../protocol/params';
 import { runScenario } from './runScenario';
-import type { Command as LogCommand, Database, Key } from '../protocol/types';
+import type { EtcdLogCommand as LogCommand, EtcdDatabase, KeyValueEntry } from '../protocol/types';
 
 const defaults = Object.fromEntries(
   etcdParamSpecs.map(({ name, default: value }) => [name, value]),
@@ -29,11 +29,11 @@ function createScenario(commands: readonly Command[], overrides: Partial<Scenari
 /** Applies the commands in order as requests from n1 and returns the database. */
 function applyCommands(
   commands: readonly Partial<LogCommand>[],
-  from: Database = EMPTY_DATABASE,
-): Database {
-  return commands.reduce<Database>(
+  from: EtcdDatabase = EMPTY_DATABASE,
+): EtcdDatabase {
+  return commands.reduce<EtcdDatabase>(
     (database, command, number) =>
-      applyCommand(database, { from: 'n1', number, ...command } as LogCommand).database,
+      applyDatabaseCommand(database, { from: 'n1', number, ...command } as LogCommand).database,
     from,
   );
 }
@@ -75,7 +75,7 @@ describe('published values', () => {
       const run = runScenario(createScenario([crash], { nodes })).to(10_000);
       expect(run.delivered('Deleted'), `${nodes} nodes`).toHaveLength(1);
       expect(
-        run.seated().map(([, rev]) => rev),
+        run.establishedLeaders().map(([, rev]) => rev),
         `${nodes} nodes`,
       ).toEqual([1, 2]);
     }
@@ -92,7 +92,7 @@ describe('published test cases', () => {
   it('C-K1: reports the next leader to observers when the leader closes its session', () => {
     const close: Command = { atMs: 5000, do: 'act', node: 'leader', action: 'close' };
     const run = runScenario(createScenario([close])).to(6000);
-    const [first, second] = run.seated();
+    const [first, second] = run.establishedLeaders();
     expect(second?.[2]).toBeLessThan(5200);
     const third = ['n1', 'n2', 'n3'].find((id) => id !== first?.[0] && id !== second?.[0]) ?? '';
     expect(run.client(third).observed?.owner).toBe(second?.[0]);
@@ -100,9 +100,9 @@ describe('published test cases', () => {
 
   it('C-K2: changes the value but not the create revision when the same lease campaigns again', () => {
     const twice = applyCommands([GRANT, create(1, 'abc'), create(1, 'def')]);
-    expect(getQueueHead(twice)).toEqual({ rev: 1, owner: 'n1', value: 'abc' });
+    expect(getElectionQueueHead(twice)).toEqual({ rev: 1, owner: 'n1', value: 'abc' });
     const proclaimed = applyCommands([{ op: 'proclaim', lease: 1, rev: 1, value: 'def' }], twice);
-    expect(getQueueHead(proclaimed)).toEqual({ rev: 1, owner: 'n1', value: 'def' });
+    expect(getElectionQueueHead(proclaimed)).toEqual({ rev: 1, owner: 'n1', value: 'def' });
     const again: Command = {
       atMs: 5000,
       do: 'act',
@@ -112,11 +112,11 @@ describe('published test cases', () => {
     };
     const run = runScenario(createScenario([again])).to(6000);
     expect(run.store('s1').database.keys[0]).toMatchObject({ createRev: 1, value: 'def' });
-    expect(run.seated()).toHaveLength(1);
+    expect(run.establishedLeaders()).toHaveLength(1);
   });
 
   it('C-K3: excludes a key whose name merely starts with the election name', () => {
-    const unrelatedKey: Key = {
+    const unrelatedKey: KeyValueEntry = {
       key: 'electiona',
       value: '',
       createRev: 1,
@@ -131,6 +131,6 @@ describe('published test cases', () => {
       keys: [unrelatedKey],
     });
     expect(getElectionQueue(database)).toHaveLength(1);
-    expect(getQueueHead(database)).toMatchObject({ rev: 2, owner: 'n1' });
+    expect(getElectionQueueHead(database)).toMatchObject({ rev: 2, owner: 'n1' });
   });
 });

@@ -1,7 +1,7 @@
 /** Published results and test cases for etcd that the tests reproduce. */
-import type { Oracle } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allOracles';
 
-export const publishedResults: readonly Oracle[] = [
+export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-L16', what: 'etcd: no lease is shorter than 1.5 election timeouts' },
   { id: 'O-L17', what: 'etcd: a lease is revoked within 500 ms of expiring, and never earlier' },
   { id: 'O-L19', what: 'etcd: only one of n waiting candidates is notified, in revision order' },

@@ -4,15 +4,15 @@ import type { Scenario } from '../../../scenario/types';
 import type { RaftState } from '../../raft/protocol/types';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as etcd } from '../index';
-import type { ClientState, StoreState } from '../protocol/types';
+import type { EtcdClientState, EtcdServerState } from '../protocol/types';
 
 export class EtcdTestRun extends ServiceTestRun {
-  store(node: NodeId): StoreState {
-    return this.view.node(node).state as StoreState;
+  store(node: NodeId): EtcdServerState {
+    return this.view.node(node).state as EtcdServerState;
   }
 
-  client(node: NodeId): ClientState {
-    return this.view.node(node).state as ClientState;
+  client(node: NodeId): EtcdClientState {
+    return this.view.node(node).state as EtcdClientState;
   }
 
   raft(node: NodeId): RaftState {

@@ -24,19 +24,19 @@ describe('presets of etcd', () => {
     expect(expired).toBeGreaterThan(5000 + 1000);
     expect(expired).toBeLessThan(5000 + 3000 + 500);
     expect(run.delivered('Deleted')).toHaveLength(1);
-    expect(run.seated().map(([node, rev]) => [node, rev])).toEqual([
+    expect(run.establishedLeaders().map(([node, rev]) => [node, rev])).toEqual([
       ['n1', 1],
       ['n2', 2],
     ]);
-    expect(run.seated()[1]?.[2]).toBeGreaterThan(expired);
+    expect(run.establishedLeaders()[1]?.[2]).toBeGreaterThan(expired);
   });
 
   it('best: fails over immediately after a resignation and after a session close', () => {
     const run = runPreset('best').to(10_000);
-    const [, second, third] = run.seated();
+    const [, second, third] = run.establishedLeaders();
     expect(second?.[2]).toBeLessThan(5000 + 150);
     expect(third?.[2]).toBeLessThan(6500 + 150);
-    expect(run.client(run.seated()[0]?.[0] ?? '').rev).toBeGreaterThan(5);
+    expect(run.client(run.establishedLeaders()[0]?.[0] ?? '').rev).toBeGreaterThan(5);
     expect(run.applied('LE1')).toEqual([]);
   });
 
@@ -45,9 +45,9 @@ describe('presets of etcd', () => {
     const promoted = run.applied('SV2')[1] ?? 0;
     expect(promoted).toBeGreaterThan(9000);
     expect(run.applied('LE1')[0]).toBeGreaterThanOrEqual(promoted + 5000);
-    expect(run.seated()).toHaveLength(2);
+    expect(run.establishedLeaders()).toHaveLength(2);
     // Without the reset, the lease would have been revoked by 5000 + 5000 + 500 ms.
-    expect(run.seated()[1]?.[2]).toBeGreaterThan(14_000);
+    expect(run.establishedLeaders()[1]?.[2]).toBeGreaterThan(14_000);
     expect(run.roles('n2').some(([ms, role]) => ms > 2500 && role === 'outside')).toBe(false);
   });
 
@@ -63,11 +63,11 @@ describe('presets of etcd', () => {
     expect(run.view.node('s3')).toMatchObject({ diskStuck: true, writingUntilUs: null });
     run.to(6000);
     expect(run.view.node('s3').writingUntilUs).toBe(Infinity);
-    expect(run.seated()).toHaveLength(1);
+    expect(run.establishedLeaders()).toHaveLength(1);
     run.to(12_000);
     expect(run.roles('s3').at(-1)?.[1]).toBe('storeFollower');
-    expect(run.seated()[1]?.[0]).toBe('n2');
-    expect(run.seated()[1]?.[2]).toBeGreaterThan(5200 + 1000);
+    expect(run.establishedLeaders()[1]?.[0]).toBe('n2');
+    expect(run.establishedLeaders()[1]?.[2]).toBeGreaterThan(5200 + 1000);
   });
 
   it('shows split brain only in the presets that describe it', () => {
@@ -79,7 +79,7 @@ describe('presets of etcd', () => {
 
   it('cut-off: overlaps the old and new leaders for less than a second', () => {
     const run = runPreset('cut-off').to(11_000);
-    const next = run.seated()[1]?.[2] ?? 0;
+    const next = run.establishedLeaders()[1]?.[2] ?? 0;
     const [stopped = 0] = run.roles('n1').findLast(([, role]) => role === 'outside') ?? [];
     expect(stopped - next).toBeGreaterThan(0);
     expect(stopped - next).toBeLessThan(1000);
@@ -87,7 +87,7 @@ describe('presets of etcd', () => {
 
   it('mid-queue: notifies at most one candidate, which keeps waiting under the same leader', () => {
     const run = runPreset('mid-queue').to(12_000);
-    expect(run.seated()).toHaveLength(1);
+    expect(run.establishedLeaders()).toHaveLength(1);
     const woken = run.delivered('Deleted');
     expect(woken.length).toBeLessThanOrEqual(1);
     for (const [, node] of woken) expect(run.client(node).role).toBe('waiting');
@@ -95,14 +95,14 @@ describe('presets of etcd', () => {
 
   it('store-cut: makes the Raft leader step down, then the leader after a TTL without replies', () => {
     const run = runPreset('store-cut').to(20_000);
-    const [first] = run.seated();
+    const [first] = run.establishedLeaders();
     const left = run.roles(first?.[0] ?? '').findLast(([, role]) => role === 'outside');
     expect(left).toBeDefined();
     const expiredMs = run.applied('SE6')[0] ?? 0;
     expect(expiredMs).toBeGreaterThan(6000);
     expect(expiredMs).toBeLessThan(10_000);
     expect(run.applied('raft:CQ2')[0]).toBeLessThan(expiredMs);
-    expect(run.seated().at(-1)?.[2]).toBeGreaterThan(12_000);
+    expect(run.establishedLeaders().at(-1)?.[2]).toBeGreaterThan(12_000);
   });
 
   it('proclaim: delivers the new value to every session', () => {
@@ -110,19 +110,19 @@ describe('presets of etcd', () => {
     for (const node of ['n2', 'n3']) {
       expect(run.client(node).observed?.value).toBe('another word');
     }
-    expect(run.seated()).toHaveLength(1);
+    expect(run.establishedLeaders()).toHaveLength(1);
   });
 
   it('stale-store: overwrites the stale Raft leader’s uncommitted entries', () => {
     const run = runPreset('stale-store').to(12_000);
     expect(run.applied('raft:AE5').length).toBeGreaterThan(0);
-    expect(run.seated().at(-1)?.[2]).toBeGreaterThan(5900);
+    expect(run.establishedLeaders().at(-1)?.[2]).toBeGreaterThan(5900);
   });
 
   it('just-too-late: defers the keep-alive and then rejects it', () => {
     const run = runPreset('just-too-late').to(9000);
     expect(run.applied('LK2')).toHaveLength(1);
-    expect(run.seated()).toHaveLength(2);
+    expect(run.establishedLeaders()).toHaveLength(2);
   });
 
   it('fenced: stops the stale leader only when its write is rejected', () => {
@@ -136,7 +136,7 @@ describe('presets of etcd', () => {
   it('drift: lets a candidate without a key lead alongside the real leader', () => {
     const run = runPreset('drift').to(9000);
     expect(getSelfBelievedLeaders(run)).toEqual(['n2', 'n3']);
-    expect(run.seated().map(([node]) => node)).toEqual(['n1', 'n3']);
+    expect(run.establishedLeaders().map(([node]) => node)).toEqual(['n1', 'n3']);
   });
 
   it('own-key: keeps a candidate from leading once it finds its key is gone', () => {

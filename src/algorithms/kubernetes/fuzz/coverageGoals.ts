@@ -1,9 +1,9 @@
 /** Coverage goals that random trials rarely reach for Kubernetes, with a scenario that reaches them. */
-import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import { createApiServerCrashScenario } from './faultExperiments';
 
-export const coverageGoals: AlgorithmCoverage = {
-  elsewhere: {
+export const coverageGoals: AlgorithmCoverageGoals = {
+  scenarioOverrides: {
     'rule:TR9': createApiServerCrashScenario,
     'handled:Reset': createApiServerCrashScenario,
   },

@@ -21,12 +21,12 @@ function createThreeNodeScenario(
 }
 
 function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
   return {
     algorithm: 'kubernetes',
     properties: SAFETY_PROPERTIES,
-    unbroken: SAFETY_PROPERTIES,
+    mustHold: SAFETY_PROPERTIES,
     ...rest,
   };
 }
@@ -40,7 +40,7 @@ const pausedLeader = createExperiment({
     createThreeNodeScenario(seed, 10_000, [
       { atMs: [1000, 1400], do: 'pause', node: 'leader', forMs: isFaulty ? 6000 : 600 },
     ]),
-  isSeen: (run) => violatesProperty(run, 'K7'),
+  showsEffect: (run) => violatesProperty(run, 'K7'),
 });
 
 const slowClock = createExperiment({
@@ -53,7 +53,7 @@ const slowClock = createExperiment({
       { atMs: 1000, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : -100_000 },
       { atMs: [1500, 1900], do: 'partition', groups: [['leader'], ['rest']] },
     ]),
-  isSeen: (run) => violatesProperty(run, 'K7'),
+  showsEffect: (run) => violatesProperty(run, 'K7'),
 });
 
 const apiServerDown = createExperiment({
@@ -65,7 +65,7 @@ const apiServerDown = createExperiment({
       { atMs: 1500, do: 'crash', node: 's1' },
       ...(isFaulty ? [] : [{ atMs: 1800, do: 'restart' as const, node: 's1' }]),
     ]),
-  isSeen: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderless(run),
 });
 
 /** The API server crashes, so its host refuses the next requests. */

@@ -6,8 +6,8 @@ import type { Algorithm, Context, MessageContext } from '../../../engine/protoco
 import type { getCandidateTransition, getServerTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
-  castState,
-  overrideContext,
+  castLayerState,
+  overrideHandlerContext,
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
@@ -33,8 +33,8 @@ function createServerMutant(
     id,
     of: 'kubernetes',
     breaks,
-    noticedBy,
-    exhibit: (algorithm, play) => play(withMutatedServer(algorithm, change)),
+    detectedBy: noticedBy,
+    runWithBug: (algorithm, play) => play(withMutatedServer(algorithm, change)),
   };
 }
 
@@ -48,19 +48,19 @@ function withMutatedServer(algorithm: Algorithm, change: LayerMutation): Algorit
 }
 
 const ignoresResourceVersion = wrapMessageHandler('Update', (handle) => (state, m, ctx) => {
-  const { resourceVersion } = castState<ServerState>(state).stable;
+  const { resourceVersion } = castLayerState<ServerState>(state).stable;
   handle(state, { ...m, resourceVersion }, ctx);
 });
 
 /** The candidate trusts the stored `renewTime`, which comes from the holder's clock. */
 const trustsStoredTime = wrapMessageHandler('GetReply', (handle) => (state, m, ctx) => {
   handle(state, m, ctx);
-  const s = castState<CandidateState>(state);
+  const s = castLayerState<CandidateState>(state);
   if (s.observed !== null) s.observedTime = s.observed.renewTime;
 });
 
 const waitsHalfLease = wrapMessageHandler('GetReply', (handle) => (state, m, ctx) => {
-  const s = castState<CandidateState>(state);
+  const s = castLayerState<CandidateState>(state);
   const originalTime = s.observedTime;
   const early =
     (originalTime ?? 0) - Math.floor((ctx.params as { readonly leaseUs: number }).leaseUs / 2);
@@ -75,14 +75,14 @@ const keepsTransitionCount = wrapMessageHandler('GetReply', (handle) => (state, 
     const outgoing = message.type === 'Update' ? { ...message, leaderTransitions: count } : message;
     ctx.send(to, outgoing as typeof message);
   };
-  handle(state, m, overrideContext<Context>(ctx, { send }) as MessageContext);
+  handle(state, m, overrideHandlerContext<Context>(ctx, { send }) as MessageContext);
 });
 
 /** Returns a context in which a leader's clock never reaches its renew deadline. */
 function clampTimeBeforeDeadline<C extends Context>(state: CandidateState, ctx: C): C {
   const { leading, deadline } = state;
   if (!leading || deadline === null || ctx.now < deadline) return ctx;
-  return overrideContext<Context>(ctx, { now: deadline - 1 }) as C;
+  return overrideHandlerContext<Context>(ctx, { now: deadline - 1 }) as C;
 }
 
 const neverStepsDown: LayerMutation = (part) => {
@@ -90,14 +90,14 @@ const neverStepsDown: LayerMutation = (part) => {
     wrapMessageHandler(
       type,
       (handle) => (s, m, ctx) =>
-        handle(s, m, clampTimeBeforeDeadline<MessageContext>(castState<CandidateState>(s), ctx)),
+        handle(s, m, clampTimeBeforeDeadline<MessageContext>(castLayerState<CandidateState>(s), ctx)),
     ),
   );
   const timers = ['retry', 'call'].map((name) =>
     wrapTimerHandler(
       name,
       (handle) => (s, ctx, key) =>
-        handle(s, clampTimeBeforeDeadline(castState<CandidateState>(s), ctx), key),
+        handle(s, clampTimeBeforeDeadline(castLayerState<CandidateState>(s), ctx), key),
     ),
   );
   const ignoreDeadlineTimer = wrapTimerHandler('renewDeadline', () => () => undefined);
@@ -112,13 +112,13 @@ const neverStepsDown: LayerMutation = (part) => {
  * sent.
  */
 const measuresFromReply = wrapMessageHandler('UpdateReply', (handle) => (state, m, ctx) => {
-  const s = castState<CandidateState>(state);
+  const s = castLayerState<CandidateState>(state);
   if (s.pending !== null) s.pending = { ...s.pending, sentUs: ctx.now };
   handle(state, m, ctx);
 });
 
 const stopsPolling = wrapTimerHandler('retry', (handle) => (state, ctx, key) => {
-  const s = castState<CandidateState>(state);
+  const s = castLayerState<CandidateState>(state);
   if (s.observed === null || s.leading) handle(state, ctx, key);
 });
 

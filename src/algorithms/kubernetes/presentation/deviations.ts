@@ -1,6 +1,6 @@
 /** Detects the differences from client-go that can change the outcome of a run. */
-import type { Deviation, Fact, Step } from '../../../engine/protocol';
-import { appliesRule, findNewFacts } from '../../shared/stepPredicates';
+import type { DeviationFromSource, Fact, Step } from '../../../engine/protocol';
+import { didStepApplyRule, getFactsEmittedByStep } from '../../shared/stepPredicates';
 import type { CandidateState, KubernetesParams } from '../protocol/types';
 
 /**
@@ -8,7 +8,7 @@ import type { CandidateState, KubernetesParams } from '../protocol/types';
  * between.
  */
 function regainsLeadership(step: Step, facts: readonly Fact[]): boolean {
-  return findNewFacts(step, facts).some((fresh) => {
+  return getFactsEmittedByStep(step, facts).some((fresh) => {
     if (fresh.fact !== 'role' || fresh.role !== 'leader') return false;
     const last = facts.findLast(
       (fact) =>
@@ -25,12 +25,12 @@ function regainsLeadership(step: Step, facts: readonly Fact[]): boolean {
  * would run a full round of retries first.
  */
 function stopsBetweenRounds(step: Step): boolean {
-  if (!appliesRule(step, 'RD1')) return false;
+  if (!didStepApplyRule(step, 'RD1')) return false;
   const { deadline, triedUs } = step.before as CandidateState;
   return deadline !== null && triedUs <= deadline - (step.params as KubernetesParams).actUs;
 }
 
-export const deviations: readonly Deviation[] = [
+export const deviationsFromClientGo: readonly DeviationFromSource[] = [
   { key: 'about.differs.1', appliesTo: stopsBetweenRounds },
   { key: 'about.differs.2', appliesTo: regainsLeadership },
 ];

@@ -2,11 +2,11 @@
  * Pseudocode, conditions and captions for each Kubernetes rule, using client-go's names. This table
  * only describes the rules; the protocol handlers implement them.
  */
-import type { Json, ConditionValues } from '../../../engine/protocol';
+import type { Json, RuleConditionValues } from '../../../engine/protocol';
 import { buildPseudocode } from '../../../sdk/ruleTable';
-import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
-import { getNodeFromIdentity } from '../protocol/candidate';
-import type { CandidateState, KubernetesParams, ServerState } from '../protocol/types';
+import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
+import { getNodeIdFromHolderIdentity } from '../protocol/candidate';
+import type { CandidateState, KubernetesParams, ApiServerState } from '../protocol/types';
 
 const TRY_ACQUIRE_SOURCE = 'client-go, leaderelection.go: tryAcquireOrRenew';
 const RENEW_LOOP_SOURCE = 'client-go, leaderelection.go: acquire, renew';
@@ -16,13 +16,13 @@ const toMilliseconds = (us: number): number => Math.round(us) / 1000;
 
 /** Captions name the holder's node rather than its process identity. */
 const getHolderNode = (holder: Json | undefined): Json =>
-  typeof holder === 'string' ? getNodeFromIdentity(holder) : null;
-const getHolderValues = ({ values }: RuleContext<unknown, unknown>): ConditionValues => ({
+  typeof holder === 'string' ? getNodeIdFromHolderIdentity(holder) : null;
+const getHolderValues = ({ values }: RuleCaptionContext<unknown, unknown>): RuleConditionValues => ({
   holder: getHolderNode(values['holder']),
 });
 
 /** Formats how long the leader may keep leading after this reply, by its own clock. */
-const getTimeLeftValues = ({ values }: RuleContext<unknown, unknown>): ConditionValues => {
+const getTimeLeftValues = ({ values }: RuleCaptionContext<unknown, unknown>): RuleConditionValues => {
   const us = Number(values['deadline']) - Number(values['now']);
   const isLong = us >= 1_000_000;
   return {
@@ -237,8 +237,8 @@ const serverRules = {
     do: 'else: reject with a conflict',
     caption: '{{node}} rejects {{from}}’s Update, because its resourceVersion is out of date.',
   },
-} satisfies TypedRuleTable<ServerState, KubernetesParams>;
+} satisfies TypedRuleTable<ApiServerState, KubernetesParams>;
 
-export const ruleTable = { ...candidateRules, ...serverRules };
-export const pseudocodeRules = buildPseudocode(ruleTable);
-export type KubernetesRule = keyof typeof ruleTable;
+export const kubernetesRuleTable = { ...candidateRules, ...serverRules };
+export const pseudocodeRules = buildPseudocode(kubernetesRuleTable);
+export type KubernetesRuleId = keyof typeof kubernetesRuleTable;

@@ -10,18 +10,18 @@ import type {
   NodeKindStyle,
   MessageStyle,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
   Deadline,
   WorldView,
 } from '../../../engine/protocol';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
-import { deviations } from './deviations';
-import { isLeaseHolder, getNodeFromIdentity } from '../protocol/candidate';
+import { deviationsFromClientGo } from './deviations';
+import { isLeaseHolder, getNodeIdFromHolderIdentity } from '../protocol/candidate';
 import { API_SERVER_ID, getMaxRetryInterval } from '../protocol/params';
-import { ruleTable } from './rules';
+import { kubernetesRuleTable } from './rules';
 import { englishTexts } from './texts';
-import type { CandidateState, KubernetesParams, ServerState, ServerStore } from '../protocol/types';
+import type { CandidateState, KubernetesParams, ApiServerState, ApiServerStore } from '../protocol/types';
 
 function createMessageStyle(
   word: string,
@@ -45,7 +45,7 @@ const styleGetReply = ({ found, holder }: AnyMessage): MessageStyle => {
     return createMessageStyle('GetReply.free', 'GR', 'answer', 'lead');
   return {
     ...createMessageStyle('GetReply', 'GR', 'answer', 'quiet'),
-    carries: getNodeFromIdentity(holder),
+    carries: getNodeIdFromHolderIdentity(holder),
   };
 };
 
@@ -68,8 +68,8 @@ const messageStyles: Presentation['messages'] = {
 };
 
 
-const getServerStore = (world: WorldView): ServerStore =>
-  world.node(API_SERVER_ID).durable as ServerStore;
+const getServerStore = (world: WorldView): ApiServerStore =>
+  world.node(API_SERVER_ID).durable as ApiServerStore;
 
 /**
  * Returns the earliest time at which another process could take over the lease, and the clock it is
@@ -102,7 +102,7 @@ function getEarliestTakeover(leader: NodeId, world: WorldView): Deadline {
 function findHeldLease(world: WorldView): BlockingLease | null {
   const holder = getServerStore(world).record?.holder ?? null;
   if (holder === null) return null;
-  const of = getNodeFromIdentity(holder);
+  const of = getNodeIdFromHolderIdentity(holder);
   const { up, state } = world.node(of);
   const { identity, observed, pending } = state as CandidateState;
   const isHolderProcess = up && identity === holder;
@@ -123,9 +123,9 @@ function getCandidateDecorations(
   s: CandidateState,
   world: WorldView,
   node: NodeId,
-): readonly Decoration[] {
+): readonly NodeDecoration[] {
   const { leaseUs } = world.params as KubernetesParams;
-  const found: Decoration[] = [{ kind: 'tie', to: API_SERVER_ID, label: 'mark.tie' }];
+  const found: NodeDecoration[] = [{ kind: 'tie', to: API_SERVER_ID, label: 'mark.tie' }];
   if (s.leading && s.deadline !== null) {
     const isHolder = getServerStore(world).record?.holder === s.identity;
     found.push({
@@ -145,7 +145,7 @@ function getCandidateDecorations(
   return found;
 }
 
-function getServerDecorations({ stable: { record } }: ServerState): readonly Decoration[] {
+function getServerDecorations({ stable: { record } }: ApiServerState): readonly NodeDecoration[] {
   if (record === null) return [];
   return [{ kind: 'token', value: record.leaderTransitions, label: 'mark.transitions' }];
 }
@@ -174,7 +174,7 @@ function getCandidateVariables(state: LayerState): ReturnType<Presentation['vari
 }
 
 function getServerVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const { record, resourceVersion } = (state as ServerState).stable;
+  const { record, resourceVersion } = (state as ApiServerState).stable;
   return [
     createVariable('holder', record?.holder ?? null, true),
     createVariable('leaderTransitions', record?.leaderTransitions ?? null, true),
@@ -222,18 +222,18 @@ export const presentation: Presentation = {
   leadsBy: 'why.acquired',
   heldBy: findHeldLease,
   badge: () => null,
-  sentences: buildCaptionFunctions(ruleTable),
+  sentences: buildCaptionFunctions(kubernetesRuleTable),
   variables: getCandidateVariables,
   keyVariables: ['observedVersion', 'holder', 'resourceVersion'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
-      ? getServerDecorations(state as ServerState)
+      ? getServerDecorations(state as ApiServerState)
       : getCandidateDecorations(state as CandidateState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2', 'about.assumes.3'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
   },
-  deviations,
+  deviations: deviationsFromClientGo,
   layout: 'tiers',
-  texts: { en: { ...englishTexts, ...buildCaptionTexts(ruleTable) } },
+  texts: { en: { ...englishTexts, ...buildCaptionTexts(kubernetesRuleTable) } },
 };

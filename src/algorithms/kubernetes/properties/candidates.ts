@@ -2,7 +2,7 @@
  * Properties of Kubernetes candidates: when they may take over (K2), when they must step down (K5),
  * liveness (K6), and at most one leader at a time (K7).
  */
-import type { GetReply, KubernetesParams, WriteReply } from '../protocol/types';
+import type { GetLeaseReply, KubernetesParams, LeaseWriteReply } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import {
   createViolation,
@@ -12,7 +12,7 @@ import {
 } from '../../../properties/rewindable';
 import { createFailoverProperty } from '../../../properties/election/failover';
 import type { FaultStats, Property } from '../../../properties/types';
-import { getCandidateTransition, explainDiskWipe, getLocalTime, getParams } from './stateAccessors';
+import { getCandidateTransition, explainDiskWipeViolation, getLocalTime, getKubernetesParams } from './stateAccessors';
 
 const isStartOrRestart = ({ event }: Step): boolean =>
   event.kind === 'start' || event.kind === 'restart';
@@ -34,7 +34,7 @@ interface ObservedRecord {
   readonly us: Micros;
 }
 
-function serializeRecord(m: GetReply): string {
+function serializeRecord(m: GetLeaseReply): string {
   const { holder, leaseDuration, acquireTime, renewTime, leaderTransitions } = m;
   return JSON.stringify([holder, leaseDuration, acquireTime, renewTime, leaderTransitions]);
 }
@@ -53,7 +53,7 @@ export const waitsForLeaseExpiryProperty: Property = {
         if (transition === null) return null;
         const { node, after } = transition;
         if (isStartOrRestart(step)) observedByNode.delete(node);
-        const read = getAwaitedReply<GetReply>(step, 'GetReply');
+        const read = getAwaitedReply<GetLeaseReply>(step, 'GetReply');
         if (read === null || !read.found) return null;
         const now = getLocalTime(step, node);
         const record = serializeRecord(read);
@@ -65,7 +65,7 @@ export const waitsForLeaseExpiryProperty: Property = {
         );
         if (!sendsUpdate || read.holder === null || read.holder === after.identity) return null;
         const waitedUs = now - first.us;
-        if (waitedUs >= getParams(step).leaseUs) return null;
+        if (waitedUs >= getKubernetesParams(step).leaseUs) return null;
         const why = `${node} took over the lease from ${read.holder} after only ${waitedUs / 1000} ms`;
         return createViolation(step, why, [node]);
       },
@@ -91,7 +91,7 @@ export const stepsDownByDeadlineProperty: Property = {
         const { node, after } = transition;
         const now = getLocalTime(step, node);
         if (isStartOrRestart(step)) accepted.delete(node);
-        const reply = getAwaitedReply<WriteReply>(step, 'CreateReply', 'UpdateReply');
+        const reply = getAwaitedReply<LeaseWriteReply>(step, 'CreateReply', 'UpdateReply');
         const sentUs = sent.get(node);
         if (reply?.done === true && sentUs !== undefined) {
           // A clock can jump backward, so keep the latest local send time of any accepted write.
@@ -109,7 +109,7 @@ export const stepsDownByDeadlineProperty: Property = {
             `${node} is acting as leader without having written to the Lease object`,
             [node],
           );
-        const { retryUs, deadlineUs } = getParams(step);
+        const { retryUs, deadlineUs } = getKubernetesParams(step);
         if (now - last < retryUs + deadlineUs) return null;
         const why = `${node} is still acting as leader ${(now - last) / 1000} ms after its last renewal`;
         return createViolation(step, why, [node]);
@@ -137,7 +137,7 @@ function explainPossibleSplitBrain(
   }
   if (heldUs + faultStats.pauseUsMax >= waitedUs)
     return 'a node was paused or its disk stalled for too long';
-  return explainDiskWipe(faultStats);
+  return explainDiskWipeViolation(faultStats);
 }
 
 export const singleLeaderProperty: Property = {

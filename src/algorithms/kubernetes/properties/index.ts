@@ -8,13 +8,13 @@ import {
   stepsDownByDeadlineProperty,
   waitsForLeaseExpiryProperty,
 } from './candidates';
-import { compareAndSwapProperty, leaderTransitionsProperty } from './leaseRecord';
+import { compareAndSwapProperty, leaderTransitionCountProperty } from './leaseRecord';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
   compareAndSwapProperty,
   waitsForLeaseExpiryProperty,
-  leaderTransitionsProperty,
+  leaderTransitionCountProperty,
   stepsDownByDeadlineProperty,
   eventualLeaderProperty,
   singleLeaderProperty,

@@ -2,7 +2,7 @@
  * Properties of the stored Lease record: writes use compare-and-swap (K1), and `leaderTransitions`
  * counts changes of holder (K4).
  */
-import type { UpdateMessage } from '../protocol/types';
+import type { UpdateLeaseRequest } from '../protocol/types';
 import type { Step } from '../../../engine/protocol';
 import {
   createViolation,
@@ -12,7 +12,7 @@ import {
   createStatelessChecker,
 } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
-import { DURABLE_DISK_ASSUMPTION, explainDiskWipe, getServerTransition } from './stateAccessors';
+import { DURABLE_DISK_ASSUMPTION, explainDiskWipeViolation, getServerTransition } from './stateAccessors';
 
 /**
  * Returns the reason why this step's change to the record is invalid, or an empty string if it is
@@ -35,7 +35,7 @@ function explainInvalidWrite(step: Step): string {
     return previous.record === null ? '' : 'a Create overwrote the existing Lease object';
   if (type !== 'Update')
     return `the Lease object was changed by a message of type ${type ?? 'unknown'}`;
-  const { resourceVersion } = step.message as unknown as UpdateMessage;
+  const { resourceVersion } = step.message as unknown as UpdateLeaseRequest;
   if (resourceVersion === previous.resourceVersion && previous.record !== null) return '';
   return `an update based on resourceVersion ${resourceVersion} overwrote version ${previous.resourceVersion}`;
 }
@@ -53,12 +53,12 @@ export const compareAndSwapProperty: Property = {
     }),
 };
 
-export const leaderTransitionsProperty: Property = {
+export const leaderTransitionCountProperty: Property = {
   id: 'K4',
   kind: 'MUST',
   claim: 'Each new leader has a higher leaderTransitions count.',
   assumes: DURABLE_DISK_ASSUMPTION,
-  unless: explainDiskWipe,
+  unless: explainDiskWipeViolation,
   source: 'client-go, leaderelection.go: tryAcquireOrRenew, step 4',
   start: () => {
     const holderByCount = createRewindableMap<number, string>();

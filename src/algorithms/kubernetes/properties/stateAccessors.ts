@@ -2,24 +2,24 @@
  * Typed accessors that let property checkers read Kubernetes states and parameters from a step
  * without depending on the handlers.
  */
-import type { CandidateState, KubernetesParams, ServerState } from '../protocol/types';
+import type { CandidateState, KubernetesParams, ApiServerState } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
-import { readStep, readStepOfKind } from '../../../properties/steps';
+import { readNodeTransition, readNodeTransitionOfKind } from '../../../properties/steps';
 import type { NodeTransition } from '../../../properties/steps';
 
 /** Returns null unless the step ran on the API server. */
-export function getServerTransition(step: Step): NodeTransition<ServerState> | null {
-  return readStepOfKind<ServerState>(step, 'replica');
+export function getServerTransition(step: Step): NodeTransition<ApiServerState> | null {
+  return readNodeTransitionOfKind<ApiServerState>(step, 'replica');
 }
 
 /** Returns null unless the step ran on a candidate. */
 export function getCandidateTransition(step: Step): NodeTransition<CandidateState> | null {
   const isCandidate = step.node !== null && step.world.node(step.node).candidate;
-  return isCandidate ? readStep<CandidateState>(step) : null;
+  return isCandidate ? readNodeTransition<CandidateState>(step) : null;
 }
 
-export function getParams(step: Step): KubernetesParams {
+export function getKubernetesParams(step: Step): KubernetesParams {
   return step.params as KubernetesParams;
 }
 
@@ -34,6 +34,6 @@ export const DURABLE_DISK_ASSUMPTION =
  * Returns the reason why the Lease object was lost in this run, or an empty string if no disk was
  * wiped.
  */
-export function explainDiskWipe({ wiped }: FaultStats): string {
+export function explainDiskWipeViolation({ wiped }: FaultStats): string {
   return wiped > 0 ? 'a disk was wiped, which erased the Lease object' : '';
 }

@@ -2,8 +2,8 @@
  * The API server, which stores one Lease object and updates it by compare-and-swap on its version.
  * It does not track candidates, read a clock or expire the lease.
  */
-import type { CreateMessage, LeaseRecord, GetMessage, ServerState, UpdateMessage } from './types';
-import type { ServerContext, ServerMessageContext } from './types';
+import type { CreateLeaseRequest, LeaseRecord, GetLeaseRequest, ApiServerState, UpdateLeaseRequest } from './types';
+import type { ServerHandlerContext, ServerMessageContext } from './types';
 
 /** The field values sent in a reply when no record exists. */
 const EMPTY_RECORD: LeaseRecord = {
@@ -15,26 +15,26 @@ const EMPTY_RECORD: LeaseRecord = {
 };
 
 /** Copies only the Lease record fields, dropping any other fields of a message. */
-export function pickRecordFields(source: LeaseRecord): LeaseRecord {
+export function pickLeaseRecordFields(source: LeaseRecord): LeaseRecord {
   const { holder, leaseDuration, acquireTime, renewTime, leaderTransitions } = source;
   return { holder, leaseDuration, acquireTime, renewTime, leaderTransitions };
 }
 
-export function createServerState(): ServerState {
+export function createServerState(): ApiServerState {
   return { stable: { record: null, resourceVersion: 0 } };
 }
 
-export function copyServerState(s: ServerState): ServerState {
+export function copyServerState(s: ApiServerState): ApiServerState {
   return { stable: { ...s.stable } };
 }
 
 /** Handles both start and restart. The stored record survives a restart. */
-export function onServerStart(_s: ServerState, ctx: ServerContext): void {
+export function onServerStart(_s: ApiServerState, ctx: ServerHandlerContext): void {
   ctx.rule('AS0');
   ctx.becomes('server', 'started');
 }
 
-export function onGet(s: ServerState, { number }: GetMessage, ctx: ServerMessageContext): void {
+export function onGetLease(s: ApiServerState, { number }: GetLeaseRequest, ctx: ServerMessageContext): void {
   ctx.rule('AS1');
   const { record, resourceVersion } = s.stable;
   ctx.reply({
@@ -42,11 +42,11 @@ export function onGet(s: ServerState, { number }: GetMessage, ctx: ServerMessage
     number,
     found: record !== null,
     resourceVersion,
-    ...pickRecordFields(record ?? EMPTY_RECORD),
+    ...pickLeaseRecordFields(record ?? EMPTY_RECORD),
   });
 }
 
-export function onCreate(s: ServerState, m: CreateMessage, ctx: ServerMessageContext): void {
+export function onCreateLease(s: ApiServerState, m: CreateLeaseRequest, ctx: ServerMessageContext): void {
   const { number } = m;
   const isFree = s.stable.record === null;
   const { holder, leaderTransitions: transitions } = m;
@@ -56,7 +56,7 @@ export function onCreate(s: ServerState, m: CreateMessage, ctx: ServerMessageCon
   ctx.reply({ type: 'CreateReply', number, done: isFree, resourceVersion });
 }
 
-export function onUpdate(s: ServerState, m: UpdateMessage, ctx: ServerMessageContext): void {
+export function onUpdateLease(s: ApiServerState, m: UpdateLeaseRequest, ctx: ServerMessageContext): void {
   const { number, resourceVersion: read, holder, leaderTransitions: transitions } = m;
   const { record, resourceVersion: version } = s.stable;
   const isVersionCurrent = record !== null && version === read;
@@ -67,8 +67,8 @@ export function onUpdate(s: ServerState, m: UpdateMessage, ctx: ServerMessageCon
   ctx.reply({ type: 'UpdateReply', number, done: isVersionCurrent, resourceVersion });
 }
 
-function storeRecord(s: ServerState, m: LeaseRecord, ctx: ServerMessageContext): void {
-  s.stable.record = pickRecordFields(m);
+function storeRecord(s: ApiServerState, m: LeaseRecord, ctx: ServerMessageContext): void {
+  s.stable.record = pickLeaseRecordFields(m);
   s.stable.resourceVersion += 1;
   ctx.persist();
 }

@@ -4,9 +4,9 @@
  * lease.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { getNodeFromIdentity } from './candidate';
+import { getNodeIdFromHolderIdentity } from './candidate';
 import { API_SERVER_ID } from './params';
-import type { CandidateState, ServerStore } from './types';
+import type { CandidateState, ApiServerStore } from './types';
 
 /**
  * Returns the holder's node and the transition count, or null if there is no holder or its process
@@ -15,9 +15,9 @@ import type { CandidateState, ServerStore } from './types';
 export function findLeaseHolder(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
-  const { record } = world.node(API_SERVER_ID).durable as ServerStore;
+  const { record } = world.node(API_SERVER_ID).durable as ApiServerStore;
   if (record === null || record.holder === null) return null;
-  const leader = getNodeFromIdentity(record.holder);
+  const leader = getNodeIdFromHolderIdentity(record.holder);
   if (!world.candidates.includes(leader)) return null;
   const { up, state } = world.node(leader);
   if (!up || (state as CandidateState).identity !== record.holder) return null;

@@ -4,22 +4,22 @@
  * change.
  */
 import type { NodeEnv, Micros } from '../../../engine/protocol';
-import { JITTER_TENTHS, API_SERVER_ID, getMaxRetryInterval } from './params';
-import { pickRecordFields } from './apiServer';
+import { MAX_RETRY_JITTER_TENTHS, API_SERVER_ID, getMaxRetryInterval } from './params';
+import { pickLeaseRecordFields } from './apiServer';
 import type {
-  CandidateContext,
+  CandidateHandlerContext,
   CandidateMessageContext,
   CandidateState,
-  GetReply,
+  GetLeaseReply,
   KubernetesParams,
   LeaseRecord,
   PendingRequest,
-  ResetMessage,
-  WriteReply,
+  ConnectionResetMessage,
+  LeaseWriteReply,
 } from './types';
 
 /** A process identity has the form `<node>_<random number>`. */
-export function getNodeFromIdentity(identity: string): string {
+export function getNodeIdFromHolderIdentity(identity: string): string {
   return identity.split('_', 1)[0] ?? '';
 }
 
@@ -46,7 +46,7 @@ export function copyCandidateState(s: CandidateState): CandidateState {
  * Each start creates a new process with a fresh identity, which immediately tries to acquire the
  * lease.
  */
-export function onStart(s: CandidateState, ctx: CandidateContext): void {
+export function onCandidateStart(s: CandidateState, ctx: CandidateHandlerContext): void {
   ctx.rule('CA0');
   const randomSuffix = ctx.random.between(10_000, 99_999);
   s.identity = `${ctx.self}_${randomSuffix}`;
@@ -73,7 +73,7 @@ function getLeaseExpiry({ observedTime }: CandidateState, { leaseUs }: Kubernete
  * Runs before every handler, so a leader that missed its renew deadline steps down before doing
  * anything else.
  */
-export function stepDownIfOverdue(s: CandidateState, ctx: CandidateContext): void {
+export function stepDownIfRenewalOverdue(s: CandidateState, ctx: CandidateHandlerContext): void {
   const { leading, deadline } = s;
   if (!ctx.given('RD1', leading && deadline !== null) || deadline === null) return;
   const { now } = ctx;
@@ -82,7 +82,7 @@ export function stepDownIfOverdue(s: CandidateState, ctx: CandidateContext): voi
   ctx.setTimer('retry', 0);
 }
 
-function stepDown(s: CandidateState, why: string, ctx: CandidateContext): void {
+function stepDown(s: CandidateState, why: string, ctx: CandidateHandlerContext): void {
   s.leading = false;
   s.deadline = null;
   s.pending = null;
@@ -94,11 +94,11 @@ function stepDown(s: CandidateState, why: string, ctx: CandidateContext): void {
 
 // Starts the next attempt to acquire or renew the lease, unless a request is still pending.
 
-export function onRetry(s: CandidateState, ctx: CandidateContext): void {
+export function onRetryTimer(s: CandidateState, ctx: CandidateHandlerContext): void {
   if (s.pending === null) tryAcquireOrRenew(s, ctx);
 }
 
-function tryAcquireOrRenew(s: CandidateState, ctx: CandidateContext): void {
+function tryAcquireOrRenew(s: CandidateState, ctx: CandidateHandlerContext): void {
   s.triedUs = ctx.now;
   ctx.cancelTimer('retry');
   const { now } = ctx;
@@ -110,7 +110,7 @@ function tryAcquireOrRenew(s: CandidateState, ctx: CandidateContext): void {
   sendGet(s, ctx);
 }
 
-function sendGet(s: CandidateState, ctx: CandidateContext): void {
+function sendGet(s: CandidateState, ctx: CandidateHandlerContext): void {
   ctx.rule('TR2');
   const number = startRequest(s, 'read', null, ctx);
   ctx.send(API_SERVER_ID, { type: 'Get', number });
@@ -121,7 +121,7 @@ function startRequest(
   s: CandidateState,
   what: PendingRequest['what'],
   record: LeaseRecord | null,
-  ctx: CandidateContext,
+  ctx: CandidateHandlerContext,
 ): number {
   s.number += 1;
   s.pending = { number: s.number, what, sentUs: ctx.now, record };
@@ -133,14 +133,14 @@ function sendUpdate(
   s: CandidateState,
   what: 'fast' | 'write',
   record: LeaseRecord,
-  ctx: CandidateContext,
+  ctx: CandidateHandlerContext,
 ): void {
   const number = startRequest(s, what, record, ctx);
   ctx.send(API_SERVER_ID, { type: 'Update', number, resourceVersion: s.version, ...record });
 }
 
 /** A renewal updates `renewTime` but keeps `acquireTime` and `leaderTransitions`. */
-function buildRenewedRecord(s: CandidateState, ctx: CandidateContext): LeaseRecord {
+function buildRenewedRecord(s: CandidateState, ctx: CandidateHandlerContext): LeaseRecord {
   const fresh = { holder: s.identity, leaseDuration: ctx.params.leaseUs, renewTime: ctx.wallTime };
   const { acquireTime = ctx.wallTime, leaderTransitions = 0 } = s.observed ?? {};
   return { ...fresh, acquireTime, leaderTransitions };
@@ -161,7 +161,7 @@ function observe(
   s: CandidateState,
   record: LeaseRecord,
   version: number,
-  ctx: CandidateContext,
+  ctx: CandidateHandlerContext,
 ): void {
   s.version = version;
   if (isSameRecord(s.observed, record)) return;
@@ -174,7 +174,7 @@ function isAwaited({ pending }: CandidateState, number: number): boolean {
   return pending !== null && pending.number === number;
 }
 
-export function onGetReply(s: CandidateState, m: GetReply, ctx: CandidateMessageContext): void {
+export function onGetLeaseReply(s: CandidateState, m: GetLeaseReply, ctx: CandidateMessageContext): void {
   if (!isAwaited(s, m.number)) return;
   if (ctx.when('TR3', !m.found)) {
     ctx.attempt(0);
@@ -185,14 +185,14 @@ export function onGetReply(s: CandidateState, m: GetReply, ctx: CandidateMessage
     ctx.send(API_SERVER_ID, { type: 'Create', number, ...record });
     return;
   }
-  observe(s, pickRecordFields(m), m.resourceVersion, ctx);
+  observe(s, pickLeaseRecordFields(m), m.resourceVersion, ctx);
   const { holder } = m;
   const end = getLeaseExpiry(s, ctx.params);
   // Lease expiry is checked against the time at which the attempt started.
   const { triedUs: began } = s;
   const isHeldByOther = ctx.given('TR4', holder !== null && !isLeaseHolder(s), { holder });
   if (isHeldByOther && ctx.when('TR4', began < end, { began, end })) {
-    const holderNode = getNodeFromIdentity(s.observed?.holder ?? '');
+    const holderNode = getNodeIdFromHolderIdentity(s.observed?.holder ?? '');
     // The record may name an earlier process on this node. That process is gone, so there is no
     // leader.
     const isGone = holderNode === ctx.self;
@@ -215,7 +215,7 @@ export function onGetReply(s: CandidateState, m: GetReply, ctx: CandidateMessage
   );
 }
 
-export function onWriteReply(s: CandidateState, m: WriteReply, ctx: CandidateMessageContext): void {
+export function onLeaseWriteReply(s: CandidateState, m: LeaseWriteReply, ctx: CandidateMessageContext): void {
   const { pending } = s;
   if (pending === null || !isAwaited(s, m.number) || pending.record === null) return;
   if (ctx.when('RC3', pending.what === 'release')) {
@@ -231,19 +231,19 @@ export function onWriteReply(s: CandidateState, m: WriteReply, ctx: CandidateMes
   handleAttemptSuccess(s, pending, ctx);
 }
 
-export function onRequestTimeout(s: CandidateState, ctx: CandidateContext): void {
+export function onRequestTimeout(s: CandidateState, ctx: CandidateHandlerContext): void {
   if (s.pending === null) return;
   ctx.rule('TR8');
   abandonRequest(s, s.pending, ctx);
 }
 
-export function onReset(s: CandidateState, m: ResetMessage, ctx: CandidateMessageContext): void {
+export function onConnectionReset(s: CandidateState, m: ConnectionResetMessage, ctx: CandidateMessageContext): void {
   const { pending } = s;
   const isPending = pending !== null && (m.number === undefined || m.number === pending.number);
   if (ctx.when('TR9', isPending) && pending !== null) abandonRequest(s, pending, ctx);
 }
 
-function abandonRequest(s: CandidateState, { what }: PendingRequest, ctx: CandidateContext): void {
+function abandonRequest(s: CandidateState, { what }: PendingRequest, ctx: CandidateHandlerContext): void {
   if (what === 'release') finishRelease(s, ctx);
   else if (what === 'fast') sendGet(s, ctx);
   else handleAttemptFailure(s, ctx);
@@ -253,20 +253,20 @@ function abandonRequest(s: CandidateState, { what }: PendingRequest, ctx: Candid
  * Schedules the next attempt. A leader retries at a fixed rate, measured from the start of the
  * failed attempt. A standby waits one retry period plus jitter.
  */
-function handleAttemptFailure(s: CandidateState, ctx: CandidateContext): void {
+function handleAttemptFailure(s: CandidateState, ctx: CandidateHandlerContext): void {
   s.pending = null;
   ctx.cancelTimer('call');
   const { retryUs } = ctx.params;
   const waitUs = s.leading
     ? Math.max(0, s.triedUs + retryUs - ctx.now)
-    : retryUs + ctx.random.between(0, Math.floor((retryUs * JITTER_TENTHS) / 10));
+    : retryUs + ctx.random.between(0, Math.floor((retryUs * MAX_RETRY_JITTER_TENTHS) / 10));
   ctx.setTimer('retry', waitUs);
 }
 
 function handleAttemptSuccess(
   s: CandidateState,
   { sentUs, record }: PendingRequest,
-  ctx: CandidateContext,
+  ctx: CandidateHandlerContext,
 ): void {
   s.pending = null;
   ctx.cancelTimer('call');
@@ -291,7 +291,7 @@ function handleAttemptSuccess(
  * `stepDownIfOverdue` has already handled an expired deadline. If the timer fired early, set it
  * again.
  */
-export function onRenewDeadline(s: CandidateState, ctx: CandidateContext): void {
+export function onRenewDeadline(s: CandidateState, ctx: CandidateHandlerContext): void {
   if (s.deadline !== null) ctx.setTimer('renewDeadline', s.deadline - ctx.now);
 }
 
@@ -300,7 +300,7 @@ export function onRenewDeadline(s: CandidateState, ctx: CandidateContext): void 
  * loss of leadership only after the release completes; with `careful`, the leader stops its work
  * first.
  */
-export function releaseLease(s: CandidateState, _args: unknown, ctx: CandidateContext): void {
+export function releaseLease(s: CandidateState, _args: unknown, ctx: CandidateHandlerContext): void {
   const { observed } = s;
   if (!ctx.given('RC1', s.leading) || !ctx.given('RC1', isLeaseHolder(s)) || observed === null)
     return ctx.refuse('nothingHeld');
@@ -324,7 +324,7 @@ export function releaseLease(s: CandidateState, _args: unknown, ctx: CandidateCo
  * Ends the program. It runs again after the longest retry interval, so the other candidates get to
  * poll first.
  */
-function finishRelease(s: CandidateState, ctx: CandidateContext): void {
+function finishRelease(s: CandidateState, ctx: CandidateHandlerContext): void {
   stepDown(s, 'released', ctx);
   s.observed = null;
   s.observedTime = null;

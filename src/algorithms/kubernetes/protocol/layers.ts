@@ -8,14 +8,14 @@ import { CANDIDATE_MESSAGES, SERVER_MESSAGES } from './messages';
 import { API_SERVER_ID } from './params';
 import * as server from './apiServer';
 import type {
-  CandidateContext,
+  CandidateHandlerContext,
   CandidateMessageContext,
   CandidateMessages,
   CandidateState,
-  CandidateTimer,
+  CandidateTimerName,
   KubernetesParams,
   ServerMessages,
-  ServerState,
+  ApiServerState,
 } from './types';
 
 type MessageHandler<M> = (s: CandidateState, message: M, ctx: CandidateMessageContext) => void;
@@ -23,16 +23,16 @@ type MessageHandler<M> = (s: CandidateState, message: M, ctx: CandidateMessageCo
 /** Wraps a handler so that a leader checks its renew deadline first. */
 function wrapMessageHandler<M>(handle: MessageHandler<M>): MessageHandler<M> {
   return (s, message, ctx) => {
-    electing.stepDownIfOverdue(s, ctx);
+    electing.stepDownIfRenewalOverdue(s, ctx);
     handle(s, message, ctx);
   };
 }
 
-type TimerHandler = (s: CandidateState, ctx: CandidateContext) => void;
+type TimerHandler = (s: CandidateState, ctx: CandidateHandlerContext) => void;
 
 function wrapTimerHandler(handle: TimerHandler): TimerHandler {
   return (s, ctx) => {
-    electing.stepDownIfOverdue(s, ctx);
+    electing.stepDownIfRenewalOverdue(s, ctx);
     handle(s, ctx);
   };
 }
@@ -40,7 +40,7 @@ function wrapTimerHandler(handle: TimerHandler): TimerHandler {
 export const candidateLayer: ProtocolLayer<
   CandidateState,
   CandidateMessages,
-  CandidateTimer,
+  CandidateTimerName,
   KubernetesParams
 > = {
   messages: CANDIDATE_MESSAGES,
@@ -53,28 +53,28 @@ export const candidateLayer: ProtocolLayer<
   },
   init: electing.createCandidateState,
   copyState: electing.copyCandidateState,
-  onStart: electing.onStart,
-  onRestart: electing.onStart,
+  onStart: electing.onCandidateStart,
+  onRestart: electing.onCandidateStart,
   on: {
-    GetReply: wrapMessageHandler(electing.onGetReply),
-    CreateReply: wrapMessageHandler(electing.onWriteReply),
-    UpdateReply: wrapMessageHandler(electing.onWriteReply),
-    Reset: wrapMessageHandler(electing.onReset),
+    GetReply: wrapMessageHandler(electing.onGetLeaseReply),
+    CreateReply: wrapMessageHandler(electing.onLeaseWriteReply),
+    UpdateReply: wrapMessageHandler(electing.onLeaseWriteReply),
+    Reset: wrapMessageHandler(electing.onConnectionReset),
   },
   timeouts: {
-    retry: wrapTimerHandler(electing.onRetry),
+    retry: wrapTimerHandler(electing.onRetryTimer),
     call: wrapTimerHandler(electing.onRequestTimeout),
     renewDeadline: wrapTimerHandler(electing.onRenewDeadline),
   },
   actions: {
     release: (s, args: Json, ctx) => {
-      electing.stepDownIfOverdue(s, ctx);
+      electing.stepDownIfRenewalOverdue(s, ctx);
       electing.releaseLease(s, args, ctx);
     },
   },
 };
 
-export const apiServerLayer: ProtocolLayer<ServerState, ServerMessages, never, KubernetesParams> = {
+export const apiServerLayer: ProtocolLayer<ApiServerState, ServerMessages, never, KubernetesParams> = {
   messages: SERVER_MESSAGES,
   sends: CANDIDATE_MESSAGES,
   timers: [],
@@ -84,6 +84,6 @@ export const apiServerLayer: ProtocolLayer<ServerState, ServerMessages, never, K
   copyState: server.copyServerState,
   onStart: server.onServerStart,
   onRestart: server.onServerStart,
-  on: { Get: server.onGet, Create: server.onCreate, Update: server.onUpdate },
+  on: { Get: server.onGetLease, Create: server.onCreateLease, Update: server.onUpdateLease },
   timeouts: {},
 };

@@ -38,7 +38,7 @@ export const paramSpecs: readonly ParamSpec[] = [
 /** The replicated store behind the API server is modeled as a single store on this node. */
 export const API_SERVER_ID = 's1';
 
-export function getServiceNodes(): readonly NonCandidateNode[] {
+export function createApiServerNodes(): readonly NonCandidateNode[] {
   return [{ id: API_SERVER_ID, kind: 'replica' }];
 }
 
@@ -46,14 +46,14 @@ export function getServiceNodes(): readonly NonCandidateNode[] {
  * The maximum jitter added to a retry period, in tenths of the period (client-go: JitterFactor
  * 1.2).
  */
-export const JITTER_TENTHS = 12;
+export const MAX_RETRY_JITTER_TENTHS = 12;
 
 /**
  * The longest wait between two attempts of a candidate, excluding the duration of the attempt
  * itself.
  */
 export function getMaxRetryInterval({ retryUs }: KubernetesParams): Micros {
-  return retryUs + Math.floor((retryUs * JITTER_TENTHS) / 10);
+  return retryUs + Math.floor((retryUs * MAX_RETRY_JITTER_TENTHS) / 10);
 }
 
 const SECOND_US = 1_000_000;
@@ -71,7 +71,7 @@ export function getParamWarnings(paramSpecs: object): readonly string[] {
   const { leaseUs, askedUs, deadlineUs, retryUs, actUs } = paramSpecs as KubernetesParams;
   if (askedUs <= deadlineUs) return ['doubt.lease'];
   if (leaseUs <= deadlineUs) return ['doubt.seconds'];
-  if (deadlineUs * 10 <= retryUs * JITTER_TENTHS) return ['doubt.retry'];
+  if (deadlineUs * 10 <= retryUs * MAX_RETRY_JITTER_TENTHS) return ['doubt.retry'];
   return leaseUs <= actUs ? ['doubt.round'] : [];
 }
 

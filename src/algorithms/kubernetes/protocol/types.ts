@@ -4,7 +4,7 @@
  */
 import type {
   Context,
-  FieldsOf,
+  MessageFieldsOf,
   MessageContext,
   MessagesOf,
   Micros,
@@ -12,20 +12,20 @@ import type {
   LayerState,
 } from '../../../engine/protocol';
 import type { LEASE_RECORD_FIELDS, CANDIDATE_MESSAGES, SERVER_MESSAGES } from './messages';
-import type { KubernetesRule } from '../presentation/rules';
+import type { KubernetesRuleId } from '../presentation/rules';
 
-export type LeaseRecord = FieldsOf<typeof LEASE_RECORD_FIELDS>;
+export type LeaseRecord = MessageFieldsOf<typeof LEASE_RECORD_FIELDS>;
 
 
 /** The contents of the store behind the API server. */
-export interface ServerStore {
+export interface ApiServerStore {
   readonly record: LeaseRecord | null;
   /** Incremented by every write. An update must specify the version that it read. */
   readonly resourceVersion: number;
 }
 
-export interface ServerState extends LayerState {
-  stable: { -readonly [K in keyof ServerStore]: ServerStore[K] };
+export interface ApiServerState extends LayerState {
+  stable: { -readonly [K in keyof ApiServerStore]: ApiServerStore[K] };
 }
 
 
@@ -77,14 +77,14 @@ export interface CandidateState extends LayerState {
 
 
 export type ServerMessages = MessagesOf<typeof SERVER_MESSAGES>;
-export type GetMessage = ServerMessages['Get'];
-export type CreateMessage = ServerMessages['Create'];
-export type UpdateMessage = ServerMessages['Update'];
+export type GetLeaseRequest = ServerMessages['Get'];
+export type CreateLeaseRequest = ServerMessages['Create'];
+export type UpdateLeaseRequest = ServerMessages['Update'];
 
 export type CandidateMessages = MessagesOf<typeof CANDIDATE_MESSAGES>;
-export type GetReply = CandidateMessages['GetReply'];
-export type WriteReply = CandidateMessages['UpdateReply'];
-export type ResetMessage = CandidateMessages['Reset'];
+export type GetLeaseReply = CandidateMessages['GetReply'];
+export type LeaseWriteReply = CandidateMessages['UpdateReply'];
+export type ConnectionResetMessage = CandidateMessages['Reset'];
 
 export type KubernetesMessages = ServerMessages & CandidateMessages;
 
@@ -92,7 +92,7 @@ export type KubernetesMessages = ServerMessages & CandidateMessages;
  * `retry` starts the next attempt to acquire or renew, `call` is the request timeout, and
  * `renewDeadline` makes the leader step down.
  */
-export type CandidateTimer = 'retry' | 'call' | 'renewDeadline';
+export type CandidateTimerName = 'retry' | 'call' | 'renewDeadline';
 
 
 /** Resolved parameters. Durations are in microseconds on the local clock. */
@@ -116,22 +116,22 @@ export interface KubernetesParams {
   readonly actUs: Micros;
 }
 
-export type ServerContext = Context<KubernetesMessages, never, KubernetesParams, KubernetesRule>;
+export type ServerHandlerContext = Context<KubernetesMessages, never, KubernetesParams, KubernetesRuleId>;
 export type ServerMessageContext = MessageContext<
   KubernetesMessages,
   never,
   KubernetesParams,
-  KubernetesRule
+  KubernetesRuleId
 >;
-export type CandidateContext = Context<
+export type CandidateHandlerContext = Context<
   KubernetesMessages,
-  CandidateTimer,
+  CandidateTimerName,
   KubernetesParams,
-  KubernetesRule
+  KubernetesRuleId
 >;
 export type CandidateMessageContext = MessageContext<
   KubernetesMessages,
-  CandidateTimer,
+  CandidateTimerName,
   KubernetesParams,
-  KubernetesRule
+  KubernetesRuleId
 >;

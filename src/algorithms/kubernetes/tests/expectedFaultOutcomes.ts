@@ -2,7 +2,7 @@
  * The outcome that theory predicts for Kubernetes leader election under each fault, and the reasons
  * why some experiments differ.
  */
-import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // The API server decides who holds the lease, but a candidate's belief that it leads depends on
@@ -10,7 +10,7 @@ export const expected: readonly ExpectedFaultResults[] = [
   ['kubernetes', 'H, H, H, H, H, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 
-export const reasons: readonly DeviationReason[] = [
+export const reasons: readonly UnexpectedResultExplanation[] = [
   {
     columns: 'kubernetes',
     row: 'drift-beyond',

@@ -65,7 +65,7 @@ describe('O-L25', () => {
 
   it('O-L25: candidates poll at intervals of 1 to 2.2 retry periods', () => {
     const run = play({}).to(600_000);
-    const [leader] = run.led();
+    const [leader] = run.leaderRoleStarts();
     const follower = ['n1', 'n2', 'n3'].find((id) => id !== leader?.[0]) ?? '';
     const polls = run.applied('TR2', follower);
     const gaps = polls.slice(1).map((ms, index) => ms - (polls[index] ?? 0) - 2);
@@ -85,7 +85,7 @@ describe('O-L25', () => {
         seed: String(index + 1),
         commands: [{ atMs: [20_000, 24_000], do: 'crash', node: 'leader' }],
       }).to(60_000);
-      const [first, second] = run.led();
+      const [first, second] = run.leaderRoleStarts();
       return (second?.[1] ?? 0) - getLastWriteMs(run, first?.[0] ?? '', 24_000);
     });
     expect(Math.min(...spans)).toBeGreaterThan(15_000);
@@ -101,7 +101,7 @@ describe('O-L25', () => {
         seed: String(seed),
         commands: [{ atMs: [20_000, 24_000], do: 'partition', groups: [['leader'], ['rest']] }],
       }).to(60_000);
-      const leader = run.led()[0]?.[0] ?? '';
+      const leader = run.leaderRoleStarts()[0]?.[0] ?? '';
       const [stepDownMs = 0] = run.applied('RD1', leader);
       const last =
         run
@@ -204,7 +204,7 @@ describe('C-K10', () => {
 
   it('C-K10: acquires the lease with zero transitions if no record exists', () => {
     const run = play({ nodes: 1 }).to(1000);
-    expect(run.led()).toEqual([['n1', 4]]);
+    expect(run.leaderRoleStarts()).toEqual([['n1', 4]]);
     expect(run.stored()).toMatchObject({ resourceVersion: 1, record: { leaderTransitions: 0 } });
   });
 
@@ -217,7 +217,7 @@ describe('C-K10', () => {
     expect(getRecordHistory(run)[released]).toMatchObject({ leaderTransitions: 0 });
     expect(getRecordHistory(run)[released + 1]).toMatchObject({ leaderTransitions: 1 });
     // The lease is acquired at the first poll, without waiting for it to expire.
-    expect(run.led()[1]?.[1]).toBeLessThan(5000 + 4400 + 10);
+    expect(run.leaderRoleStarts()[1]?.[1]).toBeLessThan(5000 + 4400 + 10);
   });
 
   it("C-K10: does not acquire another holder's lease on first seeing it", () => {
@@ -231,14 +231,14 @@ describe('C-K10', () => {
       ],
     }).to(70_000);
     expect(run.applied('TR4', 'n2')[0]).toBeLessThan(40_010);
-    expect(run.led()[1]?.[0]).toBe('n2');
-    expect(run.led()[1]?.[1]).toBeGreaterThan(55_000);
+    expect(run.leaderRoleStarts()[1]?.[0]).toBe('n2');
+    expect(run.leaderRoleStarts()[1]?.[1]).toBeGreaterThan(55_000);
   });
 
   it('C-K10: acquires a lease seen unchanged for its full duration and increments the transition count', () => {
     const run = play({ nodes: 2, commands: [CLOCK, { atMs: 9000, do: 'crash', node: 'leader' }] });
     run.to(40_000);
-    expect(run.led()).toHaveLength(2);
+    expect(run.leaderRoleStarts()).toHaveLength(2);
     expect(run.stored().record).toMatchObject({ leaderTransitions: 1 });
   });
 
@@ -258,6 +258,6 @@ describe('C-K10', () => {
         clocks: { n1: { offsetMs }, n2: { offsetMs: -offsetMs } },
         commands: [{ atMs: 20_000, do: 'crash', node: 'leader' }],
       }).to(60_000);
-    expect(runWithOffset(0).led()).toEqual(runWithOffset(1_000_000).led());
+    expect(runWithOffset(0).leaderRoleStarts()).toEqual(runWithOffset(1_000_000).leaderRoleStarts());
   });
 });

@@ -1,7 +1,7 @@
 /** The published numbers and test cases that Kubernetes leader election is checked against. */
-import type { Oracle } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allOracles';
 
-export const publishedResults: readonly Oracle[] = [
+export const publishedResults: readonly PublishedResult[] = [
   {
     id: 'O-L25',
     what: 'Kubernetes: the default timeouts of 15, 10 and 2 s, and the bounds they imply',

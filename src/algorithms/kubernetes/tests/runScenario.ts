@@ -2,15 +2,15 @@
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as kubernetes } from '../index';
-import type { CandidateState, ServerStore } from '../protocol/types';
+import type { CandidateState, ApiServerStore } from '../protocol/types';
 
 export class KubernetesTestRun extends ServiceTestRun {
   candidate(node: NodeId): CandidateState {
     return this.view.node(node).state as CandidateState;
   }
 
-  stored(): ServerStore {
-    return this.view.node('s1').durable as ServerStore;
+  stored(): ApiServerStore {
+    return this.view.node('s1').durable as ApiServerStore;
   }
 }
 

@@ -1,5 +1,5 @@
 /** Paxos coverage goals that random trials rarely reach, each with a scenario that reaches it. */
-import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import {
   createLateAcceptScenario,
   createCrashBetweenPhasesScenario,
@@ -10,8 +10,8 @@ import {
   createReleaseDuringExtensionScenario,
 } from './leaseFaultExperiments';
 
-export const coverageGoals: AlgorithmCoverage = {
-  elsewhere: {
+export const coverageGoals: AlgorithmCoverageGoals = {
+  scenarioOverrides: {
     'rule:AC3': createLateAcceptScenario,
     'rule:MAC3': createIgnoredStaleLeaderScenario,
     'restart:accepting': createCrashBetweenPhasesScenario,

@@ -31,12 +31,12 @@ function createScenario(seed: string, nodes: number, untilMs: number, params: Pa
 }
 
 function defineExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
   return {
     algorithm: 'paxos',
     properties: SAFETY_PROPERTIES,
-    unbroken: SAFETY_PROPERTIES,
+    mustHold: SAFETY_PROPERTIES,
     ...rest,
   };
 }
@@ -52,7 +52,7 @@ const duel = defineExperiment({
       proposeAtMs: [0, 15],
       retryMs: isFaulty ? 30 : 42,
     }),
-  isSeen: (run) => isLeaderless(run) && countElectionAttempts(run) > 200,
+  showsEffect: (run) => isLeaderless(run) && countElectionAttempts(run) > 200,
 });
 
 const chosenLeaderDown = defineExperiment({
@@ -69,7 +69,7 @@ const chosenLeaderDown = defineExperiment({
         ]
       : [],
   }),
-  isSeen: ({ kernel: { view } }) => {
+  showsEffect: ({ kernel: { view } }) => {
     const live = view.candidates.filter((id) => view.node(id).up);
     const chosen = view.node(live[0] ?? '').belief.leader;
     return (
@@ -88,7 +88,7 @@ const noMajority = defineExperiment({
     ...createScenario(seed, 5, 4000, { proposers: ['n1', 'n2'], proposeAtMs: [50] }),
     commands: [{ atMs: [10, 40], do: 'crash', node: isFaulty ? ['n3', 'n4', 'n5'] : ['n4', 'n5'] }],
   }),
-  isSeen: isLeaderless,
+  showsEffect: isLeaderless,
 });
 
 /** n1 and n2 choose n1 while n3 is partitioned from them. */
@@ -102,7 +102,7 @@ const diskWiped = defineExperiment({
   what: 'Two different nodes are chosen in succession because an acceptor forgot the value it accepted.',
   fault: 'an acceptor’s disk is wiped (control: the disk is intact)',
   properties: ['P1', 'P2'],
-  unbroken: ['P2'],
+  mustHold: ['P2'],
   scenario: (seed, isFaulty) => ({
     ...createScenario(seed, 3, 2000, { proposers: ['n1', 'n3'], proposeAtMs: [0, 400] }),
     commands: [
@@ -112,7 +112,7 @@ const diskWiped = defineExperiment({
       { atMs: 300, do: 'restart', node: 'n2' },
     ],
   }),
-  isSeen: (run) => violatesProperty(run, 'P1'),
+  showsEffect: (run) => violatesProperty(run, 'P1'),
 });
 
 const partitionedLeader = defineExperiment({
@@ -136,7 +136,7 @@ const partitionedLeader = defineExperiment({
       { atMs: 1000, do: 'request', node: 'leader', op: { put: ['x', 'new'] } },
     ],
   }),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 const shortElectionTimeout = defineExperiment({
@@ -145,7 +145,7 @@ const shortElectionTimeout = defineExperiment({
   fault: 'the followers time out before the next heartbeat arrives',
   scenario: (seed, isFaulty) =>
     createScenario(seed, 5, 3000, { variant: 'multi', retryMs: isFaulty ? [40, 55] : [150, 300] }),
-  isSeen: (run) => countStepDowns(run, 500_000) > 3,
+  showsEffect: (run) => countStepDowns(run, 500_000) > 3,
 });
 
 export const faultExperiments: readonly FaultExperiment[] = [

@@ -33,12 +33,12 @@ function createThreeNodeScenario(
 }
 
 function defineExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
   return {
     algorithm: 'paxos',
     properties: SAFETY_PROPERTIES,
-    unbroken: SAFETY_PROPERTIES,
+    mustHold: SAFETY_PROPERTIES,
     ...rest,
   };
 }
@@ -55,7 +55,7 @@ const noRestartWait = defineExperiment({
       { atMs: [1900, 2500], do: 'crash', node: ['n2', 'n3'] },
       { atMs: [2600, 3000], do: 'restart', node: ['n2', 'n3'] },
     ]),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 const drift = defineExperiment({
@@ -66,7 +66,7 @@ const drift = defineExperiment({
     createThreeNodeScenario(seed, {}, [ISOLATE_HOLDER], {
       clocks: isFaulty ? { n1: { ppm: -200_000 }, n2: { ppm: 200_000 }, n3: { ppm: 200_000 } } : {},
     }),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 const pause = defineExperiment({
@@ -74,7 +74,7 @@ const pause = defineExperiment({
   what: 'A paused holder believes it is still the leader long after another node has legitimately acquired the lease.',
   fault: 'the holder pauses for twice the lease duration',
   properties: [...SAFETY_PROPERTIES, 'PL1'],
-  unbroken: [...SAFETY_PROPERTIES, 'PL1'],
+  mustHold: [...SAFETY_PROPERTIES, 'PL1'],
   scenario: (seed, isFaulty) =>
     createThreeNodeScenario(
       seed,
@@ -91,7 +91,7 @@ const pause = defineExperiment({
           ]
         : [],
     ),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 /**
@@ -143,7 +143,7 @@ const lateReply = defineExperiment({
   what: 'A delayed reply lets two nodes hold the lease at the same time, even though M is longer than the lease.',
   fault: 'M is only slightly longer than the lease (control: the lease plus the retry timeout)',
   scenario: (seed, isFaulty) => createLateReplyScenario(seed, isFaulty ? 1100 : 1900),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 export const leaseFaultExperiments: readonly FaultExperiment[] = [

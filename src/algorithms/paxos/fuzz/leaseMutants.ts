@@ -3,11 +3,11 @@
  * overlook.
  */
 import type { AnyMessage, MessageContext, LayerState } from '../../../engine/protocol';
-import type { LeaseTransition } from '../properties/lease/stateAccessors';
+import type { LeaseNodeTransition } from '../properties/lease/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
-  castState,
-  overrideContext,
+  castLayerState,
+  overrideHandlerContext,
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
@@ -16,14 +16,14 @@ import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 const defineMutant = createMutantFactory('paxos', { variants: ['lease'] });
 
-type LeaseState = LeaseTransition['after'];
+type LeaseState = LeaseNodeTransition['after'];
 
 /** Reads a numeric field from an untyped message. */
 function readNumberField(message: object, name: string): number {
   return Number((message as { readonly [name: string]: unknown })[name]);
 }
 
-const asLeaseState = (s: LayerState): LeaseState => castState<LeaseState>(s);
+const asLeaseState = (s: LayerState): LeaseState => castLayerState<LeaseState>(s);
 
 function getLeaseUs({ params }: { readonly params: object }): number {
   return (params as { readonly leaseUs: number }).leaseUs;
@@ -33,12 +33,12 @@ function getLeaseUs({ params }: { readonly params: object }): number {
  * Injected bug (O-P11): the proposer starts its lease timer when a majority has accepted, instead
  * of before sending Propose.
  */
-export const startLeaseTimerOnAcceptance: LayerMutation = (part) => {
+export const lateLeaseTimerMutation: LayerMutation = (part) => {
   const silent = wrapMessageHandler('PrepareReply', (handle) => (s, m, ctx) => {
     const setTimer: MessageContext['setTimer'] = (name, us, key) => {
       if (name !== 'lease') ctx.setTimer(name, us, key);
     };
-    handle(s, m, overrideContext<MessageContext>(ctx, { setTimer }));
+    handle(s, m, overrideHandlerContext<MessageContext>(ctx, { setTimer }));
   });
   const late = wrapMessageHandler('ProposeReply', (handle) => (s, m, ctx) => {
     const before = asLeaseState(s).held;
@@ -53,7 +53,7 @@ export const startLeaseTimerOnAcceptance: LayerMutation = (part) => {
 const skipsRestartWait: LayerMutation = (part) => ({
   ...part,
   onRestart: (s, ctx) => {
-    part.onRestart(s, overrideContext(ctx, { params: { ...ctx.params, restartWaitUs: null } }));
+    part.onRestart(s, overrideHandlerContext(ctx, { params: { ...ctx.params, restartWaitUs: null } }));
   },
 });
 
@@ -94,7 +94,7 @@ const acceptsBelow = wrapMessageHandler('Propose', (handle) => (s, m, ctx) => {
 });
 
 /** Exported for the test in which a delayed Propose overwrites a newer acceptance. */
-export const acceptWithoutPromising = wrapMessageHandler('Propose', (handle) => (s, m, ctx) => {
+export const acceptWithoutPromisingMutation = wrapMessageHandler('Propose', (handle) => (s, m, ctx) => {
   const { promised } = asLeaseState(s);
   handle(s, m, ctx);
   asLeaseState(s).promised = promised;
@@ -107,7 +107,7 @@ const ignoresOtherOwner = wrapMessageHandler('PrepareReply', (handle) => (s, m, 
 const majorityOffByOne = wrapMessageHandler('ProposeReply', (handle) => (s, m, ctx) => {
   // Removing two acceptors lowers the majority by one.
   const all = ctx.all.slice(0, Math.max(1, ctx.all.length - 2));
-  handle(s, m, overrideContext<MessageContext>(ctx, { all }));
+  handle(s, m, overrideHandlerContext<MessageContext>(ctx, { all }));
 });
 
 const keepsExpiredLease = wrapTimerHandler('lease', (handle) => (s, ctx, key) => {
@@ -128,7 +128,7 @@ export const leaseMutants: readonly Mutant[] = [
     'lease-timer-from-acceptance',
     'The holder starts its timer when a majority has accepted, not before it proposes.',
     ['PL1', 'PL2', 'PL3'],
-    startLeaseTimerOnAcceptance,
+    lateLeaseTimerMutation,
   ),
   defineMutant(
     'lease-no-wait-after-restart',
@@ -158,7 +158,7 @@ export const leaseMutants: readonly Mutant[] = [
     'lease-accepts-without-promise',
     'An acceptor that accepts a ballot does not promise it.',
     ['PL5'],
-    acceptWithoutPromising,
+    acceptWithoutPromisingMutation,
   ),
   defineMutant(
     'lease-ignores-current-holder',

@@ -6,8 +6,8 @@ import type { AnyMessage, Context, MessageContext } from '../../../engine/protoc
 import type { Mutant } from '../../../fuzz/mutation/types';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import {
-  overrideContext,
-  withoutPersistence,
+  overrideHandlerContext,
+  createContextWithoutPersistence,
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
@@ -28,7 +28,7 @@ function withRewrittenMessages<C extends Context>(
   ctx: C,
   rewrite: (message: AnyMessage) => AnyMessage,
 ): C {
-  return overrideContext<Context>(ctx, {
+  return overrideHandlerContext<Context>(ctx, {
     send: (to, message) => ctx.send(to, rewrite(message)),
     broadcast: (message) => ctx.broadcast(rewrite(message)),
   }) as C;
@@ -39,17 +39,17 @@ const getStableState = (s: object): { maxBal: number } =>
 
 const forgetsPromise = wrapMessageHandler('Prepare', (handle) => (s, m, ctx) => {
   const before = getStableState(s).maxBal;
-  handle(s, m, withoutPersistence(ctx));
+  handle(s, m, createContextWithoutPersistence(ctx));
   getStableState(s).maxBal = before;
 });
 
 const neverWrites = composeChanges(
-  wrapMessageHandler('Prepare', (handle) => (s, m, ctx) => handle(s, m, withoutPersistence(ctx))),
-  wrapMessageHandler('Accept', (handle) => (s, m, ctx) => handle(s, m, withoutPersistence(ctx))),
+  wrapMessageHandler('Prepare', (handle) => (s, m, ctx) => handle(s, m, createContextWithoutPersistence(ctx))),
+  wrapMessageHandler('Accept', (handle) => (s, m, ctx) => handle(s, m, createContextWithoutPersistence(ctx))),
 );
 
 const repliesBeforePersisting = wrapMessageHandler('Accept', (handle) => (s, m, ctx) => {
-  handle(s, m, withoutPersistence(ctx));
+  handle(s, m, createContextWithoutPersistence(ctx));
   ctx.persist();
 });
 
@@ -58,7 +58,7 @@ const halfIsEnough: LayerMutation = composeChanges(
   ...['Promise', 'Accepted'].map((type) =>
     wrapMessageHandler(type, (handle) => (s, m, ctx) => {
       const all = ctx.all.length % 2 === 0 ? ctx.all.slice(1) : ctx.all;
-      handle(s, m, overrideContext<MessageContext>(ctx, { all }));
+      handle(s, m, overrideHandlerContext<MessageContext>(ctx, { all }));
     }),
   ),
 );
@@ -87,14 +87,14 @@ const sharesBallots: LayerMutation = (part) => {
     ...names.map((name) =>
       wrapTimerHandler(name, (handle) => (s, ctx, key) => {
         const all = [ctx.self, ...ctx.peers];
-        handle(s, overrideContext<Context>(ctx, { all }), key);
+        handle(s, overrideHandlerContext<Context>(ctx, { all }), key);
       }),
     ),
   )(part);
 };
 
 const learnsFromOne = wrapMessageHandler('Accepted', (handle) => (s, m, ctx) => {
-  handle(s, m, overrideContext<MessageContext>(ctx, { all: [ctx.self] }));
+  handle(s, m, overrideHandlerContext<MessageContext>(ctx, { all: [ctx.self] }));
 });
 
 /**
@@ -102,7 +102,7 @@ const learnsFromOne = wrapMessageHandler('Accepted', (handle) => (s, m, ctx) => 
  * acceptors.
  */
 const twoValues = wrapMessageHandler('Promise', (handle) => (s, m, ctx) => {
-  const masked = overrideContext<MessageContext>(ctx, {
+  const masked = overrideHandlerContext<MessageContext>(ctx, {
     send: (to, message) =>
       ctx.send(
         to,
@@ -126,7 +126,7 @@ const proposesOtherNode = wrapMessageHandler('Promise', (handle) => (s, m, ctx) 
 const neverRetries = wrapTimerHandler('retry', () => (_s, ctx) => ctx.setTimer('retry', 100_000));
 
 const sendsNoHeartbeats = wrapTimerHandler('heartbeat', (handle) => (s, ctx, key) => {
-  handle(s, overrideContext<Context>(ctx, { broadcast: () => undefined }), key);
+  handle(s, overrideHandlerContext<Context>(ctx, { broadcast: () => undefined }), key);
 });
 
 const skipsReported = wrapMessageHandler('Promise', (handle) => (s, m, ctx) => {

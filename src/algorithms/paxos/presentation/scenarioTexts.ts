@@ -1,5 +1,5 @@
 /** Titles and descriptions of the scenarios of all Paxos variants. */
-import { leasePresetTexts } from './lease/scenarioTexts';
+import { leaseScenarioTexts } from './lease/scenarioTexts';
 
 export const scenarioTexts: { readonly [key: string]: string } = {
   'preset.typical.title': 'Five competing proposers',
@@ -41,5 +41,5 @@ export const scenarioTexts: { readonly [key: string]: string } = {
   'preset.no-majority.title': 'Loss of quorum',
   'preset.no-majority.watch':
     'Three of the five nodes are down. The other two cannot form a quorum, so no value is chosen until a third node restarts.',
-  ...leasePresetTexts,
+  ...leaseScenarioTexts,
 };

@@ -1,16 +1,16 @@
 /** Placeholder values that the captions of all Paxos variants read from a step. */
-import type { Step, ConditionValues } from '../../../engine/protocol';
+import type { Step, RuleConditionValues } from '../../../engine/protocol';
 import { isWaitingForDisk } from '../../../sdk/conditions';
-import type { RuleContext } from '../../../sdk/ruleTable';
+import type { RuleCaptionContext } from '../../../sdk/ruleTable';
 import { getMajoritySize } from '../../shared/quorum';
 
 /** The fields of the message, its sender, the size of a majority, and whether the node waits for its disk. */
-export function getCommonSentenceValues({
+export function getCommonCaptionValues({
   step,
   message,
-}: RuleContext<unknown, unknown>): ConditionValues {
+}: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   return {
-    ...(message as ConditionValues),
+    ...(message as RuleConditionValues),
     // Every node is also its own acceptor.
     from: step.from === step.node ? 'itself' : step.from,
     needed: getMajoritySize(step.world.candidates.length),
@@ -19,7 +19,7 @@ export function getCommonSentenceValues({
 }
 
 /** The duration of the timer that the step sets, in milliseconds; null if it does not set that timer. */
-export function findTimerMs({ effects }: Step, name: string): number | null {
+export function findTimerDurationMs({ effects }: Step, name: string): number | null {
   for (const effect of effects) {
     if (effect.do === 'setTimer' && effect.name === name) return effect.us / 1000;
   }

@@ -16,7 +16,7 @@ import {
   getConsensusVariant,
   getInitiallyChosenValue,
   getLearnedValues,
-  formatValue,
+  formatProposalValue,
   getSentProposals,
   getSentMessages,
 } from './stateAccessors';
@@ -48,13 +48,13 @@ export const agreementProperty: Property = {
           const first = known.get(slot);
           if (first === undefined) known.set(slot, { node, value });
           if (first === undefined || first.value === value) continue;
-          const why = `${node} learns ${formatValue(value)}${formatSlotSuffix(slot)}, but ${first.node} learned ${formatValue(first.value)}`;
+          const why = `${node} learns ${formatProposalValue(value)}${formatSlotSuffix(slot)}, but ${first.node} learned ${formatProposalValue(first.value)}`;
           return createViolation(step, why, [node, first.node]);
         }
         for (const { slot, ballot, value } of tracker.see(step)) {
           const first = tracker.chosen(slot);
           if (first === undefined || first === value) continue;
-          const why = `${formatValue(value)} is chosen${formatSlotSuffix(slot)} in ballot ${ballot}, but ${formatValue(first)} was already chosen`;
+          const why = `${formatProposalValue(value)} is chosen${formatSlotSuffix(slot)} in ballot ${ballot}, but ${formatProposalValue(first)} was already chosen`;
           return createViolation(step, why, [node]);
         }
         return null;
@@ -98,7 +98,7 @@ export const validityProperty: Property = {
           if (isNoop || (value !== null && requested.get(value) === true)) continue;
           return createViolation(
             step,
-            `${formatValue(value)} is chosen${formatSlotSuffix(slot)}, but no node proposed it`,
+            `${formatProposalValue(value)} is chosen${formatSlotSuffix(slot)}, but no node proposed it`,
             [],
           );
         }
@@ -108,7 +108,7 @@ export const validityProperty: Property = {
   },
 };
 
-export const learnsOnlyChosenProperty: Property = {
+export const learnsOnlyChosenValuesProperty: Property = {
   id: 'P3',
   kind: 'MUST',
   claim: 'A node learns a value only if it has been chosen.',
@@ -124,8 +124,8 @@ export const learnsOnlyChosenProperty: Property = {
         for (const { slot, value } of getLearnedValues(step)) {
           const chosen = tracker.chosen(slot);
           if (chosen === value) continue;
-          const actual = chosen === undefined ? 'no value has been' : `${formatValue(chosen)} was`;
-          const why = `${step.node} learns ${formatValue(value)}${formatSlotSuffix(slot)}, but ${actual} chosen`;
+          const actual = chosen === undefined ? 'no value has been' : `${formatProposalValue(chosen)} was`;
+          const why = `${step.node} learns ${formatProposalValue(value)}${formatSlotSuffix(slot)}, but ${actual} chosen`;
           return createViolation(step, why, step.node === null ? [] : [step.node]);
         }
         return null;

@@ -8,13 +8,13 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
-import type { Violation, Property, RunInfo } from '../../../properties/types';
+import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
 import {
   DURABLE_DISK_ASSUMPTION,
   getAcceptedProposals,
   describeDiskLoss,
   getConsensusVariant,
-  formatValue,
+  formatProposalValue,
   getPersistedPromise,
   getSentProposals,
   getSentMessages,
@@ -59,7 +59,7 @@ export const oneValuePerBallotProperty: Property = {
           const first = proposedValues.get(key);
           if (first === undefined) proposedValues.set(key, { value });
           else if (first.value !== value) {
-            const why = `${node} proposes ${formatValue(value)} in ballot ${ballot}, which was already used to propose ${formatValue(first.value)}`;
+            const why = `${node} proposes ${formatProposalValue(value)} in ballot ${ballot}, which was already used to propose ${formatProposalValue(first.value)}`;
             return createViolation(step, why, [node]);
           }
         }
@@ -78,7 +78,7 @@ interface OpenProposal extends SlotProposal {
  * Counts the acceptors that accepted the proposal or still could because they have promised no
  * higher ballot.
  */
-function countPossibleAcceptors(step: Step, run: RunInfo, { ballot, from }: OpenProposal): number {
+function countPossibleAcceptors(step: Step, run: CheckerRunInfo, { ballot, from }: OpenProposal): number {
   return run.candidates.filter((id) => from.includes(id) || getPersistedPromise(step, id) <= ballot)
     .length;
 }
@@ -112,7 +112,7 @@ export const noConflictingAcceptProperty: Property = {
             if (countPossibleAcceptors(step, run, now) < getMajoritySize(run.candidates)) continue;
             left.push(now);
             if (other.ballot >= ballot || other.value === value) continue;
-            const why = `${node} accepts ${formatValue(value)} in ballot ${ballot} while ${formatValue(other.value)} can still be chosen in ballot ${other.ballot}`;
+            const why = `${node} accepts ${formatProposalValue(value)} in ballot ${ballot} while ${formatProposalValue(other.value)} can still be chosen in ballot ${other.ballot}`;
             return createViolation(step, why, [node]);
           }
           open.set(slot, left);

@@ -11,7 +11,7 @@ import { getMajoritySize } from '../../../properties/steps';
  * True if the step involved a manual action, a command, a lost message, a crash, or a node coming
  * back.
  */
-export function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
+export function isFaultOrManualStep(step: Step, facts: readonly Fact[]): boolean {
   if (step.byHand || losesMessage(step)) return true;
   // A pause that ends by itself is not a command, but it still counts as a disturbance.
   return facts.some(

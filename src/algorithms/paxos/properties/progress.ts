@@ -2,7 +2,7 @@
  * Liveness property P7: with a majority up, a proposer that is not preempted reaches a decision. In
  * Multi-Paxos, a leader is elected and its requests are chosen.
  */
-import type { MultiParams, MultiState, SingleParams, SingleState } from '../protocol/types';
+import type { MultiPaxosParams, MultiPaxosNodeState, SingleDecreeParams, SingleDecreeNodeState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import {
   createRewindableValue,
@@ -11,9 +11,9 @@ import {
 } from '../../../properties/rewindable';
 import { findLargestLiveGroup } from '../../../properties/livenessAssumptions';
 import type { RewindableValue, RewindableMap } from '../../../properties/rewindable';
-import type { Violation, Checker, FaultStats, Property, RunInfo } from '../../../properties/types';
+import type { Violation, Checker, FaultStats, Property, CheckerRunInfo } from '../../../properties/types';
 import {
-  isDisturbed,
+  isFaultOrManualStep,
   getMaxRoundTripUs,
   findTimingInterference,
   findQuorumProblem,
@@ -46,7 +46,7 @@ function createViolation(world: WorldView, why: string, nodes: readonly NodeId[]
 /** True if the node is proposing or has a timer set to propose. */
 function isActiveProposer(world: WorldView, node: NodeId): boolean {
   const { up, state, timers } = world.node(node);
-  const { chosen, phase } = state as SingleState;
+  const { chosen, phase } = state as SingleDecreeNodeState;
   if (!up || chosen !== null) return false;
   return phase !== 'idle' || timers.some(({ name }) => name === 'propose' || name === 'retry');
 }
@@ -79,13 +79,13 @@ function watchProposers(memory: ProgressState, step: Step, facts: readonly Fact[
 /** Reports a violation if the only proposer has had enough time and still has no decision. */
 function checkLoneProposerDecides(
   memory: ProgressState,
-  run: RunInfo,
+  run: CheckerRunInfo,
   world: WorldView,
   ledger: FaultStats,
 ): Violation | null {
   const since = memory.aloneSince.now;
   if (since === null || since === undefined) return null;
-  const { proposeAtUs } = run.params as SingleParams;
+  const { proposeAtUs } = run.params as SingleDecreeParams;
   const retryUs = getMaxRetryUs(memory);
   const firstUs = Math.max(...proposeAtUs);
   const fromUs = Math.max(since, memory.quietSince.now, firstUs);
@@ -106,7 +106,7 @@ function checkLoneProposerDecides(
 function watchRequests({ open }: ProgressState, step: Step): void {
   const { node, after } = step;
   if (node === null || after === null) return;
-  const { role, ballot, stable, nextSlot, proposals } = after as MultiState;
+  const { role, ballot, stable, nextSlot, proposals } = after as MultiPaxosNodeState;
   const { now } = open;
   const isOver = now?.node === node && (role !== 'leader' || stable.ledger.length >= now.slot);
   if (isOver || (now !== null && role === 'leader' && ballot > now.ballot)) open.now = null;
@@ -142,7 +142,7 @@ function checkRequestChosen(
   const isEstablishedLeader = world.leaderships.some(
     ({ node, attempt }) => node === now.node && attempt === now.ballot,
   );
-  const { heartbeatUs } = world.params as MultiParams;
+  const { heartbeatUs } = world.params as MultiPaxosParams;
   if (!isEstablishedLeader || waitedUs <= 4 * heartbeatUs + 4 * getMaxRoundTripUs(ledger))
     return null;
   return createViolation(
@@ -155,18 +155,18 @@ function checkRequestChosen(
 
 /** Returns the longest retry timeout used at any point in the run. */
 function getMaxRetryUs({ versions }: ProgressState): Micros {
-  return Math.max(...versions.now.map((one) => (one as SingleParams).retryUsMax));
+  return Math.max(...versions.now.map((one) => (one as SingleDecreeParams).retryUsMax));
 }
 
 /** Describes the timing assumption that failed, or returns an empty string if all held. */
 function findBrokenTimingAssumption(params: object, ledger: FaultStats): string {
-  const { retryUsMin, retryUsMax, nack } = params as SingleParams | MultiParams;
+  const { retryUsMin, retryUsMax, nack } = params as SingleDecreeParams | MultiPaxosParams;
   const round = getMaxRoundTripUs(ledger);
   if (getConsensusVariant(params) === 'single') {
     if (!nack) return 'without Nacks, a proposer cannot learn how high its next ballot must be';
     return retryUsMin > 2 * round ? '' : 'the retry timeout does not allow for two round trips';
   }
-  const { heartbeatUs } = params as MultiParams;
+  const { heartbeatUs } = params as MultiPaxosParams;
   if (round * 5 > retryUsMin)
     return 'a round trip took more than one fifth of the shortest election timeout';
   if (heartbeatUs + 2 * round > retryUsMin)
@@ -176,15 +176,15 @@ function findBrokenTimingAssumption(params: object, ledger: FaultStats): string 
   return '';
 }
 
-function recordStep(memory: ProgressState, run: RunInfo, step: Step, facts: readonly Fact[]): void {
+function recordStep(memory: ProgressState, run: CheckerRunInfo, step: Step, facts: readonly Fact[]): void {
   const { versions, quietSince } = memory;
   if (versions.now.at(-1) !== step.params) versions.now = [...versions.now, step.params];
-  if (isDisturbed(step, facts)) quietSince.now = step.event.us;
+  if (isFaultOrManualStep(step, facts)) quietSince.now = step.event.us;
   if (getConsensusVariant(step.params) === 'single') watchProposers(memory, step, facts);
   else watchRequests(memory, step);
 }
 
-function createProgressChecker(run: RunInfo): Checker {
+function createProgressChecker(run: CheckerRunInfo): Checker {
   const memory: ProgressState = {
     quietSince: createRewindableValue<Micros>(0),
     active: createRewindableMap(),
@@ -218,7 +218,7 @@ function createProgressChecker(run: RunInfo): Checker {
 /** Used for PaxosLease, which has its own liveness property. */
 const noOpChecker: Checker = { see: () => null, mark: () => null, rewind: () => undefined };
 
-export const progressProperty: Property = {
+export const paxosLivenessProperty: Property = {
   id: 'P7',
   kind: 'IF',
   liveness: true,

@@ -2,7 +2,7 @@
  * Safety property P4: an acceptor keeps its promises across crashes and writes them to disk before
  * replying.
  */
-import type { SingleState, MultiState } from '../protocol/types';
+import type { SingleDecreeNodeState, MultiPaxosNodeState } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
 import {
   createViolation,
@@ -81,7 +81,7 @@ export const promisesKeptProperty: Property = {
         const { node, after } = step;
         if (node === null || after === null || getConsensusVariant(step.params) === null)
           return null;
-        const { maxBal } = (after as SingleState | MultiState).stable;
+        const { maxBal } = (after as SingleDecreeNodeState | MultiPaxosNodeState).stable;
         const minBallot = announced.get(node) ?? 0;
         if (maxBal < minBallot) {
           const why = `${node}’s promised ballot has dropped from ${minBallot} to ${maxBal}`;

@@ -3,13 +3,13 @@
  * single decree as slot 0 of a log, and does not use the handlers.
  */
 import type {
-  MultiPersistentState,
-  MultiState,
-  SinglePersistentState,
-  SingleState,
+  MultiPaxosPersistentState,
+  MultiPaxosNodeState,
+  SingleDecreePersistentState,
+  SingleDecreeNodeState,
 } from '../protocol/types';
 import type { AnyMessage, NodeId, Step } from '../../../engine/protocol';
-import { getItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/persistentList';
 import type { FaultStats } from '../../../properties/types';
 
 export const DURABLE_DISK_ASSUMPTION =
@@ -36,7 +36,7 @@ export interface SlotProposal {
   readonly value: string | null;
 }
 
-export function formatValue(value: string | null): string {
+export function formatProposalValue(value: string | null): string {
   return value ?? 'a no-op';
 }
 
@@ -79,24 +79,24 @@ export function getAcceptedProposals(step: Step): readonly SlotProposal[] {
   const messages = getSentMessages(step, 'Accepted');
   if (messages.length === 0 || step.node === null) return [];
   if (getConsensusVariant(step.params) === 'single') return messages.map(toSlotProposal);
-  const { stable } = step.world.node(step.node).state as MultiState;
+  const { stable } = step.world.node(step.node).state as MultiPaxosNodeState;
   return messages.map((message) => {
     const one = toSlotProposal(message);
-    return { ...one, value: getItem(stable.accepted, one.slot - 1)?.command ?? null };
+    return { ...one, value: getListItem(stable.accepted, one.slot - 1)?.command ?? null };
   });
 }
 
 /** Returns the promised ballot that is currently on the node's disk. */
 export function getPersistedPromise(step: Step, node: NodeId): number {
-  return (step.world.node(node).durable as SinglePersistentState | MultiPersistentState).maxBal;
+  return (step.world.node(node).durable as SingleDecreePersistentState | MultiPaxosPersistentState).maxBal;
 }
 
 /** Returns the ballot of the slot's accepted value on the node's disk, or 0 if there is none. */
 export function getPersistedAcceptedBallot(step: Step, node: NodeId, slot: number): number {
   const { durable } = step.world.node(node);
   if (getConsensusVariant(step.params) === 'single')
-    return (durable as SinglePersistentState).maxVBal;
-  return getItem((durable as MultiPersistentState).accepted, slot - 1)?.bal ?? 0;
+    return (durable as SingleDecreePersistentState).maxVBal;
+  return getListItem((durable as MultiPaxosPersistentState).accepted, slot - 1)?.bal ?? 0;
 }
 
 /** Returns the values that the node learned in this step. */
@@ -104,14 +104,14 @@ export function getLearnedValues(step: Step): readonly Omit<SlotProposal, 'ballo
   const { before, after } = step;
   if (before === null || after === null) return [];
   if (getConsensusVariant(step.params) === 'single') {
-    const value = (after as SingleState).chosen;
-    return value === null || (before as SingleState).chosen === value ? [] : [{ slot: 0, value }];
+    const value = (after as SingleDecreeNodeState).chosen;
+    return value === null || (before as SingleDecreeNodeState).chosen === value ? [] : [{ slot: 0, value }];
   }
-  const { stable: previous } = before as MultiState;
-  const { stable: current } = after as MultiState;
+  const { stable: previous } = before as MultiPaxosNodeState;
+  const { stable: current } = after as MultiPaxosNodeState;
   const found: Omit<SlotProposal, 'ballot'>[] = [];
   for (let slot = previous.ledger.length + 1; slot <= current.ledger.length; slot++) {
-    found.push({ slot, value: getItem(current.ledger, slot - 1)?.command ?? null });
+    found.push({ slot, value: getListItem(current.ledger, slot - 1)?.command ?? null });
   }
   return found;
 }
@@ -122,5 +122,5 @@ export function getLearnedValues(step: Step): readonly Omit<SlotProposal, 'ballo
  */
 export function getInitiallyChosenValue(step: Step): NodeId | null {
   if (step.event.kind !== 'start' || getConsensusVariant(step.params) !== 'single') return null;
-  return (step.after as SingleState | null)?.chosen ?? null;
+  return (step.after as SingleDecreeNodeState | null)?.chosen ?? null;
 }

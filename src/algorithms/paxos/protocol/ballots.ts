@@ -4,7 +4,7 @@
  * cluster size.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { Ballot, CommonParams } from './types';
+import type { Ballot, CommonPaxosParams } from './types';
 
 /** Returns the only node that may use this ballot. `ballot` must be at least 1. */
 export function getBallotOwner(ballot: Ballot, all: readonly NodeId[]): NodeId {
@@ -21,7 +21,7 @@ export function getNextBallot(above: Ballot, self: NodeId, all: readonly NodeId[
 
 /** Returns the nodes that propose automatically, in node order. */
 export function selectProposers(
-  { proposers }: Pick<CommonParams, 'proposers'>,
+  { proposers }: Pick<CommonPaxosParams, 'proposers'>,
   all: readonly NodeId[],
   rank: (id: NodeId) => number,
 ): readonly NodeId[] {

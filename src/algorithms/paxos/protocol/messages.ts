@@ -39,7 +39,7 @@ export const MULTI_PAXOS_MESSAGE_SCHEMAS = {
 } as const;
 
 /** The value that is chosen is the leader, so both phases are the election. */
-export const SINGLE_ELECTION_MESSAGES: ElectionMessages<
+export const SINGLE_DECREE_ELECTION_MESSAGES: ElectionMessages<
   keyof typeof SINGLE_DECREE_MESSAGE_SCHEMAS
 > = {
   Prepare: 'always',
@@ -51,7 +51,7 @@ export const SINGLE_ELECTION_MESSAGES: ElectionMessages<
 };
 
 /** Phase 1 elects the leader. Phase 2 replicates commands. */
-export const MULTI_ELECTION_MESSAGES: ElectionMessages<keyof typeof MULTI_PAXOS_MESSAGE_SCHEMAS> = {
+export const MULTI_PAXOS_ELECTION_MESSAGES: ElectionMessages<keyof typeof MULTI_PAXOS_MESSAGE_SCHEMAS> = {
   Prepare: 'always',
   Promise: 'always',
   Nack: 'reply',

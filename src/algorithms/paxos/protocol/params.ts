@@ -3,13 +3,13 @@
  * read.
  */
 import type { Json, ParamSpec } from '../../../engine/protocol';
-import type { CommonParams, MultiParams, SingleParams } from './types';
+import type { CommonPaxosParams, MultiPaxosParams, SingleDecreeParams } from './types';
 
 /** Four hours, the longest duration a scenario may specify. */
 const MAX_DURATION_MS = 14_400_000;
 
 /** Parameters as written in a scenario, with times in milliseconds. */
-export type RawParams = { readonly [name: string]: Json };
+export type RawScenarioParams = { readonly [name: string]: Json };
 
 /** Defines a duration parameter that can be changed during a run. */
 export function defineDurationParam(name: string, ms: number, source: string): ParamSpec {
@@ -43,7 +43,7 @@ export function defineProposersParam(choices: readonly string[] = ['all', 'one']
 }
 
 /** The time of each proposer's first proposal. */
-export function defineProposeAtParam(): ParamSpec {
+export function defineFirstProposalTimeParam(): ParamSpec {
   return {
     name: 'proposeAtMs',
     advanced: true,
@@ -58,7 +58,7 @@ export function defineProposeAtParam(): ParamSpec {
 }
 
 /** The timeout after which a proposer retries. */
-export function defineRetryParam(ms: readonly [number, number], source: string): ParamSpec {
+export function defineRetryTimeoutParam(ms: readonly [number, number], source: string): ParamSpec {
   return {
     name: 'retryMs',
     unit: 'ms',
@@ -91,8 +91,8 @@ const RETRY_SOURCE = 'Raft paper, section 9.3; randomized to break up dueling pr
 
 export const singleDecreeParamSpecs: readonly ParamSpec[] = [
   defineProposersParam(),
-  defineProposeAtParam(),
-  defineRetryParam(RETRY_MS, RETRY_SOURCE),
+  defineFirstProposalTimeParam(),
+  defineRetryTimeoutParam(RETRY_MS, RETRY_SOURCE),
   defineNackParam(),
   {
     name: 'learners',
@@ -108,7 +108,7 @@ export const singleDecreeParamSpecs: readonly ParamSpec[] = [
 
 export const multiPaxosParamSpecs: readonly ParamSpec[] = [
   defineProposersParam(['all']),
-  defineRetryParam(RETRY_MS, RETRY_SOURCE),
+  defineRetryTimeoutParam(RETRY_MS, RETRY_SOURCE),
   defineNackParam(),
   defineDurationParam(
     'heartbeatMs',
@@ -125,9 +125,9 @@ function toUs(ms: Json | undefined, defaultMs: number): number {
  * Resolves the validated parameters that all variants share. `retryMs` is the variant's default.
  */
 export function resolveCommonParams(
-  given: RawParams,
+  given: RawScenarioParams,
   retryMs: readonly [number, number],
-): CommonParams {
+): CommonPaxosParams {
   const { proposers: who, retryMs: retrying } = given;
   const [lo, hi] = Array.isArray(retrying)
     ? (retrying as readonly Json[])
@@ -141,22 +141,22 @@ export function resolveCommonParams(
 }
 
 /** Converts the times of the first proposals to microseconds. */
-export function resolveProposeAtUs({ proposeAtMs }: RawParams): readonly number[] {
+export function resolveFirstProposalTimesUs({ proposeAtMs }: RawScenarioParams): readonly number[] {
   return Array.isArray(proposeAtMs)
     ? (proposeAtMs as readonly Json[]).map((ms) => toUs(ms, 0))
     : [0];
 }
 
-export function resolveSingleDecreeParams(given: RawParams): SingleParams {
+export function resolveSingleDecreeParams(given: RawScenarioParams): SingleDecreeParams {
   return {
     variant: 'single',
     ...resolveCommonParams(given, RETRY_MS),
-    proposeAtUs: resolveProposeAtUs(given),
+    proposeAtUs: resolveFirstProposalTimesUs(given),
     learners: given['learners'] === 'all' ? 'all' : 'distinguished',
   };
 }
 
-export function resolveMultiPaxosParams(given: RawParams): MultiParams {
+export function resolveMultiPaxosParams(given: RawScenarioParams): MultiPaxosParams {
   return {
     variant: 'multi',
     ...resolveCommonParams(given, RETRY_MS),

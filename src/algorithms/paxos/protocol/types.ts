@@ -4,8 +4,8 @@
  * (2001), "The Part-Time Parliament" (1998) and the TLA+ specification Paxos.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { MultiRule } from '../presentation/multi/rules';
-import type { SingleRule } from '../presentation/single/rules';
+import type { MultiPaxosRuleId } from '../presentation/multi/rules';
+import type { SingleDecreeRuleId } from '../presentation/single/rules';
 import type { MULTI_PAXOS_MESSAGE_SCHEMAS, SINGLE_DECREE_MESSAGE_SCHEMAS } from './messages';
 import type { PersistentList } from '../../../lib/persistentList';
 
@@ -16,7 +16,7 @@ import type { PersistentList } from '../../../lib/persistentList';
 export type Ballot = number;
 
 /** Resolved parameters shared by the variants. Times are in microseconds on the local clock. */
-export interface CommonParams {
+export interface CommonPaxosParams {
   /** The nodes that propose automatically: all, the highest-priority node, or a list. */
   readonly proposers: 'all' | 'one' | readonly NodeId[];
   /** Range of the uniformly random retry timeout, measured from Prepare. */
@@ -28,7 +28,7 @@ export interface CommonParams {
 
 // Resolved parameters of single-decree Paxos.
 
-export interface SingleParams extends CommonParams {
+export interface SingleDecreeParams extends CommonPaxosParams {
   readonly variant: 'single';
   /**
    * Delay from each proposer's start to its first proposal. The last value applies to all remaining
@@ -42,7 +42,7 @@ export interface SingleParams extends CommonParams {
 }
 
 /** State that survives a crash. It must be on disk before the node replies. */
-export interface SinglePersistentState {
+export interface SingleDecreePersistentState {
   /** Proposer: the highest ballot started, or 0 if none. */
   lastTried: Ballot;
   /** Acceptor: the promised ballot. Lower ballots are rejected. */
@@ -67,12 +67,12 @@ export interface BallotAcceptances {
 /**
  * The proposer's phase: `idle` (no open ballot), `preparing` (phase 1) or `accepting` (phase 2).
  */
-export type Phase = 'idle' | 'preparing' | 'accepting';
+export type ProposerPhase = 'idle' | 'preparing' | 'accepting';
 
 /** The state of a single-decree node, which is proposer, acceptor and learner. */
-export interface SingleState {
-  stable: SinglePersistentState;
-  phase: Phase;
+export interface SingleDecreeNodeState {
+  stable: SingleDecreePersistentState;
+  phase: ProposerPhase;
   /** Proposer: the current ballot, or 0 if none since the node started. */
   ballot: Ballot;
   /** Proposer: promises for the current ballot, in arrival order. */
@@ -89,64 +89,64 @@ export interface SingleState {
   chosen: NodeId | null;
 }
 
-export type SingleMessages = MessagesOf<typeof SINGLE_DECREE_MESSAGE_SCHEMAS>;
-export type Prepare = SingleMessages['Prepare'];
-export type PromiseMessage = SingleMessages['Promise'];
-export type Accept = SingleMessages['Accept'];
-export type Accepted = SingleMessages['Accepted'];
-export type Nack = SingleMessages['Nack'];
-export type Chosen = SingleMessages['Chosen'];
+export type SingleDecreeMessages = MessagesOf<typeof SINGLE_DECREE_MESSAGE_SCHEMAS>;
+export type PrepareMessage = SingleDecreeMessages['Prepare'];
+export type PromiseMessage = SingleDecreeMessages['Promise'];
+export type AcceptMessage = SingleDecreeMessages['Accept'];
+export type AcceptedMessage = SingleDecreeMessages['Accepted'];
+export type NackMessage = SingleDecreeMessages['Nack'];
+export type ChosenMessage = SingleDecreeMessages['Chosen'];
 
 /** `propose` starts the node's first ballot. `retry` fires when a ballot times out. */
-export type SingleTimer = 'propose' | 'retry';
+export type SingleDecreeTimerName = 'propose' | 'retry';
 
-export type SingleContext = Context<SingleMessages, SingleTimer, SingleParams, SingleRule>;
-export type SingleMessageContext = MessageContext<
-  SingleMessages,
-  SingleTimer,
-  SingleParams,
-  SingleRule
+export type SingleDecreeHandlerContext = Context<SingleDecreeMessages, SingleDecreeTimerName, SingleDecreeParams, SingleDecreeRuleId>;
+export type SingleDecreeMessageContext = MessageContext<
+  SingleDecreeMessages,
+  SingleDecreeTimerName,
+  SingleDecreeParams,
+  SingleDecreeRuleId
 >;
 
 // Resolved parameters of Multi-Paxos.
 
-export interface MultiParams extends CommonParams {
+export interface MultiPaxosParams extends CommonPaxosParams {
   readonly variant: 'multi';
   /** Interval between the leader's heartbeats. */
   readonly heartbeatUs: Micros;
 }
 
 /** A log entry: a value and the ballot in which it was last accepted. */
-export interface Slot {
+export interface PaxosLogEntry {
   readonly bal: Ballot;
   /** The request as JSON. Null for a no-op or an entry from the scenario's initial log. */
   readonly command: string | null;
 }
 
 /** A log entry with its 1-based slot number. */
-export interface NumberedSlot extends Slot {
+export interface NumberedLogEntry extends PaxosLogEntry {
   readonly slot: number;
 }
 
-export interface MultiPersistentState {
+export interface MultiPaxosPersistentState {
   lastTried: Ballot;
   /** The promised ballot, which covers all slots. */
   maxBal: Ballot;
   /** Acceptor: accepted values by slot. Null marks an empty slot. */
-  accepted: PersistentList<Slot | null>;
+  accepted: PersistentList<PaxosLogEntry | null>;
   /** Learner: chosen values up to the first gap. Persisted with the next promise or acceptance. */
-  ledger: PersistentList<Slot>;
+  ledger: PersistentList<PaxosLogEntry>;
 }
 
 /** A value that the leader has proposed and that is not yet chosen. */
-export interface Proposal {
+export interface PendingProposal {
   readonly slot: number;
   readonly command: string | null;
   readonly from: readonly NodeId[];
 }
 
-export interface MultiState {
-  stable: MultiPersistentState;
+export interface MultiPaxosNodeState {
+  stable: MultiPaxosPersistentState;
   role: 'follower' | 'preparing' | 'leader';
   /** This node's own ballot, or 0 if none since it started. */
   ballot: Ballot;
@@ -155,35 +155,35 @@ export interface MultiState {
   promises: readonly NodeId[];
   refusals: readonly NodeId[];
   /** The reported value with the highest ballot for each slot, in slot order. */
-  reported: readonly NumberedSlot[];
+  reported: readonly NumberedLogEntry[];
   /** The highest ballot reported in a Nack, or 0 if none. */
   heard: Ballot;
   /** Leader: pending proposals, in slot order. */
-  proposals: readonly Proposal[];
+  proposals: readonly PendingProposal[];
   nextSlot: number;
   /** Leader: the highest proposed slot and the ledger length at the last heartbeat. */
   beatSlot: number;
   beatLedger: number;
   /** Learner: chosen values after a gap in the ledger, in slot order. */
-  beyond: readonly NumberedSlot[];
+  beyond: readonly NumberedLogEntry[];
   /** The leader that this node follows and its ballot, or null and 0 if unknown. */
   leader: NodeId | null;
   leaderBallot: Ballot;
 }
 
-export type MultiMessages = MessagesOf<typeof MULTI_PAXOS_MESSAGE_SCHEMAS>;
-export type MultiPrepare = MultiMessages['Prepare'];
-export type MultiPromise = MultiMessages['Promise'];
-export type MultiAccept = MultiMessages['Accept'];
-export type MultiAccepted = MultiMessages['Accepted'];
-export type MultiChosen = MultiMessages['Chosen'];
-export type Heartbeat = MultiMessages['Heartbeat'];
-export type HeartbeatReply = MultiMessages['HeartbeatReply'];
+export type MultiPaxosMessages = MessagesOf<typeof MULTI_PAXOS_MESSAGE_SCHEMAS>;
+export type MultiPaxosPrepare = MultiPaxosMessages['Prepare'];
+export type MultiPaxosPromiseMessage = MultiPaxosMessages['Promise'];
+export type MultiPaxosAccept = MultiPaxosMessages['Accept'];
+export type MultiPaxosAccepted = MultiPaxosMessages['Accepted'];
+export type MultiPaxosChosenMessage = MultiPaxosMessages['Chosen'];
+export type HeartbeatMessage = MultiPaxosMessages['Heartbeat'];
+export type HeartbeatReply = MultiPaxosMessages['HeartbeatReply'];
 
 /** `retry` is the election timeout. It also fires when the node's own ballot times out. */
-export type MultiTimer = 'retry' | 'heartbeat';
+export type MultiPaxosTimerName = 'retry' | 'heartbeat';
 
-export type MultiContext = Context<MultiMessages, MultiTimer, MultiParams, MultiRule>;
-export type MultiMessageContext = MessageContext<MultiMessages, MultiTimer, MultiParams, MultiRule>;
+export type MultiPaxosHandlerContext = Context<MultiPaxosMessages, MultiPaxosTimerName, MultiPaxosParams, MultiPaxosRuleId>;
+export type MultiPaxosMessageContext = MessageContext<MultiPaxosMessages, MultiPaxosTimerName, MultiPaxosParams, MultiPaxosRuleId>;
 
 export type * from './lease/types';

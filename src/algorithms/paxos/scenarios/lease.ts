@@ -1,7 +1,7 @@
 /** Built-in PaxosLease scenarios: the typical, best and worst cases, and failure modes. */
-import type { Json, Preset } from '../../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../../engine/protocol';
 
-function definePreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function definePreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   const { params, ...rest } = scenario;
   return {
     id: `lease-${id}`,
@@ -30,7 +30,7 @@ const ISOLATE_HOLDER_AND_RESTART_ACCEPTORS: Json = [
   { atMs: 2200, do: 'restart', node: ['n2', 'n3'] },
 ];
 
-export const leasePresets: readonly Preset[] = [
+export const paxosLeaseScenarios: readonly ScenarioPreset[] = [
   definePreset('typical', {
     nodes: 5,
     network: { delayMs: [5, 15] },

@@ -1,7 +1,7 @@
 /** Built-in Multi-Paxos scenarios: the typical, best and worst cases, and failure modes. */
-import type { Json, Preset } from '../../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../../engine/protocol';
 
-function definePreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function definePreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -23,7 +23,7 @@ function put(atMs: number, node: string, value: string): Json {
   return { atMs, do: 'request', node, op: { put: ['x', value] } };
 }
 
-export const multiPaxosPresets: readonly Preset[] = [
+export const multiPaxosScenarios: readonly ScenarioPreset[] = [
   definePreset('multi-typical', {
     commands: [
       put(600, 'leader', '1'),

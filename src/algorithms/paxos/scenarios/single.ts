@@ -1,9 +1,9 @@
 /**
  * Built-in single-decree Paxos scenarios: the typical, best and worst cases, and its limitations.
  */
-import type { Json, Preset } from '../../../engine/protocol';
+import type { Json, ScenarioPreset } from '../../../engine/protocol';
 
-function definePreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function definePreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -22,14 +22,14 @@ function definePreset(id: string, scenario: { readonly [key: string]: Json }): P
 }
 
 /** Two proposers that start 1.5 message delays apart. */
-function defineDuelPreset(id: string, retryMs: number): Preset {
+function defineDuelPreset(id: string, retryMs: number): ScenarioPreset {
   return definePreset(id, {
     nodes: 3,
     params: { proposers: ['n1', 'n2'], proposeAtMs: [0, 15], retryMs },
   });
 }
 
-export const singleDecreePresets: readonly Preset[] = [
+export const singleDecreeScenarios: readonly ScenarioPreset[] = [
   definePreset('typical', { network: { delayMs: [5, 15] } }),
   definePreset('best', { params: { proposers: ['n5'] } }),
   defineDuelPreset('duel', 30),

@@ -2,7 +2,7 @@
  * The outcomes that theory predicts for Paxos under each fault, and the reasons why some
  * experiments differ.
  */
-import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
 
 export const expected: readonly ExpectedFaultResults[] = [
   ['paxos', 'H ?, H S, H ?, V ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, X'],
@@ -11,7 +11,7 @@ export const expected: readonly ExpectedFaultResults[] = [
   ['paxos lease', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X'],
 ];
 
-export const reasons: readonly DeviationReason[] = [
+export const reasons: readonly UnexpectedResultExplanation[] = [
   {
     columns: 'paxos lease',
     row: 'delay',

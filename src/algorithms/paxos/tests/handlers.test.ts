@@ -2,8 +2,8 @@
  * Tests individual steps of single-decree Paxos and Multi-Paxos where the paper is easy to misread.
  */
 import { describe, expect, it } from 'vitest';
-import { getItem, toArray } from '../../../lib/persistentList';
-import { createCluster } from './runScenario';
+import { getListItem, listToArray } from '../../../lib/persistentList';
+import { createPaxosTestRun } from './runScenario';
 import type { PaxosTestRun } from './runScenario';
 
 function getAppliedRules({ steps }: PaxosTestRun, node: string): readonly string[] {
@@ -16,19 +16,19 @@ function getAppliedRules({ steps }: PaxosTestRun, node: string): readonly string
 
 describe('single-decree Paxos', () => {
   it('sends no reply until the disk write completes', () => {
-    const run = createCluster(3, { proposers: ['n1'] }, { disk: { writeMs: 5 } });
+    const run = createPaxosTestRun(3, { proposers: ['n1'] }, { disk: { writeMs: 5 } });
     // Phase 1 takes 5 ms to persist the ballot, 10 to deliver it, 5 to persist the promise and 10
     // to reply.
     run.before(30);
     expect(run.single('n1').promises.map(({ from }) => from)).toEqual(['n1']);
     run.to(30);
     expect(run.single('n1').phase).toBe('accepting');
-    expect(run.to(54).learnt('n1').size).toBe(0);
-    expect(run.to(55).learnt('n1').get('n1')).toBe(55);
+    expect(run.to(54).learnedAt('n1').size).toBe(0);
+    expect(run.to(55).learnedAt('n1').get('n1')).toBe(55);
   });
 
   it('ignores a duplicate Prepare but accepts a duplicate Accept', () => {
-    const run = createCluster(
+    const run = createPaxosTestRun(
       3,
       { proposers: ['n1'] },
       {
@@ -43,7 +43,7 @@ describe('single-decree Paxos', () => {
   });
 
   it('picks a ballot above all ballots seen or reported in Nacks', () => {
-    const run = createCluster(
+    const run = createPaxosTestRun(
       5,
       { proposers: ['n1', 'n4'], proposeAtMs: [0, 5], retryMs: 200 },
       { commands: [{ atMs: 0, do: 'block', types: ['Accept'] }] },
@@ -53,7 +53,7 @@ describe('single-decree Paxos', () => {
   });
 
   it('does not reuse a ballot after a crash', () => {
-    const run = createCluster(
+    const run = createPaxosTestRun(
       3,
       { proposers: ['n1'], retryMs: 50 },
       {
@@ -70,8 +70,8 @@ describe('single-decree Paxos', () => {
 
   it('abandons a ballot that cannot win a majority, unless Nacks are off', () => {
     const params = { proposers: ['n1', 'n5'], proposeAtMs: [4, 0], retryMs: 500 };
-    expect(getAppliedRules(createCluster(5, params).to(60), 'n1')).toContain('NK2');
-    const silent = createCluster(5, { ...params, nack: false }).to(45);
+    expect(getAppliedRules(createPaxosTestRun(5, params).to(60), 'n1')).toContain('NK2');
+    const silent = createPaxosTestRun(5, { ...params, nack: false }).to(45);
     expect(silent.counts()['Nack']).toBeUndefined();
     expect(silent.single('n1').phase).toBe('preparing');
   });
@@ -79,7 +79,7 @@ describe('single-decree Paxos', () => {
 
 describe('Multi-Paxos', () => {
   it('sends a restarted node the values it missed', () => {
-    const run = createCluster(
+    const run = createPaxosTestRun(
       3,
       { variant: 'multi' },
       {
@@ -96,12 +96,12 @@ describe('Multi-Paxos', () => {
     );
     expect(run.to(299).multi('n1').stable.ledger.length).toBe(3);
     run.to(450);
-    expect(toArray(run.multi('n3').stable.ledger)).toEqual(toArray(run.multi('n1').stable.ledger));
+    expect(listToArray(run.multi('n3').stable.ledger)).toEqual(listToArray(run.multi('n1').stable.ledger));
     expect(getAppliedRules(run, 'n1')).toContain('MHR2');
   });
 
   it('buffers a value chosen after a gap until the gap is filled', () => {
-    const run = createCluster(
+    const run = createPaxosTestRun(
       3,
       { variant: 'multi' },
       {
@@ -123,7 +123,7 @@ describe('Multi-Paxos', () => {
   });
 
   it('re-proposes every reported slot in the new leader’s ballot', () => {
-    const run = createCluster(
+    const run = createPaxosTestRun(
       3,
       { variant: 'multi' },
       {
@@ -133,12 +133,12 @@ describe('Multi-Paxos', () => {
     ).to(39);
     expect(run.multi('n3').ballot).toBe(6);
     run.to(60);
-    expect(getItem(run.multi('n2').stable.accepted, 0)).toEqual({ bal: 6, command: null });
+    expect(getListItem(run.multi('n2').stable.accepted, 0)).toEqual({ bal: 6, command: null });
     expect(run.multi('n3').nextSlot).toBe(3);
   });
 
   it('rejects a request on a follower and names the leader', () => {
-    const run = createCluster(
+    const run = createPaxosTestRun(
       3,
       { variant: 'multi' },
       {

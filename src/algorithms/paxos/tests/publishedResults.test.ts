@@ -5,10 +5,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
-import { toArray } from '../../../lib/persistentList';
+import { listToArray } from '../../../lib/persistentList';
 import type { Command } from '../../../scenario/types';
 import type { PaxosTestRun } from './runScenario';
-import { createCluster } from './runScenario';
+import { createPaxosTestRun } from './runScenario';
 
 /** The message delay, called d in the test titles. */
 const DELAY_MS = 10;
@@ -20,7 +20,7 @@ function put(atMs: number, node: string, value: string): Command {
 const encodePut = (value: string): string => JSON.stringify({ put: ['x', value] });
 
 function getFaultStats(run: PaxosTestRun, node: NodeId): readonly (string | null)[] {
-  return toArray(run.multi(node).stable.ledger).map(({ command }) => command);
+  return listToArray(run.multi(node).stable.ledger).map(({ command }) => command);
 }
 
 /** True if one log is a prefix of the other. */
@@ -37,7 +37,7 @@ function countSends({ steps }: PaxosTestRun, type: string): number {
 
 describe('O-P1 latency of an uncontested decision', () => {
   it.each([3, 5, 7])('%i nodes: accepted at 3d, known to the proposer at 4d', (nodes) => {
-    const run = createCluster(nodes, { proposers: ['n1'] });
+    const run = createPaxosTestRun(nodes, { proposers: ['n1'] });
     const accepted = (): number =>
       run.kernel.view.candidates.filter((id) => run.single(id).stable.maxVal === 'n1').length;
     run.before(3 * DELAY_MS);
@@ -45,22 +45,22 @@ describe('O-P1 latency of an uncontested decision', () => {
     run.to(3 * DELAY_MS);
     expect(accepted()).toBe(nodes);
     run.before(4 * DELAY_MS);
-    expect(run.learnt('n1').size).toBe(0);
+    expect(run.learnedAt('n1').size).toBe(0);
     expect(
       run
         .to(4 * DELAY_MS)
-        .learnt('n1')
+        .learnedAt('n1')
         .get('n1'),
     ).toBe(4 * DELAY_MS);
   });
 
   it('informs other learners at 4d if Accepted goes to all nodes, or at 5d via the proposer', () => {
-    const all = createCluster(5, { proposers: ['n1'], learners: 'all' })
+    const all = createPaxosTestRun(5, { proposers: ['n1'], learners: 'all' })
       .to(100)
-      .learnt('n1');
-    const viaProposer = createCluster(5, { proposers: ['n1'] })
+      .learnedAt('n1');
+    const viaProposer = createPaxosTestRun(5, { proposers: ['n1'] })
       .to(100)
-      .learnt('n1');
+      .learnedAt('n1');
     for (const id of ['n2', 'n3', 'n4', 'n5']) {
       expect(all.get(id)).toBe(4 * DELAY_MS);
       expect(viaProposer.get(id)).toBe(5 * DELAY_MS);
@@ -70,7 +70,7 @@ describe('O-P1 latency of an uncontested decision', () => {
 
 describe('O-P2 a stable leader', () => {
   it('has its command accepted by a majority at d and learns the result at 2d', () => {
-    const run = createCluster(
+    const run = createPaxosTestRun(
       5,
       { variant: 'multi' },
       { initial: { leader: 'n1' }, commands: [put(100, 'n1', 'a')] },
@@ -91,7 +91,7 @@ describe('O-P3 messages of a decision', () => {
   it.each([3, 4, 5, 9])(
     'sends 4n messages with %i acceptors, including the proposer’s to itself',
     (nodes) => {
-      const run = createCluster(nodes, { proposers: ['n1'] }).to(100);
+      const run = createPaxosTestRun(nodes, { proposers: ['n1'] }).to(100);
       for (const type of ['Prepare', 'Promise', 'Accept', 'Accepted']) {
         expect(countSends(run, type), type).toBe(nodes);
         expect(run.counts()[type], type).toBe(nodes - 1);
@@ -101,7 +101,7 @@ describe('O-P3 messages of a decision', () => {
   );
 
   it.each([3, 4, 5, 9])('sends 2n messages with %i acceptors and a stable leader', (nodes) => {
-    const run = createCluster(
+    const run = createPaxosTestRun(
       nodes,
       { variant: 'multi' },
       { initial: { leader: 'n1' }, commands: [put(100, 'n1', 'a')] },
@@ -114,7 +114,7 @@ describe('O-P3 messages of a decision', () => {
 describe('O-P7 message overhead', () => {
   it('uses at most 75 messages per command over 500 sequential commands', () => {
     const commands = Array.from({ length: 500 }, (_, i) => put(100 + 30 * i, 'n1', `${i}`));
-    const run = createCluster(5, { variant: 'multi' }, { initial: { leader: 'n1' }, commands });
+    const run = createPaxosTestRun(5, { variant: 'multi' }, { initial: { leader: 'n1' }, commands });
     run.to(100 + 30 * 500);
     for (const id of run.kernel.view.candidates) expect(getFaultStats(run, id)).toHaveLength(500);
     const delivered = run.steps.filter(
@@ -132,7 +132,7 @@ describe('O-P7 message overhead', () => {
  * in message delays.
  */
 function createDuel(retry: number, offset: number, nodes: number): PaxosTestRun {
-  return createCluster(nodes, {
+  return createPaxosTestRun(nodes, {
     proposers: ['n1', 'n2'],
     proposeAtMs: [0, offset * DELAY_MS],
     retryMs: retry * DELAY_MS,
@@ -176,12 +176,12 @@ describe('C6 dueling proposers', () => {
 
   it('makes a lone proposer preempt itself with R = 2d and decide at 4d with a larger R', () => {
     const lone = (retry: number): PaxosTestRun =>
-      createCluster(3, { proposers: ['n1'], retryMs: retry * DELAY_MS }).to(3000);
+      createPaxosTestRun(3, { proposers: ['n1'], retryMs: retry * DELAY_MS }).to(3000);
     expect(isDecided(lone(2))).toBe(false);
     // The proposer is in its second ballot when the first ballot's acceptances arrive, and it still
     // counts them.
     for (const retry of [2.1, 3, 3.9])
-      expect(lone(retry).learnt('n1').get('n1')).toBe(4 * DELAY_MS);
+      expect(lone(retry).learnedAt('n1').get('n1')).toBe(4 * DELAY_MS);
   });
 });
 
@@ -193,7 +193,7 @@ describe('C-P1 majority and minority', () => {
   });
 
   it('makes progress only in a majority partition and preserves chosen values', () => {
-    const run = createCluster(
+    const run = createPaxosTestRun(
       5,
       { variant: 'multi' },
       {
@@ -233,15 +233,15 @@ describe('C-P1 majority and minority', () => {
 
 describe('C-P3 single server, message loss and repeated partitions', () => {
   it('decides on a single server', () => {
-    expect(createCluster(1, {}).to(10).beliefs()).toEqual(['n1']);
-    const run = createCluster(1, { variant: 'multi' }, { commands: [put(500, 'n1', 'a')] }).to(600);
+    expect(createPaxosTestRun(1, {}).to(10).beliefs()).toEqual(['n1']);
+    const run = createPaxosTestRun(1, { variant: 'multi' }, { commands: [put(500, 'n1', 'a')] }).to(600);
     expect(getFaultStats(run, 'n1')).toEqual([encodePut('a')]);
   });
 
   it('makes progress with 20 percent message loss and keeps the logs consistent', () => {
     for (const seed of ['1', '2', '3', '4']) {
       const commands = Array.from({ length: 40 }, (_, i) => put(1000 + 200 * i, 'leader', `${i}`));
-      const run = createCluster(
+      const run = createPaxosTestRun(
         5,
         { variant: 'multi' },
         { seed, network: { delayMs: [5, 15], loss: 0.2 }, commands },
@@ -261,7 +261,7 @@ describe('C-P3 single server, message loss and repeated partitions', () => {
       commands.push({ atMs, do: 'partition', groups: [group, ['rest']] });
       commands.push(put(atMs + 650, 'leader', `${round}`));
     }
-    const run = createCluster(5, { variant: 'multi' }, { network: { delayMs: [5, 15] }, commands });
+    const run = createPaxosTestRun(5, { variant: 'multi' }, { network: { delayMs: [5, 15] }, commands });
     run.to(700 * 14);
     const logs = run.kernel.view.candidates.map((id) => getFaultStats(run, id));
     for (const a of logs) for (const b of logs) expect(areLogsConsistent(a, b)).toBe(true);

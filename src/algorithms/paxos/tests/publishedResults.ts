@@ -1,7 +1,7 @@
 /** Published results and test cases for Paxos that the tests reproduce. */
-import type { Oracle } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allOracles';
 
-export const publishedResults: readonly Oracle[] = [
+export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-P1', what: 'an uncontested decree takes four message delays' },
   { id: 'O-P2', what: 'with a stable leader, a value is chosen after one message delay' },
   { id: 'O-P3', what: 'a decree takes 4n messages, or 4(⌊n/2⌋ + 1) if only a quorum is contacted' },

@@ -9,7 +9,7 @@ import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
-import type { MultiState, SingleState } from '../protocol/types';
+import type { MultiPaxosNodeState, SingleDecreeNodeState } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 export interface PaxosTestRun {
@@ -20,14 +20,14 @@ export interface PaxosTestRun {
   to(ms: number): PaxosTestRun;
   /** Advances the run to `ms`, excluding the events at that time. */
   before(ms: number): PaxosTestRun;
-  single(node: NodeId): SingleState;
-  multi(node: NodeId): MultiState;
+  single(node: NodeId): SingleDecreeNodeState;
+  multi(node: NodeId): MultiPaxosNodeState;
   /** Counts the messages sent so far by type, excluding those that a node sends to itself. */
   counts(): { readonly [type: string]: number };
   /** Returns the leader according to each live node. */
   beliefs(): readonly (NodeId | null)[];
   /** Returns the time in milliseconds at which each node first recognized this leader. */
-  learnt(leader: NodeId): ReadonlyMap<NodeId, number>;
+  learnedAt(leader: NodeId): ReadonlyMap<NodeId, number>;
   /** Returns the number of ballots started so far. */
   ballots(): number;
 }
@@ -68,8 +68,8 @@ export function runScenario(scenario: Scenario): PaxosTestRun {
       until(ms * 1000 - 1);
       return run;
     },
-    single: (node) => view.node(node).state as SingleState,
-    multi: (node) => view.node(node).state as MultiState,
+    single: (node) => view.node(node).state as SingleDecreeNodeState,
+    multi: (node) => view.node(node).state as MultiPaxosNodeState,
     counts: () => {
       const counts: { [type: string]: number } = {};
       for (const { effects, node } of steps) {
@@ -82,7 +82,7 @@ export function runScenario(scenario: Scenario): PaxosTestRun {
     },
     beliefs: () =>
       view.candidates.filter((id) => view.node(id).up).map((id) => view.node(id).belief.leader),
-    learnt: (leader) => {
+    learnedAt: (leader) => {
       const found = new Map<NodeId, number>();
       for (const fact of facts) {
         if (fact.fact !== 'belief' || fact.leader !== leader || found.has(fact.node)) continue;
@@ -96,7 +96,7 @@ export function runScenario(scenario: Scenario): PaxosTestRun {
 }
 
 /** Creates a run with a constant 10 ms message delay, unless `rest` overrides the network. */
-export function createCluster(
+export function createPaxosTestRun(
   nodes: number,
   params: { readonly [name: string]: Json },
   rest: Partial<Scenario> = {},

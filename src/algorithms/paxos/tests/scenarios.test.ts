@@ -12,8 +12,8 @@ describe('presets of single-decree Paxos', () => {
 
   it('best: decides in two round trips and announces the result with one more message', () => {
     const run = runPreset('best').to(1000);
-    expect(run.learnt('n5').get('n5')).toBe(40);
-    expect(run.learnt('n5').get('n1')).toBe(50);
+    expect(run.learnedAt('n5').get('n5')).toBe(40);
+    expect(run.learnedAt('n5').get('n1')).toBe(50);
     expect(run.counts()).toEqual({ Prepare: 4, Promise: 4, Accept: 4, Accepted: 4, Chosen: 4 });
   });
 

@@ -4,8 +4,8 @@
  * 2,000 Paxos trials.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { generateTrial } from '../../../fuzz/generateTrial';
-import { runTrial } from '../../../fuzz/runTrial';
+import { generateFuzzTrial } from '../../../fuzz/generateTrial';
+import { runFuzzTrial } from '../../../fuzz/runTrial';
 import { loadProperties, getLoadedProperties } from '../../../properties/registry';
 import { algorithm } from '../index';
 
@@ -21,10 +21,10 @@ describe('random trials', () => {
       const failures: string[] = [];
       let trials = 0;
       for (let number = 0; trials < SEEDS; number++) {
-        const trial = generateTrial(algorithm, String(number));
+        const trial = generateFuzzTrial(algorithm, String(number));
         if (trial.scenario.params?.['variant'] !== variant) continue;
         trials += 1;
-        const outcome = runTrial(trial, algorithm, getLoadedProperties('paxos'));
+        const outcome = runFuzzTrial(trial, algorithm, getLoadedProperties('paxos'));
         if (outcome.verdict !== 'fine')
           failures.push(`seed ${number}: ${outcome.verdict}, ${outcome.why}`);
       }

@@ -3,22 +3,22 @@
  * nothing on disk.
  */
 import type { VariantOverrides } from '../../../engine/protocol';
-import { findLeaseAuthority } from '../protocol/lease/authority';
+import { findLeaseholder } from '../protocol/lease/authority';
 import { leasePresentation } from '../presentation/lease/visuals';
 import { ELECTION_MESSAGES } from '../protocol/lease/messages';
-import { leaseParams, resolveLeaseParams } from '../protocol/lease/params';
+import { leaseParamSpecs, resolveLeaseParams } from '../protocol/lease/params';
 import { leaseLayer } from '../protocol/lease/layer';
-import { leaseRules } from '../presentation/lease/rules';
+import { leasePseudocodeRules } from '../presentation/lease/rules';
 
-export const leaseVariant: VariantOverrides = {
+export const paxosLeaseVariant: VariantOverrides = {
   leadershipRule: 'granted',
   // Acquiring the lease requires replies from a majority of acceptors.
   quorum: true,
   kinds: { replica: { parts: { paxos: leaseLayer }, order: ['paxos'] } },
-  params: leaseParams,
+  params: leaseParamSpecs,
   resolveParams: resolveLeaseParams,
-  authority: findLeaseAuthority,
+  authority: findLeaseholder,
   electionMessages: ELECTION_MESSAGES,
-  rules: leaseRules,
+  rules: leasePseudocodeRules,
   presentation: leasePresentation,
 };

@@ -1,9 +1,9 @@
 /** The Multi-Paxos variant: a distinguished leader replicates a log of commands. */
 import type { VariantOverrides } from '../../../engine/protocol';
 import { multiPaxosParamSpecs, resolveMultiPaxosParams } from '../protocol/params';
-import { authority } from '../protocol/multi/authority';
+import { findEffectiveLeader } from '../protocol/multi/authority';
 import { multiPaxosPresentation } from '../presentation/multi/visuals';
-import { MULTI_ELECTION_MESSAGES } from '../protocol/messages';
+import { MULTI_PAXOS_ELECTION_MESSAGES } from '../protocol/messages';
 import { multiPaxosLayer } from '../protocol/multi/layer';
 import { multiPaxosRules } from '../presentation/multi/rules';
 
@@ -12,8 +12,8 @@ export const multiPaxosVariant = {
   kinds: { replica: { parts: { paxos: multiPaxosLayer }, order: ['paxos'] } },
   params: multiPaxosParamSpecs,
   resolveParams: resolveMultiPaxosParams,
-  authority,
-  electionMessages: MULTI_ELECTION_MESSAGES,
+  authority: findEffectiveLeader,
+  electionMessages: MULTI_PAXOS_ELECTION_MESSAGES,
   rules: multiPaxosRules,
   presentation: multiPaxosPresentation,
 } as const satisfies VariantOverrides;

@@ -3,7 +3,7 @@ import type { VariantOverrides } from '../../../engine/protocol';
 import { findEffectiveLeader } from '../../../sdk/effectiveLeader';
 import { resolveSingleDecreeParams, singleDecreeParamSpecs } from '../protocol/params';
 import { singleDecreePresentation } from '../presentation/single/visuals';
-import { SINGLE_ELECTION_MESSAGES } from '../protocol/messages';
+import { SINGLE_DECREE_ELECTION_MESSAGES } from '../protocol/messages';
 import { singleDecreeLayer } from '../protocol/single/layer';
 import { singleDecreeRules } from '../presentation/single/rules';
 
@@ -16,7 +16,7 @@ export const singleDecreeVariant = {
   params: singleDecreeParamSpecs,
   resolveParams: resolveSingleDecreeParams,
   authority: findEffectiveLeader,
-  electionMessages: SINGLE_ELECTION_MESSAGES,
+  electionMessages: SINGLE_DECREE_ELECTION_MESSAGES,
   rules: singleDecreeRules,
   presentation: singleDecreePresentation,
 } as const satisfies VariantOverrides;

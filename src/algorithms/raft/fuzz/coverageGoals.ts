@@ -5,12 +5,12 @@
 import type { Json, NodeId } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
 import {
-  RoleTracker,
+  NodeRoleTracker,
   hasAppliedRule,
   createCoverageGoal,
   observeTwoLeaders,
 } from '../../../fuzz/coverage/observers';
-import type { CoverageObserver, AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import type { CoverageObserver, AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import { createMinorityPartitionScenario } from './faultExperiments';
 import {
   createRequestDuringTransferScenario,
@@ -18,7 +18,7 @@ import {
 } from './optionalFeatureExperiments';
 
 const raftObserver: CoverageObserver = (_run, markReached) => {
-  const roles = new RoleTracker();
+  const roles = new NodeRoleTracker();
   /** The candidates of each term, and the terms that had a leader. */
   const candidatesByTerm = new Map<number, Set<NodeId>>();
   const termsWithLeader = new Set<number>();
@@ -92,9 +92,9 @@ function createInterruptedChangeScenario(seed: string): Scenario {
   };
 }
 
-export const coverageGoals: AlgorithmCoverage = {
-  lookouts: [observeTwoLeaders, raftObserver],
-  own: [
+export const coverageGoals: AlgorithmCoverageGoals = {
+  observers: [observeTwoLeaders, raftObserver],
+  goals: [
     createCoverageGoal(
       'two-leaders',
       'Two leaders in different terms at the same time, after the old leader is isolated (R12)',
@@ -110,7 +110,7 @@ export const coverageGoals: AlgorithmCoverage = {
       "A follower deletes entries that conflict with the leader's log",
     ),
   ],
-  elsewhere: {
+  scenarioOverrides: {
     'rule:CR3': createRequestDuringTransferScenario,
     'rule:TL4': createRequestDuringTransferScenario,
     'rule:TN1': createDuplicateTimeoutNowScenario,

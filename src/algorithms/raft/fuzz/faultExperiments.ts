@@ -4,7 +4,7 @@
  * timers.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import type { RaftTransition } from '../properties/stateAccessors';
+import type { RaftNodeTransition } from '../properties/stateAccessors';
 import {
   violatesProperty,
   countStepDowns,
@@ -12,10 +12,10 @@ import {
   getSelfDeclaredLeaders,
   hadSplitBrain,
 } from '../../../fuzz/coverage/runQueries';
-import { optionalFeatureExperiments } from './optionalFeatureExperiments';
+import { optionalFeatureFaultExperiments } from './optionalFeatureExperiments';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
-type RaftState = RaftTransition['after'];
+type RaftState = RaftNodeTransition['after'];
 
 const SAFETY_PROPERTIES = ['R1', 'R3', 'R4', 'R5', 'R6'];
 
@@ -29,9 +29,9 @@ function createFiveNodeScenario(
 }
 
 function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
-  return { algorithm: 'raft', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
+  return { algorithm: 'raft', properties: SAFETY_PROPERTIES, mustHold: SAFETY_PROPERTIES, ...rest };
 }
 
 /** Partitions the leader and one follower from the other three servers. */
@@ -49,7 +49,7 @@ const diskLost = createExperiment({
   what: 'A server that lost its disk helps elect a leader that is missing a committed entry (R4).',
   fault: "the server's disk is wiped before it restarts",
   properties: ['R4'],
-  unbroken: [],
+  mustHold: [],
   scenario: (seed, isFaulty) => ({
     ...createFiveNodeScenario(seed, 2500, [
       { atMs: 200, do: 'cut', from: 'n3', to: ['n1', 'n2'] },
@@ -61,7 +61,7 @@ const diskLost = createExperiment({
     ]),
     nodes: 3,
   }),
-  isSeen: (run) => violatesProperty(run, 'R4'),
+  showsEffect: (run) => violatesProperty(run, 'R4'),
 });
 
 const majorityDown = createExperiment({
@@ -72,7 +72,7 @@ const majorityDown = createExperiment({
     createFiveNodeScenario(seed, 3000, [
       { atMs: [200, 400], do: 'crash', node: isFaulty ? ['n1', 'n2', 'n3'] : ['n1', 'n2'] },
     ]),
-  isSeen: isLeaderless,
+  showsEffect: isLeaderless,
 });
 
 const slowMessages = createExperiment({
@@ -87,7 +87,7 @@ const slowMessages = createExperiment({
     untilMs: 3000,
     network: { delayMs: isFaulty ? [250, 450] : [5, 15] },
   }),
-  isSeen: (run) => isLeaderless(run) || countStepDowns(run) > 1,
+  showsEffect: (run) => isLeaderless(run) || countStepDowns(run) > 1,
 });
 
 const twoLeaders = createExperiment({
@@ -102,7 +102,7 @@ const twoLeaders = createExperiment({
           2000,
           createMinorityPartitionScenario(seed, null).commands?.slice(1) ?? [],
         ),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 const minorityWaits = createExperiment({
@@ -117,7 +117,7 @@ const minorityWaits = createExperiment({
           2000,
           createMinorityPartitionScenario(seed, null).commands?.slice(1) ?? [],
         ),
-  isSeen: ({ kernel }) => {
+  showsEffect: ({ kernel }) => {
     const { stable, commitIndex } = kernel.view.node('n1').state as RaftState;
     return stable.log.length > commitIndex;
   },
@@ -135,7 +135,7 @@ const oneWayCut = createExperiment({
         ? [{ atMs: [200, 300], do: 'cut', from: ['n1', 'n3', 'n4', 'n5'], to: 'n2', oneWay: true }]
         : [],
     ),
-  isSeen: (run) => countStepDowns(run) > 2,
+  showsEffect: (run) => countStepDowns(run) > 2,
 });
 
 const rejoiningServer = createExperiment({
@@ -153,7 +153,7 @@ const rejoiningServer = createExperiment({
           ]
         : [],
     ),
-  isSeen: (run) => countStepDowns(run, 1_300_000) > 0,
+  showsEffect: (run) => countStepDowns(run, 1_300_000) > 0,
 });
 
 const equalTimeouts = createExperiment({
@@ -168,7 +168,7 @@ const equalTimeouts = createExperiment({
     untilMs: 3000,
     params: { electionTimeoutMs: isFaulty ? [150, 150] : [150, 300] },
   }),
-  isSeen: (run) => run.facts.every((fact) => fact.fact !== 'seated'),
+  showsEffect: (run) => run.facts.every((fact) => fact.fact !== 'seated'),
 });
 
 /** Makes n1's clock slow and all other clocks fast by `ppm` parts per million. */
@@ -184,7 +184,7 @@ const clockDrift = createExperiment({
     ...createFiveNodeScenario(seed, 2000, []),
     clocks: createSkewedClocks(isFaulty ? 500_000 : 5_000),
   }),
-  isSeen: (run) => countStepDowns(run) > 0,
+  showsEffect: (run) => countStepDowns(run) > 0,
 });
 
 const pausedLeader = createExperiment({
@@ -197,7 +197,7 @@ const pausedLeader = createExperiment({
       1600,
       isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n1', forMs: 1000 }] : [],
     ),
-  isSeen: (run) => hadSplitBrain(run) && getSelfDeclaredLeaders(run).length === 1,
+  showsEffect: (run) => hadSplitBrain(run) && getSelfDeclaredLeaders(run).length === 1,
 });
 
 export const faultExperiments: readonly FaultExperiment[] = [
@@ -211,5 +211,5 @@ export const faultExperiments: readonly FaultExperiment[] = [
   equalTimeouts,
   clockDrift,
   pausedLeader,
-  ...optionalFeatureExperiments,
+  ...optionalFeatureFaultExperiments,
 ];

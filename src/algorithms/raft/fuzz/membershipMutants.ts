@@ -1,13 +1,13 @@
 /** Mutants of Raft, each with one bug in membership changes or snapshots. */
 import type { Json, NodeId, LayerState } from '../../../engine/protocol';
-import { getItem } from '../../../lib/persistentList';
-import type { RaftTransition } from '../properties/stateAccessors';
+import { getListItem } from '../../../lib/persistentList';
+import type { RaftNodeTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
+import { castLayerState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation, MessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-type RaftState = RaftTransition['after'];
+type RaftState = RaftNodeTransition['after'];
 type Members = RaftState['members'];
 
 const createMutant = createMutantFactory('raft');
@@ -18,7 +18,7 @@ const createMutant = createMutantFactory('raft');
 function withFakeMembership(getFakeMembers: (s: RaftState, from: NodeId) => Members) {
   return (handle: MessageHandler): MessageHandler =>
     (state, m, ctx) => {
-      const s = castState<RaftState>(state);
+      const s = castLayerState<RaftState>(state);
       const { members } = s;
       const fakeMembers = getFakeMembers(s, ctx.from);
       s.members = fakeMembers;
@@ -28,7 +28,7 @@ function withFakeMembership(getFakeMembers: (s: RaftState, from: NodeId) => Memb
 }
 
 /** Lowers the majority by one vote, by dropping two voters that have not replied. */
-export const withSmallerQuorum = withFakeMembership(({ members, votes }, from) => {
+export const smallerQuorumMutation = withFakeMembership(({ members, votes }, from) => {
   const silent = members.voters.filter((id) => id !== from && votes[id] === undefined);
   return { ...members, voters: members.voters.filter((id) => !silent.slice(-2).includes(id)) };
 });
@@ -41,7 +41,7 @@ function getPreviousConfiguration(s: RaftState): Members {
   const { members, commitIndex, stable } = s;
   if (members.index <= commitIndex) return members;
   for (let index = members.index - 1; index > 0; index--) {
-    const command = getItem(stable.log, index - 1)?.command ?? '';
+    const command = getListItem(stable.log, index - 1)?.command ?? '';
     if (command.startsWith('{"members"')) {
       const parsed = JSON.parse(command) as { members: Omit<Members, 'index'> };
       return { index, ...parsed.members };
@@ -75,7 +75,7 @@ const skipsSafetyChecks: LayerMutation = (part) => {
 };
 
 const keepsOldMembership = wrapMessageHandler('AppendEntries', (handle) => (state, m, ctx) => {
-  const s = castState<RaftState>(state);
+  const s = castLayerState<RaftState>(state);
   const { members } = s;
   handle(state, m, ctx);
   s.members = members;
@@ -86,7 +86,7 @@ const staleSnapshot: LayerMutation = (part) => {
   const withStaleSnapshot =
     (handle: MessageHandler): MessageHandler =>
     (state, m, ctx) => {
-      const s = castState<RaftState>(state);
+      const s = castLayerState<RaftState>(state);
       const { machine } = s;
       const { snapshot } = s.stable;
       handle(state, m, ctx);

@@ -3,23 +3,23 @@
  * warns about.
  */
 import type { MessageContext, ClientOperation, LayerState } from '../../../engine/protocol';
-import { getItem, getLength, truncate } from '../../../lib/persistentList';
+import { getListItem, getListLength, truncateList } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../../properties/steps';
-import type { RaftTransition, getHandledMessage } from '../properties/stateAccessors';
-import { withSmallerQuorum, membershipMutants } from './membershipMutants';
+import type { RaftNodeTransition, getHandledMessage } from '../properties/stateAccessors';
+import { smallerQuorumMutation, membershipMutants } from './membershipMutants';
 import { optionalFeatureMutants } from './optionalFeatureMutants';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
-  castState,
-  overrideContext,
-  withoutPersistence,
+  castLayerState,
+  overrideHandlerContext,
+  createContextWithoutPersistence,
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-type RaftState = RaftTransition['after'];
+type RaftState = RaftNodeTransition['after'];
 type RequestVote = NonNullable<ReturnType<typeof getHandledMessage<'RequestVote'>>>;
 type AppendEntries = NonNullable<ReturnType<typeof getHandledMessage<'AppendEntries'>>>;
 type AppendEntriesReply = NonNullable<ReturnType<typeof getHandledMessage<'AppendEntriesReply'>>>;
@@ -30,18 +30,18 @@ const createMutant = createMutantFactory('raft');
 const HUGE_NUMBER = 1_000_000_000;
 
 function termAt(s: RaftState, index: number): number {
-  return index === 0 ? 0 : (getItem(s.stable.log, index - 1)?.term ?? -1);
+  return index === 0 ? 0 : (getListItem(s.stable.log, index - 1)?.term ?? -1);
 }
 
 /** Returns the highest index stored on a majority, regardless of the entry's term. */
 function getMajorityIndex(s: RaftState, ctx: MessageContext): number {
-  const reached = [...ctx.peers.map((peer) => s.matchIndex[peer] ?? 0), getLength(s.stable.log)];
+  const reached = [...ctx.peers.map((peer) => s.matchIndex[peer] ?? 0), getListLength(s.stable.log)];
   reached.sort((a, b) => b - a);
   return reached[getMajoritySize(ctx.all) - 1] ?? 0;
 }
 
 const voteNotDurable = wrapMessageHandler('RequestVote', (handle) => (s, m, ctx) => {
-  handle(s, m, withoutPersistence(ctx));
+  handle(s, m, createContextWithoutPersistence(ctx));
 });
 
 const noLogCheck = wrapMessageHandler('RequestVote', (handle) => (s, m, ctx) => {
@@ -49,18 +49,18 @@ const noLogCheck = wrapMessageHandler('RequestVote', (handle) => (s, m, ctx) => 
 });
 
 const votesTwice = wrapMessageHandler('RequestVote', (handle) => (state, m, ctx) => {
-  const s = castState<RaftState>(state);
+  const s = castLayerState<RaftState>(state);
   if (s.role === 'follower' && (m as RequestVote).term === s.stable.currentTerm) {
     s.stable.votedFor = null;
   }
   handle(s, m, ctx);
 });
 
-const majorityOffByOne = wrapMessageHandler('RequestVoteReply', withSmallerQuorum);
+const majorityOffByOne = wrapMessageHandler('RequestVoteReply', smallerQuorumMutation);
 
 const oldTermCounted = wrapMessageHandler('AppendEntriesReply', (handle) => (state, m, ctx) => {
   handle(state, m, ctx);
-  const s = castState<RaftState>(state);
+  const s = castLayerState<RaftState>(state);
   if (s.role !== 'leader') return;
   const index = getMajorityIndex(s, ctx);
   if (index <= s.commitIndex) return;
@@ -69,15 +69,15 @@ const oldTermCounted = wrapMessageHandler('AppendEntriesReply', (handle) => (sta
 });
 
 const noConsistencyCheck = wrapMessageHandler('AppendEntries', (handle) => (state, m, ctx) => {
-  const s = castState<RaftState>(state);
+  const s = castLayerState<RaftState>(state);
   const { prevIndex } = m as AppendEntries;
-  const from = Math.min(prevIndex, getLength(s.stable.log));
+  const from = Math.min(prevIndex, getListLength(s.stable.log));
   handle(state, { ...m, prevIndex: from, prevTerm: termAt(s, from) }, ctx);
 });
 
 const commitPastTheEnd = wrapMessageHandler('AppendEntries', (handle) => (state, m, ctx) => {
   handle(state, m, ctx);
-  const s = castState<RaftState>(state);
+  const s = castLayerState<RaftState>(state);
   const { term, leaderCommit } = m as AppendEntries;
   if (s.role !== 'follower' || term !== s.stable.currentTerm) return;
   s.commitIndex = Math.max(s.commitIndex, leaderCommit);
@@ -86,7 +86,7 @@ const commitPastTheEnd = wrapMessageHandler('AppendEntries', (handle) => (state,
 
 const repliesBeforePersisting = wrapMessageHandler('AppendEntries', (handle) => (s, m, ctx) => {
   let writes = false;
-  const deferringContext = overrideContext<MessageContext>(ctx, {
+  const deferringContext = overrideHandlerContext<MessageContext>(ctx, {
     persist: () => {
       writes = true;
     },
@@ -97,7 +97,7 @@ const repliesBeforePersisting = wrapMessageHandler('AppendEntries', (handle) => 
 
 /** A leader that sees a higher term adopts it but remains the leader. */
 const neverStepsDown = wrapMessageHandler('AppendEntriesReply', (handle) => (state, m, ctx) => {
-  const s = castState<RaftState>(state);
+  const s = castLayerState<RaftState>(state);
   const { term } = m as AppendEntriesReply;
   if (s.role !== 'leader' || term <= s.stable.currentTerm) {
     handle(state, m, ctx);
@@ -108,12 +108,12 @@ const neverStepsDown = wrapMessageHandler('AppendEntriesReply', (handle) => (sta
 });
 
 const termNotAdopted = wrapMessageHandler('RequestVote', (handle) => (state, m, ctx) => {
-  const { currentTerm } = castState<RaftState>(state).stable;
+  const { currentTerm } = castLayerState<RaftState>(state).stable;
   handle(state, { ...m, term: Math.min((m as RequestVote).term, currentTerm) }, ctx);
 });
 
 const termNotRaised = wrapTimerHandler('election', (handle) => (state, ctx, key) => {
-  const { stable, role } = castState<RaftState>(state);
+  const { stable, role } = castLayerState<RaftState>(state);
   if (role !== 'leader' && stable.currentTerm > 0) stable.currentTerm -= 1;
   handle(state, ctx, key);
 });
@@ -121,10 +121,10 @@ const termNotRaised = wrapTimerHandler('election', (handle) => (state, ctx, key)
 const leaderOverwrites: LayerMutation = (part) => ({
   ...part,
   onRequest: (state: LayerState, op: ClientOperation, ctx) => {
-    const s = castState<RaftState>(state);
-    const last = getLength(s.stable.log);
+    const s = castLayerState<RaftState>(state);
+    const last = getListLength(s.stable.log);
     if (s.role === 'leader' && last > s.commitIndex)
-      s.stable.log = truncate(s.stable.log, last - 1);
+      s.stable.log = truncateList(s.stable.log, last - 1);
     part.onRequest?.(state, op, ctx);
   },
 });

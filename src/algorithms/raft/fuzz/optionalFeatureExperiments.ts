@@ -26,9 +26,9 @@ function createFiveNodeScenario(
 }
 
 function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
-  return { algorithm: 'raft', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
+  return { algorithm: 'raft', properties: SAFETY_PROPERTIES, mustHold: SAFETY_PROPERTIES, ...rest };
 }
 
 function put(atMs: number, node: string, value: string): Command {
@@ -55,7 +55,7 @@ const staleRead = createExperiment({
       get(1500, 'n1'),
       { atMs: 2000, do: 'heal' },
     ]),
-  isSeen: (run) => violatesProperty(run, 'R14'),
+  showsEffect: (run) => violatesProperty(run, 'R14'),
 });
 
 /**
@@ -82,7 +82,7 @@ const leaseDrift = createExperiment({
     ]),
     clocks: createSkewedClocks(isFaulty),
   }),
-  isSeen: (run) => violatesProperty(run, 'R14'),
+  showsEffect: (run) => violatesProperty(run, 'R14'),
 });
 
 const termInflation = createExperiment({
@@ -94,7 +94,7 @@ const termInflation = createExperiment({
       { atMs: [200, 300], do: 'partition', groups: [['n2'], ['rest']] },
       { atMs: 1300, do: 'heal' },
     ]),
-  isSeen: (run) => countStepDowns(run, 1_300_000) > 0,
+  showsEffect: (run) => countStepDowns(run, 1_300_000) > 0,
 });
 
 const livelock = createExperiment({
@@ -105,7 +105,7 @@ const livelock = createExperiment({
     createFiveNodeScenario(seed, { preVote: !isFaulty, checkQuorum: !isFaulty }, [
       { atMs: [200, 300], do: 'cut', from: ['n1', 'n3', 'n4', 'n5'], to: 'n2', oneWay: true },
     ]),
-  isSeen: (run) => countStepDowns(run) > 2,
+  showsEffect: (run) => countStepDowns(run) > 2,
 });
 
 const leaderCannotReceive = createExperiment({
@@ -117,10 +117,10 @@ const leaderCannotReceive = createExperiment({
       { atMs: [200, 300], do: 'cut', from: ['n2', 'n3', 'n4', 'n5'], to: 'n1', oneWay: true },
       put(500, 'n1', 'lost'),
     ]),
-  isSeen: (run) => getSelfDeclaredLeaders(run).join() === 'n1',
+  showsEffect: (run) => getSelfDeclaredLeaders(run).join() === 'n1',
 });
 
-export const optionalFeatureExperiments: readonly FaultExperiment[] = [
+export const optionalFeatureFaultExperiments: readonly FaultExperiment[] = [
   staleRead,
   leaseDrift,
   termInflation,

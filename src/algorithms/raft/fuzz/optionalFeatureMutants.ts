@@ -3,23 +3,23 @@
  * machine. Random trials rarely expose read bugs, so the fault experiments and the R14 tests cover
  * those.
  */
-import type { RaftTransition, getHandledMessage } from '../properties/stateAccessors';
-import { withSmallerQuorum } from './membershipMutants';
+import type { RaftNodeTransition, getHandledMessage } from '../properties/stateAccessors';
+import { smallerQuorumMutation } from './membershipMutants';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
-  castState,
+  castLayerState,
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-type RaftState = RaftTransition['after'];
+type RaftState = RaftNodeTransition['after'];
 type PreVote = NonNullable<ReturnType<typeof getHandledMessage<'PreVote'>>>;
 
 const createMutant = createMutantFactory('raft');
 
 const adoptsPreVoteTerm = wrapMessageHandler('PreVote', (handle) => (state, m, ctx) => {
-  const { stable } = castState<RaftState>(state);
+  const { stable } = castLayerState<RaftState>(state);
   const { term } = m as PreVote;
   handle(state, m, ctx);
   if (term <= stable.currentTerm) return;
@@ -28,16 +28,16 @@ const adoptsPreVoteTerm = wrapMessageHandler('PreVote', (handle) => (state, m, c
   ctx.persist();
 });
 
-const preVoteOffByOne = wrapMessageHandler('PreVoteReply', withSmallerQuorum);
+const preVoteOffByOne = wrapMessageHandler('PreVoteReply', smallerQuorumMutation);
 
 const quorumNotChecked = wrapTimerHandler('quorum', (handle) => (state, ctx, key) => {
-  const s = castState<RaftState>(state);
+  const s = castLayerState<RaftState>(state);
   s.active = Object.fromEntries(ctx.peers.map((peer) => [peer, true]));
   handle(state, ctx, key);
 });
 
 const notApplied = wrapMessageHandler('AppendEntries', (handle) => (state, m, ctx) => {
-  const s = castState<RaftState>(state);
+  const s = castLayerState<RaftState>(state);
   const { machine } = s;
   handle(state, m, ctx);
   if (Object.keys(machine).length > 0) s.machine = machine;

@@ -2,8 +2,8 @@
  * Status captions for unusual conditions while Raft has a leader, such as a lost entry, a
  * membership change or a lagging log.
  */
-import type { NodeId, Phrase, WorldView } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
+import type { NodeId, TranslatablePhrase, WorldView } from '../../../engine/protocol';
+import { getOwnProperty } from '../../../lib/getOwn';
 import { getLastLogIndex, getLastLogTerm } from '../protocol/log';
 import { isClusterMember, isVoter } from '../protocol/membership';
 import { knowsCommitIndex } from '../protocol/reads';
@@ -35,11 +35,11 @@ export const clusterStatusTexts = {
     '{{leader}} is the leader. {{node}} is not a member of the cluster, so it does not vote.',
 };
 
-export function describeClusterStatus(world: WorldView, leader: NodeId): Phrase | null {
+export function describeClusterStatus(world: WorldView, leader: NodeId): TranslatablePhrase | null {
   const getState = (id: NodeId): RaftState => world.node(id).state as RaftState;
   const state = getState(leader);
   const { members, stable, matchIndex } = state;
-  const createPhrase = (key: string, values = {}): Phrase => ({
+  const createPhrase = (key: string, values = {}): TranslatablePhrase => ({
     key: `under.${key}`,
     values: { leader, ...values },
   });
@@ -59,7 +59,7 @@ export function describeClusterStatus(world: WorldView, leader: NodeId): Phrase 
     const last = getLastLogIndex(log);
     // In a later term, another leader may have overwritten the entries.
     const hasLostEntries =
-      (getOwn(matchIndex, node) ?? 0) > last && currentTerm <= stable.currentTerm;
+      (getOwnProperty(matchIndex, node) ?? 0) > last && currentTerm <= stable.currentTerm;
     if (world.node(node).up && hasLostEntries) return createPhrase('wiped', { node });
     const count = getLastLogIndex(stable.log) - last;
     const isCompacted = (stable.snapshot?.index ?? 0) > last;

@@ -1,18 +1,18 @@
 /** Rules, captions and message styles for startup, terms and voting (Raft §5.1, §5.2, §5.4.1). */
-import type { Presentation, ConditionValues } from '../../../engine/protocol';
-import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
-import { getOwn } from '../../../lib/getOwn';
+import type { Presentation, RuleConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
+import { getOwnProperty } from '../../../lib/getOwn';
 import { getLastLogIndex } from '../protocol/log';
 import type { RaftParams, RaftState, RequestVoteReply } from '../protocol/types';
 
 const FIGURE_2 = 'Raft, Figure 2';
 
-type RaftRuleStep = RuleContext<RaftState, RaftParams>;
+type RaftRuleStep = RuleCaptionContext<RaftState, RaftParams>;
 
 /**
  * Returns the role that a server leaves in this step, or `follower` if its role does not change.
  */
-export function getAbandonedRole({ before, after }: RaftRuleStep): RaftState['role'] {
+export function getRoleLeftInStep({ before, after }: RaftRuleStep): RaftState['role'] {
   return before.role === after.role ? 'follower' : before.role;
 }
 
@@ -27,8 +27,8 @@ const onStart = { group: 'On start' };
  * A higher term gets its own caption only when no other rule describes the step: when it arrives in
  * a reply, or makes a candidate or leader follow another server.
  */
-function describeTermChange(ruleStep: RaftRuleStep): ConditionValues {
-  const role = getAbandonedRole(ruleStep);
+function describeTermChange(ruleStep: RaftRuleStep): RuleConditionValues {
+  const role = getRoleLeftInStep(ruleStep);
   const type = ruleStep.step.message?.type;
   if (type === 'RequestVote' || type === 'TimeoutNow') return { news: 'none' };
   if (type !== 'AppendEntries') return { news: role };
@@ -127,7 +127,7 @@ const TIMER_TOLERANCE_US = 10;
  * Caption values for how long the server waited, and whether its timer fired early, on time or
  * late.
  */
-function describeElectionTimeout({ step, before, after }: RaftRuleStep): ConditionValues {
+function describeElectionTimeout({ step, before, after }: RaftRuleStep): RuleConditionValues {
   const waitedUs = after.waitingSinceUs - before.waitingSinceUs;
   const waitedMs = Math.round(waitedUs / 1000);
   // The timer fires early if the user fired it manually or the scenario randomized the first timer.
@@ -188,11 +188,11 @@ const onVote = { group: 'On RequestVote' };
  * Classifies a granted vote: a first vote, a repeated vote, a vote by a former candidate or leader,
  * or one that waits for a disk write.
  */
-function describeGrantedVote(ruleStep: RaftRuleStep): ConditionValues {
+function describeGrantedVote(ruleStep: RaftRuleStep): RuleConditionValues {
   const { currentTerm, votedFor } = ruleStep.before.stable;
   const { term, candidate } = ruleStep.message;
   if (currentTerm === term && votedFor === candidate) return { how: 'again' };
-  const role = getAbandonedRole(ruleStep);
+  const role = getRoleLeftInStep(ruleStep);
   if (role === 'leader' || role === 'candidate') return { how: role };
   return { how: isWriting(ruleStep) ? 'written' : 'first' };
 }
@@ -220,7 +220,7 @@ const votingRules = {
       other:
         "{{node}} rejects {{from}}'s vote request because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
     },
-    getValues: (ruleStep) => ({ role: getAbandonedRole(ruleStep) }),
+    getValues: (ruleStep) => ({ role: getRoleLeftInStep(ruleStep) }),
   },
   RV3: {
     ...onVote,
@@ -261,16 +261,16 @@ const votingRules = {
 /**
  * Caption values for a vote count. A joint configuration counts the old and new voters separately.
  */
-export function describeVoteCount({ after, before, step, values }: RaftRuleStep): ConditionValues {
+export function describeVoteCount({ after, before, step, values }: RaftRuleStep): RuleConditionValues {
   const { members } = after;
   const { granted } = values;
   if (members.old === null) return { how: String(granted) };
   const votes = {
     ...before.votes,
-    [step.from ?? '']: getOwn(before.votes, step.from ?? '') ?? granted,
+    [step.from ?? '']: getOwnProperty(before.votes, step.from ?? '') ?? granted,
   };
   const yes = (group: readonly string[]): number =>
-    group.filter((id) => getOwn(votes, id) === true).length;
+    group.filter((id) => getOwnProperty(votes, id) === true).length;
   return {
     how: 'joint',
     oldYes: yes(members.old),

@@ -1,17 +1,17 @@
 /** Rules, captions and UI text for membership changes (Raft §6; thesis, chapter 4). */
-import type { ConditionValues } from '../../../engine/protocol';
-import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
+import type { RuleConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const onChange = { group: 'On a membership change request' };
 const onCommit = { group: 'When a configuration is committed' };
 
-type RaftRuleStep = RuleContext<RaftState, RaftParams>;
+type RaftRuleStep = RuleCaptionContext<RaftState, RaftParams>;
 
 const getMajority = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
 
 /** Caption values that describe the voters after a step. */
-function getVoterValues({ after }: RaftRuleStep): ConditionValues {
+function getVoterValues({ after }: RaftRuleStep): RuleConditionValues {
   const { voters: now, old } = after.members;
   return {
     members: now.join(', '),
@@ -25,7 +25,7 @@ function getVoterValues({ after }: RaftRuleStep): ConditionValues {
  * Classifies a membership change for its caption, and names the affected server if there is exactly
  * one.
  */
-function describeMembershipChange({ before, after }: RaftRuleStep): ConditionValues {
+function describeMembershipChange({ before, after }: RaftRuleStep): RuleConditionValues {
   const { members: previous } = before;
   const { members: current } = after;
   if (current.old !== null) return { what: 'joint' };

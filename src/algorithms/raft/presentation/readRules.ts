@@ -1,6 +1,6 @@
 /** Rules, captions and UI text for client reads (Raft §8; thesis §6.4). */
-import type { ConditionValues } from '../../../engine/protocol';
-import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
+import type { RuleConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const onRead = { group: 'On a read request', source: 'Raft thesis §6.4' };
@@ -9,12 +9,12 @@ const onRead = { group: 'On a read request', source: 'Raft thesis §6.4' };
  * Returns the key and value of the most recently served read. The value is null if the key was not
  * found.
  */
-function getLastReadValues({ after }: RuleContext<RaftState, RaftParams>): ConditionValues {
+function getLastReadValues({ after }: RuleCaptionContext<RaftState, RaftParams>): RuleConditionValues {
   const { key = '', value = null } = after.answered.at(-1) ?? {};
   return { key, value };
 }
 
-export const readRules = {
+export const clientReadRules = {
   RD1: {
     ...onRead,
     source: 'the stale reads that Raft §8 warns about',
@@ -76,7 +76,7 @@ export const readRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const readTexts = {
+export const clientReadTexts = {
   'param.reads.label': 'Reads are served by',
   'param.reads':
     'How reads are served: through the log (log), by any node (local), by any node that believes it is the leader (leader), or by a leader that has confirmed its leadership (lease, readIndex).',

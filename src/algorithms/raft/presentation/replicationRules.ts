@@ -1,8 +1,8 @@
 /** Rules, captions and message styles for log replication (Raft §5.3, §5.4.2, §8). */
-import type { AnyMessage, Presentation, ConditionValues } from '../../../engine/protocol';
-import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
-import { getOwn } from '../../../lib/getOwn';
-import { mayPredateRemoval } from '../protocol/peerProgress';
+import type { AnyMessage, Presentation, RuleConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { mayAckPredatePeerRemoval } from '../protocol/peerProgress';
 import type { AppendEntries, AppendEntriesReply, RaftParams, RaftState } from '../protocol/types';
 
 const FIGURE_2 = 'Raft, Figure 2';
@@ -120,21 +120,21 @@ const followerRules = {
 
 const onReply = { group: 'On AppendEntriesReply', source: 'Raft §5.3' };
 
-type RaftRuleStep = RuleContext<RaftState, RaftParams>;
+type RaftRuleStep = RuleCaptionContext<RaftState, RaftParams>;
 
-function describeAcknowledgment({ step, before, message }: RaftRuleStep): ConditionValues {
+function describeAcknowledgment({ step, before, message }: RaftRuleStep): RuleConditionValues {
   const index = Number(message['matchIndex']);
   const sendsMore = step.effects.some((effect) => effect.do === 'send');
   const from = step.from ?? '';
-  const isAhead = index > (getOwn(before.matchIndex, from) ?? 0);
-  const isNews = isAhead && !mayPredateRemoval(before, from, index);
+  const isAhead = index > (getOwnProperty(before.matchIndex, from) ?? 0);
+  const isNews = isAhead && !mayAckPredatePeerRemoval(before, from, index);
   return { index, what: sendsMore ? 'rest' : isNews ? 'news' : 'nothing' };
 }
 
-function describeRejection({ step, before, after }: RaftRuleStep): ConditionValues {
+function describeRejection({ step, before, after }: RaftRuleStep): RuleConditionValues {
   const from = step.from ?? '';
-  const next = getOwn(after.nextIndex, from) ?? 0;
-  return { next, isLate: next === getOwn(before.nextIndex, from) };
+  const next = getOwnProperty(after.nextIndex, from) ?? 0;
+  return { next, isLate: next === getOwnProperty(before.nextIndex, from) };
 }
 
 const onCommit = { group: 'Commit' };

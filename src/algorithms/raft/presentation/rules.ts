@@ -7,21 +7,21 @@ import { membershipRules } from './membershipRules';
 import { checkQuorumAndLeaseRules } from './checkQuorumRules';
 import { electionRules } from './electionRules';
 import { preVoteRules } from './preVoteRules';
-import { readRules } from './readRules';
+import { clientReadRules } from './readRules';
 import { replicationRules } from './replicationRules';
 import { snapshotRules } from './snapshotRules';
-import { transferRules } from './transferRules';
+import { leadershipTransferRules } from './transferRules';
 
-export const ruleTable = {
+export const raftRuleTable = {
   ...electionRules,
   ...replicationRules,
   ...preVoteRules,
   ...checkQuorumAndLeaseRules,
-  ...readRules,
-  ...transferRules,
+  ...clientReadRules,
+  ...leadershipTransferRules,
   ...membershipRules,
   ...snapshotRules,
 };
-export type RaftRule = keyof typeof ruleTable;
+export type RaftRuleId = keyof typeof raftRuleTable;
 
-export const pseudocodeRules = buildPseudocode(ruleTable);
+export const pseudocodeRules = buildPseudocode(raftRuleTable);

@@ -7,11 +7,11 @@ import { membershipTexts } from './membershipRules';
 import { checkQuorumAndLeaseTexts } from './checkQuorumRules';
 import { electionTexts } from './electionRules';
 import { preVoteTexts } from './preVoteRules';
-import { readTexts } from './readRules';
+import { clientReadTexts } from './readRules';
 import { replicationTexts } from './replicationRules';
-import { ruleTable } from './rules';
+import { raftRuleTable } from './rules';
 import { snapshotTexts } from './snapshotRules';
-import { transferTexts } from './transferRules';
+import { leadershipTransferTexts } from './transferRules';
 
 const clusterViewTexts = {
   'role.follower': 'follower',
@@ -97,9 +97,9 @@ export const englishTexts: { readonly [key: string]: string } = {
   ...replicationTexts,
   ...preVoteTexts,
   ...checkQuorumAndLeaseTexts,
-  ...readTexts,
-  ...transferTexts,
+  ...clientReadTexts,
+  ...leadershipTransferTexts,
   ...membershipTexts,
   ...snapshotTexts,
-  ...buildCaptionTexts(ruleTable),
+  ...buildCaptionTexts(raftRuleTable),
 };

@@ -6,7 +6,7 @@ import type { RaftParams, RaftState } from '../protocol/types';
 const onTransfer = { group: 'Leadership transfer', source: 'Raft thesis §3.10' };
 const onTimeoutNow = { group: 'On TimeoutNow' };
 
-export const transferRules = {
+export const leadershipTransferRules = {
   TL1: {
     ...onTransfer,
     source: 'etcd-io/raft',
@@ -78,7 +78,7 @@ export const transferRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const transferMessageStyles: Presentation['messages'] = {
+export const leadershipTransferMessageStyles: Presentation['messages'] = {
   TimeoutNow: () => ({
     word: 'word.timeoutNow',
     initial: 'TN',
@@ -87,7 +87,7 @@ export const transferMessageStyles: Presentation['messages'] = {
   }),
 };
 
-export const transferTexts = {
+export const leadershipTransferTexts = {
   'wait.transfer': 'transfer timer',
   'until.transfer': 'leadership transfer timeout',
   'word.timeoutNow': 'Take over',

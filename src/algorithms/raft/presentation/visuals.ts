@@ -7,27 +7,27 @@ import type {
   Presentation,
   Json,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
   Micros,
-  ConditionValues,
+  RuleConditionValues,
   WorldView,
 } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
-import { getItem } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { getListItem } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import { buildCaptionFunctions } from '../../../sdk/ruleTable';
-import type { RuleContext } from '../../../sdk/ruleTable';
-import { wipesLog } from '../../shared/stepPredicates';
-import { getCurrentMembers } from '../protocol/authority';
+import type { RuleCaptionContext } from '../../../sdk/ruleTable';
+import { didStepWipeLog } from '../../shared/stepPredicates';
+import { getCurrentClusterConfiguration } from '../protocol/authority';
 import { getLastLogIndex } from '../protocol/log';
 import { isVoter } from '../protocol/membership';
 import { electionMessageStyles } from './electionRules';
 import { preVoteMessageStyles } from './preVoteRules';
 import { isHeartbeat, replicationMessageStyles } from './replicationRules';
-import { ruleTable } from './rules';
+import { raftRuleTable } from './rules';
 import { snapshotMessageStyles } from './snapshotRules';
-import { transferMessageStyles } from './transferRules';
+import { leadershipTransferMessageStyles } from './transferRules';
 import { englishTexts } from './texts';
 import { describeClusterStatus, clusterStatusTexts } from './clusterStatus';
 import type {
@@ -56,9 +56,9 @@ function isRoutine(message: AnyMessage): boolean {
  * configuration, the ring shows the group that needs more votes, and both counts appear beside the
  * node's name.
  */
-function getVoteDecorations({ members, votes: given, role }: RaftState): readonly Decoration[] {
+function getVoteDecorations({ members, votes: given, role }: RaftState): readonly NodeDecoration[] {
   const { voters, old } = members;
-  const isYes = (node: NodeId): boolean => getOwn(given, node) === true;
+  const isYes = (node: NodeId): boolean => getOwnProperty(given, node) === true;
   const both = [voters, old ?? voters].map((group) => ({
     group,
     yes: group.filter(isYes).length,
@@ -66,11 +66,11 @@ function getVoteDecorations({ members, votes: given, role }: RaftState): readonl
   }));
   const [now, before] = both as [(typeof both)[0], (typeof both)[0]];
   const { group, notch } = before.yes - before.notch < now.yes - now.notch ? before : now;
-  const ring: Decoration = {
+  const ring: NodeDecoration = {
     kind: 'voters',
     notch,
     voters: group.map((node) => {
-      const vote = getOwn(given, node);
+      const vote = getOwnProperty(given, node);
       return { node, vote: vote === undefined ? 'pending' : vote ? 'yes' : 'no' };
     }),
     ...(role === 'precandidate' ? { label: 'mark.preVotes' } : { areVotes: true }),
@@ -92,12 +92,12 @@ function getMembershipDecorations(
   world: WorldView,
   node: NodeId,
   { members: own }: RaftState,
-): readonly Decoration[] {
+): readonly NodeDecoration[] {
   const { leader } = world.node(node).belief;
   const followsLeader = leader !== null && world.node(leader).belief.leader === leader;
   const clusterMembers = followsLeader
     ? (world.node(leader).state as RaftState).members
-    : getCurrentMembers(world);
+    : getCurrentClusterConfiguration(world);
   const members =
     clusterMembers === null || own.index > clusterMembers.index ? own : clusterMembers;
   if (isVoter(members, node)) return [];
@@ -116,7 +116,7 @@ function getMembershipDecorations(
 const hasMemberStatus =
   (...statuses: readonly ('voter' | 'learner' | 'outside')[]) =>
   (world: WorldView, node: NodeId): boolean => {
-    const members = getCurrentMembers(world);
+    const members = getCurrentClusterConfiguration(world);
     if (members === null) return false;
     const now = isVoter(members, node)
       ? 'voter'
@@ -130,13 +130,13 @@ const hasMemberStatus =
  * The lease arc runs on the leader's own clock. A full ring is the time that was left at the last
  * renewal.
  */
-function getLeaseDecoration(s: RaftState, node: NodeId): Decoration {
+function getLeaseDecoration(s: RaftState, node: NodeId): NodeDecoration {
   const until = { untilUs: s.leaseUntilUs, clock: node };
   return { kind: 'arc', until, wholeUs: s.leaseLengthUs, label: 'mark.lease' };
 }
 
 /** Shows the most recent log entries. */
-function getLogDecoration(s: RaftState): Decoration {
+function getLogDecoration(s: RaftState): NodeDecoration {
   const { log } = s.stable;
   const from = Math.max(
     0,
@@ -144,13 +144,13 @@ function getLogDecoration(s: RaftState): Decoration {
     (s.stable.snapshot?.index ?? 0) - 1,
   );
   const shown: number[] = [];
-  for (let i = from; i < getLastLogIndex(log); i++) shown.push(getItem(log, i)?.term ?? 0);
+  for (let i = from; i < getLastLogIndex(log); i++) shown.push(getListItem(log, i)?.term ?? 0);
   return { kind: 'log', first: from + 1, cells: shown, committed: s.commitIndex };
 }
 
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
   const s = state as RaftState;
-  const decorations: Decoration[] = [];
+  const decorations: NodeDecoration[] = [];
   if (s.role === 'candidate' || s.role === 'precandidate')
     decorations.push(...getVoteDecorations(s));
   if (s.role === 'leader' && s.leaseUntilUs > 0) decorations.push(getLeaseDecoration(s, node));
@@ -201,7 +201,7 @@ function formatLog(log: RaftLog): Json {
   const from = Math.max(0, getLastLogIndex(log) - MAX_LISTED_ENTRIES);
   const lines: string[] = from > 0 ? [`... ${from} more`] : [];
   for (let i = from; i < getLastLogIndex(log); i++) {
-    const entry = getItem(log, i);
+    const entry = getListItem(log, i);
     if (entry !== undefined) lines.push(`${i + 1}: ${formatEntry(entry)} (term ${entry.term})`);
   }
   return lines;
@@ -256,7 +256,7 @@ function getVariables(state: LayerState): ReturnType<Presentation['variables']> 
 }
 
 /** Placeholder values available to every caption. */
-function getCommonCaptionValues({ after }: RuleContext<RaftState, RaftParams>): ConditionValues {
+function getCommonCaptionValues({ after }: RuleCaptionContext<RaftState, RaftParams>): RuleConditionValues {
   const { voters, old } = after.members;
   return {
     term: after.stable.currentTerm,
@@ -279,7 +279,7 @@ export const presentation: Presentation = {
     ...electionMessageStyles,
     ...replicationMessageStyles,
     ...preVoteMessageStyles,
-    ...transferMessageStyles,
+    ...leadershipTransferMessageStyles,
     ...snapshotMessageStyles,
   },
   routine: isRoutine,
@@ -307,7 +307,7 @@ export const presentation: Presentation = {
     change: () => false,
   },
   badge: (state) => ({ word: 'badge.term', value: (state as RaftState).stable.currentTerm }),
-  sentences: buildCaptionFunctions(ruleTable, getCommonCaptionValues),
+  sentences: buildCaptionFunctions(raftRuleTable, getCommonCaptionValues),
   variables: getVariables,
   keyVariables: ['votedFor'],
   decorations: getDecorations,
@@ -321,7 +321,7 @@ export const presentation: Presentation = {
       'about.differs.wipe',
     ],
   },
-  deviations: [{ key: 'about.differs.wipe', appliesTo: wipesLog }],
+  deviations: [{ key: 'about.differs.wipe', appliesTo: didStepWipeLog }],
   layout: 'circle',
   texts: { en: { ...englishTexts, ...clusterStatusTexts } },
 };

@@ -12,27 +12,27 @@ import {
   createStatefulChecker,
   createStatelessChecker,
 } from '../../../properties/rewindable';
-import { isAfterCommit } from '../../../properties/leaderCompleteness';
-import type { Commit, Leadership } from '../../../properties/leaderCompleteness';
+import { isLeaderElectedAfterCommit } from '../../../properties/leaderCompleteness';
+import type { CommitRecord, LeaderTermRecord } from '../../../properties/leaderCompleteness';
 import type { Violation, Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
-import { isEventful } from './subscription';
+import { SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { isMoreThanIdleHeartbeat } from './subscription';
 import {
   getLogEntry,
-  hasEntry,
-  isCompacted,
+  hasLogEntry,
+  isLogEntryCompacted,
   isMajority,
-  getNewLeader,
+  getNewLeaderTransition,
   getDurableState,
-  isSameEntry,
-  countQuorum,
-  getRaftTransition,
+  isSameLogEntry,
+  countQuorumProgress,
+  getRaftNodeTransition,
 } from './stateAccessors';
-import type { RaftTransition } from './stateAccessors';
+import type { RaftNodeTransition } from './stateAccessors';
 
 /** Returns the leader's transition if it advances its commit index in this step, otherwise null. */
-function getCommittingLeader(step: Step): RaftTransition | null {
-  const transition = getRaftTransition(step);
+function getCommittingLeader(step: Step): RaftNodeTransition | null {
+  const transition = getRaftNodeTransition(step);
   if (transition === null || transition.after.role !== 'leader') return null;
   return transition.after.commitIndex > transition.before.commitIndex ? transition : null;
 }
@@ -45,12 +45,12 @@ function isLeading({ world }: Step, node: NodeId): boolean {
 /**
  * The last entry committed by the leader of a term. Log Matching (R3) covers the entries before it.
  */
-interface CommittedEntry extends Commit {
+interface CommittedEntry extends CommitRecord {
   readonly index: number;
   readonly entry: LogEntry;
 }
 
-interface LeadershipWithLog extends Leadership {
+interface LeadershipWithLog extends LeaderTermRecord {
   /** The leader's log at the time of its election. A leader never loses an entry (R2). */
   readonly log: RaftLog;
 }
@@ -63,10 +63,10 @@ export const leaderCompletenessProperty: Property = {
   id: 'R4',
   kind: 'MUST',
   claim: 'Leader Completeness: a committed entry is present in the log of every later leader.',
-  assumes: SAFETY_ASSUMPTIONS,
+  assumes: SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 3: Leader Completeness',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: () => {
     const commits = createRewindableList<CommittedEntry>();
     const leaders = createRewindableList<LeadershipWithLog>();
@@ -84,13 +84,13 @@ export const leaderCompletenessProperty: Property = {
       leadership: LeadershipWithLog,
       committed: CommittedEntry,
     ): Violation | null => {
-      if (hasEntry(leadership.log, committed.index, committed.entry)) return null;
+      if (hasLogEntry(leadership.log, committed.index, committed.entry)) return null;
       const what = `entry ${committed.index} from term ${committed.entry.term}`;
       const why = `${leadership.node} became the leader of term ${leadership.term} without ${what}, which was committed in term ${committed.by.term}`;
       return createViolation(step, why, [leadership.node]);
     };
 
-    const checkElection = (step: Step, { node, after }: RaftTransition): Violation | null => {
+    const checkElection = (step: Step, { node, after }: RaftNodeTransition): Violation | null => {
       const { currentTerm: term, log } = after.stable;
       const electedEvent = step.event.number;
       const campaignEvent = campaigns.get(node) ?? electedEvent;
@@ -100,10 +100,10 @@ export const leaderCompletenessProperty: Property = {
       if (leadership.term > (greatest.get('term') ?? 0)) greatest.set('term', leadership.term);
       const highestCommit = commits.items[greatest.get('commit') ?? 0];
       if (highestCommit === undefined) return null;
-      if (isAfterCommit(leadership, highestCommit, true))
+      if (isLeaderElectedAfterCommit(leadership, highestCommit, true))
         return checkHasEntry(step, leadership, highestCommit);
       for (const committed of commits.items) {
-        const violation = isAfterCommit(leadership, committed, true)
+        const violation = isLeaderElectedAfterCommit(leadership, committed, true)
           ? checkHasEntry(step, leadership, committed)
           : null;
         if (violation !== null) return violation;
@@ -111,7 +111,7 @@ export const leaderCompletenessProperty: Property = {
       return null;
     };
 
-    const checkCommit = (step: Step, { node, after }: RaftTransition): Violation | null => {
+    const checkCommit = (step: Step, { node, after }: RaftNodeTransition): Violation | null => {
       const index = after.commitIndex;
       const entry = getLogEntry(after.stable.log, index);
       const by = latest.get(node);
@@ -125,7 +125,7 @@ export const leaderCompletenessProperty: Property = {
       for (const leadership of leaders.items) {
         const isStillLeading =
           latest.get(leadership.node) === leadership && isLeading(step, leadership.node);
-        const violation = isAfterCommit(leadership, committed, isStillLeading)
+        const violation = isLeaderElectedAfterCommit(leadership, committed, isStillLeading)
           ? checkHasEntry(step, leadership, committed)
           : null;
         if (violation !== null) return violation;
@@ -135,12 +135,12 @@ export const leaderCompletenessProperty: Property = {
 
     return createStatefulChecker([commits, leaders, campaigns, latest, greatest], {
       see: (step) => {
-        const transition = getRaftTransition(step);
+        const transition = getRaftNodeTransition(step);
         if (transition === null) return null;
         const isNewTerm =
           transition.after.stable.currentTerm !== transition.before.stable.currentTerm;
         if (isNewTerm) campaigns.set(transition.node, step.event.number);
-        const leader = getNewLeader(step);
+        const leader = getNewLeaderTransition(step);
         const violation = leader === null ? null : checkElection(step, leader);
         const moved = violation === null ? getCommittingLeader(step) : null;
         return moved === null ? violation : checkCommit(step, moved);
@@ -153,10 +153,10 @@ export const leaderCompletenessProperty: Property = {
  * Returns a key whose value in the state machine does not match the entries applied in this step,
  * or null if all match.
  */
-function findMisappliedKey({ before, after }: RaftTransition): string | null {
+function findMisappliedKey({ before, after }: RaftNodeTransition): string | null {
   if (after.lastApplied <= before.lastApplied) return null;
   // The server installed a snapshot, whose contents R19 checks.
-  if (isCompacted(after.stable.log, before.lastApplied + 1)) return null;
+  if (isLogEntryCompacted(after.stable.log, before.lastApplied + 1)) return null;
   const expected = new Map<string, string>();
   for (let index = before.lastApplied + 1; index <= after.lastApplied; index++) {
     const command = getLogEntry(after.stable.log, index)?.command ?? null;
@@ -172,10 +172,10 @@ export const stateMachineSafetyProperty: Property = {
   id: 'R5',
   kind: 'MUST',
   claim: 'State Machine Safety: all servers apply the same commands in the same order.',
-  assumes: SAFETY_ASSUMPTIONS,
+  assumes: SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 3: State Machine Safety',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: () => {
     const applied = createRewindableMap<
       number,
@@ -183,7 +183,7 @@ export const stateMachineSafetyProperty: Property = {
     >();
     return createStatefulChecker([applied], {
       see: (step) => {
-        const transition = getRaftTransition(step);
+        const transition = getRaftNodeTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const key = findMisappliedKey(transition);
@@ -194,12 +194,12 @@ export const stateMachineSafetyProperty: Property = {
         for (let index = before.lastApplied + 1; index <= after.lastApplied; index++) {
           const entry = getLogEntry(after.stable.log, index);
           if (entry === undefined) {
-            if (isCompacted(after.stable.log, index)) continue;
+            if (isLogEntryCompacted(after.stable.log, index)) continue;
             return null; // An applied index with no log entry is reported by another property (R7), not here.
           }
           const first = applied.get(index);
           if (first === undefined) applied.set(index, { entry, node });
-          else if (!isSameEntry(first.entry, entry)) {
+          else if (!isSameLogEntry(first.entry, entry)) {
             const why = `${node} and ${first.node} applied different commands at index ${index}`;
             return createViolation(step, why, [first.node, node]);
           }
@@ -214,13 +214,13 @@ export const appliesOnlyCommittedProperty: Property = {
   id: 'R7',
   kind: 'MUST',
   claim: 'A server applies only committed entries.',
-  assumes: SAFETY_ASSUMPTIONS,
+  assumes: SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 2: volatile state',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: () =>
     createStatelessChecker((step) => {
-      const transition = getRaftTransition(step);
+      const transition = getRaftNodeTransition(step);
       if (transition === null) return null;
       const { node, before, after } = transition;
       const { commitIndex, lastApplied, stable } = after;
@@ -234,13 +234,13 @@ export const appliesOnlyCommittedProperty: Property = {
     }),
 };
 
-export const commitsOwnTermProperty: Property = {
+export const commitsOnlyOwnTermProperty: Property = {
   id: 'R8',
   kind: 'MUST',
   claim: 'A leader never commits an entry from an earlier term by counting replicas.',
   assumes: '',
   source: 'Raft §5.4.2, Figure 8',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: () =>
     createStatelessChecker((step) => {
       const transition = getCommittingLeader(step);
@@ -257,10 +257,10 @@ export const durableCommitProperty: Property = {
   id: 'R9',
   kind: 'MUST',
   claim: 'A leader commits an entry only when a majority has it on disk.',
-  assumes: SAFETY_ASSUMPTIONS,
+  assumes: SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft §5.3; thesis §10.2.1',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: (run) =>
     createStatelessChecker((step) => {
       const transition = getCommittingLeader(step);
@@ -268,16 +268,16 @@ export const durableCommitProperty: Property = {
       const index = transition.after.commitIndex;
       const entry = getLogEntry(transition.after.stable.log, index);
       const holders = run.candidates.filter((node) =>
-        hasEntry(getDurableState(step, node).log, index, entry),
+        hasLogEntry(getDurableState(step, node).log, index, entry),
       );
       if (!holders.includes(transition.node)) {
         const why = `${transition.node} committed entry ${index} before writing it to its own disk`;
         return createViolation(step, why, [transition.node]);
       }
-      const quorum = countQuorum(transition.after.members, holders);
+      const quorum = countQuorumProgress(transition.after.members, holders);
       // The commit may have let the leader append the next configuration in the same step, so
       // accept either configuration.
-      if (isMajority(quorum) || isMajority(countQuorum(transition.before.members, holders)))
+      if (isMajority(quorum) || isMajority(countQuorumProgress(transition.before.members, holders)))
         return null;
       const why = `${transition.node} committed entry ${index}, which is on only ${quorum.have} of ${quorum.voters} disks`;
       return createViolation(step, why, [transition.node]);

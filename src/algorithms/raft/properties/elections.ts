@@ -9,32 +9,32 @@ import {
   createStatefulChecker,
 } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
-import { isEventful } from './subscription';
+import { SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { isMoreThanIdleHeartbeat } from './subscription';
 import {
   getHandledMessage,
   isMajority,
-  getNewLeader,
+  getNewLeaderTransition,
   getDurableState,
   getSentMessages,
-  countQuorum,
-  getRaftTransition,
+  countQuorumProgress,
+  getRaftNodeTransition,
 } from './stateAccessors';
-import type { RaftTransition } from './stateAccessors';
+import type { RaftNodeTransition } from './stateAccessors';
 
 export const electionSafetyProperty: Property = {
   id: 'R1',
   kind: 'MUST',
   claim: 'Election Safety: at most one leader is elected in each term.',
-  assumes: SAFETY_ASSUMPTIONS,
+  assumes: SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 3: Election Safety',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: () => {
     const leaderOf = createRewindableMap<number, NodeId>();
     return createStatefulChecker([leaderOf], {
       see: (step) => {
-        const leader = getNewLeader(step);
+        const leader = getNewLeaderTransition(step);
         if (leader === null) return null;
         const term = leader.after.stable.currentTerm;
         const first = leaderOf.get(term);
@@ -51,10 +51,10 @@ export const oneVotePerTermProperty: Property = {
   id: 'R6',
   kind: 'MUST',
   claim: 'A node votes for at most one candidate per term, even if it crashes.',
-  assumes: SAFETY_ASSUMPTIONS,
+  assumes: SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft §5.1, §5.2, Figure 2: persistent state',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: () => {
     /** For each server, the highest term that it has persisted or used in a vote reply. */
     const durableTerms = createRewindableMap<NodeId, number>();
@@ -63,7 +63,7 @@ export const oneVotePerTermProperty: Property = {
     /** The contents of each disk at the last check. */
     const disks = createRewindableMap<NodeId, object>();
 
-    const checkTerm = (step: Step, { node, before, after }: RaftTransition): Violation | null => {
+    const checkTerm = (step: Step, { node, before, after }: RaftNodeTransition): Violation | null => {
       const term = after.stable.currentTerm;
       const durableTerm = durableTerms.get(node) ?? 0;
       const minTerm = Math.max(durableTerm, before.stable.currentTerm);
@@ -93,7 +93,7 @@ export const oneVotePerTermProperty: Property = {
 
     return createStatefulChecker([durableTerms, votes, disks], {
       see: (step) => {
-        const transition = getRaftTransition(step);
+        const transition = getRaftNodeTransition(step);
         if (transition === null) return null;
         const termViolation = checkTerm(step, transition);
         if (termViolation !== null) return termViolation;
@@ -130,11 +130,11 @@ export const electionRestrictionProperty: Property = {
     'Election restriction: every leader is elected by a majority of voters whose logs are no more up-to-date than its own.',
   assumes: '',
   source: 'Raft §5.2, §5.4.1',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: (run) => {
     const granted = createRewindableMap<string, boolean>();
 
-    const checkVote = (step: Step, { node, before, after }: RaftTransition): Violation | null => {
+    const checkVote = (step: Step, { node, before, after }: RaftNodeTransition): Violation | null => {
       const request = getHandledMessage(step, 'RequestVote');
       if (request === null || after.stable.votedFor !== request.candidate) return null;
       const isNew =
@@ -151,7 +151,7 @@ export const electionRestrictionProperty: Property = {
     };
 
     const checkLeader = (step: Step): Violation | null => {
-      const leader = getNewLeader(step);
+      const leader = getNewLeaderTransition(step);
       if (leader === null || step.event.kind === 'start') return null;
       const term = leader.after.stable.currentTerm;
       const own = getDurableState(step, leader.node);
@@ -159,7 +159,7 @@ export const electionRestrictionProperty: Property = {
       const yes = run.candidates.filter((voter) =>
         voter === leader.node ? votedForSelf : granted.get(`${term} ${voter} ${leader.node}`),
       );
-      const quorum = countQuorum(leader.after.members, yes);
+      const quorum = countQuorumProgress(leader.after.members, yes);
       if (isMajority(quorum)) return null;
       const why = `${leader.node} became the leader of term ${term} with only ${quorum.have} of ${quorum.voters} votes`;
       return createViolation(step, why, [leader.node]);
@@ -167,7 +167,7 @@ export const electionRestrictionProperty: Property = {
 
     return createStatefulChecker([granted], {
       see: (step) => {
-        const transition = getRaftTransition(step);
+        const transition = getRaftNodeTransition(step);
         if (transition === null) return null;
         for (const { to, message } of getSentMessages(step, 'RequestVoteReply')) {
           if (message.granted) granted.set(`${message.term} ${transition.node} ${to}`, true);

@@ -3,7 +3,7 @@
  * messages and do not depend on the handlers.
  */
 import {
-  commitsOwnTermProperty,
+  commitsOnlyOwnTermProperty,
   durableCommitProperty,
   leaderCompletenessProperty,
   appliesOnlyCommittedProperty,
@@ -15,7 +15,7 @@ import {
   electionSafetyProperty,
   oneVotePerTermProperty,
 } from './elections';
-import { livenessProperty } from './liveness';
+import { raftLivenessProperty } from './liveness';
 import { leaderAppendOnlyProperty, logMatchingProperty } from './logs';
 import { safeMembershipChangeProperty, latestConfigurationProperty } from './membership';
 import { checkQuorumProperty, preVoteProperty } from './preVoteAndCheckQuorum';
@@ -31,10 +31,10 @@ export const properties: readonly Property[] = [
   stateMachineSafetyProperty,
   oneVotePerTermProperty,
   appliesOnlyCommittedProperty,
-  commitsOwnTermProperty,
+  commitsOnlyOwnTermProperty,
   durableCommitProperty,
   electionRestrictionProperty,
-  livenessProperty,
+  raftLivenessProperty,
   messageCountProperty,
   noStaleReadsProperty,
   preVoteProperty,

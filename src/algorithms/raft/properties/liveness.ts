@@ -13,10 +13,10 @@ import {
 } from '../../../properties/rewindable';
 import { findLargestLiveGroup, losesMessage } from '../../../properties/livenessAssumptions';
 import type { RewindableMap } from '../../../properties/rewindable';
-import type { AssumptionStatus, Violation, FaultStats, Property } from '../../../properties/types';
-import { getOwn } from '../../../lib/getOwn';
-import { isEventful } from './subscription';
-import { getNewLeader, getRaftTransition } from './stateAccessors';
+import type { PropertyAssumptionStatus, Violation, FaultStats, Property } from '../../../properties/types';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { isMoreThanIdleHeartbeat } from './subscription';
+import { getNewLeaderTransition, getRaftNodeTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 
 /** A leader must be elected within this many maximum election timeouts. */
@@ -113,7 +113,7 @@ function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: Fa
     const voter = live.find(
       (id) =>
         members.voters.includes(id) &&
-        (getOwn(matchIndex, id) ?? 0) > getState(id).stable.log.length,
+        (getOwnProperty(matchIndex, id) ?? 0) > getState(id).stable.log.length,
     );
     if (voter !== undefined) {
       return `${voter} lost entries that it had acknowledged, and was not removed and added again`;
@@ -136,7 +136,7 @@ function explainManualControl(world: WorldView, faultStats: FaultStats): string 
  * timers, so they need no assumption.
  */
 function explainBrokenTimingAssumption(params: RaftParams, faultStats: FaultStats): string {
-  const { leastUs, mostUs, beatUs } = getEffectiveTimeouts(params);
+  const { leastUs, mostUs, heartbeatUs } = getEffectiveTimeouts(params);
   const delay = faultStats.delayUsMax;
   if (delay * TIMEOUT_MARGIN > leastUs) {
     return 'a message took longer than a tenth of the minimum election timeout';
@@ -144,13 +144,13 @@ function explainBrokenTimingAssumption(params: RaftParams, faultStats: FaultStat
   if (faultStats.writeUsMax * TIMEOUT_MARGIN > leastUs) {
     return 'a disk write took longer than a tenth of the minimum election timeout';
   }
-  if (beatUs * 11 + delay * 20 > leastUs * 10) {
+  if (heartbeatUs * 11 + delay * 20 > leastUs * 10) {
     return 'the heartbeat interval is too long for the minimum election timeout';
   }
   // A lease is about a tenth shorter than the timeout, and the reply that renews it may wait for a
   // disk write.
   const needsQuorumContact = params.leaderLease || params.checkQuorum;
-  if (needsQuorumContact && beatUs * 12 + (delay * 2 + faultStats.writeUsMax) * 12 > leastUs * 10) {
+  if (needsQuorumContact && heartbeatUs * 12 + (delay * 2 + faultStats.writeUsMax) * 12 > leastUs * 10) {
     return 'the heartbeat interval is too long for the lease or the quorum check';
   }
   if (mostUs - leastUs < 5 * delay) {
@@ -170,11 +170,11 @@ function explainBrokenTimingAssumption(params: RaftParams, faultStats: FaultStat
 function getEffectiveTimeouts(params: RaftParams): {
   readonly leastUs: Micros;
   readonly mostUs: Micros;
-  readonly beatUs: Micros;
+  readonly heartbeatUs: Micros;
 } {
   const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, tickUs } = params;
   if (tickUs === null) {
-    return { leastUs: electionTimeoutUsMin, mostUs: electionTimeoutUsMax, beatUs: heartbeatUs };
+    return { leastUs: electionTimeoutUsMin, mostUs: electionTimeoutUsMax, heartbeatUs };
   }
   const ticks = (us: Micros): number => Math.max(1, Math.round(us / tickUs));
   const least = ticks(electionTimeoutUsMin);
@@ -182,7 +182,7 @@ function getEffectiveTimeouts(params: RaftParams): {
   return {
     leastUs: (least - 1) * tickUs,
     mostUs: most * tickUs,
-    beatUs: ticks(heartbeatUs) * tickUs,
+    heartbeatUs: ticks(heartbeatUs) * tickUs,
   };
 }
 
@@ -198,14 +198,14 @@ interface CheckerState {
 
 /** Tracks the oldest request that a leader has appended but not yet committed. */
 function trackPendingRequest({ pending }: CheckerState, step: Step): void {
-  const transition = getRaftTransition(step);
+  const transition = getRaftNodeTransition(step);
   if (transition === null || transition.after.role !== 'leader') return;
   const { node, after } = transition;
   const { currentTerm, log } = after.stable;
   const open = pending.get('request');
   const isDone = open?.node === node && after.commitIndex >= open.index;
   // Terms are not compared here because, after a disk wipe, a new leadership can reuse an old term.
-  if (isDone || getNewLeader(step) !== null) pending.delete('request');
+  if (isDone || getNewLeaderTransition(step) !== null) pending.delete('request');
   if (pending.get('request') !== undefined || step.event.kind !== 'request') return;
   if (after.commitIndex >= log.length) return;
   pending.set('request', { node, term: currentTerm, index: log.length, us: step.event.us });
@@ -267,7 +267,7 @@ function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
   );
 }
 
-export const livenessProperty: Property = {
+export const raftLivenessProperty: Property = {
   id: 'R11',
   kind: 'IF',
   liveness: true,
@@ -275,7 +275,7 @@ export const livenessProperty: Property = {
   assumes:
     'A majority of nodes is up and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Raft §5.6: broadcastTime << electionTimeout << MTBF',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: (run) => {
     /** Every parameter set used so far, since parameters can change during a run. */
     const paramHistory = createRewindableValue<readonly RaftParams[]>([run.params as RaftParams]);
@@ -325,7 +325,7 @@ export const livenessProperty: Property = {
         }
         return findOverdueRequest(checkerState, world, since);
       },
-      assumed: (faultStats, world): AssumptionStatus => {
+      assumed: (faultStats, world): PropertyAssumptionStatus => {
         const slow = paramHistory.now
           .map((params) => explainBrokenTimingAssumption(params, faultStats))
           .find((why) => why !== '');

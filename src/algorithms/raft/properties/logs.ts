@@ -10,13 +10,13 @@ import {
   createStatelessChecker,
 } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
-import { isEventful } from './subscription';
+import { SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { isMoreThanIdleHeartbeat } from './subscription';
 import {
   getLogEntry,
-  isCompacted,
-  getCommonPrefixLength,
-  getRaftTransition,
+  isLogEntryCompacted,
+  getCommonLogPrefixLength,
+  getRaftNodeTransition,
 } from './stateAccessors';
 
 export const leaderAppendOnlyProperty: Property = {
@@ -25,15 +25,15 @@ export const leaderAppendOnlyProperty: Property = {
   claim: 'Leader Append-Only: a leader never overwrites or deletes entries in its own log.',
   assumes: '',
   source: 'Raft, Figure 3: Leader Append-Only',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: () =>
     createStatelessChecker((step) => {
-      const transition = getRaftTransition(step);
+      const transition = getRaftNodeTransition(step);
       if (transition === null) return null;
       const { node, before, after } = transition;
       if (before.role !== 'leader' || after.role !== 'leader') return null;
       if (before.stable.currentTerm !== after.stable.currentTerm) return null;
-      const kept = getCommonPrefixLength(before.stable.log, after.stable.log);
+      const kept = getCommonLogPrefixLength(before.stable.log, after.stable.log);
       if (kept === before.stable.log.length) return null;
       const term = after.stable.currentTerm;
       return createViolation(
@@ -63,27 +63,27 @@ export const logMatchingProperty: Property = {
   kind: 'MUST',
   claim:
     'Log Matching: if two logs contain an entry with the same index and term, they are identical up to that entry.',
-  assumes: SAFETY_ASSUMPTIONS,
+  assumes: SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 3: Log Matching',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: () => {
     const known = createRewindableMap<string, SeenEntry>();
     const emptyLog: RaftLog = { length: 0, chunks: [] };
     return createStatefulChecker([known], {
       see: (step) => {
-        const transition = getRaftTransition(step);
+        const transition = getRaftNodeTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const { log } = after.stable;
         const isStartOrRestart = step.event.kind === 'start' || step.event.kind === 'restart';
-        const same = getCommonPrefixLength(isStartOrRestart ? emptyLog : before.stable.log, log);
+        const same = getCommonLogPrefixLength(isStartOrRestart ? emptyLog : before.stable.log, log);
         /** Null if the previous entry was compacted, so its term is unknown. */
         let prevTerm: number | null = same === 0 ? 0 : (getLogEntry(log, same)?.term ?? null);
         for (let index = same + 1; index <= log.length; index++) {
           const entry = getLogEntry(log, index);
           if (entry === undefined) {
-            if (!isCompacted(log, index))
+            if (!isLogEntryCompacted(log, index))
               return createViolation(step, `${node} has no entry at index ${index}`, [node]);
             prevTerm = null;
             continue;

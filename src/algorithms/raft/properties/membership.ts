@@ -6,7 +6,7 @@ import type { NodeId, Step } from '../../../engine/protocol';
 import type {
   ClusterConfiguration,
   RaftLog,
-  ActiveConfiguration,
+  ActiveClusterConfiguration,
   RaftParams,
 } from '../protocol/types';
 import {
@@ -16,13 +16,13 @@ import {
   createStatelessChecker,
 } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
-import { isEventful } from './subscription';
+import { SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { isMoreThanIdleHeartbeat } from './subscription';
 import {
   getLogEntry,
-  isCompacted,
-  getCommonPrefixLength,
-  getRaftTransition,
+  isLogEntryCompacted,
+  getCommonLogPrefixLength,
+  getRaftNodeTransition,
 } from './stateAccessors';
 
 const CONFIGURATION_PREFIX = '{"members":';
@@ -69,23 +69,23 @@ export const latestConfigurationProperty: Property = {
   claim: 'Each node uses the latest configuration in its own log.',
   assumes: '',
   source: 'Raft §6; Raft thesis §4.1',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: () => {
     /** The index of the last configuration entry in each log that has one. */
     const last = createRewindableMap<NodeId, number>();
     return createStatefulChecker([last], {
       see: (step) => {
-        const transition = getRaftTransition(step);
+        const transition = getRaftNodeTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const { log } = after.stable;
         const isStartOrRestart = step.event.kind === 'start' || step.event.kind === 'restart';
         if (!isStartOrRestart && log === before.stable.log && after.members === before.members)
           return null;
-        const same = isStartOrRestart ? 0 : getCommonPrefixLength(before.stable.log, log);
+        const same = isStartOrRestart ? 0 : getCommonLogPrefixLength(before.stable.log, log);
         const noted = last.get(node) ?? 0;
         // A leader's snapshot may have replaced a configuration entry that was never committed.
-        const known = isCompacted(log, noted) ? 0 : noted;
+        const known = isLogEntryCompacted(log, noted) ? 0 : noted;
         const index =
           findLastConfigurationIndex(log, log.length, same + 1) ||
           (known > same ? findLastConfigurationIndex(log, same, 1) : known);
@@ -122,7 +122,7 @@ function hasOverlappingMajorities(a: readonly string[], b: readonly string[]): b
  * Returns the reason why the change from one configuration to the next is unsafe, or an empty
  * string if it is safe.
  */
-function explainUnsafeChange(from: ActiveConfiguration, to: ActiveConfiguration): string {
+function explainUnsafeChange(from: ActiveClusterConfiguration, to: ActiveClusterConfiguration): string {
   if (to.old !== null) {
     const extendsPrevious = from.old === null && to.old.join() === from.voters.join();
     return extendsPrevious
@@ -144,13 +144,13 @@ export const safeMembershipChangeProperty: Property = {
   kind: 'MUST',
   claim:
     'When the membership changes, any majority of the new configuration overlaps any majority of the previous one.',
-  assumes: SAFETY_ASSUMPTIONS,
+  assumes: SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft thesis §4.1 and §4.3; hashicorp/raft',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: () =>
     createStatelessChecker((step: Step): Violation | null => {
-      const transition = getRaftTransition(step);
+      const transition = getRaftNodeTransition(step);
       if (transition === null) return null;
       const { node, before, after } = transition;
       const { members } = after;

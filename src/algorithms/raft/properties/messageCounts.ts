@@ -8,7 +8,7 @@ import {
 } from '../../../properties/rewindable';
 import type { RewindableMap } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
-import { getHandledMessage, getSentMessages, getRaftTransition } from './stateAccessors';
+import { getHandledMessage, getSentMessages, getRaftNodeTransition } from './stateAccessors';
 
 /** The candidate of one election and the number of requests and replies sent. */
 interface ElectionTraffic {
@@ -54,7 +54,7 @@ function recordElectionMessages(
 /** With CheckQuorum or a leader lease, a server that knows a leader may ignore vote requests. */
 function mayIgnoreVoteRequests(step: Step): boolean {
   const { checkQuorum, leaderLease } = step.params as RaftParams;
-  const { before } = getRaftTransition(step) ?? {};
+  const { before } = getRaftNodeTransition(step) ?? {};
   return (checkQuorum || leaderLease) && before !== undefined && before.leaderHint !== null;
 }
 

@@ -7,18 +7,18 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
-import type { AssumptionStatus, Violation, Property } from '../../../properties/types';
-import { isEventful } from './subscription';
+import type { PropertyAssumptionStatus, Violation, Property } from '../../../properties/types';
+import { isMoreThanIdleHeartbeat } from './subscription';
 import {
   getHandledMessage,
   isMajority,
-  listMembers,
-  getNewLeader,
+  listClusterMembers,
+  getNewLeaderTransition,
   getSentMessages,
-  countQuorum,
-  getRaftTransition,
+  countQuorumProgress,
+  getRaftNodeTransition,
 } from './stateAccessors';
-import type { RaftTransition } from './stateAccessors';
+import type { RaftNodeTransition } from './stateAccessors';
 
 export const preVoteProperty: Property = {
   id: 'R15',
@@ -26,14 +26,14 @@ export const preVoteProperty: Property = {
   claim: 'With PreVote, a node starts a new term only if a majority would vote for it.',
   assumes: '',
   source: 'Raft thesis §9.6',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: (run) => {
     /** Granted pre-votes, keyed by proposed term, voter and candidate. */
     const grantedPreVotes = createRewindableMap<string, true>();
 
     const checkVoterUnchanged = (
       step: Step,
-      { node, before, after }: RaftTransition,
+      { node, before, after }: RaftNodeTransition,
     ): Violation | null => {
       if (getHandledMessage(step, 'PreVote') === null) return null;
       const isSame =
@@ -46,7 +46,7 @@ export const preVoteProperty: Property = {
         : createViolation(step, `${node} changed its state in response to a PreVote`, [node]);
     };
 
-    const checkWonPreVote = (step: Step, { node, before }: RaftTransition): Violation | null => {
+    const checkWonPreVote = (step: Step, { node, before }: RaftNodeTransition): Violation | null => {
       const [request] = getSentMessages(step, 'RequestVote');
       if (request === undefined || !(step.params as RaftParams).preVote) return null;
       if (request.message.transfer === true) return null;
@@ -54,7 +54,7 @@ export const preVoteProperty: Property = {
       const yes = run.candidates.filter(
         (voter) => voter === node || grantedPreVotes.get(`${term} ${voter} ${node}`),
       );
-      const quorum = countQuorum(before.members, yes);
+      const quorum = countQuorumProgress(before.members, yes);
       if (isMajority(quorum)) return null;
       const why = `${node} started term ${term} with only ${quorum.have} of ${quorum.voters} pre-votes`;
       return createViolation(step, why, [node]);
@@ -62,7 +62,7 @@ export const preVoteProperty: Property = {
 
     return createStatefulChecker([grantedPreVotes], {
       see: (step) => {
-        const transition = getRaftTransition(step);
+        const transition = getRaftNodeTransition(step);
         if (transition === null) return null;
         for (const { to, message } of getSentMessages(step, 'PreVoteReply')) {
           if (message.granted)
@@ -110,7 +110,7 @@ export const checkQuorumProperty: Property = {
           if (fact.fact === 'holding' && fact.kinds.includes('writes')) writesHeld.now = 1;
           if (fact.fact === 'disk') disksSet.now = 1;
         }
-        const transition = getRaftTransition(step);
+        const transition = getRaftNodeTransition(step);
         if (transition === null || !(step.params as RaftParams).checkQuorum) return null;
         const { node, before, after } = transition;
         if (after.role !== 'leader') {
@@ -122,7 +122,7 @@ export const checkQuorumProperty: Property = {
         const known = contacts.get(node);
         // A quorum check that was fired manually starts a new interval.
         const isForced = step.byHand && step.event.timer?.name === 'quorum';
-        if (known?.term !== term || getNewLeader(step) !== null || isForced) {
+        if (known?.term !== term || getNewLeaderTransition(step) !== null || isForced) {
           contacts.set(node, { term, sinceUs: nowUs, answered: [node] });
           return null;
         }
@@ -133,12 +133,12 @@ export const checkQuorumProperty: Property = {
         }
         // A server that has just joined counts as active, because it has had no chance to reply.
         if (after.members !== before.members) {
-          const joined = listMembers(after.members).filter(
-            (id) => !listMembers(before.members).includes(id),
+          const joined = listClusterMembers(after.members).filter(
+            (id) => !listClusterMembers(before.members).includes(id),
           );
           answered = [...answered, ...joined];
         }
-        if (isMajority(countQuorum(after.members, answered))) {
+        if (isMajority(countQuorumProgress(after.members, answered))) {
           contacts.set(node, { term, sinceUs: nowUs, answered: [node] });
           return null;
         }
@@ -147,7 +147,7 @@ export const checkQuorumProperty: Property = {
         const why = `${node} is still the leader although it has not heard from a majority for ${Math.round((nowUs - known.sinceUs) / 1000)} ms`;
         return createViolation(step, why, [node]);
       },
-      assumed: (faultStats): AssumptionStatus => {
+      assumed: (faultStats): PropertyAssumptionStatus => {
         if (faultStats.byHand + writesHeld.now > 0) {
           return { held: false, why: 'the timing of events was controlled manually' };
         }

@@ -10,9 +10,9 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
-import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
+import type { PropertyAssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import { explainBrokenSafetyAssumption } from './safetyAssumptions';
-import { getRaftTransition } from './stateAccessors';
+import { getRaftNodeTransition } from './stateAccessors';
 
 /** A lease is safe as long as no clock runs more than 10% faster than another. */
 const MAX_CLOCK_RATIO = { of: 11, to: 10 } as const;
@@ -60,7 +60,7 @@ export const noStaleReadsProperty: Property = {
     const keyOf = (node: NodeId, read: number): string => `${node} ${read}`;
     return createStatefulChecker([committed, commitIndexAtRequest, paramHistory], {
       see: (step) => {
-        const transition = getRaftTransition(step);
+        const transition = getRaftNodeTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         if (paramHistory.now.at(-1) !== step.params) {
@@ -80,7 +80,7 @@ export const noStaleReadsProperty: Property = {
         }
         return null;
       },
-      assumed: (faultStats): AssumptionStatus => {
+      assumed: (faultStats): PropertyAssumptionStatus => {
         const why = paramHistory.now
           .map((one) => explainPossibleStaleRead(one, faultStats))
           .find((one) => one !== '');

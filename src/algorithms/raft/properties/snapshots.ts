@@ -2,16 +2,16 @@
  * Raft's snapshot property (R19), checked by replaying the applied entries and comparing the result
  * with the snapshot.
  */
-import type { KeyValueStore, ActiveConfiguration } from '../protocol/types';
+import type { KeyValueStore, ActiveClusterConfiguration } from '../protocol/types';
 import {
   createViolation,
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
-import { isEventful } from './subscription';
-import { getLogEntry, getRaftTransition } from './stateAccessors';
+import { SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { isMoreThanIdleHeartbeat } from './subscription';
+import { getLogEntry, getRaftNodeTransition } from './stateAccessors';
 
 const serializeSorted = (value: { readonly [key: string]: unknown }): string =>
   Object.keys(value)
@@ -23,10 +23,10 @@ export const snapshotConsistencyProperty: Property = {
   id: 'R19',
   kind: 'MUST',
   claim: 'A snapshot matches the state produced by applying the entries it covers.',
-  assumes: SAFETY_ASSUMPTIONS,
+  assumes: SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft thesis §5.1',
-  subscribesTo: isEventful,
+  subscribesTo: isMoreThanIdleHeartbeat,
   start: () => {
     /** The command at each index, taken from the first server that applied it. */
     const applied = createRewindableMap<number, string>();
@@ -37,13 +37,13 @@ export const snapshotConsistencyProperty: Property = {
      */
     const replayUpTo = (index: number) => {
       const machine = new Map<string, string>();
-      let members: Omit<ActiveConfiguration, 'index'> | null = null;
+      let members: Omit<ActiveClusterConfiguration, 'index'> | null = null;
       for (let at = 1; at <= index; at++) {
         const command = applied.get(at);
         if (command === undefined) return null;
         const entry = JSON.parse(command) as {
           put?: [string, string];
-          members?: Omit<ActiveConfiguration, 'index'>;
+          members?: Omit<ActiveClusterConfiguration, 'index'>;
         } | null;
         if (entry?.put !== undefined) machine.set(...entry.put);
         if (entry?.members !== undefined) members = entry.members;
@@ -53,7 +53,7 @@ export const snapshotConsistencyProperty: Property = {
 
     return createStatefulChecker([applied], {
       see: (step) => {
-        const transition = getRaftTransition(step);
+        const transition = getRaftNodeTransition(step);
         if (transition === null) return null;
         const { node, before, after: now } = transition;
         for (let index = before.lastApplied + 1; index <= now.lastApplied; index++) {

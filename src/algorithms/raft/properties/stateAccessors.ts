@@ -3,7 +3,7 @@
  * without depending on the handlers.
  */
 import type { AnyMessage, Step } from '../../../engine/protocol';
-import { getItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/persistentList';
 import type {
   ClusterConfiguration,
   LogEntry,
@@ -12,27 +12,27 @@ import type {
   RaftPersistentState,
   RaftState,
 } from '../protocol/types';
-import { findSends, getMajoritySize, readStep } from '../../../properties/steps';
-import type { SendFinder, NodeTransition as SteppedNode } from '../../../properties/steps';
+import { findSentMessages, getMajoritySize, readNodeTransition } from '../../../properties/steps';
+import type { SentMessageFinder, NodeTransition as SteppedNode } from '../../../properties/steps';
 
 /** A server's state before and after a step. */
-export type RaftTransition = SteppedNode<RaftState>;
+export type RaftNodeTransition = SteppedNode<RaftState>;
 
 /** Caches the most recent step, because every checker asks for the same one. */
 let lastStep: Step | null = null;
-let lastTransition: RaftTransition | null = null;
+let lastTransition: RaftNodeTransition | null = null;
 
 /** Returns null if the step did not run on a server. */
-export function getRaftTransition(step: Step): RaftTransition | null {
+export function getRaftNodeTransition(step: Step): RaftNodeTransition | null {
   if (step === lastStep) return lastTransition;
   lastStep = step;
-  lastTransition = readStep<RaftState>(step);
+  lastTransition = readNodeTransition<RaftState>(step);
   return lastTransition;
 }
 
 /** Returns the server's transition if it becomes the leader in this step, otherwise null. */
-export function getNewLeader(step: Step): RaftTransition | null {
-  const transition = getRaftTransition(step);
+export function getNewLeaderTransition(step: Step): RaftNodeTransition | null {
+  const transition = getRaftNodeTransition(step);
   if (transition === null || transition.after.role !== 'leader') return null;
   const wasLeader = transition.before.role === 'leader';
   const sameTerm = transition.before.stable.currentTerm === transition.after.stable.currentTerm;
@@ -53,24 +53,24 @@ export function getHandledMessage<T extends keyof RaftMessages & string>(
 }
 
 /** Returns the messages of the given type that the step sent, with their recipients. */
-export const getSentMessages: SendFinder<RaftMessages> = findSends;
+export const getSentMessages: SentMessageFinder<RaftMessages> = findSentMessages;
 
 /** `index` is 1-based, as in the paper. */
 export function getLogEntry(log: RaftLog, index: number): LogEntry | undefined {
-  return getItem(log, index - 1);
+  return getListItem(log, index - 1);
 }
 
 /** True if the entry is within the log's length but has been replaced by a snapshot. */
-export function isCompacted(log: RaftLog, index: number): boolean {
+export function isLogEntryCompacted(log: RaftLog, index: number): boolean {
   return index >= 1 && index <= log.length && getLogEntry(log, index) === undefined;
 }
 
 /** True if the log has this entry at `index` or has compacted that index. */
-export function hasEntry(log: RaftLog, index: number, entry: LogEntry | undefined): boolean {
-  return isCompacted(log, index) || isSameEntry(getLogEntry(log, index), entry);
+export function hasLogEntry(log: RaftLog, index: number, entry: LogEntry | undefined): boolean {
+  return isLogEntryCompacted(log, index) || isSameLogEntry(getLogEntry(log, index), entry);
 }
 
-export function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
+export function isSameLogEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
   return a !== undefined && b !== undefined && a.term === b.term && a.command === b.command;
 }
 
@@ -78,7 +78,7 @@ export function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): b
  * Counts the leading entries that two logs share. Identical chunk objects are not compared entry by
  * entry, and an entry compacted in either log counts as shared.
  */
-export function getCommonPrefixLength(a: RaftLog, b: RaftLog): number {
+export function getCommonLogPrefixLength(a: RaftLog, b: RaftLog): number {
   if (a === b) return a.length;
   let shared = 0;
   for (let c = 0; c < a.chunks.length; c++) {
@@ -92,7 +92,7 @@ export function getCommonPrefixLength(a: RaftLog, b: RaftLog): number {
     for (let i = 0; i < left.length; i++) {
       const [a, b] = [left[i] ?? null, right[i] ?? null];
       const isGone = i < right.length && (a === null || b === null);
-      if (a !== b && !isGone && !isSameEntry(left[i], right[i])) return shared;
+      if (a !== b && !isGone && !isSameLogEntry(left[i], right[i])) return shared;
       shared += 1;
     }
     if (left.length !== right.length) return shared;
@@ -101,7 +101,7 @@ export function getCommonPrefixLength(a: RaftLog, b: RaftLog): number {
 }
 
 /** Voters and learners. In a joint configuration a voter may be listed twice. */
-export function listMembers({ voters, old, learners }: ClusterConfiguration): readonly string[] {
+export function listClusterMembers({ voters, old, learners }: ClusterConfiguration): readonly string[] {
   return [...voters, ...(old ?? []), ...learners];
 }
 
@@ -116,7 +116,7 @@ export interface QuorumCount {
 }
 
 /** Counts how many of the given nodes are voters in this configuration. */
-export function countQuorum(
+export function countQuorumProgress(
   { voters, old }: ClusterConfiguration,
   nodes: readonly string[],
 ): QuorumCount {

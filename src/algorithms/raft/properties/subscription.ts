@@ -1,14 +1,14 @@
 /** Lets Raft's checkers skip idle heartbeats, which are nearly all events of a long run. */
 import type { AnyMessage, Fact, Step } from '../../../engine/protocol';
-import { getRaftTransition } from './stateAccessors';
-import type { RaftTransition } from './stateAccessors';
+import { getRaftNodeTransition } from './stateAccessors';
+import type { RaftNodeTransition } from './stateAccessors';
 
 function isReplication({ type }: AnyMessage): boolean {
   return type === 'AppendEntries' || type === 'AppendEntriesReply';
 }
 
 /** Compares every field whose change a subscribed checker has to see. Nested values are immutable. */
-function hasStateChanged({ before, after }: RaftTransition): boolean {
+function hasStateChanged({ before, after }: RaftNodeTransition): boolean {
   return (
     before.role !== after.role ||
     before.commitIndex !== after.commitIndex ||
@@ -22,10 +22,10 @@ function hasStateChanged({ before, after }: RaftTransition): boolean {
 }
 
 /** False only for a step that at most exchanges AppendEntries and its reply, with no fault, write or state change. */
-export function isEventful(step: Step, facts: readonly Fact[]): boolean {
+export function isMoreThanIdleHeartbeat(step: Step, facts: readonly Fact[]): boolean {
   const { kind } = step.event;
   if (facts.length > 0 || step.byHand || kind === 'drop') return true;
-  const seen = getRaftTransition(step);
+  const seen = getRaftNodeTransition(step);
   if (seen === null) return false;
   if (kind !== 'deliver' && kind !== 'timer') return true;
   if (hasStateChanged(seen) || (step.message !== null && !isReplication(step.message))) return true;

@@ -4,7 +4,7 @@
  */
 import type { NodeId, VoterGroups, WorldView } from '../../../engine/protocol';
 import { createQuorumLeaderFinder } from '../../shared/quorum';
-import type { ActiveConfiguration, RaftState } from './types';
+import type { ActiveClusterConfiguration, RaftState } from './types';
 
 const getState = (world: WorldView, node: NodeId): RaftState => world.node(node).state as RaftState;
 
@@ -30,7 +30,7 @@ function findMostUpToDateServer(world: WorldView): NodeId | null {
  * Returns the configuration in effect: that of the leader with the highest term, or else that of
  * the most up-to-date log.
  */
-export function getCurrentMembers(world: WorldView): ActiveConfiguration | null {
+export function getCurrentClusterConfiguration(world: WorldView): ActiveClusterConfiguration | null {
   let leader: NodeId | null = null;
   let highestTerm = -1;
   for (const id of world.candidates) {
@@ -43,14 +43,14 @@ export function getCurrentMembers(world: WorldView): ActiveConfiguration | null 
 }
 
 export function getVoterGroups(world: WorldView, node: NodeId | null): VoterGroups | null {
-  const members = node === null ? getCurrentMembers(world) : getState(world, node).members;
+  const members = node === null ? getCurrentClusterConfiguration(world) : getState(world, node).members;
   if (members === null) return null;
   const { voters: now, old } = members;
   if (old !== null) return [now, old];
   return now.length === world.candidates.length ? null : [now];
 }
 
-export const findAuthoritativeLeader = createQuorumLeaderFinder({
+export const findEffectiveLeader = createQuorumLeaderFinder({
   leads: (state) => {
     const { role, stable } = state as RaftState;
     return role === 'leader' ? stable.currentTerm : null;

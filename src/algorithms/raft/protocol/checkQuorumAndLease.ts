@@ -4,12 +4,12 @@
  * server that hears from a leader ignores vote requests (thesis 4.2.3).
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
-import { countVoters, getMajorityValue } from './membership';
-import { NO_FLAGS } from './state';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { countVoters, getHighestValueReachedByMajority } from './membership';
+import { EMPTY_PEER_FLAG_MAP } from './state';
 import { becomeFollower, setKnownLeader } from './terms';
 import { hasActiveLeader, usesLeaderLease, getLeaseDurationUs, setRaftTimer } from './timing';
-import type { RaftContext, RaftMessageContext, RaftParams, RaftState } from './types';
+import type { RaftHandlerContext, RaftMessageContext, RaftParams, RaftState } from './types';
 
 /**
  * True if heartbeat rounds are numbered, so that a leader knows which round a majority has
@@ -20,7 +20,7 @@ export function usesHeartbeatRounds({ leaderLease, reads }: RaftParams): boolean
 }
 
 /** A new leader starts with no acknowledged rounds and no lease. */
-export function startQuorumTracking(s: RaftState, ctx: RaftContext): void {
+export function startQuorumTracking(s: RaftState, ctx: RaftHandlerContext): void {
   const { checkQuorum } = ctx.params;
   s.round = 0;
   s.leaseUntilUs = 0;
@@ -30,7 +30,7 @@ export function startQuorumTracking(s: RaftState, ctx: RaftContext): void {
 }
 
 /** Steps down without changing the term. The server does not know of another leader. */
-export function stepDown(s: RaftState, why: string, ctx: RaftContext): void {
+export function stepDown(s: RaftState, why: string, ctx: RaftHandlerContext): void {
   becomeFollower(s, s.stable.currentTerm, why, ctx);
   setKnownLeader(s, null, ctx);
 }
@@ -41,18 +41,18 @@ function getQuorumIntervalUs({ quorumUs: us, electionTimeoutUsMin }: RaftParams)
 }
 
 /** Periodically checks that a majority has replied since the last check. */
-export function onQuorumTimer(s: RaftState, ctx: RaftContext): void {
+export function onCheckQuorumTimer(s: RaftState, ctx: RaftHandlerContext): void {
   if (s.role !== 'leader') return; // Only a leader checks its quorum, but the user can fire this timer on any server.
   const { have: active, needed } = countVoters(
     s.members,
-    (voter) => voter === ctx.self || getOwn(s.active, voter) === true,
+    (voter) => voter === ctx.self || getOwnProperty(s.active, voter) === true,
   );
   if (!ctx.when('CQ1', active >= needed, { active, needed })) {
     ctx.rule('CQ2');
     stepDown(s, 'noQuorum', ctx);
     return;
   }
-  s.active = NO_FLAGS;
+  s.active = EMPTY_PEER_FLAG_MAP;
   setRaftTimer(s, 'quorum', getQuorumIntervalUs(ctx.params), ctx);
 }
 
@@ -78,11 +78,11 @@ export function recordFollowerReply(
   s: RaftState,
   from: NodeId,
   round: number,
-  ctx: RaftContext,
+  ctx: RaftHandlerContext,
 ): void {
-  if (ctx.params.checkQuorum && getOwn(s.active, from) !== true)
+  if (ctx.params.checkQuorum && getOwnProperty(s.active, from) !== true)
     s.active = { ...s.active, [from]: true };
-  if (round === 0 || round <= (getOwn(s.answeredRound, from) ?? 0)) return;
+  if (round === 0 || round <= (getOwnProperty(s.answeredRound, from) ?? 0)) return;
   s.answeredRound = { ...s.answeredRound, [from]: round };
   renewLease(s, ctx);
 }
@@ -90,16 +90,16 @@ export function recordFollowerReply(
 /**
  * Returns the last round acknowledged by a majority, counting this server, or 0 if there is none.
  */
-export function getConfirmedRound(s: RaftState, self: NodeId): number {
-  return getMajorityValue(s.members, (voter) =>
-    voter === self ? s.round : (getOwn(s.answeredRound, voter) ?? 0),
+export function getConfirmedHeartbeatRound(s: RaftState, self: NodeId): number {
+  return getHighestValueReachedByMajority(s.members, (voter) =>
+    voter === self ? s.round : (getOwnProperty(s.answeredRound, voter) ?? 0),
   );
 }
 
 /** The lease runs from the send time of the last round that a majority has acknowledged. */
-export function renewLease(s: RaftState, ctx: RaftContext): void {
+export function renewLease(s: RaftState, ctx: RaftHandlerContext): void {
   if (!usesLeaderLease(ctx.params)) return;
-  const confirmed = getConfirmedRound(s, ctx.self);
+  const confirmed = getConfirmedHeartbeatRound(s, ctx.self);
   const last = s.openRounds.findLast(({ round }) => round <= confirmed);
   if (!ctx.when('LL1', last !== undefined, { confirmed }) || last === undefined) return;
   s.openRounds = s.openRounds.filter(({ round }) => round > confirmed);
@@ -109,7 +109,7 @@ export function renewLease(s: RaftState, ctx: RaftContext): void {
 }
 
 /** The lease expired before a majority renewed it. */
-export function onLeaseTimer(s: RaftState, ctx: RaftContext): void {
+export function onLeaderLeaseExpired(s: RaftState, ctx: RaftHandlerContext): void {
   if (s.role !== 'leader') return; // Only a leader has a lease, but the user can fire this timer on any server.
   ctx.rule('LL2');
   stepDown(s, 'leaseOver', ctx);

@@ -2,30 +2,30 @@
  * Raft's commit rule: decides when a leader may treat a log entry as committed (Raft §5.3 and
  * §5.4.2).
  */
-import { getOwn } from '../../../lib/getOwn';
-import { getLastLogIndex, getTermAt } from './log';
-import { commitUpTo } from './stateMachine';
-import { getMajorityValue } from './membership';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { getLastLogIndex, getLogTermAt } from './log';
+import { commitAndApplyUpTo } from './stateMachine';
+import { getHighestValueReachedByMajority } from './membership';
 import { compactLog } from './snapshots';
-import type { RaftContext, RaftState } from './types';
+import type { RaftHandlerContext, RaftState } from './types';
 
 /**
  * Commits up to the highest index stored on a majority, but only if that entry is from the leader's
  * own term. The leader's whole log must be on disk. Returns true if the commit index advanced.
  */
-export function advanceCommit(s: RaftState, ctx: RaftContext): boolean {
+export function advanceCommitIndex(s: RaftState, ctx: RaftHandlerContext): boolean {
   const { commitIndex, matchIndex, members } = s;
   const { currentTerm, log } = s.stable;
-  const index = getMajorityValue(members, (voter) =>
-    voter === ctx.self ? getLastLogIndex(log) : (getOwn(matchIndex, voter) ?? 0),
+  const index = getHighestValueReachedByMajority(members, (voter) =>
+    voter === ctx.self ? getLastLogIndex(log) : (getOwnProperty(matchIndex, voter) ?? 0),
   );
   if (!ctx.given('C1', index > commitIndex, { index, commitIndex })) return false;
-  const entryTerm = getTermAt(log, index);
+  const entryTerm = getLogTermAt(log, index);
   if (!ctx.when('C1', entryTerm === currentTerm, { entryTerm, currentTerm })) {
     ctx.rule('C2');
     return false;
   }
-  commitUpTo(s, index);
+  commitAndApplyUpTo(s, index);
   compactLog(s, ctx);
   return true;
 }
@@ -35,5 +35,5 @@ export function advanceCommit(s: RaftState, ctx: RaftContext): boolean {
  * earlier commit, and that no server lacking that entry can be elected.
  */
 export function hasCommittedInCurrentTerm({ commitIndex, stable }: RaftState): boolean {
-  return getTermAt(stable.log, commitIndex) === stable.currentTerm;
+  return getLogTermAt(stable.log, commitIndex) === stable.currentTerm;
 }

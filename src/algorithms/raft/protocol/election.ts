@@ -3,10 +3,10 @@ import { shouldIgnoreVoteRequest } from './checkQuorumAndLease';
 import { isLogUpToDate, getLastLogIndex, getLastLogTerm } from './log';
 import { getOtherVoters } from './membership';
 import { becomeLeader } from './leaderReplication';
-import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
-import { recordVoteReply, getTallyValues } from './voteCounting';
+import { becomeFollower, setKnownLeader, resetElectionTimer, adoptHigherTerm } from './terms';
+import { recordVoteReply, getVoteTallyCaptionValues } from './voteCounting';
 import type {
-  RaftContext,
+  RaftHandlerContext,
   RaftMessageContext,
   RaftState,
   RequestVote,
@@ -21,7 +21,7 @@ export function startElection(
   s: RaftState,
   why: 'timeout' | 'preVoted' | 'told',
   transfer: boolean,
-  ctx: RaftContext,
+  ctx: RaftHandlerContext,
 ): void {
   ctx.rule('E1');
   s.stable.currentTerm += 1;
@@ -56,7 +56,7 @@ export function startElection(
 
 export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageContext): void {
   if (shouldIgnoreVoteRequest(s, m.term, m.transfer === true, ctx)) return;
-  const termIsNew = updateTerm(s, m.term, null, ctx);
+  const termIsNew = adoptHigherTerm(s, m.term, null, ctx);
   const { currentTerm, votedFor } = s.stable;
   if (ctx.when('RV1', m.term < currentTerm, { asked: m.term, currentTerm })) {
     ctx.reply({ type: 'RequestVoteReply', term: currentTerm, granted: false });
@@ -65,7 +65,7 @@ export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageCont
 
   const hasVotedForOther = votedFor !== null && votedFor !== m.candidate;
   const granted =
-    !ctx.when('RV3', hasVotedForOther, { votedFor }) && !shouldRejectStaleLog('RV2', s, m, ctx);
+    !ctx.when('RV3', hasVotedForOther, { votedFor }) && !shouldRejectCandidateWithStaleLog('RV2', s, m, ctx);
   if (granted) {
     ctx.rule('RV4');
     s.stable.votedFor = m.candidate;
@@ -79,11 +79,11 @@ export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageCont
  * Evaluates and records the rule that rejects a candidate whose log is less up-to-date than the
  * voter's (§5.4.1).
  */
-export function shouldRejectStaleLog(
+export function shouldRejectCandidateWithStaleLog(
   rule: 'RV2' | 'PV3',
   { stable: { log } }: RaftState,
   { lastLogTerm, lastLogIndex }: Pick<RequestVote, 'lastLogTerm' | 'lastLogIndex'>,
-  ctx: RaftContext,
+  ctx: RaftHandlerContext,
 ): boolean {
   return ctx.when(rule, !isLogUpToDate(lastLogIndex, lastLogTerm, log), {
     askedTerm: lastLogTerm,
@@ -98,7 +98,7 @@ export function onRequestVoteReply(
   m: RequestVoteReply,
   ctx: RaftMessageContext,
 ): void {
-  if (updateTerm(s, m.term, null, ctx)) {
+  if (adoptHigherTerm(s, m.term, null, ctx)) {
     ctx.persist();
     return;
   }
@@ -108,7 +108,7 @@ export function onRequestVoteReply(
   if (ctx.when('RVR1', isLate, { role, asked: m.term, currentTerm })) return;
 
   const tally = recordVoteReply(s, m.granted, ctx);
-  ctx.rule('RVR2', getTallyValues(m.granted, tally));
+  ctx.rule('RVR2', getVoteTallyCaptionValues(m.granted, tally));
   const { have: yes, needed } = tally.granted;
   const { have: left, needed: least } = tally.possible;
   if (ctx.when('RVR3', yes >= needed, { yes, needed })) {

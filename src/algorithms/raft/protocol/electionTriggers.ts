@@ -5,10 +5,10 @@
 import { startElection } from './election';
 import { isVoter, canStartElection } from './membership';
 import { startPreVote } from './preVote';
-import { updateTerm } from './terms';
-import type { RaftContext, RaftMessageContext, RaftState, TimeoutNow } from './types';
+import { adoptHigherTerm } from './terms';
+import type { RaftHandlerContext, RaftMessageContext, RaftState, TimeoutNow } from './types';
 
-export function onElectionTimeout(s: RaftState, ctx: RaftContext): void {
+export function onElectionTimeout(s: RaftState, ctx: RaftHandlerContext): void {
   if (ctx.when('E3', s.role === 'leader')) return;
   if (ctx.when('MC9', !canStartElection(s, ctx))) {
     s.electionTimeoutUs = 0;
@@ -20,7 +20,7 @@ export function onElectionTimeout(s: RaftState, ctx: RaftContext): void {
 
 /** A leadership transfer skips the pre-vote, and voters must not ignore its vote requests. */
 export function onTimeoutNow(s: RaftState, m: TimeoutNow, ctx: RaftMessageContext): void {
-  const termIsNew = updateTerm(s, m.term, m.leader, ctx);
+  const termIsNew = adoptHigherTerm(s, m.term, m.leader, ctx);
   const { role } = s;
   const { currentTerm } = s.stable;
   const isIgnored = m.term < currentTerm || role === 'leader' || !isVoter(s.members, ctx.self);

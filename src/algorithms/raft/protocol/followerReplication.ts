@@ -1,9 +1,9 @@
 /** The follower's side of log replication: the AppendEntries handler (Raft §5.3, Figure 2). */
-import { compareEntries, getLastLogIndex, repairLog, getTermAt } from './log';
-import { commitUpTo } from './stateMachine';
+import { compareEntriesWithLog, getLastLogIndex, repairLog, getLogTermAt } from './log';
+import { commitAndApplyUpTo } from './stateMachine';
 import { updateMembersFromLog } from './membership';
-import { compactLog, dropCompactedEntries } from './snapshots';
-import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
+import { compactLog, trimAppendEntriesToSnapshot } from './snapshots';
+import { becomeFollower, setKnownLeader, resetElectionTimer, adoptHigherTerm } from './terms';
 import type { AppendEntries, AppendEntriesReply, RaftMessageContext, RaftState } from './types';
 
 export function onAppendEntries(
@@ -11,8 +11,8 @@ export function onAppendEntries(
   received: AppendEntries,
   ctx: RaftMessageContext,
 ): void {
-  const m = dropCompactedEntries(s, received);
-  const termIsNew = updateTerm(s, m.term, m.leader, ctx);
+  const m = trimAppendEntriesToSnapshot(s, received);
+  const termIsNew = adoptHigherTerm(s, m.term, m.leader, ctx);
   const { currentTerm, log } = s.stable;
   if (ctx.when('AE1', m.term < currentTerm, { asked: m.term, currentTerm })) {
     sendRejection(null, s, m, ctx);
@@ -32,7 +32,7 @@ export function onAppendEntries(
   resetElectionTimer(s, ctx);
 
   const { prevIndex, prevTerm } = m;
-  const found = getTermAt(log, prevIndex);
+  const found = getLogTermAt(log, prevIndex);
   if (ctx.when('AE4', found !== prevTerm, { prevIndex, prevTerm, found })) {
     if (termIsNew) ctx.persist();
     sendRejection(Math.min(getLastLogIndex(log), prevIndex - 1), s, m, ctx);
@@ -45,7 +45,7 @@ export function onAppendEntries(
   const committed = Math.min(m.leaderCommit, lastNew);
   const { commitIndex } = s;
   if (ctx.when('AE7', committed > commitIndex, { index: committed, commitIndex })) {
-    commitUpTo(s, committed);
+    commitAndApplyUpTo(s, committed);
     compactLog(s, ctx);
   }
   sendReply(m, { term: currentTerm, success: true, matchIndex: lastNew, hint: null }, ctx);
@@ -53,7 +53,7 @@ export function onAppendEntries(
 
 /** Deletes conflicting entries and appends missing ones. Returns true if the log changed. */
 function storeEntries(s: RaftState, m: AppendEntries, ctx: RaftMessageContext): boolean {
-  const found = compareEntries(s.stable.log, m.prevIndex, m.entries);
+  const found = compareEntriesWithLog(s.stable.log, m.prevIndex, m.entries);
   if (found.missingFrom === m.entries.length) return false; // The message is old or a duplicate.
   const { conflictIndex: first } = found;
   const last = m.prevIndex + m.entries.length;

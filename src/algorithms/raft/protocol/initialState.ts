@@ -4,20 +4,20 @@
  * reached.
  */
 import type { InitialState } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
-import { append, emptyList } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { appendToList, emptyList } from '../../../lib/persistentList';
 import { isClusterMember, getFollowerRole } from './membership';
 import { initLeaderState } from './leaderReplication';
 import { broadcastAppendEntries } from './sendAppendEntries';
 import { setKnownLeader, resetElectionTimer } from './terms';
 import { randomizeTickPhase, setRaftTimer } from './timing';
-import type { RaftContext, RaftState } from './types';
+import type { RaftHandlerContext, RaftState } from './types';
 
-export function onInitialState(s: RaftState, initialState: InitialState, ctx: RaftContext): void {
+export function onInitialState(s: RaftState, initialState: InitialState, ctx: RaftHandlerContext): void {
   ctx.rule('ST2');
   randomizeTickPhase(s, ctx);
-  const terms = getOwn(initialState.logs, ctx.self) ?? [];
-  s.stable.log = append(emptyList(), ...terms.map((term) => ({ term, command: null })));
+  const terms = getOwnProperty(initialState.logs, ctx.self) ?? [];
+  s.stable.log = appendToList(emptyList(), ...terms.map((term) => ({ term, command: null })));
   // A non-member knows only what is in its own log.
   const isMember = isClusterMember(s.members, ctx.self);
   const leader = isMember ? initialState.leader : null;
@@ -44,15 +44,15 @@ export function onInitialState(s: RaftState, initialState: InitialState, ctx: Ra
  * it. With a leader, the term is at least 1. If the leader lacks entries from the highest term,
  * another leader created them, so it leads the next term.
  */
-function computeInitialTerm(initialState: InitialState, ctx: RaftContext): number {
+function computeInitialTerm(initialState: InitialState, ctx: RaftHandlerContext): number {
   let highest = 0;
   for (const node of ctx.all) {
-    for (const term of getOwn(initialState.logs, node) ?? []) highest = Math.max(highest, term);
+    for (const term of getOwnProperty(initialState.logs, node) ?? []) highest = Math.max(highest, term);
   }
   if (initialState.leader === null) return highest;
-  const own = getOwn(initialState.logs, initialState.leader) ?? [];
+  const own = getOwnProperty(initialState.logs, initialState.leader) ?? [];
   const hasAllLatestEntries = ctx.all.every((node) =>
-    (getOwn(initialState.logs, node) ?? []).every(
+    (getOwnProperty(initialState.logs, node) ?? []).every(
       (term, i) => term !== highest || own[i] === highest,
     ),
   );

@@ -4,23 +4,23 @@
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
 import { membershipActions } from './membershipChanges';
-import { onLeaseTimer, onQuorumTimer } from './checkQuorumAndLease';
+import { onLeaderLeaseExpired, onCheckQuorumTimer } from './checkQuorumAndLease';
 import { onRequestVote, onRequestVoteReply } from './election';
 import { onAppendEntries } from './followerReplication';
 import { getFollowerRole, findLatestConfiguration } from './membership';
-import { RAFT_MESSAGES } from './messages';
+import { RAFT_MESSAGE_SCHEMAS } from './messages';
 import { onPreVote, onPreVoteReply } from './preVote';
-import { onAppendEntriesReply, onHeartbeat, onRequest } from './leaderReplication';
+import { onAppendEntriesReply, onHeartbeatTimer, onClientRequest } from './leaderReplication';
 import { onInitialState } from './initialState';
 import { onInstallSnapshot, restoreFromSnapshot } from './snapshots';
 import { copyRaftState, createRaftState } from './state';
 import { onElectionTimeout, onTimeoutNow } from './electionTriggers';
 import { resetElectionTimer } from './terms';
 import { randomizeTickPhase } from './timing';
-import { onTransfer, onTransferTimer } from './leadershipTransfer';
-import type { RaftContext, RaftMessages, RaftParams, RaftState, RaftTimer } from './types';
+import { onTransferLeadership, onLeadershipTransferTimeout } from './leadershipTransfer';
+import type { RaftHandlerContext, RaftMessages, RaftParams, RaftState, RaftTimerName } from './types';
 
-function onStart(s: RaftState, ctx: RaftContext): void {
+function onStart(s: RaftState, ctx: RaftHandlerContext): void {
   ctx.rule('ST1');
   ctx.becomes(getFollowerRole(s.members, ctx.self), 'start');
   randomizeTickPhase(s, ctx);
@@ -28,7 +28,7 @@ function onStart(s: RaftState, ctx: RaftContext): void {
 }
 
 /** `s.stable` has been loaded from disk. All other state has its initial value. */
-function onRestart(s: RaftState, ctx: RaftContext): void {
+function onRestart(s: RaftState, ctx: RaftHandlerContext): void {
   ctx.rule('RS1');
   s.members = findLatestConfiguration(s.stable, s.stable.log.length, ctx);
   restoreFromSnapshot(s);
@@ -38,8 +38,8 @@ function onRestart(s: RaftState, ctx: RaftContext): void {
 }
 
 /** Raft as specified in Figure 2, plus the optional features. */
-export const raftLayer: ProtocolLayer<RaftState, RaftMessages, RaftTimer, RaftParams> = {
-  messages: RAFT_MESSAGES,
+export const raftLayer: ProtocolLayer<RaftState, RaftMessages, RaftTimerName, RaftParams> = {
+  messages: RAFT_MESSAGE_SCHEMAS,
   timers: ['election', 'heartbeat', 'quorum', 'lease', 'transfer'],
   suspect: 'election',
   init: createRaftState,
@@ -59,11 +59,11 @@ export const raftLayer: ProtocolLayer<RaftState, RaftMessages, RaftTimer, RaftPa
   },
   timeouts: {
     election: onElectionTimeout,
-    heartbeat: onHeartbeat,
-    quorum: onQuorumTimer,
-    lease: onLeaseTimer,
-    transfer: onTransferTimer,
+    heartbeat: onHeartbeatTimer,
+    quorum: onCheckQuorumTimer,
+    lease: onLeaderLeaseExpired,
+    transfer: onLeadershipTransferTimeout,
   },
-  onRequest,
-  actions: { transfer: onTransfer, ...membershipActions },
+  onRequest: onClientRequest,
+  actions: { transfer: onTransferLeadership, ...membershipActions },
 };

@@ -3,40 +3,40 @@
  * client requests (Raft §5.3).
  */
 import type { ClientOperation } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
-import { append } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { appendToList } from '../../../lib/persistentList';
 import { continueMembershipChange, isMembershipChangePending } from './membershipChanges';
-import { advanceCommit } from './commitRule';
+import { advanceCommitIndex } from './commitRule';
 import { startQuorumTracking, recordFollowerReply } from './checkQuorumAndLease';
 import { getLastLogIndex } from './log';
 import { isClusterMember, getOtherMembers } from './membership';
-import { mayPredateRemoval, recordAppend } from './peerProgress';
-import { serveReadyReads, onRead, canReadBypassLog, enqueueRead } from './reads';
+import { mayAckPredatePeerRemoval, recordLogAppendTime } from './peerProgress';
+import { serveReadyReads, onClientRead, canReadBypassLog, enqueueRead } from './reads';
 import {
   MAX_ENTRIES_PER_MESSAGE,
   isPeerMissingEntries,
-  sendEntries,
+  sendMissingEntries,
   broadcastAppendEntries,
 } from './sendAppendEntries';
 import { needsSnapshot, sendSnapshot } from './snapshots';
-import { NO_FLAGS, NO_PEERS, NO_READS, NO_ROUNDS, NO_VOTES } from './state';
-import { setKnownLeader, updateTerm } from './terms';
+import { EMPTY_PEER_FLAG_MAP, EMPTY_PEER_NUMBER_MAP, EMPTY_PENDING_READS, EMPTY_HEARTBEAT_ROUNDS, EMPTY_VOTE_MAP } from './state';
+import { setKnownLeader, adoptHigherTerm } from './terms';
 import { setRaftTimer } from './timing';
-import { sendTimeoutNow, isCaughtUp } from './leadershipTransfer';
+import { sendTimeoutNow, isTransferTargetCaughtUp } from './leadershipTransfer';
 import type {
   AppendEntriesReply,
   NumberByPeer,
   LogEntry,
-  RaftContext,
+  RaftHandlerContext,
   RaftMessageContext,
   RaftState,
 } from './types';
 
 /** Makes the election winner the leader and announces it immediately with AppendEntries. */
-export function becomeLeader(s: RaftState, why: string, ctx: RaftContext): void {
+export function becomeLeader(s: RaftState, why: string, ctx: RaftHandlerContext): void {
   ctx.rule('L1');
   s.role = 'leader';
-  s.votes = NO_VOTES;
+  s.votes = EMPTY_VOTE_MAP;
   ctx.becomes('leader', why);
   setKnownLeader(s, ctx.self, ctx);
   ctx.cancelTimer('election');
@@ -46,13 +46,13 @@ export function becomeLeader(s: RaftState, why: string, ctx: RaftContext): void 
   const needsEntry =
     ctx.when('L2', ctx.params.noop) || ctx.when('MC10', isMembershipChangePending(s));
   if (needsEntry) {
-    s.stable.log = append(s.stable.log, { term: s.stable.currentTerm, command: null });
+    s.stable.log = appendToList(s.stable.log, { term: s.stable.currentTerm, command: null });
   }
   setRaftTimer(s, 'heartbeat', ctx.params.heartbeatUs, ctx);
   broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx);
   if (needsEntry) {
     ctx.persist();
-    advanceCommit(s, ctx);
+    advanceCommitIndex(s, ctx);
   }
 }
 
@@ -60,7 +60,7 @@ export function becomeLeader(s: RaftState, why: string, ctx: RaftContext): void 
  * A new leader optimistically assumes that every peer has its whole log (`nextIndex`), but has
  * confirmed none of it (`matchIndex`).
  */
-export function initLeaderState(s: RaftState, ctx: RaftContext): void {
+export function initLeaderState(s: RaftState, ctx: RaftHandlerContext): void {
   const next: { [node: string]: number } = {};
   const match: { [node: string]: number } = {};
   for (const peer of ctx.peers) {
@@ -69,13 +69,13 @@ export function initLeaderState(s: RaftState, ctx: RaftContext): void {
   }
   s.nextIndex = next;
   s.matchIndex = match;
-  s.overdue = NO_FLAGS;
-  s.active = NO_FLAGS;
-  s.answeredRound = NO_PEERS;
-  s.openRounds = NO_ROUNDS;
+  s.overdue = EMPTY_PEER_FLAG_MAP;
+  s.active = EMPTY_PEER_FLAG_MAP;
+  s.answeredRound = EMPTY_PEER_NUMBER_MAP;
+  s.openRounds = EMPTY_HEARTBEAT_ROUNDS;
   s.transferee = null;
   s.wanted = null;
-  s.reading = NO_READS;
+  s.reading = EMPTY_PENDING_READS;
   startQuorumTracking(s, ctx);
 }
 
@@ -83,7 +83,7 @@ export function initLeaderState(s: RaftState, ctx: RaftContext): void {
  * Heartbeats carry no entries, because entries are sent when they are appended. This avoids
  * resending the log to a crashed server on every heartbeat.
  */
-export function onHeartbeat(s: RaftState, ctx: RaftContext): void {
+export function onHeartbeatTimer(s: RaftState, ctx: RaftHandlerContext): void {
   if (s.role !== 'leader') return; // The timer was fired manually on a server that is not the leader.
   ctx.rule('L3');
   setRaftTimer(s, 'heartbeat', ctx.params.heartbeatUs, ctx);
@@ -101,7 +101,7 @@ export function onAppendEntriesReply(
   m: AppendEntriesReply,
   ctx: RaftMessageContext,
 ): void {
-  if (updateTerm(s, m.term, null, ctx)) {
+  if (adoptHigherTerm(s, m.term, null, ctx)) {
     ctx.persist();
     return;
   }
@@ -119,15 +119,15 @@ export function onAppendEntriesReply(
 
 /** The follower has acknowledged the leader's log up to index `stored`. */
 function onAppendSuccess(s: RaftState, stored: number, ctx: RaftMessageContext): void {
-  const match = getOwn(s.matchIndex, ctx.from) ?? 0;
-  const next = getOwn(s.nextIndex, ctx.from) ?? 1;
-  const isAhead = stored > match && !mayPredateRemoval(s, ctx.from, stored);
+  const match = getOwnProperty(s.matchIndex, ctx.from) ?? 0;
+  const next = getOwnProperty(s.nextIndex, ctx.from) ?? 1;
+  const isAhead = stored > match && !mayAckPredatePeerRemoval(s, ctx.from, stored);
   if (isAhead) s.matchIndex = withPeerValue(s.matchIndex, ctx.from, stored);
   if (stored >= next) s.nextIndex = withPeerValue(s.nextIndex, ctx.from, stored + 1);
   // TimeoutNow is sent only once. If it is lost, the transfer fails.
   const isTransfereeAhead = isAhead && s.transferee === ctx.from;
-  if (isTransfereeAhead && isCaughtUp(s, ctx.from)) sendTimeoutNow(s, ctx.from, ctx);
-  if (isAhead && advanceCommit(s, ctx)) {
+  if (isTransfereeAhead && isTransferTargetCaughtUp(s, ctx.from)) sendTimeoutNow(s, ctx.from, ctx);
+  if (isAhead && advanceCommitIndex(s, ctx)) {
     broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx); // Followers learn of the commit without waiting for a heartbeat.
     return;
   }
@@ -136,9 +136,9 @@ function onAppendSuccess(s: RaftState, stored: number, ctx: RaftMessageContext):
   // lost.
   const wasLeftBehind =
     stored >= next && getLastLogIndex(s.stable.log) >= next + MAX_ENTRIES_PER_MESSAGE;
-  if (!wasLeftBehind && getOwn(s.overdue, ctx.from) !== true) return;
+  if (!wasLeftBehind && getOwnProperty(s.overdue, ctx.from) !== true) return;
   s.overdue = { ...s.overdue, [ctx.from]: false };
-  sendEntries(s, ctx.from, ctx);
+  sendMissingEntries(s, ctx.from, ctx);
 }
 
 /** The follower failed the consistency check, so retry from an earlier index. */
@@ -148,15 +148,15 @@ function onAppendRejected(s: RaftState, hint: number, ctx: RaftMessageContext): 
     sendSnapshot(s, ctx.from, ctx);
     return;
   }
-  const lowest = (getOwn(s.matchIndex, ctx.from) ?? 0) + 1;
+  const lowest = (getOwnProperty(s.matchIndex, ctx.from) ?? 0) + 1;
   const lowered = Math.max(lowest, hint + 1);
-  if (lowered >= (getOwn(s.nextIndex, ctx.from) ?? 1)) return; // The rejection is late or a duplicate.
+  if (lowered >= (getOwnProperty(s.nextIndex, ctx.from) ?? 1)) return; // The rejection is late or a duplicate.
   s.nextIndex = withPeerValue(s.nextIndex, ctx.from, lowered);
-  if (isPeerMissingEntries(s, ctx.from)) sendEntries(s, ctx.from, ctx);
+  if (isPeerMissingEntries(s, ctx.from)) sendMissingEntries(s, ctx.from, ctx);
 }
 
 /** Handles a client request. Only the leader may append to its log. */
-export function onRequest(s: RaftState, op: ClientOperation, ctx: RaftContext): void {
+export function onClientRequest(s: RaftState, op: ClientOperation, ctx: RaftHandlerContext): void {
   const { leaderHint: leader } = s;
   const isLocalRead = 'get' in op && ctx.params.reads === 'local';
   if (!isLocalRead && ctx.when('CR2', s.role !== 'leader', { leader })) {
@@ -165,7 +165,7 @@ export function onRequest(s: RaftState, op: ClientOperation, ctx: RaftContext): 
     return;
   }
   if ('get' in op && canReadBypassLog(ctx.params)) {
-    onRead(s, op.get, ctx);
+    onClientRead(s, op.get, ctx);
     return;
   }
   if (ctx.when('CR3', s.transferee !== null, { target: s.transferee })) {
@@ -175,14 +175,14 @@ export function onRequest(s: RaftState, op: ClientOperation, ctx: RaftContext): 
   }
   ctx.rule('CR1', { index: getLastLogIndex(s.stable.log) + 1 });
   const entry: LogEntry = { term: s.stable.currentTerm, command: JSON.stringify(op) };
-  s.stable.log = append(s.stable.log, entry);
-  recordAppend(s, ctx);
+  s.stable.log = appendToList(s.stable.log, entry);
+  recordLogAppendTime(s, ctx);
   if ('get' in op) enqueueRead(s, op.get, { round: null, index: getLastLogIndex(s.stable.log) });
   broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx);
   // Followers can store the entry in parallel with this write. The leader's own copy counts once
   // the write completes.
   ctx.persist();
-  if (advanceCommit(s, ctx)) serveReadyReads(s, ctx);
+  if (advanceCommitIndex(s, ctx)) serveReadyReads(s, ctx);
 }
 
 function withPeerValue(map: NumberByPeer, node: string, value: number): NumberByPeer {

@@ -2,24 +2,24 @@
  * The leader's side of leadership transfer (thesis 3.10): it stops accepting requests, brings one
  * follower up to date and sends it TimeoutNow.
  */
-import type { Json, SkipReason, NodeId } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
+import type { Json, CommandSkipReason, NodeId } from '../../../engine/protocol';
+import { getOwnProperty } from '../../../lib/getOwn';
 import { getLastLogIndex } from './log';
 import { getOtherVoters } from './membership';
-import { sendEntries } from './sendAppendEntries';
+import { sendMissingEntries } from './sendAppendEntries';
 import { setRaftTimer } from './timing';
-import type { RaftContext, RaftState } from './types';
+import type { RaftHandlerContext, RaftState } from './types';
 
 function readTarget(args: Json): Json | undefined {
   return typeof args === 'object' && args !== null && 'to' in args ? args.to : args;
 }
 
 /** Returns the reason why rule TL1 rejected the transfer. */
-function explainRefusal(s: RaftState, args: Json, ctx: RaftContext): SkipReason {
+function explainRefusal(s: RaftState, args: Json, ctx: RaftHandlerContext): CommandSkipReason {
   const requested = readTarget(args);
   if (requested !== null && !ctx.all.some((id) => id === requested)) return 'unknownNode';
   if (s.role !== 'leader') return 'notLeader';
-  return chooseTransferTarget(s, args, findEligibleTargets(s, ctx)) === null
+  return chooseLeadershipTransferTarget(s, args, findEligibleTargets(s, ctx)) === null
     ? 'noTransferee'
     : 'transferPending';
 }
@@ -28,7 +28,7 @@ function explainRefusal(s: RaftState, args: Json, ctx: RaftContext): SkipReason 
  * Returns the requested follower or, if none is named, the one with the highest `matchIndex` (the
  * first on a tie).
  */
-export function chooseTransferTarget(
+export function chooseLeadershipTransferTarget(
   s: RaftState,
   args: Json,
   peers: readonly NodeId[],
@@ -37,14 +37,14 @@ export function chooseTransferTarget(
   if (requested !== null) return peers.find((peer) => peer === requested) ?? null;
   let best: NodeId | null = null;
   for (const peer of peers) {
-    const peerMatchIndex = getOwn(s.matchIndex, peer) ?? 0;
-    if (best === null || peerMatchIndex > (getOwn(s.matchIndex, best) ?? 0)) best = peer;
+    const peerMatchIndex = getOwnProperty(s.matchIndex, peer) ?? 0;
+    if (best === null || peerMatchIndex > (getOwnProperty(s.matchIndex, best) ?? 0)) best = peer;
   }
   return best;
 }
 
 /** The other voters, except those that a pending change removes or demotes: they would have to step down again. */
-function findEligibleTargets(s: RaftState, ctx: RaftContext): readonly NodeId[] {
+function findEligibleTargets(s: RaftState, ctx: RaftHandlerContext): readonly NodeId[] {
   return getOtherVoters(s, ctx).filter((peer) => (s.wanted ?? s.members).voters.includes(peer));
 }
 
@@ -52,30 +52,30 @@ function findEligibleTargets(s: RaftState, ctx: RaftContext): readonly NodeId[] 
  * Handles the `transfer` action. The argument is `{"to": "n2"}`, `"n2"`, or null for the most
  * up-to-date follower.
  */
-export function onTransfer(s: RaftState, args: Json, ctx: RaftContext): void {
-  const target = chooseTransferTarget(s, args, findEligibleTargets(s, ctx));
+export function onTransferLeadership(s: RaftState, args: Json, ctx: RaftHandlerContext): void {
+  const target = chooseLeadershipTransferTarget(s, args, findEligibleTargets(s, ctx));
   const { role } = s;
   const isRejected = role !== 'leader' || target === null || target === s.transferee;
   if (ctx.when('TL1', isRejected, { role, target }) || target === null)
     return ctx.refuse(explainRefusal(s, args, ctx));
-  const hasAll = isCaughtUp(s, target);
+  const hasAll = isTransferTargetCaughtUp(s, target);
   ctx.rule('TL2', { target, hasAll });
   s.transferee = target;
   setRaftTimer(s, 'transfer', ctx.params.electionTimeoutUsMin, ctx);
   if (hasAll) sendTimeoutNow(s, target, ctx);
-  else sendEntries(s, target, ctx);
+  else sendMissingEntries(s, target, ctx);
 }
 
 /** True if the target has the whole log, and no accepted change is still waiting to be appended. */
-export function isCaughtUp(s: RaftState, target: NodeId): boolean {
-  return s.wanted === null && (getOwn(s.matchIndex, target) ?? 0) === getLastLogIndex(s.stable.log);
+export function isTransferTargetCaughtUp(s: RaftState, target: NodeId): boolean {
+  return s.wanted === null && (getOwnProperty(s.matchIndex, target) ?? 0) === getLastLogIndex(s.stable.log);
 }
 
 /**
  * The target has the whole log. From now on it can win an election at any time, regardless of the
  * lease.
  */
-export function sendTimeoutNow(s: RaftState, target: NodeId, ctx: RaftContext): void {
+export function sendTimeoutNow(s: RaftState, target: NodeId, ctx: RaftHandlerContext): void {
   ctx.rule('TL3');
   s.handedOver = true;
   ctx.send(target, { type: 'TimeoutNow', term: s.stable.currentTerm, leader: ctx.self });
@@ -85,7 +85,7 @@ export function sendTimeoutNow(s: RaftState, target: NodeId, ctx: RaftContext): 
  * The target did not take over in time, so the leader aborts the transfer and accepts requests
  * again.
  */
-export function onTransferTimer(s: RaftState, ctx: RaftContext): void {
+export function onLeadershipTransferTimeout(s: RaftState, ctx: RaftHandlerContext): void {
   if (s.transferee === null) return; // The timer was fired manually with no transfer in progress.
   ctx.rule('TL4', { target: s.transferee });
   s.transferee = null;

@@ -2,7 +2,7 @@
  * Helpers for reading a log with the paper's 1-based indexes and for storing a leader's entries.
  * Index 0 is the empty prefix that all logs share, and its term is 0.
  */
-import { append, getItem, truncate } from '../../../lib/persistentList';
+import { appendToList, getListItem, truncateList } from '../../../lib/persistentList';
 import type { LogEntry, RaftLog, RaftState } from './types';
 
 export function getLastLogIndex(log: RaftLog): number {
@@ -10,13 +10,13 @@ export function getLastLogIndex(log: RaftLog): number {
 }
 
 /** Returns the term of the entry at `index`: 0 for index 0, and -1 if there is no such entry. */
-export function getTermAt(log: RaftLog, index: number): number {
+export function getLogTermAt(log: RaftLog, index: number): number {
   if (index === 0) return 0;
-  return getItem(log, index - 1)?.term ?? -1;
+  return getListItem(log, index - 1)?.term ?? -1;
 }
 
 export function getLastLogTerm(log: RaftLog): number {
-  return getTermAt(log, log.length);
+  return getLogTermAt(log, log.length);
 }
 
 /** Whether a log ending in (index, term) is at least as up-to-date as `log` (Raft §5.4.1). */
@@ -37,14 +37,14 @@ export interface LogDifference {
 }
 
 /** Compares the entries that follow `prevIndex` with the log, up to the first that differs. */
-export function compareEntries(
+export function compareEntriesWithLog(
   log: RaftLog,
   prevIndex: number,
   entries: readonly LogEntry[],
 ): LogDifference {
   for (let i = 0; i < entries.length; i++) {
     const index = prevIndex + 1 + i;
-    const term = getTermAt(log, index);
+    const term = getLogTermAt(log, index);
     if (term === -1) return { conflictIndex: 0, missingFrom: i };
     if (term !== entries[i]?.term) return { conflictIndex: index, missingFrom: i };
   }
@@ -57,8 +57,8 @@ export function repairLog(
   entries: readonly LogEntry[],
   difference: LogDifference,
 ): RaftLog {
-  const kept = difference.conflictIndex === 0 ? log : truncate(log, difference.conflictIndex - 1);
-  return append(kept, ...entries.slice(difference.missingFrom));
+  const kept = difference.conflictIndex === 0 ? log : truncateList(log, difference.conflictIndex - 1);
+  return appendToList(kept, ...entries.slice(difference.missingFrom));
 }
 
 /**
@@ -68,8 +68,8 @@ export function repairLog(
 export function countPendingRequests(s: RaftState, term: number): number {
   const { log } = s.stable;
   let count = s.reading.filter((read) => read.index === null).length;
-  for (let index = log.length; index > s.commitIndex && getTermAt(log, index) === term; index--) {
-    if (getItem(log, index - 1)?.command !== null) count += 1;
+  for (let index = log.length; index > s.commitIndex && getLogTermAt(log, index) === term; index--) {
+    if (getListItem(log, index - 1)?.command !== null) count += 1;
   }
   return count;
 }

@@ -3,13 +3,13 @@
  * in its log as soon as it is stored, whether or not it is committed (Raft thesis 4.1 and 4.3).
  */
 import type { NodeEnv, NodeId } from '../../../engine/protocol';
-import { getItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/persistentList';
 import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quorum';
 import type {
   ClusterConfiguration,
   LogEntry,
-  ActiveConfiguration,
-  RaftContext,
+  ActiveClusterConfiguration,
+  RaftHandlerContext,
   RaftParams,
   RaftPersistentState,
   RaftState,
@@ -17,7 +17,7 @@ import type {
 
 type ClusterEnv = Pick<NodeEnv<RaftParams>, 'all' | 'params'>;
 
-export function getInitialMembers({ all, params }: ClusterEnv): ActiveConfiguration {
+export function getInitialMembers({ all, params }: ClusterEnv): ActiveClusterConfiguration {
   const voters = params.members === null ? all : all.slice(0, params.members);
   return { index: 0, voters, old: null, learners: [] };
 }
@@ -45,10 +45,10 @@ export function findLatestConfiguration(
   { log, snapshot }: RaftPersistentState,
   end: number,
   env: ClusterEnv,
-): ActiveConfiguration {
+): ActiveClusterConfiguration {
   const first = snapshot?.index ?? 0;
   for (let index = end; index > first; index--) {
-    const entry = getItem(log, index - 1);
+    const entry = getListItem(log, index - 1);
     if (entry === undefined || !isConfigurationEntry(entry)) continue;
     const { members } = JSON.parse(entry.command ?? '') as {
       readonly members: ClusterConfiguration;
@@ -66,7 +66,7 @@ export function updateMembersFromLog(
   s: RaftState,
   cutFrom: number,
   stored: readonly LogEntry[],
-  ctx: RaftContext,
+  ctx: RaftHandlerContext,
 ): void {
   const isCut = cutFrom > 0 && s.members.index >= cutFrom;
   if (!isCut && !stored.some(isConfigurationEntry)) return;
@@ -97,13 +97,13 @@ export function getFollowerRole(
 }
 
 /** Returns all other servers that receive the log, in node list order. */
-export function getOtherMembers({ members }: RaftState, ctx: RaftContext): readonly NodeId[] {
+export function getOtherMembers({ members }: RaftState, ctx: RaftHandlerContext): readonly NodeId[] {
   if (members.voters === ctx.all) return ctx.peers; // Fast path for the common case of a membership that never changes.
   return ctx.peers.filter((id) => isClusterMember(members, id));
 }
 
 /** Returns the voters other than this server, in node list order. */
-export function getOtherVoters({ members }: RaftState, ctx: RaftContext): readonly NodeId[] {
+export function getOtherVoters({ members }: RaftState, ctx: RaftHandlerContext): readonly NodeId[] {
   if (members.voters === ctx.all) return ctx.peers;
   return ctx.peers.filter((id) => isVoter(members, id));
 }
@@ -114,7 +114,7 @@ export function getOtherVoters({ members }: RaftState, ctx: RaftContext): readon
  */
 export function canStartElection(
   { members, commitIndex, stable }: RaftState,
-  ctx: RaftContext,
+  ctx: RaftHandlerContext,
 ): boolean {
   if (members.voters === ctx.all || isVoter(members, ctx.self)) return true;
   if (members.index <= commitIndex) return false;
@@ -126,7 +126,7 @@ export function canStartElection(
  * Returns the highest value that a majority has reached. A joint configuration needs a majority of
  * both groups.
  */
-export function getMajorityValue(
+export function getHighestValueReachedByMajority(
   { voters, old }: ClusterConfiguration,
   getValue: (voter: NodeId) => number,
 ): number {

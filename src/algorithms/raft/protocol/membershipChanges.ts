@@ -2,15 +2,15 @@
  * Membership changes on the leader: one voter at a time (Raft thesis 4.1), or several at once
  * through a joint configuration (Raft §6, thesis 4.3).
  */
-import type { Json, SkipReason, NodeId } from '../../../engine/protocol';
-import { append } from '../../../lib/persistentList';
-import { advanceCommit, hasCommittedInCurrentTerm } from './commitRule';
+import type { Json, CommandSkipReason, NodeId } from '../../../engine/protocol';
+import { appendToList } from '../../../lib/persistentList';
+import { advanceCommitIndex, hasCommittedInCurrentTerm } from './commitRule';
 import { stepDown } from './checkQuorumAndLease';
 import { getLastLogIndex, getLastLogTerm } from './log';
 import { createConfigurationEntry, isVoter } from './membership';
-import { hasLearnerCaughtUp, recordAppend, updatePeerProgress } from './peerProgress';
+import { hasLearnerCaughtUp, recordLogAppendTime, updatePeerProgress } from './peerProgress';
 import { MAX_ENTRIES_PER_MESSAGE, broadcastAppendEntries } from './sendAppendEntries';
-import type { ClusterConfiguration, RaftContext, RaftState } from './types';
+import type { ClusterConfiguration, RaftHandlerContext, RaftState } from './types';
 
 /** The status that each action gives to the servers it names. */
 const STATUS_AFTER_ACTION = {
@@ -120,14 +120,14 @@ function validateChange(
   s: RaftState,
   change: MembershipChange,
   next: ClusterConfiguration,
-): SkipReason | null {
+): CommandSkipReason | null {
   if (change.hasUnknownNode) return 'unknownNode';
   if (s.role !== 'leader') return 'notLeader';
   if (next.voters.length === 0) return 'noVotersLeft';
   return isSameConfiguration(s.members, next) ? 'noChange' : null;
 }
 
-function onChange(s: RaftState, args: Json, ctx: RaftContext): void {
+function onChange(s: RaftState, args: Json, ctx: RaftHandlerContext): void {
   const { members, transferee } = s;
   const change = parseChange(args, s, ctx.all);
   const next = applyChange(members, change, ctx.all);
@@ -154,18 +154,18 @@ function onChange(s: RaftState, args: Json, ctx: RaftContext): void {
 }
 
 /** Without an entry from its own term, a leader could wait forever for one to be committed. */
-function appendNoop(s: RaftState, ctx: RaftContext): void {
-  s.stable.log = append(s.stable.log, { term: s.stable.currentTerm, command: null });
+function appendNoop(s: RaftState, ctx: RaftHandlerContext): void {
+  s.stable.log = appendToList(s.stable.log, { term: s.stable.currentTerm, command: null });
   broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx);
   ctx.persist();
-  advanceCommit(s, ctx);
+  advanceCommitIndex(s, ctx);
 }
 
 function startChange(
   s: RaftState,
   next: ClusterConfiguration,
   isCareless: boolean,
-  ctx: RaftContext,
+  ctx: RaftHandlerContext,
 ): void {
   s.wanted = null;
   const { voters } = s.members;
@@ -175,15 +175,15 @@ function startChange(
 }
 
 /** A configuration takes effect as soon as it is appended to the log. */
-function appendConfiguration(s: RaftState, next: ClusterConfiguration, ctx: RaftContext): void {
-  s.stable.log = append(s.stable.log, createConfigurationEntry(next, s.stable.currentTerm));
+function appendConfiguration(s: RaftState, next: ClusterConfiguration, ctx: RaftHandlerContext): void {
+  s.stable.log = appendToList(s.stable.log, createConfigurationEntry(next, s.stable.currentTerm));
   const members = { index: getLastLogIndex(s.stable.log), ...next };
-  recordAppend(s, ctx);
+  recordLogAppendTime(s, ctx);
   updatePeerProgress(s, members, ctx);
   s.members = members;
   broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx);
   ctx.persist();
-  advanceCommit(s, ctx);
+  advanceCommitIndex(s, ctx);
 }
 
 function getCaptionValues({ voters }: ClusterConfiguration) {
@@ -194,7 +194,7 @@ function getCaptionValues({ voters }: ClusterConfiguration) {
  * Takes the next step of a membership change after a commit. Call it only if the leader has not
  * written to disk in this step.
  */
-export function continueMembershipChange(s: RaftState, ctx: RaftContext): void {
+export function continueMembershipChange(s: RaftState, ctx: RaftHandlerContext): void {
   const { members, wanted, commitIndex } = s;
   const isSettled = members.index === 0 && wanted === null;
   if (isSettled || s.role !== 'leader' || members.index > commitIndex) return;
@@ -214,11 +214,11 @@ export function continueMembershipChange(s: RaftState, ctx: RaftContext): void {
 
 /** Each action takes a server or a list of servers. `change` combines several actions. */
 export const membershipActions = {
-  add: (s: RaftState, args: Json, ctx: RaftContext) => onChange(s, { add: args }, ctx),
-  addLearner: (s: RaftState, args: Json, ctx: RaftContext) =>
+  add: (s: RaftState, args: Json, ctx: RaftHandlerContext) => onChange(s, { add: args }, ctx),
+  addLearner: (s: RaftState, args: Json, ctx: RaftHandlerContext) =>
     onChange(s, { addLearner: args }, ctx),
-  promote: (s: RaftState, args: Json, ctx: RaftContext) => onChange(s, { promote: args }, ctx),
-  demote: (s: RaftState, args: Json, ctx: RaftContext) => onChange(s, { demote: args }, ctx),
-  remove: (s: RaftState, args: Json, ctx: RaftContext) => onChange(s, { remove: args }, ctx),
+  promote: (s: RaftState, args: Json, ctx: RaftHandlerContext) => onChange(s, { promote: args }, ctx),
+  demote: (s: RaftState, args: Json, ctx: RaftHandlerContext) => onChange(s, { demote: args }, ctx),
+  remove: (s: RaftState, args: Json, ctx: RaftHandlerContext) => onChange(s, { remove: args }, ctx),
   change: onChange,
 };

@@ -10,7 +10,7 @@ const CANDIDATE_FIELDS = {
   lastLogTerm: 'int',
 } as const;
 
-export const RAFT_MESSAGES = {
+export const RAFT_MESSAGE_SCHEMAS = {
   /**
    * `transfer` is set only when the leader requested this election, in which case voters must not
    * ignore it.
@@ -68,7 +68,7 @@ export const RAFT_MESSAGES = {
 } as const;
 
 /** Raft has no announcement message: followers learn of the leader from its heartbeats. */
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof RAFT_MESSAGES> = {
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof RAFT_MESSAGE_SCHEMAS> = {
   PreVote: 'always',
   PreVoteReply: 'always',
   RequestVote: 'always',

@@ -3,17 +3,17 @@
  * learner has caught up. Raft thesis 4.2.1; etcd-io/raft, `confchange/confchange.go`.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwn';
 import { getLastLogIndex } from './log';
 import { isClusterMember } from './membership';
 import { isWithinElectionTimeout } from './timing';
-import type { AppendRecord, ActiveConfiguration, RaftContext, RaftState } from './types';
+import type { LogAppendTimestamp, ActiveClusterConfiguration, RaftHandlerContext, RaftState } from './types';
 
 /** Updates the leader's per-peer state for the servers that join or leave with the configuration `next`. */
 export function updatePeerProgress(
   s: RaftState,
-  next: ActiveConfiguration,
-  ctx: RaftContext,
+  next: ActiveClusterConfiguration,
+  ctx: RaftHandlerContext,
 ): void {
   for (const peer of ctx.peers) {
     const wasMember = isClusterMember(s.members, peer);
@@ -36,16 +36,16 @@ export function updatePeerProgress(
  * True if an acknowledgment up to `stored` may have been sent before the peer was removed. Server IDs are reused
  * here, so such a reply says nothing about the disk that the peer has now.
  */
-export function mayPredateRemoval(s: RaftState, peer: NodeId, stored: number): boolean {
-  return stored < (getOwn(s.removedAt, peer) ?? 0);
+export function mayAckPredatePeerRemoval(s: RaftState, peer: NodeId, stored: number): boolean {
+  return stored < (getOwnProperty(s.removedAt, peer) ?? 0);
 }
 
-function findRecentAppends(s: RaftState, ctx: RaftContext): readonly AppendRecord[] {
+function findRecentAppends(s: RaftState, ctx: RaftHandlerContext): readonly LogAppendTimestamp[] {
   return s.recentAppends.filter(({ us }) => isWithinElectionTimeout(s, us, ctx.now, ctx.params));
 }
 
 /** Records when the last entry of the log was appended. Only promoting a learner needs this. */
-export function recordAppend(s: RaftState, ctx: RaftContext): void {
+export function recordLogAppendTime(s: RaftState, ctx: RaftHandlerContext): void {
   if (s.members.learners.length === 0) return;
   s.recentAppends = [
     ...findRecentAppends(s, ctx),
@@ -57,8 +57,8 @@ export function recordAppend(s: RaftState, ctx: RaftContext): void {
  * True if the learner has finished the catch-up round that began one election timeout ago: every committed entry
  * that it lacks is newer than that. Under steady writes a distant learner always lacks the latest entries.
  */
-export function hasLearnerCaughtUp(s: RaftState, learner: NodeId, ctx: RaftContext): boolean {
-  const match = getOwn(s.matchIndex, learner) ?? 0;
+export function hasLearnerCaughtUp(s: RaftState, learner: NodeId, ctx: RaftHandlerContext): boolean {
+  const match = getOwnProperty(s.matchIndex, learner) ?? 0;
   const [oldest] = findRecentAppends(s, ctx);
   return match >= s.commitIndex || (oldest !== undefined && match >= oldest.index - 1);
 }

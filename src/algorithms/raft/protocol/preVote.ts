@@ -4,17 +4,17 @@
  * not reset their timers. etcd-io/raft splits the voter's two checks: PreVote checks the log, and
  * CheckQuorum checks for a current leader.
  */
-import { shouldRejectStaleLog, startElection } from './election';
+import { shouldRejectCandidateWithStaleLog, startElection } from './election';
 import { getLastLogIndex, getLastLogTerm } from './log';
 import { shouldIgnoreVoteRequest } from './checkQuorumAndLease';
 import { getOtherVoters } from './membership';
-import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
+import { becomeFollower, setKnownLeader, resetElectionTimer, adoptHigherTerm } from './terms';
 import { hasActiveLeader } from './timing';
-import { recordVoteReply, getTallyValues } from './voteCounting';
-import type { PreVote, PreVoteReply, RaftContext, RaftMessageContext, RaftState } from './types';
+import { recordVoteReply, getVoteTallyCaptionValues } from './voteCounting';
+import type { PreVote, PreVoteReply, RaftHandlerContext, RaftMessageContext, RaftState } from './types';
 
 /** Starts a pre-vote after an election timeout. */
-export function startPreVote(s: RaftState, ctx: RaftContext): void {
+export function startPreVote(s: RaftState, ctx: RaftHandlerContext): void {
   s.role = 'precandidate';
   s.votes = { [ctx.self]: true };
   ctx.becomes('precandidate', 'timeout');
@@ -45,7 +45,7 @@ export function onPreVote(s: RaftState, m: PreVote, ctx: RaftMessageContext): vo
     ctx.when('PV2', m.term < currentTerm, { asked: m.term, currentTerm }) ||
     (ctx.given('PV6', m.term === currentTerm, { asked: m.term, currentTerm }) &&
       ctx.when('PV6', backsOther, { votedFor, leader })) ||
-    shouldRejectStaleLog('PV3', s, m, ctx) ||
+    shouldRejectCandidateWithStaleLog('PV3', s, m, ctx) ||
     (ctx.given('PV4', ctx.params.preVoteReading === 'thesis') &&
       ctx.when('PV4', hasActiveLeader(s, ctx.now, ctx.params), {
         role: s.role,
@@ -58,7 +58,7 @@ export function onPreVote(s: RaftState, m: PreVote, ctx: RaftMessageContext): vo
 
 export function onPreVoteReply(s: RaftState, m: PreVoteReply, ctx: RaftMessageContext): void {
   // A granted pre-vote carries the proposed term, so only a rejection can update the current term.
-  if (!m.granted && updateTerm(s, m.term, null, ctx)) {
+  if (!m.granted && adoptHigherTerm(s, m.term, null, ctx)) {
     ctx.persist();
     return;
   }
@@ -68,7 +68,7 @@ export function onPreVoteReply(s: RaftState, m: PreVoteReply, ctx: RaftMessageCo
   if (ctx.when('PVR1', isLate, { role, answered: m.term, next })) return;
 
   const tally = recordVoteReply(s, m.granted, ctx);
-  ctx.rule('PVR2', getTallyValues(m.granted, tally));
+  ctx.rule('PVR2', getVoteTallyCaptionValues(m.granted, tally));
   const { have: yes, needed } = tally.granted;
   const { have: left, needed: least } = tally.possible;
   if (ctx.when('PVR3', yes >= needed, { yes, needed })) {

@@ -2,21 +2,21 @@
  * Client reads and when they can be served: Raft §8, thesis 6.4 (ReadIndex) and 6.4.1 (leases). The
  * `local` and `leader` modes reply immediately with no guarantee, to demonstrate stale reads.
  */
-import { getConfirmedRound } from './checkQuorumAndLease';
-import { getLastLogIndex, getTermAt } from './log';
-import { getStoredValue } from './stateMachine';
+import { getConfirmedHeartbeatRound } from './checkQuorumAndLease';
+import { getLastLogIndex, getLogTermAt } from './log';
+import { getStateMachineValue } from './stateMachine';
 import { broadcastAppendEntries } from './sendAppendEntries';
-import type { PendingRead, RaftContext, RaftState } from './types';
+import type { PendingRead, RaftHandlerContext, RaftState } from './types';
 
 /** True if reads are served or rejected without appending a log entry. */
-export function canReadBypassLog({ reads }: RaftContext['params']): boolean {
+export function canReadBypassLog({ reads }: RaftHandlerContext['params']): boolean {
   return reads !== 'log';
 }
 
 /**
  * Handles a read on a server that may serve it: any server in `local` mode, otherwise the leader.
  */
-export function onRead(s: RaftState, key: string, ctx: RaftContext): void {
+export function onClientRead(s: RaftState, key: string, ctx: RaftHandlerContext): void {
   const { reads } = ctx.params;
   if (ctx.when('RD1', reads === 'local' || reads === 'leader', { reads })) {
     enqueueRead(s, key, { round: null, index: null });
@@ -49,7 +49,7 @@ export function hasValidLease(s: RaftState, now: number): boolean {
  */
 export function knowsCommitIndex(s: RaftState): boolean {
   const { currentTerm, log } = s.stable;
-  return s.commitIndex === getLastLogIndex(log) || getTermAt(log, s.commitIndex) === currentTerm;
+  return s.commitIndex === getLastLogIndex(log) || getLogTermAt(log, s.commitIndex) === currentTerm;
 }
 
 /** Queues a read that waits for a heartbeat round, for a log entry, or for nothing. */
@@ -63,24 +63,24 @@ export function enqueueRead(
 }
 
 /** Returns the pending reads whose round is confirmed or whose entry is applied. */
-export function getReadyReads(s: RaftState, self: RaftContext['self']): readonly PendingRead[] {
-  const confirmed = getConfirmedRound(s, self);
+export function getReadyReads(s: RaftState, self: RaftHandlerContext['self']): readonly PendingRead[] {
+  const confirmed = getConfirmedHeartbeatRound(s, self);
   const isKnown = knowsCommitIndex(s);
   return s.reading.filter(({ round, index }) =>
     index === null ? round === null || (isKnown && confirmed >= round) : s.lastApplied >= index,
   );
 }
 
-export function serveReadyReads(s: RaftState, ctx: RaftContext): void {
+export function serveReadyReads(s: RaftState, ctx: RaftHandlerContext): void {
   if (s.reading.length === 0) return;
   const ready = getReadyReads(s, ctx.self);
   if (ctx.when('RD4', ready.length > 0, { ready: ready.length })) serveReads(s, ready, ctx);
 }
 
-function serveReads(s: RaftState, ready: readonly PendingRead[], ctx: RaftContext): void {
+function serveReads(s: RaftState, ready: readonly PendingRead[], ctx: RaftHandlerContext): void {
   s.reading = s.reading.filter((read) => !ready.includes(read));
   s.answered = ready.map(({ id, key }) => {
-    const value = getStoredValue(s.machine, key);
+    const value = getStateMachineValue(s.machine, key);
     ctx.note(
       value === null ? `read served: ${key} has no value` : `read served: ${key} = ${value}`,
     );

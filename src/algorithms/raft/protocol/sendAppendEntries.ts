@@ -3,13 +3,13 @@
  * use, each broadcast starts a numbered round, which the replies echo.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
-import { slice } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { sliceList } from '../../../lib/persistentList';
 import { usesHeartbeatRounds, renewLease } from './checkQuorumAndLease';
-import { getLastLogIndex, getTermAt } from './log';
+import { getLastLogIndex, getLogTermAt } from './log';
 import { isClusterMember, getOtherVoters, getOtherMembers } from './membership';
 import { usesLeaderLease } from './timing';
-import type { LogEntry, RaftContext, RaftMessages, RaftState } from './types';
+import type { LogEntry, RaftHandlerContext, RaftMessages, RaftState } from './types';
 
 /** Any remaining entries are sent once a full batch has been acknowledged. */
 export const MAX_ENTRIES_PER_MESSAGE = 64;
@@ -21,7 +21,7 @@ type AppendEntriesMessage = { readonly type: 'AppendEntries' } & RaftMessages['A
 /** True if the peer is a member and its `nextIndex` is within the leader's log. */
 export function isPeerMissingEntries(s: RaftState, peer: NodeId): boolean {
   return (
-    (getOwn(s.nextIndex, peer) ?? 1) <= getLastLogIndex(s.stable.log) &&
+    (getOwnProperty(s.nextIndex, peer) ?? 1) <= getLastLogIndex(s.stable.log) &&
     isClusterMember(s.members, peer)
   );
 }
@@ -29,12 +29,12 @@ export function isPeerMissingEntries(s: RaftState, peer: NodeId): boolean {
 /**
  * Sends AppendEntries to every other member, with up to `maxEntries` of the entries that it lacks.
  */
-export function broadcastAppendEntries(s: RaftState, maxEntries: number, ctx: RaftContext): void {
+export function broadcastAppendEntries(s: RaftState, maxEntries: number, ctx: RaftHandlerContext): void {
   startRound(s, ctx);
   let message: AppendEntriesMessage | null = null;
   let builtFor = 0;
   for (const peer of getOtherMembers(s, ctx)) {
-    const next = getOwn(s.nextIndex, peer) ?? 1;
+    const next = getOwnProperty(s.nextIndex, peer) ?? 1;
     if (message === null || next !== builtFor) {
       message = buildAppendEntries(s, next, maxEntries, ctx);
       builtFor = next;
@@ -45,11 +45,11 @@ export function broadcastAppendEntries(s: RaftState, maxEntries: number, ctx: Ra
 }
 
 /** Sends one server as many of its missing entries as fit in a message. */
-export function sendEntries(s: RaftState, to: NodeId, ctx: RaftContext): void {
-  ctx.send(to, buildAppendEntries(s, getOwn(s.nextIndex, to) ?? 1, MAX_ENTRIES_PER_MESSAGE, ctx));
+export function sendMissingEntries(s: RaftState, to: NodeId, ctx: RaftHandlerContext): void {
+  ctx.send(to, buildAppendEntries(s, getOwnProperty(s.nextIndex, to) ?? 1, MAX_ENTRIES_PER_MESSAGE, ctx));
 }
 
-function startRound(s: RaftState, ctx: RaftContext): void {
+function startRound(s: RaftState, ctx: RaftHandlerContext): void {
   if (!usesHeartbeatRounds(ctx.params)) return;
   s.round += 1;
   if (!usesLeaderLease(ctx.params)) return;
@@ -60,7 +60,7 @@ function buildAppendEntries(
   s: RaftState,
   next: number,
   maxEntries: number,
-  ctx: RaftContext,
+  ctx: RaftHandlerContext,
 ): AppendEntriesMessage {
   const { currentTerm, log, snapshot } = s.stable;
   // Compacted entries cannot be sent. A follower that lacks them rejects the message and then
@@ -72,8 +72,8 @@ function buildAppendEntries(
     term: currentTerm,
     leader: ctx.self,
     prevIndex,
-    prevTerm: getTermAt(log, prevIndex),
-    entries: isEmpty ? NO_ENTRIES : slice(log, prevIndex, prevIndex + maxEntries),
+    prevTerm: getLogTermAt(log, prevIndex),
+    entries: isEmpty ? NO_ENTRIES : sliceList(log, prevIndex, prevIndex + maxEntries),
     leaderCommit: s.commitIndex,
   };
   return usesHeartbeatRounds(ctx.params) ? Object.assign(message, { round: s.round }) : message;

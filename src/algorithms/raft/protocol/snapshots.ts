@@ -3,19 +3,19 @@
  * follower that lacks compacted entries receives the snapshot instead.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
-import { append, getItem, emptyList, discardPrefix } from '../../../lib/persistentList';
-import { getTermAt } from './log';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { appendToList, getListItem, emptyList, discardListPrefix } from '../../../lib/persistentList';
+import { getLogTermAt } from './log';
 import { getFollowerRole, findLatestConfiguration } from './membership';
-import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
+import { becomeFollower, setKnownLeader, resetElectionTimer, adoptHigherTerm } from './terms';
 import type {
   AppendEntries,
   LogEntry,
   InstallSnapshot,
   RaftLog,
   KeyValueStore,
-  ActiveConfiguration,
-  RaftContext,
+  ActiveClusterConfiguration,
+  RaftHandlerContext,
   RaftMessageContext,
   RaftState,
   RaftSnapshot,
@@ -25,7 +25,7 @@ import type {
  * Takes a snapshot and discards the applied entries once there are enough of them. The snapshot is
  * persisted with the next log write; a crash before then restores the entries.
  */
-export function compactLog(s: RaftState, ctx: RaftContext): void {
+export function compactLog(s: RaftState, ctx: RaftHandlerContext): void {
   const { snapshotAfter } = ctx.params;
   if (snapshotAfter === null) return;
   const { lastApplied: index, machine, members, stable } = s;
@@ -34,7 +34,7 @@ export function compactLog(s: RaftState, ctx: RaftContext): void {
   const isEnough = index - first >= snapshotAfter && members.index <= index;
   if (!ctx.when('SN1', isEnough, { count: index - first, snapshotAfter })) return;
   stable.snapshot = { index, machine, members };
-  stable.log = discardPrefix(stable.log, index - 1);
+  stable.log = discardListPrefix(stable.log, index - 1);
 }
 
 /**
@@ -60,10 +60,10 @@ export function needsSnapshot(
   hint: number,
 ): boolean {
   const first = stable.snapshot?.index ?? 0;
-  return hint < first && (getOwn(matchIndex, from) ?? 0) < first;
+  return hint < first && (getOwnProperty(matchIndex, from) ?? 0) < first;
 }
 
-export function sendSnapshot(s: RaftState, to: NodeId, ctx: RaftContext): void {
+export function sendSnapshot(s: RaftState, to: NodeId, ctx: RaftHandlerContext): void {
   const { snapshot, log, currentTerm } = s.stable;
   if (snapshot === null) return;
   const { index, machine, members } = snapshot;
@@ -73,8 +73,8 @@ export function sendSnapshot(s: RaftState, to: NodeId, ctx: RaftContext): void {
     term: currentTerm,
     leader: ctx.self,
     lastIndex: index,
-    lastTerm: getTermAt(log, index),
-    lastCommand: getItem(log, index - 1)?.command ?? null,
+    lastTerm: getLogTermAt(log, index),
+    lastCommand: getListItem(log, index - 1)?.command ?? null,
     machine: JSON.stringify(machine),
     members: JSON.stringify(members),
   });
@@ -85,13 +85,13 @@ export function sendSnapshot(s: RaftState, to: NodeId, ctx: RaftContext): void {
  * A late message may contain entries that this server's snapshot already covers. They are known to
  * match, so they are removed.
  */
-export function dropCompactedEntries({ stable }: RaftState, m: AppendEntries): AppendEntries {
+export function trimAppendEntriesToSnapshot({ stable }: RaftState, m: AppendEntries): AppendEntries {
   const { snapshot, log } = stable;
   if (snapshot === null || m.prevIndex >= snapshot.index) return m;
   const { index } = snapshot;
   const last = m.prevIndex + m.entries.length;
   const entries = last <= index ? [] : m.entries.slice(index - m.prevIndex);
-  return { ...m, prevIndex: index, prevTerm: getTermAt(log, index), entries };
+  return { ...m, prevIndex: index, prevTerm: getLogTermAt(log, index), entries };
 }
 
 /**
@@ -99,16 +99,16 @@ export function dropCompactedEntries({ stable }: RaftState, m: AppendEntries): A
  * discards the whole log.
  */
 function getLogAfterSnapshot(log: RaftLog, index: number, last: LogEntry): RaftLog {
-  if (getTermAt(log, index) === last.term) return discardPrefix(log, index - 1);
-  const placeholderLog: RaftLog = append(
+  if (getLogTermAt(log, index) === last.term) return discardListPrefix(log, index - 1);
+  const placeholderLog: RaftLog = appendToList(
     emptyList<LogEntry>(),
     ...Array.from({ length: index }, () => last),
   );
-  return discardPrefix(placeholderLog, index - 1);
+  return discardListPrefix(placeholderLog, index - 1);
 }
 
 export function onInstallSnapshot(s: RaftState, m: InstallSnapshot, ctx: RaftMessageContext): void {
-  const termIsNew = updateTerm(s, m.term, m.leader, ctx);
+  const termIsNew = adoptHigherTerm(s, m.term, m.leader, ctx);
   const { currentTerm } = s.stable;
   const reply = { type: 'AppendEntriesReply', term: currentTerm, hint: null } as const;
   if (ctx.when('AE1', m.term < currentTerm, { asked: m.term, currentTerm })) {
@@ -132,7 +132,7 @@ export function onInstallSnapshot(s: RaftState, m: InstallSnapshot, ctx: RaftMes
   const isNews = ctx.when('SN3', index > commitIndex, { index, commitIndex });
   if (isNews) {
     const machine = JSON.parse(m.machine) as KeyValueStore;
-    const members = JSON.parse(m.members) as ActiveConfiguration;
+    const members = JSON.parse(m.members) as ActiveClusterConfiguration;
     installSnapshot(s, { index, machine, members }, { term: lastTerm, command: lastCommand }, ctx);
   }
   if (isNews || termIsNew) ctx.persist();
@@ -143,7 +143,7 @@ function installSnapshot(
   s: RaftState,
   snapshot: RaftSnapshot,
   last: LogEntry,
-  ctx: RaftContext,
+  ctx: RaftHandlerContext,
 ): void {
   s.stable.log = getLogAfterSnapshot(s.stable.log, snapshot.index, last);
   s.stable.snapshot = snapshot;

@@ -7,7 +7,7 @@ import { emptyList } from '../../../lib/persistentList';
 import { getInitialMembers } from './membership';
 import type {
   ServedRead,
-  AppendRecord,
+  LogAppendTimestamp,
   NumberByPeer,
   FlagByPeer,
   KeyValueStore,
@@ -18,12 +18,12 @@ import type {
   VotesByNode,
 } from './types';
 
-export const NO_VOTES: VotesByNode = {};
-export const NO_PEERS: NumberByPeer = {};
-export const NO_FLAGS: FlagByPeer = {};
-export const NO_ROUNDS: readonly HeartbeatRound[] = [];
-export const NO_READS: readonly PendingRead[] = [];
-export const NO_APPENDS: readonly AppendRecord[] = [];
+export const EMPTY_VOTE_MAP: VotesByNode = {};
+export const EMPTY_PEER_NUMBER_MAP: NumberByPeer = {};
+export const EMPTY_PEER_FLAG_MAP: FlagByPeer = {};
+export const EMPTY_HEARTBEAT_ROUNDS: readonly HeartbeatRound[] = [];
+export const EMPTY_PENDING_READS: readonly PendingRead[] = [];
+export const EMPTY_APPEND_RECORDS: readonly LogAppendTimestamp[] = [];
 const NO_ANSWERS: readonly ServedRead[] = [];
 const EMPTY_MACHINE: KeyValueStore = {};
 
@@ -39,25 +39,25 @@ export function createRaftState(env: NodeEnv<RaftParams>): RaftState {
     wanted: null,
     electionTimeoutUs: 0,
     waitingSinceUs: 0,
-    votes: NO_VOTES,
-    nextIndex: NO_PEERS,
-    matchIndex: NO_PEERS,
-    overdue: NO_FLAGS,
-    removedAt: NO_PEERS,
-    recentAppends: NO_APPENDS,
+    votes: EMPTY_VOTE_MAP,
+    nextIndex: EMPTY_PEER_NUMBER_MAP,
+    matchIndex: EMPTY_PEER_NUMBER_MAP,
+    overdue: EMPTY_PEER_FLAG_MAP,
+    removedAt: EMPTY_PEER_NUMBER_MAP,
+    recentAppends: EMPTY_APPEND_RECORDS,
     machine: EMPTY_MACHINE,
     tickedUs: 0,
     heardLeaderUs: null,
-    active: NO_FLAGS,
+    active: EMPTY_PEER_FLAG_MAP,
     round: 0,
-    answeredRound: NO_PEERS,
-    openRounds: NO_ROUNDS,
+    answeredRound: EMPTY_PEER_NUMBER_MAP,
+    openRounds: EMPTY_HEARTBEAT_ROUNDS,
     leaseUntilUs: 0,
     leaseLengthUs: 0,
     transferee: null,
     handedOver: false,
     readsTaken: 0,
-    reading: NO_READS,
+    reading: EMPTY_PENDING_READS,
     answered: NO_ANSWERS,
   };
 }

@@ -2,14 +2,14 @@
  * The replicated state machine, a key-value store. All servers apply the same commands in the same
  * order, so their stores agree up to the last applied entry (Raft §2 and §5.3).
  */
-import { getItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/persistentList';
 import type { KeyValueStore, RaftState } from './types';
 
 /** Committed entries are applied immediately, because applying takes no simulated time. */
-export function commitUpTo(s: RaftState, index: number): void {
+export function commitAndApplyUpTo(s: RaftState, index: number): void {
   s.commitIndex = index;
   for (let i = s.lastApplied; i < index; i++) {
-    const command = getItem(s.stable.log, i)?.command ?? null;
+    const command = getListItem(s.stable.log, i)?.command ?? null;
     if (command !== null) s.machine = applyCommand(s.machine, command);
   }
   s.lastApplied = index;
@@ -22,6 +22,6 @@ function applyCommand(machine: KeyValueStore, command: string): KeyValueStore {
 }
 
 /** Returns null if the key was never written. */
-export function getStoredValue(machine: KeyValueStore, key: string): string | null {
+export function getStateMachineValue(machine: KeyValueStore, key: string): string | null {
   return Object.hasOwn(machine, key) ? (machine[key] ?? null) : null;
 }

@@ -5,29 +5,29 @@
 import type { NodeId } from '../../../engine/protocol';
 import { countPendingRequests } from './log';
 import { getFollowerRole } from './membership';
-import { NO_APPENDS, NO_FLAGS, NO_PEERS, NO_READS, NO_ROUNDS, NO_VOTES } from './state';
+import { EMPTY_APPEND_RECORDS, EMPTY_PEER_FLAG_MAP, EMPTY_PEER_NUMBER_MAP, EMPTY_PENDING_READS, EMPTY_HEARTBEAT_ROUNDS, EMPTY_VOTE_MAP } from './state';
 import { pickRandomElectionTimeout } from './timing';
-import type { RaftContext, RaftState } from './types';
+import type { RaftHandlerContext, RaftState } from './types';
 
 /** Arms the election timer with a new random timeout (Raft §5.2). */
-export function resetElectionTimer(s: RaftState, ctx: RaftContext): void {
+export function resetElectionTimer(s: RaftState, ctx: RaftHandlerContext): void {
   s.electionTimeoutUs = pickRandomElectionTimeout(s, ctx);
   s.waitingSinceUs = ctx.now;
   ctx.setTimer('election', s.electionTimeoutUs);
 }
 
 /** Records `leader` as the leader of the current term. Null means that no leader is known. */
-export function setKnownLeader(s: RaftState, leader: NodeId | null, ctx: RaftContext): void {
+export function setKnownLeader(s: RaftState, leader: NodeId | null, ctx: RaftHandlerContext): void {
   s.leaderHint = leader;
   ctx.believes(leader, leader === null ? null : s.stable.currentTerm);
 }
 
 /** Reverts a candidate or the leader of `term` to follower. Does nothing for a follower. */
-export function becomeFollower(s: RaftState, term: number, why: string, ctx: RaftContext): void {
+export function becomeFollower(s: RaftState, term: number, why: string, ctx: RaftHandlerContext): void {
   if (s.role === 'follower') return;
   const wasLeader = s.role === 'leader';
   s.role = 'follower';
-  s.votes = NO_VOTES;
+  s.votes = EMPTY_VOTE_MAP;
   ctx.becomes(getFollowerRole(s.members, ctx.self), why);
   if (!wasLeader) return; // A candidate's election timer is already running and is not reset.
   const pendingCount = countPendingRequests(s, term);
@@ -41,18 +41,18 @@ export function becomeFollower(s: RaftState, term: number, why: string, ctx: Raf
 }
 
 /** Resets the state that only a leader keeps, and cancels the leader's timers. */
-function clearLeaderState(s: RaftState, ctx: RaftContext): void {
-  s.nextIndex = NO_PEERS;
-  s.matchIndex = NO_PEERS;
-  s.overdue = NO_FLAGS;
-  s.removedAt = NO_PEERS;
-  s.recentAppends = NO_APPENDS;
-  s.active = NO_FLAGS;
+function clearLeaderState(s: RaftState, ctx: RaftHandlerContext): void {
+  s.nextIndex = EMPTY_PEER_NUMBER_MAP;
+  s.matchIndex = EMPTY_PEER_NUMBER_MAP;
+  s.overdue = EMPTY_PEER_FLAG_MAP;
+  s.removedAt = EMPTY_PEER_NUMBER_MAP;
+  s.recentAppends = EMPTY_APPEND_RECORDS;
+  s.active = EMPTY_PEER_FLAG_MAP;
   s.round = 0;
-  s.answeredRound = NO_PEERS;
-  s.openRounds = NO_ROUNDS;
+  s.answeredRound = EMPTY_PEER_NUMBER_MAP;
+  s.openRounds = EMPTY_HEARTBEAT_ROUNDS;
   s.leaseUntilUs = 0;
-  s.reading = NO_READS;
+  s.reading = EMPTY_PENDING_READS;
   s.handedOver = false;
   ctx.cancelTimer('heartbeat');
   if (ctx.params.checkQuorum) ctx.cancelTimer('quorum');
@@ -67,11 +67,11 @@ function clearLeaderState(s: RaftState, ctx: RaftContext): void {
  * leader sends that message, otherwise null. Returns true if `stable` changed and must be persisted
  * before replying.
  */
-export function updateTerm(
+export function adoptHigherTerm(
   s: RaftState,
   term: number,
   leader: NodeId | null,
-  ctx: RaftContext,
+  ctx: RaftHandlerContext,
 ): boolean {
   const { currentTerm } = s.stable;
   if (!ctx.when('T1', term > currentTerm, { asked: term, currentTerm })) return false;
@@ -79,7 +79,7 @@ export function updateTerm(
   return true;
 }
 
-function adoptTerm(s: RaftState, term: number, leader: NodeId | null, ctx: RaftContext): void {
+function adoptTerm(s: RaftState, term: number, leader: NodeId | null, ctx: RaftHandlerContext): void {
   const { currentTerm } = s.stable;
   s.stable.currentTerm = term;
   s.stable.votedFor = null;

@@ -4,7 +4,7 @@
  * the nth tick from now. Each server has its own tick phase.
  */
 import type { Context, Micros } from '../../../engine/protocol';
-import type { RaftContext, RaftMessages, RaftParams, RaftState, RaftTimer } from './types';
+import type { RaftHandlerContext, RaftMessages, RaftParams, RaftState, RaftTimerName } from './types';
 
 /**
  * The highest ratio between two clock rates at which leases are safe (thesis 6.4.1, driftBound).
@@ -34,7 +34,7 @@ export function getElectionTickRange(
  * With ticks, picks a random time for this server's last tick, so the phase does not depend on the
  * clock's value.
  */
-export function randomizeTickPhase(s: RaftState, ctx: RaftContext): void {
+export function randomizeTickPhase(s: RaftState, ctx: RaftHandlerContext): void {
   const { tickUs } = ctx.params;
   if (tickUs !== null) s.tickedUs = ctx.now - ctx.random.between(0, tickUs - 1);
 }
@@ -46,7 +46,7 @@ function getTimeUntilTick(s: RaftState, count: number, tickUs: Micros, now: Micr
 }
 
 /** Returns a duration in microseconds from now. */
-export function pickRandomElectionTimeout(s: RaftState, ctx: RaftContext): Micros {
+export function pickRandomElectionTimeout(s: RaftState, ctx: RaftHandlerContext): Micros {
   const { electionTimeoutUsMin, electionTimeoutUsMax, tickUs } = ctx.params;
   if (tickUs === null) return ctx.random.between(electionTimeoutUsMin, electionTimeoutUsMax);
   const { least, most } = getElectionTickRange(ctx.params, tickUs);
@@ -56,9 +56,9 @@ export function pickRandomElectionTimeout(s: RaftState, ctx: RaftContext): Micro
 /** Sets a timer for a fixed duration, rounded to whole ticks if ticks are enabled. */
 export function setRaftTimer(
   s: RaftState,
-  name: RaftTimer,
+  name: RaftTimerName,
   us: Micros,
-  ctx: Context<RaftMessages, RaftTimer, RaftParams>,
+  ctx: Context<RaftMessages, RaftTimerName, RaftParams>,
 ): void {
   const { tickUs } = ctx.params;
   ctx.setTimer(

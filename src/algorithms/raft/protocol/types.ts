@@ -4,9 +4,9 @@
  * Algorithm", USENIX ATC 2014, Figure 2.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { RAFT_MESSAGES } from './messages';
+import type { RAFT_MESSAGE_SCHEMAS } from './messages';
 import type { PersistentList } from '../../../lib/persistentList';
-import type { RaftRule } from '../presentation/rules';
+import type { RaftRuleId } from '../presentation/rules';
 
 export type RaftRole = 'follower' | 'precandidate' | 'candidate' | 'leader';
 
@@ -31,7 +31,7 @@ export interface RaftSnapshot {
   /** Index of the last entry that the snapshot covers. */
   readonly index: number;
   readonly machine: KeyValueStore;
-  readonly members: ActiveConfiguration;
+  readonly members: ActiveClusterConfiguration;
 }
 
 /** State that must be on disk before the server replies to a message. It survives crashes. */
@@ -63,7 +63,7 @@ export interface ClusterConfiguration {
 /**
  * The configuration that a server uses: the last one in its log, whether or not it is committed.
  */
-export interface ActiveConfiguration extends ClusterConfiguration {
+export interface ActiveClusterConfiguration extends ClusterConfiguration {
   /** Log index of the configuration entry, or 0 for the initial configuration. */
   readonly index: number;
 }
@@ -116,7 +116,7 @@ export interface HeartbeatRound {
 }
 
 /** Records when the leader appended an entry. */
-export interface AppendRecord {
+export interface LogAppendTimestamp {
   readonly index: number;
   /** Append time on the leader's clock. */
   readonly us: Micros;
@@ -136,7 +136,7 @@ export interface RaftState {
    * The membership as far as this server knows. It is derived from the log, so it can be restored
    * after a crash.
    */
-  members: ActiveConfiguration;
+  members: ActiveClusterConfiguration;
   /**
    * Leader only: a configuration to append once an entry from this term is committed, or null if
    * none is waiting.
@@ -168,7 +168,7 @@ export interface RaftState {
    * Leader with learners only: the entries appended within about one election timeout, oldest
    * first.
    */
-  recentAppends: readonly AppendRecord[];
+  recentAppends: readonly LogAppendTimestamp[];
   /** The state machine after applying the log in order up to `lastApplied`. */
   machine: KeyValueStore;
   /** The local time of one of this server's ticks, which sets its tick phase. 0 without ticks. */
@@ -215,7 +215,7 @@ export interface RaftState {
   answered: readonly ServedRead[];
 }
 
-export type RaftMessages = MessagesOf<typeof RAFT_MESSAGES>;
+export type RaftMessages = MessagesOf<typeof RAFT_MESSAGE_SCHEMAS>;
 export type RequestVote = RaftMessages['RequestVote'];
 export type RequestVoteReply = RaftMessages['RequestVoteReply'];
 export type PreVote = RaftMessages['PreVote'];
@@ -225,7 +225,7 @@ export type AppendEntries = RaftMessages['AppendEntries'];
 export type AppendEntriesReply = RaftMessages['AppendEntriesReply'];
 export type InstallSnapshot = RaftMessages['InstallSnapshot'];
 
-export type RaftTimer = 'election' | 'heartbeat' | 'quorum' | 'lease' | 'transfer';
+export type RaftTimerName = 'election' | 'heartbeat' | 'quorum' | 'lease' | 'transfer';
 
 /** Determines which servers can serve a read and what they must confirm first. */
 export type ReadMode = 'log' | 'local' | 'leader' | 'lease' | 'readIndex';
@@ -272,5 +272,5 @@ export interface RaftParams {
   readonly tickUs: Micros | null;
 }
 
-export type RaftContext = Context<RaftMessages, RaftTimer, RaftParams, RaftRule>;
-export type RaftMessageContext = MessageContext<RaftMessages, RaftTimer, RaftParams, RaftRule>;
+export type RaftHandlerContext = Context<RaftMessages, RaftTimerName, RaftParams, RaftRuleId>;
+export type RaftMessageContext = MessageContext<RaftMessages, RaftTimerName, RaftParams, RaftRuleId>;

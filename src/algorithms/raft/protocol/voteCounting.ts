@@ -2,7 +2,7 @@
  * Counts replies to RequestVote and PreVote. Only the first reply from each voter counts (Raft
  * §5.2).
  */
-import { getOwn } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwn';
 import { countVoters } from './membership';
 import type { VoterCount } from './membership';
 import type { RaftMessageContext, RaftState } from './types';
@@ -23,16 +23,16 @@ export function recordVoteReply(
   granted: boolean,
   ctx: RaftMessageContext,
 ): VoteTally {
-  if (getOwn(s.votes, ctx.from) === undefined) s.votes = { ...s.votes, [ctx.from]: granted };
+  if (getOwnProperty(s.votes, ctx.from) === undefined) s.votes = { ...s.votes, [ctx.from]: granted };
   const { members, votes } = s;
   return {
-    granted: countVoters(members, (voter) => getOwn(votes, voter) === true),
-    possible: countVoters(members, (voter) => getOwn(votes, voter) !== false),
+    granted: countVoters(members, (voter) => getOwnProperty(votes, voter) === true),
+    possible: countVoters(members, (voter) => getOwnProperty(votes, voter) !== false),
   };
 }
 
 /** Returns the values that the vote-counting rules record for their captions. */
-export function getTallyValues(isGranted: boolean, { granted, possible }: VoteTally) {
+export function getVoteTallyCaptionValues(isGranted: boolean, { granted, possible }: VoteTally) {
   const { have: yes, needed: majority, voters } = granted;
   return { granted: isGranted, yes, no: possible.voters - possible.have, majority, voters };
 }

@@ -15,7 +15,7 @@ const READ_FROM_STALE_LEADER: ScenarioCommands = [
   { atMs: 2000, do: 'heal' },
 ];
 
-export const readScenarios: PresetTable = {
+export const staleReadScenarios: PresetTable = {
   'stale-read': {
     title: 'Stale read from a former leader',
     watch:

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
 import {
-  CHANGE_IN_TRANSFER,
-  LATE_TIMEOUT_NOW,
+  MEMBERSHIP_CHANGE_DURING_TRANSFER_SCENARIO,
+  LATE_TIMEOUT_NOW_SCENARIO,
   createActionCommand,
   createMembershipTestScenario,
 } from './membershipFixtures';
@@ -135,7 +135,7 @@ describe('leadership transfer', () => {
   const JOINT = { add: ['n4', 'n5'], demote: 'n3' };
 
   it('rejects a membership change while the transfer is in progress', () => {
-    const run = runAndCheck(CHANGE_IN_TRANSFER);
+    const run = runAndCheck(MEMBERSHIP_CHANGE_DURING_TRANSFER_SCENARIO);
     expect(findNodesApplying(run, 'MC2')).toEqual(['n1']);
     expect(run.facts).toContainEqual(expect.objectContaining({ why: 'transferPending' }));
     expect(run.in('leader')).toEqual(['n2']);
@@ -143,7 +143,7 @@ describe('leadership transfer', () => {
   });
 
   it('does not start an election on a server that is no longer a voter', () => {
-    const run = runAndCheck(LATE_TIMEOUT_NOW);
+    const run = runAndCheck(LATE_TIMEOUT_NOW_SCENARIO);
     expect(findNodesApplying(run, 'TN1')).toEqual(['n2']);
     expect(findNodesApplying(run, 'E1')).toEqual([]);
   });

@@ -68,13 +68,13 @@ const electLaggingCandidate = (overrides: Partial<Scenario>): Scenario =>
   );
 
 /** The leader is asked to demote n2 while it transfers leadership to n2. */
-export const CHANGE_IN_TRANSFER = createMembershipTestScenario(3, 3, [
+export const MEMBERSHIP_CHANGE_DURING_TRANSFER_SCENARIO = createMembershipTestScenario(3, 3, [
   createActionCommand(100, 'transfer', 'n2'),
   createActionCommand(101, 'demote', 'n2'),
 ]);
 
 /** TimeoutNow is so slow that the transfer times out, and n2 is demoted before the message arrives. */
-export const LATE_TIMEOUT_NOW = createMembershipTestScenario(3, 3, [
+export const LATE_TIMEOUT_NOW_SCENARIO = createMembershipTestScenario(3, 3, [
   { atMs: 110, do: 'set', network: { delayMs: 400 } },
   createActionCommand(111, 'transfer', 'n2'),
   { atMs: 112, do: 'set', network: { delayMs: 10 } },
@@ -82,8 +82,8 @@ export const LATE_TIMEOUT_NOW = createMembershipTestScenario(3, 3, [
 ]);
 
 export const MEMBERSHIP_TEST_SCENARIOS: readonly Scenario[] = [
-  CHANGE_IN_TRANSFER,
-  LATE_TIMEOUT_NOW,
+  MEMBERSHIP_CHANGE_DURING_TRANSFER_SCENARIO,
+  LATE_TIMEOUT_NOW_SCENARIO,
   // A reply from n3 is in flight when n3 is removed.
   createMembershipTestScenario(3, 3, [
     createActionCommand(80, 'add', 'n9'),

@@ -1,6 +1,6 @@
 /** Checks that each membership change preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { toArray } from '../../../lib/persistentList';
+import { listToArray } from '../../../lib/persistentList';
 import { validateScenario } from '../../../scenario/validateScenario';
 import { algorithm } from '../index';
 import { runRaftScenario } from './runScenario';
@@ -128,7 +128,7 @@ describe('membership presets', () => {
     run.to(1500);
     expect(run.terms('n3')).toEqual(run.terms('n1'));
     expect(
-      toArray(run.state('n3').stable.log)
+      listToArray(run.state('n3').stable.log)
         .map(({ command }) => command)
         .join(),
     ).not.toContain('paid');

@@ -3,9 +3,9 @@
  * a value, and decorations match the state.
  */
 import { describe, expect, it } from 'vitest';
-import type { Phrase, Step } from '../../../engine/protocol';
+import type { TranslatablePhrase, Step } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
-import { findAuthoritativeLeader } from '../protocol/authority';
+import { findEffectiveLeader } from '../protocol/authority';
 import { algorithm } from '../index';
 import { createLogFromTerms } from './testServer';
 import { MEMBERSHIP_TEST_SCENARIOS } from './membershipFixtures';
@@ -189,14 +189,14 @@ function createScenario(overrides: Partial<Scenario>, commands: readonly Command
   return { v: 2, algorithm: 'raft', nodes: 3, network: { delayMs: 10 }, ...overrides, commands };
 }
 
-function getCaptions(step: Step): readonly Phrase[] {
+function getCaptions(step: Step): readonly TranslatablePhrase[] {
   return step.effects.flatMap((effect) => {
     const phrase = effect.do === 'rule' ? presentation.sentences[effect.id]?.(step) : null;
     return phrase === null || phrase === undefined ? [] : [phrase];
   });
 }
 
-function renderCaption(phrase: Phrase): string {
+function renderCaption(phrase: TranslatablePhrase): string {
   const form = phrase.values?.['count'] === 1 ? 'one' : 'other';
   const text = texts[phrase.key] ?? texts[`${phrase.key}_${form}`];
   if (text === undefined) throw new Error(`No text for ${phrase.key}`);
@@ -217,7 +217,7 @@ describe('captions', () => {
       if (!step.effects.some((effect) => effect.do === 'rule')) continue;
       const phrases = getCaptions(step);
       expect(phrases, `event ${step.event.number}`).toHaveLength(1);
-      expect(renderCaption(phrases[0] as Phrase)).not.toMatch(/undefined|NaN|null/);
+      expect(renderCaption(phrases[0] as TranslatablePhrase)).not.toMatch(/undefined|NaN|null/);
       count += 1;
     }
     expect(count).toBeGreaterThan(500);
@@ -230,7 +230,7 @@ describe('captions', () => {
     ) as Step;
     const waited = Math.round(first.event.us / 1000);
 
-    expect(renderCaption(getCaptions(first)[0] as Phrase)).toBe(
+    expect(renderCaption(getCaptions(first)[0] as TranslatablePhrase)).toBe(
       `${first.node} has not heard from a leader for ${waited} ms, so it starts an election for term 1.`,
     );
   });
@@ -369,14 +369,14 @@ describe('authoritative leader', () => {
 
   it('is the leader with a majority, then null during the failover, then the new leader', () => {
     const run = runRaftScenario(cut);
-    expect(findAuthoritativeLeader(run.to(399).kernel.view)).toEqual({ leader: 'n1', token: 1 });
-    expect(findAuthoritativeLeader(run.to(400).kernel.view)).toBeNull();
+    expect(findEffectiveLeader(run.to(399).kernel.view)).toEqual({ leader: 'n1', token: 1 });
+    expect(findEffectiveLeader(run.to(400).kernel.view)).toBeNull();
 
     run.to(2000);
     const next = run.in('leader').find((node) => node !== 'n1') as string;
     const term = run.state(next).stable.currentTerm;
     expect(run.in('leader')).toContain('n1');
-    expect(findAuthoritativeLeader(run.kernel.view)).toEqual({ leader: next, token: term });
+    expect(findEffectiveLeader(run.kernel.view)).toEqual({ leader: next, token: term });
   });
 
   it('is null once a majority is in a higher term, even before the leader learns of it', () => {
@@ -386,9 +386,9 @@ describe('authoritative leader', () => {
       commands: [{ atMs: 400, do: 'timeout', node: 'n2' }],
     });
 
-    expect(findAuthoritativeLeader(run.to(409).kernel.view)).toEqual({ leader: 'n1', token: 1 });
-    expect(findAuthoritativeLeader(run.to(410).kernel.view)).toBeNull();
+    expect(findEffectiveLeader(run.to(409).kernel.view)).toEqual({ leader: 'n1', token: 1 });
+    expect(findEffectiveLeader(run.to(410).kernel.view)).toBeNull();
     run.to(421);
-    expect(findAuthoritativeLeader(run.kernel.view)).toEqual({ leader: 'n2', token: 2 });
+    expect(findEffectiveLeader(run.kernel.view)).toEqual({ leader: 'n2', token: 2 });
   });
 });

@@ -1,7 +1,7 @@
 /** The published numbers and test cases that Raft is checked against. */
-import type { Oracle } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allOracles';
 
-export const publishedResults: readonly Oracle[] = [
+export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-E1', what: 'P(first of s timers within a fraction t of the range) = 1 - (1 - t)^s' },
   { id: 'O-E2', what: 'mean of the earliest timeout: 1/(s + 1) of the range' },
   { id: 'O-E10', what: 'timeouts in ticks are integers, uniform on [E, 2E - 1]' },

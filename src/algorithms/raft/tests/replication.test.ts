@@ -3,7 +3,7 @@
  * commits, and the order of disk writes and messages.
  */
 import { describe, expect, it } from 'vitest';
-import { toArray } from '../../../lib/persistentList';
+import { listToArray } from '../../../lib/persistentList';
 import { MAX_ENTRIES_PER_MESSAGE } from '../protocol/sendAppendEntries';
 import type { AppendEntries, LogEntry } from '../protocol/types';
 import { createLogFromTerms, createTestServer } from './testServer';
@@ -38,7 +38,7 @@ const createRejectionReply = (term: number, hint: number) => ({
 });
 
 function terms(node: TestServer): readonly number[] {
-  return toArray(node.s.stable.log).map((entry) => entry.term);
+  return listToArray(node.s.stable.log).map((entry) => entry.term);
 }
 
 /** Creates a leader with the given log that has not yet heard from its followers. */
@@ -291,7 +291,7 @@ describe('CR: client requests', () => {
     const node = createLeader(2, []).request('x', '1');
 
     expect(node.did).toEqual(['CR1', 'send n2 AppendEntries', 'send n3 AppendEntries', 'persist']);
-    expect(toArray(node.s.stable.log)).toEqual([{ term: 2, command: '{"put":["x","1"]}' }]);
+    expect(listToArray(node.s.stable.log)).toEqual([{ term: 2, command: '{"put":["x","1"]}' }]);
   });
 
   it('CR1 commits on a single server as soon as the entry is persisted', () => {

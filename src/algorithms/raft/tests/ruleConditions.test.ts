@@ -4,16 +4,16 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
-import { ClusterDriver } from '../../../engine/testing/clusterDriver';
-import { buildGuards } from '../../../sdk/ruleTable';
+import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
+import { buildRuleConditionEvaluators } from '../../../sdk/ruleTable';
 import { algorithm } from '../index';
-import { ruleTable } from '../presentation/rules';
+import { raftRuleTable } from '../presentation/rules';
 
-const ruleConditions = buildGuards(ruleTable);
+const ruleConditions = buildRuleConditionEvaluators(raftRuleTable);
 const STALE_LOG_CONDITION =
   "candidate's (lastLogTerm, lastLogIndex) < voter's (lastLogTerm, lastLogIndex)";
 
-function findDelivery(driver: ClusterDriver, type: string, from: string, to: string): Step {
+function findDelivery(driver: TestClusterDriver, type: string, from: string, to: string): Step {
   const step = driver.steps.find(
     (one) =>
       one.event.kind === 'deliver' &&
@@ -32,7 +32,7 @@ function formatConditions(step: Step, rule: string): readonly string[] | null {
 }
 
 describe('rule conditions during an election', () => {
-  const driver = new ClusterDriver(algorithm, { nodes: 3 });
+  const driver = new TestClusterDriver(algorithm, { nodes: 3 });
   driver.hup('n1');
   driver.hup('n2');
   driver.settle();
@@ -72,7 +72,7 @@ describe('rule conditions during an election', () => {
 });
 
 it("shows the last entry of both logs when the candidate's log is out of date", () => {
-  const driver = new ClusterDriver(algorithm, {
+  const driver = new TestClusterDriver(algorithm, {
     nodes: 3,
     logs: { n1: [1], n2: [1, 2], n3: [1, 2] },
   });

@@ -6,9 +6,9 @@ import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step } from '../../../engine/protocol';
 import type { RunSpec } from '../../../engine/runSpec';
 import { Trace } from '../../../engine/trace';
-import { toArray } from '../../../lib/persistentList';
+import { listToArray } from '../../../lib/persistentList';
 import { properties } from '../properties';
-import type { Violation, Checker, RunInfo } from '../../../properties/types';
+import type { Violation, Checker, CheckerRunInfo } from '../../../properties/types';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm as raft } from '../index';
@@ -40,7 +40,7 @@ export interface RaftTestRun {
   in(role: string): readonly NodeId[];
 }
 
-export function createRunFacts(spec: RunSpec): RunInfo {
+export function createRunInfo(spec: RunSpec): CheckerRunInfo {
   return {
     algorithm: spec.algorithm.id,
     candidates: spec.actors.map((actor) => actor.id),
@@ -52,14 +52,14 @@ export function createRunFacts(spec: RunSpec): RunInfo {
 }
 
 /** Starts one checker for each Raft property. */
-export function startCheckers(spec: RunSpec): PropertyCheckers {
-  return properties.map((one) => ({ id: one.id, checker: one.start(createRunFacts(spec)) }));
+export function startPropertyCheckers(spec: RunSpec): PropertyCheckers {
+  return properties.map((one) => ({ id: one.id, checker: one.start(createRunInfo(spec)) }));
 }
 
 /** Starts a run from its specification, with the checkers watching every step. */
-export function runWithCheckers(
+export function runWithPropertyCheckers(
   spec: RunSpec,
-  initialCheckers: PropertyCheckers = startCheckers(spec),
+  initialCheckers: PropertyCheckers = startPropertyCheckers(spec),
 ): RaftTestRun {
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
@@ -98,7 +98,7 @@ export function runWithCheckers(
       return testRun;
     },
     state,
-    terms: (node) => toArray(state(node).stable.log).map((entry) => entry.term),
+    terms: (node) => listToArray(state(node).stable.log).map((entry) => entry.term),
     in: (role) => kernel.view.candidates.filter((id) => kernel.view.node(id).role === role),
   };
   return testRun;
@@ -106,5 +106,5 @@ export function runWithCheckers(
 
 /** Starts a run from a scenario document. Pass `algorithm` to run a mutant of Raft. */
 export function runRaftScenario(scenario: Scenario, algorithm: Algorithm = raft): RaftTestRun {
-  return runWithCheckers(buildRunSpec(scenario, algorithm));
+  return runWithPropertyCheckers(buildRunSpec(scenario, algorithm));
 }

@@ -3,14 +3,14 @@
  * cases.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { ClusterDriver } from '../../../engine/testing/clusterDriver';
-import type { ClusterDriverOptions } from '../../../engine/testing/clusterDriver';
-import { toArray } from '../../../lib/persistentList';
+import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
+import type { TestClusterOptions } from '../../../engine/testing/clusterDriver';
+import { listToArray } from '../../../lib/persistentList';
 import { algorithm } from '../index';
 import type { RaftState } from '../protocol/types';
 
-export class RaftTestCluster extends ClusterDriver {
-  constructor(options: ClusterDriverOptions) {
+export class RaftTestCluster extends TestClusterDriver {
+  constructor(options: TestClusterOptions) {
     super(algorithm, options);
   }
   get nodes(): readonly NodeId[] {
@@ -29,7 +29,7 @@ export class RaftTestCluster extends ClusterDriver {
   }
   /** Returns the term of each entry in the node's log. */
   log(node: NodeId): readonly number[] {
-    return toArray(this.raft(node).stable.log).map((entry) => entry.term);
+    return listToArray(this.raft(node).stable.log).map((entry) => entry.term);
   }
   crash(...nodes: readonly NodeId[]): this {
     return this.do({ do: 'crash', node: nodes });
@@ -56,5 +56,5 @@ export class RaftTestCluster extends ClusterDriver {
   }
 }
 
-export const createTestCluster = (options: ClusterDriverOptions): RaftTestCluster =>
+export const createTestCluster = (options: TestClusterOptions): RaftTestCluster =>
   new RaftTestCluster(options);

@@ -3,7 +3,7 @@
  * records effects, and methods to deliver messages.
  */
 import type { AnyMessage, NodeId } from '../../../engine/protocol';
-import { append, emptyList } from '../../../lib/persistentList';
+import { appendToList, emptyList } from '../../../lib/persistentList';
 import { paramSpecs as specs, resolveParams } from '../protocol/params';
 import { raftLayer } from '../protocol/layer';
 import type {
@@ -12,7 +12,7 @@ import type {
   RaftMessages,
   RaftParams,
   RaftState,
-  RaftTimer,
+  RaftTimerName,
 } from '../protocol/types';
 
 /** Overrides for the test server's default state and parameters. */
@@ -28,7 +28,7 @@ export interface TestServerOptions {
 }
 
 export function createLogFromTerms(...terms: readonly number[]): RaftLog {
-  return append(emptyList(), ...terms.map((term) => ({ term, command: null })));
+  return appendToList(emptyList(), ...terms.map((term) => ({ term, command: null })));
 }
 
 /**
@@ -44,7 +44,7 @@ export interface TestServer {
     type: T,
     message: RaftMessages[T],
   ): TestServer;
-  fireTimer(timer: RaftTimer): TestServer;
+  fireTimer(timer: RaftTimerName): TestServer;
   request(key: string, value: string): TestServer;
   /** The last message sent. */
   readonly last: AnyMessage | undefined;

@@ -9,7 +9,7 @@ import { runRaftScenario } from './runScenario';
 import { resolveParams } from '../protocol/params';
 import { raftLayer } from '../protocol/layer';
 import { pickRandomElectionTimeout, getElectionTickRange } from '../protocol/timing';
-import type { RaftContext, RaftParams } from '../protocol/types';
+import type { RaftHandlerContext, RaftParams } from '../protocol/types';
 
 /** etcd's defaults: 100 ms ticks, ten ticks for the election timeout and one for the heartbeat. */
 const ETCD_PARAMS = resolveParams({
@@ -26,7 +26,7 @@ function createTimeoutSampler(seed: string, params: RaftParams = ETCD_PARAMS): (
   const env = { self: 'n1', all: [], peers: [], of: () => [], rank: () => 0, params };
   const s = raftLayer.init(env);
   const random = { between: (lo: number, hi: number) => stream.between(lo, hi) };
-  const ctx = { ...env, now: 0, random } as unknown as Context as RaftContext;
+  const ctx = { ...env, now: 0, random } as unknown as Context as RaftHandlerContext;
   return () => pickRandomElectionTimeout(s, ctx) / TICK_US;
 }
 

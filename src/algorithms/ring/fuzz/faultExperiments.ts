@@ -36,9 +36,9 @@ function createFiveNodeScenario(
 }
 
 function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
-  return { algorithm: 'ring', properties: INVARIANTS, unbroken: INVARIANTS, ...rest };
+  return { algorithm: 'ring', properties: INVARIANTS, mustHold: INVARIANTS, ...rest };
 }
 
 /** The leader crashes, and a follower then suspects it. */
@@ -55,7 +55,7 @@ const brokenRing = createExperiment({
   fault: 'the crashed coordinator cannot be skipped (control: acknowledgments are enabled)',
   scenario: (seed, isFaulty) =>
     createFiveNodeScenario(seed, 4000, isFaulty ? {} : RECOVERY_PARAMS, LEADER_FAILURE),
-  isSeen: (run) => isLeaderless(run) && !hadSplitBrain(run),
+  showsEffect: (run) => isLeaderless(run) && !hadSplitBrain(run),
 });
 
 const messageLoss = createExperiment({
@@ -70,7 +70,7 @@ const messageLoss = createExperiment({
     network: { loss: isFaulty ? 0.5 : 0 },
     untilMs: 900,
   }),
-  isSeen: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderless(run),
 });
 
 const partition = createExperiment({
@@ -84,7 +84,7 @@ const partition = createExperiment({
       { variant: 'list', pingEveryMs: 300 },
       isFaulty ? [{ atMs: [300, 500], do: 'partition', groups: [['n4', 'n5'], ['rest']] }] : [],
     ),
-  isSeen: (run) => getSelfDeclaredLeaders(run).length > 1,
+  showsEffect: (run) => getSelfDeclaredLeaders(run).length > 1,
 });
 
 const winnerCrash = createExperiment({
@@ -102,7 +102,7 @@ const winnerCrash = createExperiment({
     commands: isFaulty ? [{ atMs: [41, 49], do: 'crash', node: 'n5' }] : [],
     untilMs: 3000,
   }),
-  isSeen: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderless(run),
 });
 
 const slowAcknowledgment = createExperiment({
@@ -115,7 +115,7 @@ const slowAcknowledgment = createExperiment({
     ]),
     network: { delayMs: isFaulty ? 50 : 10 },
   }),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 /** A scenario in which a PING from n1 reaches n3 only after n3 has started following n4. */

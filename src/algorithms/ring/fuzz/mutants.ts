@@ -4,7 +4,7 @@
  */
 import type { MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { overrideContext, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
+import { overrideHandlerContext, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 const CHANG_ROBERTS_VARIANTS = ['chang-roberts', 'passive'];
@@ -19,7 +19,7 @@ const createMutant = createMutantFactory('ring', { variants: CHANG_ROBERTS_VARIA
 /** The node never considers an incoming ID to be worse than its own. */
 const forwardsEveryId = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   const isOwn = getField(m, 'id') === ctx.rank(ctx.self);
-  handle(s, m, isOwn ? ctx : overrideContext<MessageContext>(ctx, { rank: () => 0 }));
+  handle(s, m, isOwn ? ctx : overrideHandlerContext<MessageContext>(ctx, { rank: () => 0 }));
 });
 
 const discardsBetterId = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
@@ -36,7 +36,7 @@ const skipsAnnouncement = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx)
   handle(
     s,
     m,
-    overrideContext<MessageContext>(ctx, {
+    overrideHandlerContext<MessageContext>(ctx, {
       send: (to, message) => {
         if (message.type !== 'ELECTED') ctx.send(to, message);
       },
@@ -45,14 +45,14 @@ const skipsAnnouncement = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx)
 });
 
 const dropsAnnouncement = wrapMessageHandler('ELECTED', (handle) => (s, m, ctx) => {
-  handle(s, m, overrideContext<MessageContext>(ctx, { send: () => undefined }));
+  handle(s, m, overrideHandlerContext<MessageContext>(ctx, { send: () => undefined }));
 });
 
 const forwardsTwice = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   handle(
     s,
     m,
-    overrideContext<MessageContext>(ctx, {
+    overrideHandlerContext<MessageContext>(ctx, {
       send: (to, message) => {
         ctx.send(to, message);
         ctx.send(to, { ...message });
@@ -65,7 +65,7 @@ const announcesItself = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) =
   handle(
     s,
     m,
-    overrideContext<MessageContext>(ctx, {
+    overrideHandlerContext<MessageContext>(ctx, {
       send: (to, message) => {
         const isAnnouncement = message.type === 'COORDINATOR';
         ctx.send(
@@ -84,14 +84,14 @@ const ignoresList = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
 
 const forwardsEveryProbe = wrapMessageHandler('PROBE', (handle) => (s, m, ctx) => {
   const isOwn = getField(m, 'id') === ctx.rank(ctx.self);
-  handle(s, m, isOwn ? ctx : overrideContext<MessageContext>(ctx, { rank: () => 0 }));
+  handle(s, m, isOwn ? ctx : overrideHandlerContext<MessageContext>(ctx, { rank: () => 0 }));
 });
 
 /** Reverses the ID comparison for the second message of a phase. */
 const invertsComparison = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   const winner = 'winner' in ctx.params && ctx.params.winner === 'min' ? 'max' : 'min';
   const params = getField(m, 'second') === true ? { ...ctx.params, winner } : ctx.params;
-  handle(s, m, overrideContext<MessageContext>(ctx, { params }));
+  handle(s, m, overrideHandlerContext<MessageContext>(ctx, { params }));
 });
 
 export const mutants: readonly Mutant[] = [

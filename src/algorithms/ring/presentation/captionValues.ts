@@ -1,9 +1,9 @@
 /** Extracts the placeholder values for ring election captions from a step. */
-import type { NodeId, ConditionValues } from '../../../engine/protocol';
-import type { RuleContext } from '../../../sdk/ruleTable';
-import type { RingParams, RingState } from '../protocol/types';
+import type { NodeId, RuleConditionValues } from '../../../engine/protocol';
+import type { RuleCaptionContext } from '../../../sdk/ruleTable';
+import type { RingParams, RingNodeState } from '../protocol/types';
 
-type RingStep = RuleContext<RingState, RingParams>;
+type RingStep = RuleCaptionContext<RingNodeState, RingParams>;
 
 /** The words that captions use for a winning ID, for each value of the `winner` parameter. */
 const COMPARISON_WORDS = {
@@ -12,13 +12,13 @@ const COMPARISON_WORDS = {
 } as const;
 
 /** The first message that the step sent along the ring, which excludes ACK. */
-export function findFirstRingSend({ step }: RingStep) {
+export function findFirstSentRingMessage({ step }: RingStep) {
   const sends = step.effects.filter((effect) => effect.do === 'send');
   return sends.find(({ message }) => message.type !== 'ACK');
 }
 
 /** Placeholder values that are available to every caption. */
-export function getCommonCaptionValues(ruleStep: RingStep): ConditionValues {
+export function getCommonCaptionValues(ruleStep: RingStep): RuleConditionValues {
   const { step, before, params } = ruleStep;
   const { world, node, message } = step;
   const id = (message?.['id'] ?? null) as number | null;
@@ -29,17 +29,17 @@ export function getCommonCaptionValues(ruleStep: RingStep): ConditionValues {
     id,
     type: message?.type ?? '',
     holder: world.candidates.find((other) => world.node(other).priority === id) ?? id,
-    next: findFirstRingSend(ruleStep)?.to ?? '',
+    next: findFirstSentRingMessage(ruleStep)?.to ?? '',
   };
 }
 
-export function describeSuspicion({ step, before }: RingStep): ConditionValues {
+export function describeSuspicion({ step, before }: RingStep): RuleConditionValues {
   if (before.leader === null || before.leader === step.node) return { cause: 'forced' };
   return { cause: before.awaitingPong ? 'silent' : 'suspects' };
 }
 
 /** Names the message that an ACK acknowledges. */
-export function describeAcknowledgedMessage({ message, before }: RingStep): ConditionValues {
+export function describeAcknowledgedMessage({ message, before }: RingStep): RuleConditionValues {
   const token = before.unacked.find(
     (pending) =>
       pending.token.origin === message['origin'] && pending.token.number === message['number'],

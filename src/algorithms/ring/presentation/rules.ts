@@ -4,24 +4,24 @@
  * which rule applies.
  */
 import { formatPseudocodeValue } from '../../../sdk/conditions';
-import type { RuleCondition, Rule, TypedRuleTable } from '../../../sdk/ruleTable';
+import type { RuleCondition, RuleDefinition, TypedRuleTable } from '../../../sdk/ruleTable';
 import {
   createRuleCondition,
   createEqualsCondition,
-  HAS_INITIAL_LEADER,
-  NO_INITIAL_LEADER,
+  HAS_INITIAL_LEADER_TEXT,
+  NO_INITIAL_LEADER_TEXT,
 } from '../../shared/ruleConditions';
-import { appliesRule } from '../../shared/stepPredicates';
+import { didStepApplyRule } from '../../shared/stepPredicates';
 import { createPingRules } from '../../shared/pingRules';
-import type { RingParams, RingState } from '../protocol/types';
+import type { RingParams, RingNodeState } from '../protocol/types';
 import {
   describeAcknowledgedMessage,
   describeSuspicion,
-  findFirstRingSend,
+  findFirstSentRingMessage,
   formatNodeList,
 } from './captionValues';
 
-type RingRules = TypedRuleTable<RingState, RingParams>;
+type RingRules = TypedRuleTable<RingNodeState, RingParams>;
 
 const CHANG = 'Chang, Roberts 1979; Coulouris et al., ring-based election';
 const MERZ = 'S. Merz, TLA+ specification ChangRoberts';
@@ -65,7 +65,7 @@ const withUnacked =
   (text: string): RuleCondition =>
   (_, { before }) => ({
     text,
-    value: formatPseudocodeValue((before as RingState).unacked.map(({ to }) => to)),
+    value: formatPseudocodeValue((before as RingNodeState).unacked.map(({ to }) => to)),
   });
 
 const withPhase = (text: string): RuleCondition =>
@@ -94,7 +94,7 @@ function createStartRules(action: string): RingRules {
     ST1: {
       group: START,
       source: CHANG,
-      else: { of: 'ST4', if: NO_INITIAL_LEADER },
+      else: { of: 'ST4', if: NO_INITIAL_LEADER_TEXT },
       if: 'i is an initiator',
       lines: ['on start, if i is an initiator: start an election'],
       caption: `{{node}} starts up as an initiator. It ${action}`,
@@ -115,7 +115,7 @@ function createStartRules(action: string): RingRules {
     ST4: {
       group: START,
       source: 'Scenario setup',
-      if: HAS_INITIAL_LEADER,
+      if: HAS_INITIAL_LEADER_TEXT,
       lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
       caption: {
         by: 'leads',
@@ -259,7 +259,7 @@ const { CR2, CR4, CR5, CR7, CR8 } = {
     lines: ['on ELECTED(id): the election is complete'],
     caption: COMPLETES,
   },
-} satisfies Record<string, Rule>;
+} satisfies Record<string, RuleDefinition>;
 
 export const changRobertsRules = addRecoveryRules(SENDS_ID, {
   CR1: {
@@ -282,7 +282,7 @@ export const changRobertsRules = addRecoveryRules(SENDS_ID, {
   CR8,
 });
 
-export const passiveRules = addRecoveryRules(SENDS_ID, {
+export const passiveChangRobertsRules = addRecoveryRules(SENDS_ID, {
   CR1: {
     group: START_ELECTION,
     source: MERZ,
@@ -300,7 +300,7 @@ export const passiveRules = addRecoveryRules(SENDS_ID, {
       of: 'CR4',
       if: (_, { before }) => ({
         text: 'i is the leader',
-        value: `leader ${formatPseudocodeValue((before as RingState).leader)}`,
+        value: `leader ${formatPseudocodeValue((before as RingNodeState).leader)}`,
       }),
     },
     lines: ['if id outranks x and i is the leader: discard x; send ELECTED(id)'],
@@ -321,7 +321,7 @@ export const passiveRules = addRecoveryRules(SENDS_ID, {
 
 // Rule table of the circulating list election.
 
-export const listRules = addRecoveryRules(
+export const circulatingListRules = addRecoveryRules(
   'sends ELECTION to {{next}}, with only itself on the list.',
   {
     LI1: { group: START_ELECTION, source: LIST, lines: ['send ELECTION(i, [i]) to successor'] },
@@ -337,7 +337,7 @@ export const listRules = addRecoveryRules(
           '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}. It does not yet know that {{next}} is down.',
       },
       getValues: (ruleStep) => ({
-        isNextUp: ruleStep.step.world.node(findFirstRingSend(ruleStep)?.to ?? '').up,
+        isNextUp: ruleStep.step.world.node(findFirstSentRingMessage(ruleStep)?.to ?? '').up,
       }),
     },
     LI3: {
@@ -439,7 +439,7 @@ export const hirschbergSinclairRules: RingRules = {
     },
     getValues: (ruleStep) => ({
       advances: ruleStep.after.phase > ruleStep.before.phase,
-      hops: Number(findFirstRingSend(ruleStep)?.message['hopsLeft'] ?? 0),
+      hops: Number(findFirstSentRingMessage(ruleStep)?.message['hopsLeft'] ?? 0),
     }),
   },
   HS8: {
@@ -524,7 +524,7 @@ export const petersonRules: RingRules = {
       true: `{{node}} initiates an election. It ${SENDS_ID}`,
       false: UNEXPECTED,
     },
-    getValues: ({ step }) => ({ joins: appliesRule(step, 'PD1') }),
+    getValues: ({ step }) => ({ joins: didStepApplyRule(step, 'PD1') }),
   },
   PD7: {
     group: ON_ELECTED,

@@ -3,7 +3,7 @@
  * node or a partition and they have no timer running. Reports the cause and a remedy.
  */
 import type { NodeId, StrandedNodes, WorldView } from '../../../engine/protocol';
-import { getNeighbor } from '../protocol/topology';
+import { getRingNeighbor } from '../protocol/topology';
 
 /**
  * `isBidirectional`: elections use both directions of the ring. `canReelect`: a new election
@@ -24,7 +24,7 @@ export function createStrandedNodeDetector(isBidirectional: boolean, canReelect:
       return { phrase, remedy: 'restart', node: crashedNode };
     }
     const isPartitioned = candidates.some((id) => {
-      const next = getNeighbor(candidates, id, 'right');
+      const next = getRingNeighbor(candidates, id, 'right');
       return next !== id && (!linked(id, next) || (isBidirectional && !linked(next, id)));
     });
     if (isPartitioned) return { phrase: { key: 'stranded.torn', values }, remedy: 'heal' };

@@ -5,30 +5,30 @@
  */
 import type {
   AnyMessage,
-  Deviation,
+  DeviationFromSource,
   Presentation,
   Json,
   MessageStyle,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
   WorldView,
 } from '../../../engine/protocol';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import type { RuleTable } from '../../../sdk/ruleTable';
-import { appliesRule } from '../../shared/stepPredicates';
-import { getNeighbor } from '../protocol/topology';
+import { didStepApplyRule } from '../../shared/stepPredicates';
+import { getRingNeighbor } from '../protocol/topology';
 import {
   changRobertsRules,
   hirschbergSinclairRules,
-  listRules,
-  passiveRules,
+  circulatingListRules,
+  passiveChangRobertsRules,
   petersonRules,
 } from './rules';
 import { getCommonCaptionValues as commonValues } from './captionValues';
 import { createStrandedNodeDetector } from './strandedNodes';
 import { englishTexts } from './texts';
-import type { RingParams, RingState } from '../protocol/types';
+import type { RingParams, RingNodeState } from '../protocol/types';
 
 const ELECTION: MessageStyle = {
   word: 'word.election',
@@ -83,8 +83,8 @@ const petersonStyles: Presentation['messages'] = {
 };
 
 /** A token that shows the ID a node represents and the ID it last discarded. */
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
-  const { status, tid, swallowed } = state as RingState;
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
+  const { status, tid, swallowed } = state as RingNodeState;
   const value = tid ?? world.node(node).priority;
   const isRunning = status === 'running';
   return [
@@ -105,8 +105,8 @@ function getPetersonDecorations(
   state: LayerState,
   world: WorldView,
   node: NodeId,
-): readonly Decoration[] {
-  return (state as RingState).status === 'outbid' ? [] : getDecorations(state, world, node);
+): readonly NodeDecoration[] {
+  return (state as RingNodeState).status === 'outbid' ? [] : getDecorations(state, world, node);
 }
 
 /**
@@ -116,11 +116,11 @@ function getPetersonDecorations(
 function getCurrentSuccessor(state: LayerState, world: WorldView, node: NodeId): NodeId {
   const { ackWaitUs } = world.params as RingParams;
   const all = world.candidates;
-  const awaited = (state as RingState).unacked.at(-1);
+  const awaited = (state as RingNodeState).unacked.at(-1);
   if (awaited !== undefined) return awaited.to;
-  let to = getNeighbor(all, node, 'right');
+  let to = getRingNeighbor(all, node, 'right');
   if (ackWaitUs === null) return to;
-  while (to !== node && !world.node(to).up) to = getNeighbor(all, to, 'right');
+  while (to !== node && !world.node(to).up) to = getRingNeighbor(all, to, 'right');
   return to;
 }
 
@@ -128,7 +128,7 @@ function createVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
 }
 
-function getSharedVariables(s: RingState): ReturnType<Presentation['variables']> {
+function getSharedVariables(s: RingNodeState): ReturnType<Presentation['variables']> {
   return [
     createVariable('id', s.stable.id, true),
     createVariable('status', s.status),
@@ -143,19 +143,19 @@ function getSharedVariables(s: RingState): ReturnType<Presentation['variables']>
   ];
 }
 
-const DEVIATIONS: readonly Deviation[] = [
+const DEVIATIONS: readonly DeviationFromSource[] = [
   {
     key: 'about.differs.restart',
     appliesTo: ({ event }) => event.kind === 'restart',
     isRoutine: true,
   },
-  { key: 'about.differs.list', appliesTo: (step) => appliesRule(step, 'LI4'), isRoutine: true },
+  { key: 'about.differs.list', appliesTo: (step) => didStepApplyRule(step, 'LI4'), isRoutine: true },
 ];
 
 function createPresentation(
   table: RuleTable,
   messages: Presentation['messages'],
-  getVariantVariables: (s: RingState) => ReturnType<Presentation['variables']>,
+  getVariantVariables: (s: RingNodeState) => ReturnType<Presentation['variables']>,
   differs: readonly string[],
   bothWays = false,
 ): Presentation {
@@ -189,8 +189,8 @@ function createPresentation(
     badge: () => null,
     sentences: buildCaptionFunctions(table, commonValues),
     variables: (state) => [
-      ...getSharedVariables(state as RingState),
-      ...getVariantVariables(state as RingState),
+      ...getSharedVariables(state as RingNodeState),
+      ...getVariantVariables(state as RingNodeState),
     ],
     keyVariables: ['swallowed'],
     decorations: getDecorations,
@@ -212,11 +212,11 @@ export const changRobertsPresentation = createPresentation(
   () => [],
   ['about.differs.restart'],
 );
-export const passivePresentation = createPresentation(passiveRules, changRobertsStyles, () => [], [
+export const passiveChangRobertsPresentation = createPresentation(passiveChangRobertsRules, changRobertsStyles, () => [], [
   'about.differs.passive',
 ]);
-export const listPresentation = createPresentation(
-  listRules,
+export const circulatingListPresentation = createPresentation(
+  circulatingListRules,
   listStyles,
   (s) => [createVariable('members', [...s.members])],
   ['about.differs.list'],

@@ -3,21 +3,21 @@
  * message is lost, and any acknowledgments arrive in time. The check uses what actually happened in
  * the run.
  */
-import type { RingParams, RingState } from '../protocol/types';
+import type { RingParams, RingNodeState } from '../protocol/types';
 import type { NodeId, NodeView, Step, Micros, WorldView } from '../../../engine/protocol';
 import { createRewindableValue, createRewindableMap } from '../../../properties/rewindable';
 import type { Rewindable } from '../../../properties/rewindable';
-import type { AssumptionStatus, FaultStats, RunInfo } from '../../../properties/types';
+import type { PropertyAssumptionStatus, FaultStats, CheckerRunInfo } from '../../../properties/types';
 import {
   hasStartedElection,
   getReceivedRingMessage,
   isRingMessage,
   getSentRingMessages,
-  getNodeTransition,
-  isParticipant,
+  getRingNodeTransition,
+  isElectionParticipant,
 } from './stateAccessors';
 
-export const ASSUMPTIONS_TEXT =
+export const RING_ASSUMPTIONS_TEXT =
   'No node crashes or pauses, and no message is lost, duplicated or late. Overlapping elections require FIFO channels.';
 
 /** Tracks the messages and initiators of the current ring election. */
@@ -61,7 +61,7 @@ interface MessageCounts {
  * expires.
  */
 function isAwaitingAck({ up, state }: NodeView): boolean {
-  return up && (state as RingState).unacked.length > 0;
+  return up && (state as RingNodeState).unacked.length > 0;
 }
 
 export function createElectionTracker(candidates: readonly NodeId[]): ElectionTracker {
@@ -75,9 +75,9 @@ export function createElectionTracker(candidates: readonly NodeId[]): ElectionTr
   const checkInitialState = (step: Step): void => {
     if (unfinishedElection.now !== null) return;
     const participant = candidates.find((id) => {
-      if (id === step.node && step.before !== null) return isParticipant(step.before as RingState);
-      const state = step.world.node(id).state as RingState | null;
-      return state !== null && id !== step.node && isParticipant(state);
+      if (id === step.node && step.before !== null) return isElectionParticipant(step.before as RingNodeState);
+      const state = step.world.node(id).state as RingNodeState | null;
+      return state !== null && id !== step.node && isElectionParticipant(state);
     });
     unfinishedElection.now =
       participant === undefined
@@ -96,13 +96,13 @@ export function createElectionTracker(candidates: readonly NodeId[]): ElectionTr
       ).length;
       if (isEnd || sentCount > 0)
         inFlight.set('n', (inFlight.get('n') ?? 0) + sentCount - (isEnd ? 1 : 0));
-      const transition = getNodeTransition(step);
+      const transition = getRingNodeTransition(step);
       if (transition !== null && hasStartedElection(step)) {
         lastStart.set('us', step.event.us);
         if (getReceivedRingMessage(step) === null) {
           initiators.now = [...initiators.now, transition.node];
           const isAnnounced = counted.now.announced > 0;
-          if (isAnnounced || isParticipant(transition.before)) overlap.now = true;
+          if (isAnnounced || isElectionParticipant(transition.before)) overlap.now = true;
           if (isAnnounced && lateStart.now === '') {
             lateStart.now = `${transition.node} started an election while an announcement was circulating`;
           }
@@ -152,12 +152,12 @@ function findUnmetAssumption(faultStats: FaultStats, { ackWaitUs }: RingParams):
  * Reports whether the assumptions of the winner, termination and message count properties (G2 to
  * G4) have held so far.
  */
-export function checkAssumptions(
-  run: RunInfo,
+export function checkRingAssumptions(
+  run: CheckerRunInfo,
   faultStats: FaultStats,
   world: WorldView,
   { unfinishedElection, lateStart }: ElectionTracker,
-): AssumptionStatus {
+): PropertyAssumptionStatus {
   // The ring consists of all nodes, even if only some of them are being checked.
   const ring = world.candidates;
   const down = ring.find((id) => !world.node(id).up);

@@ -1,16 +1,16 @@
 /** Properties G2 and G3: a fault-free ring election has the right winner and finishes in time. */
-import type { RingParams, RingState } from '../protocol/types';
+import type { RingParams, RingNodeState } from '../protocol/types';
 import type { Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
 import {
   createViolation,
   createRewindableValue,
   createStatefulChecker,
 } from '../../../properties/rewindable';
-import type { Violation, Property, RunInfo } from '../../../properties/types';
-import { ASSUMPTIONS_TEXT, checkAssumptions, createElectionTracker } from './assumptions';
-import { isParticipant } from './stateAccessors';
+import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
+import { RING_ASSUMPTIONS_TEXT, checkRingAssumptions, createElectionTracker } from './assumptions';
+import { isElectionParticipant } from './stateAccessors';
 
-function findBest(run: RunInfo, nodes: readonly NodeId[]): NodeId | null {
+function findBest(run: CheckerRunInfo, nodes: readonly NodeId[]): NodeId | null {
   const sign = (run.params as RingParams).winner === 'max' ? -1 : 1;
   return nodes.toSorted((a, b) => sign * (run.rank(a) - run.rank(b)))[0] ?? null;
 }
@@ -19,7 +19,7 @@ function findBest(run: RunInfo, nodes: readonly NodeId[]): NodeId | null {
  * Describes how the outcome of a finished election violates G2, or returns an empty string if it
  * does not. `contenders` are the nodes that may win, whether or not they have crashed.
  */
-function describeViolation(world: WorldView, run: RunInfo, contenders: readonly NodeId[]): string {
+function describeViolation(world: WorldView, run: CheckerRunInfo, contenders: readonly NodeId[]): string {
   const isUp = (id: NodeId): boolean => world.node(id).up;
   const getLeader = (id: NodeId): NodeId | null => world.node(id).belief.leader;
   const live = run.candidates.filter(isUp);
@@ -47,7 +47,7 @@ export const singleWinnerProperty: Property = {
   kind: 'IF',
   claim:
     'Every election has exactly one winner, the top-ranked live node, and every live node learns the result.',
-  assumes: ASSUMPTIONS_TEXT,
+  assumes: RING_ASSUMPTIONS_TEXT,
   source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Correctness',
   start: (run) => {
     const tracker = createElectionTracker(run.candidates);
@@ -74,7 +74,7 @@ export const singleWinnerProperty: Property = {
         previousLeaders.now = null;
         return why === '' ? null : createViolation(step, why, run.candidates);
       },
-      assumed: (faultStats, world) => checkAssumptions(run, faultStats, world, tracker),
+      assumed: (faultStats, world) => checkRingAssumptions(run, faultStats, world, tracker),
       remark: () => (tracker.lastStartUs() === null ? 'no node started an election' : ''),
     });
   },
@@ -96,7 +96,7 @@ export const terminationProperty: Property = {
   kind: 'IF',
   liveness: true,
   claim: 'Every election finishes within a few trips around the ring.',
-  assumes: ASSUMPTIONS_TEXT,
+  assumes: RING_ASSUMPTIONS_TEXT,
   source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Liveness',
   start: (run) => {
     const tracker = createElectionTracker(run.candidates);
@@ -115,13 +115,13 @@ export const terminationProperty: Property = {
         if (since === null || world.us - since <= limitUs) return null;
         const busy = run.candidates.find((id) => {
           const { up, state } = world.node(id);
-          return up && state !== null && isParticipant(state as RingState);
+          return up && state !== null && isElectionParticipant(state as RingNodeState);
         });
         if (busy === undefined) return null;
         const why = `${busy} still has no coordinator ${(world.us - since) / 1000} ms after the last election started`;
         return { event: world.events - 1, us: world.us, why, nodes: [busy] };
       },
-      assumed: (faultStats, world) => checkAssumptions(run, faultStats, world, tracker),
+      assumed: (faultStats, world) => checkRingAssumptions(run, faultStats, world, tracker),
       remark: () => (tracker.lastStartUs() === null ? 'no node started an election' : ''),
     });
   },

@@ -7,7 +7,7 @@ import {
   createStatefulChecker,
 } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
-import { ASSUMPTIONS_TEXT, checkAssumptions, createElectionTracker } from './assumptions';
+import { RING_ASSUMPTIONS_TEXT, checkRingAssumptions, createElectionTracker } from './assumptions';
 import type { ElectionTracker } from './assumptions';
 
 /** Inclusive bounds on a message count. */
@@ -46,7 +46,7 @@ export const messageCountProperty: Property = {
   kind: 'COUNT',
   claim:
     'On a ring of n nodes, an election with one initiator takes 2n to 3n - 1 messages. If all nodes are initiators, it takes at most n(n + 1)/2 + n.',
-  assumes: `${ASSUMPTIONS_TEXT} Messages are not reordered.`,
+  assumes: `${RING_ASSUMPTIONS_TEXT} Messages are not reordered.`,
   source:
     'Chang, Roberts 1979; Coulouris et al., ring-based election: 3n - 1 messages in the worst case',
   start: (run) => {
@@ -71,7 +71,7 @@ export const messageCountProperty: Property = {
         return countViolation;
       },
       assumed: (faultStats, world) => {
-        const assumed = checkAssumptions(run, faultStats, world, tracker);
+        const assumed = checkRingAssumptions(run, faultStats, world, tracker);
         if (!assumed.held || faultStats.reordered === 0) return assumed;
         return { held: false, why: 'messages were reordered' };
       },

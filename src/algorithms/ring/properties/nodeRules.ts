@@ -4,24 +4,24 @@
  */
 import type { NodeId, Step } from '../../../engine/protocol';
 import { createViolation, createStatelessChecker } from '../../../properties/rewindable';
-import type { Violation, Property, RunInfo } from '../../../properties/types';
+import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
 import {
   hasStartedElection,
   getReceivedRingMessage,
-  isAnnouncement,
+  isLeaderAnnouncement,
   getRingParams,
   getSentRingMessages,
-  getNodeTransition,
+  getRingNodeTransition,
 } from './stateAccessors';
-import type { NodeTransition } from './stateAccessors';
+import type { RingNodeTransition } from './stateAccessors';
 
-type Rank = RunInfo['rank'];
+type Rank = CheckerRunInfo['rank'];
 
 /**
  * True if the node's own message has returned after a full lap, which entitles the node to announce
  * a leader.
  */
-function hasOwnMessageReturned(step: Step, { node, before }: NodeTransition, rank: Rank): boolean {
+function hasOwnMessageReturned(step: Step, { node, before }: RingNodeTransition, rank: Rank): boolean {
   const message = getReceivedRingMessage(step);
   if (message === null) return false;
   const own = rank(node);
@@ -42,12 +42,12 @@ function hasOwnMessageReturned(step: Step, { node, before }: NodeTransition, ran
 }
 
 /** A node may announce a leader only after its own message has traveled around the ring. */
-function checkAnnouncement(step: Step, transition: NodeTransition, rank: Rank): Violation | null {
+function checkAnnouncement(step: Step, transition: RingNodeTransition, rank: Rank): Violation | null {
   const message = getReceivedRingMessage(step);
-  if (message !== null && isAnnouncement(message)) return null;
+  if (message !== null && isLeaderAnnouncement(message)) return null;
   // A resend after an ACK timeout is not a new announcement.
   if (step.event.kind === 'timer' && step.event.timer?.name === 'ackWait') return null;
-  const announced = getSentRingMessages(step).find(isAnnouncement);
+  const announced = getSentRingMessages(step).find(isLeaderAnnouncement);
   // The current leader may repeat its announcement.
   const isAlreadyLeader =
     transition.before.leader === transition.node && transition.after.leader === transition.node;
@@ -61,9 +61,9 @@ function checkAnnouncement(step: Step, transition: NodeTransition, rank: Rank): 
 }
 
 /** In the list variant, the announced leader must be the top-ranked node on the list. */
-function checkListWinner(step: Step, { node }: NodeTransition, rank: Rank): Violation | null {
+function checkListWinner(step: Step, { node }: RingNodeTransition, rank: Rank): Violation | null {
   const { variant, winner } = getRingParams(step);
-  const announced = variant === 'list' ? getSentRingMessages(step).find(isAnnouncement) : undefined;
+  const announced = variant === 'list' ? getSentRingMessages(step).find(isLeaderAnnouncement) : undefined;
   if (announced === undefined || step.message?.type !== 'ELECTION') return null;
   const list = announced['list'] as readonly NodeId[];
   const leader = announced['leader'] as NodeId;
@@ -82,13 +82,13 @@ function checkListWinner(step: Step, { node }: NodeTransition, rank: Rank): Viol
  * A node may become the leader only if it won, was announced, is the scenario's initial leader, or
  * found no other live node.
  */
-function checkBecomesLeader(step: Step, transition: NodeTransition, rank: Rank): Violation | null {
+function checkBecomesLeader(step: Step, transition: RingNodeTransition, rank: Rank): Violation | null {
   const { node, before, after } = transition;
   if (after.leader !== node || before.leader === node) return null;
   const message = getReceivedRingMessage(step);
   const isNamed =
     message !== null &&
-    isAnnouncement(message) &&
+    isLeaderAnnouncement(message) &&
     (message['leader'] === node || message['id'] === rank(node));
   const isAlone = step.event.kind === 'timer' || step.event.kind === 'start';
   if (isNamed || isAlone || hasOwnMessageReturned(step, transition, rank)) return null;
@@ -106,7 +106,7 @@ export const winRequiresFullLapProperty: Property = {
   source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Correctness',
   start: ({ rank }) =>
     createStatelessChecker((step) => {
-      const transition = getNodeTransition(step);
+      const transition = getRingNodeTransition(step);
       if (transition === null) return null;
       return (
         checkAnnouncement(step, transition, rank) ??
@@ -119,7 +119,7 @@ export const winRequiresFullLapProperty: Property = {
 /** A competing node must not forward an ID that is worse than its own. */
 function checkDiscardsWorseId(
   step: Step,
-  { node, before }: NodeTransition,
+  { node, before }: RingNodeTransition,
   rank: Rank,
 ): Violation | null {
   const { variant, winner } = getRingParams(step);
@@ -147,7 +147,7 @@ function checkDiscardsWorseId(
  */
 function checkNoExtraMessages(
   step: Step,
-  { node, before, after }: NodeTransition,
+  { node, before, after }: RingNodeTransition,
 ): Violation | null {
   if (hasStartedElection(step) || after.phase > before.phase) return null;
   const isResend = step.event.kind === 'timer' || step.event.kind === 'command';
@@ -170,7 +170,7 @@ export const forwardingRulesProperty: Property = {
   source: 'Chang, Roberts 1979; Hirschberg, Sinclair 1980',
   start: ({ rank }) =>
     createStatelessChecker((step) => {
-      const transition = getNodeTransition(step);
+      const transition = getRingNodeTransition(step);
       if (transition === null) return null;
       return checkDiscardsWorseId(step, transition, rank) ?? checkNoExtraMessages(step, transition);
     }),

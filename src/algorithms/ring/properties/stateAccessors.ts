@@ -2,19 +2,19 @@
  * Helpers that the ring property checkers use to read states and messages from a step. They do not
  * depend on the handlers.
  */
-import type { RingParams, RingState } from '../protocol/types';
+import type { RingParams, RingNodeState } from '../protocol/types';
 import type { AnyMessage, Step } from '../../../engine/protocol';
-import { readStep } from '../../../properties/steps';
+import { readNodeTransition } from '../../../properties/steps';
 import type { NodeTransition as SteppedNode } from '../../../properties/steps';
 
 /** A node with its state before and after a step. */
-export type NodeTransition = SteppedNode<RingState>;
+export type RingNodeTransition = SteppedNode<RingNodeState>;
 
 /**
  * Returns the ring node that ran in this step with its state before and after, or null if no node
  * ran.
  */
-export const getNodeTransition = readStep<RingState>;
+export const getRingNodeTransition = readNodeTransition<RingNodeState>;
 
 export function getRingParams(step: Step): RingParams {
   return step.params as RingParams;
@@ -34,7 +34,7 @@ export function isRingMessage(message: AnyMessage | null): boolean {
 }
 
 /** True for a message that announces the leader. */
-export function isAnnouncement({ type }: AnyMessage): boolean {
+export function isLeaderAnnouncement({ type }: AnyMessage): boolean {
   return type === 'ELECTED' || type === 'COORDINATOR';
 }
 
@@ -59,6 +59,6 @@ export function hasStartedElection(step: Step): boolean {
   return step.effects.some((effect) => effect.do === 'attempt');
 }
 
-export function isParticipant({ status }: RingState): boolean {
+export function isElectionParticipant({ status }: RingNodeState): boolean {
   return status === 'running' || status === 'outbid';
 }

@@ -5,25 +5,25 @@
  * al.), a non-participant replaces a worse ID with its own. In the `passive` variant, from the TLA+
  * specification by S. Merz, a node that is not an initiator only forwards messages.
  */
-import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './roleTransitions';
-import { outranks, getOwnId } from './topology';
-import { forwardMessage, acknowledgeAndDeduplicate, sendNewMessage } from './forwarding';
+import { becomeRelay, becomeCandidate, adoptLeaderById, isElectionParticipant } from './roleTransitions';
+import { outranksId, getOwnId } from './topology';
+import { forwardMessage, acknowledgeAndDeduplicate, sendNewRingMessage } from './forwarding';
 import type {
   ElectedMessage,
   ElectionMessage,
-  RingContext,
+  RingHandlerContext,
   RingMessageContext,
-  RingState,
+  RingNodeState,
 } from './types';
 
 /** Becomes a candidate and sends the node's own ID to its successor. */
-export function startElection(s: RingState, why: string, ctx: RingContext): void {
+export function startElection(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
   ctx.rule('CR1');
   becomeCandidate(s, why, ctx);
-  sendNewMessage(s, { type: 'ELECTION', id: getOwnId(ctx) }, 'right', ctx);
+  sendNewRingMessage(s, { type: 'ELECTION', id: getOwnId(ctx) }, 'right', ctx);
 }
 
-export function onElection(s: RingState, m: ElectionMessage, ctx: RingMessageContext): void {
+export function onElectionMessage(s: RingNodeState, m: ElectionMessage, ctx: RingMessageContext): void {
   if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
   const { id } = m;
   const own = getOwnId(ctx);
@@ -34,40 +34,40 @@ export function onElection(s: RingState, m: ElectionMessage, ctx: RingMessageCon
   const { status } = s;
   const isPassiveRelay =
     ctx.params.variant === 'passive' && ctx.when('CR6', !isCandidateOrLeader(s, ctx), { status });
-  if (isPassiveRelay || ctx.when('CR2', outranks(id, own, ctx), { id, own })) {
+  if (isPassiveRelay || ctx.when('CR2', outranksId(id, own, ctx), { id, own })) {
     becomeRelay(s, isPassiveRelay ? 'passive' : 'better', ctx);
     forwardMessage(s, { type: 'ELECTION', id }, m, 'right', ctx);
     return;
   }
   s.swallowed = id;
-  if (!ctx.when('CR4', isParticipant(s), { status })) respondToWorseId(s, ctx);
+  if (!ctx.when('CR4', isElectionParticipant(s), { status })) respondToWorseId(s, ctx);
 }
 
-function isCandidateOrLeader(s: RingState, ctx: RingContext): boolean {
+function isCandidateOrLeader(s: RingNodeState, ctx: RingHandlerContext): boolean {
   return s.status === 'running' || s.leader === ctx.self;
 }
 
 /** Handles a worse ID that reaches a non-participant or, in the passive variant, the leader. */
-function respondToWorseId(s: RingState, ctx: RingContext): void {
+function respondToWorseId(s: RingNodeState, ctx: RingHandlerContext): void {
   const id = getOwnId(ctx);
   if (ctx.params.variant === 'passive') {
     ctx.rule('CR9');
-    sendNewMessage(s, { type: 'ELECTED', id }, 'right', ctx);
+    sendNewRingMessage(s, { type: 'ELECTED', id }, 'right', ctx);
     return;
   }
   ctx.rule('CR3');
   becomeCandidate(s, 'asked', ctx);
-  sendNewMessage(s, { type: 'ELECTION', id }, 'right', ctx);
+  sendNewRingMessage(s, { type: 'ELECTION', id }, 'right', ctx);
 }
 
 /** Called when the node's own ID has traveled all the way around the ring. */
-function becomeLeader(s: RingState, ctx: RingMessageContext): void {
+function becomeLeader(s: RingNodeState, ctx: RingMessageContext): void {
   const id = getOwnId(ctx);
   adoptLeaderById(s, id, 'ownId', ctx);
-  sendNewMessage(s, { type: 'ELECTED', id }, 'right', ctx);
+  sendNewRingMessage(s, { type: 'ELECTED', id }, 'right', ctx);
 }
 
-export function onElected(s: RingState, m: ElectedMessage, ctx: RingMessageContext): void {
+export function onElectedMessage(s: RingNodeState, m: ElectedMessage, ctx: RingMessageContext): void {
   if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
   const { id } = m;
   const own = getOwnId(ctx);

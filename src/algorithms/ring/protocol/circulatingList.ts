@@ -7,27 +7,27 @@ import { becomeRelay, becomeCandidate, adoptLeader } from './roleTransitions';
 import { findTopRankedNode } from './topology';
 import {
   sendAck,
-  recordIfUnseen,
+  recordMessageIfUnseen,
   forwardMessage,
   acknowledgeAndDeduplicate,
-  sendNewMessage,
+  sendNewRingMessage,
 } from './forwarding';
 import type {
   ListCoordinatorMessage,
   ListElectionMessage,
-  RingContext,
+  RingHandlerContext,
   RingMessageContext,
-  RingState,
+  RingNodeState,
 } from './types';
 
 /** Sends the successor a list that contains only this node. */
-export function startElection(s: RingState, why: string, ctx: RingContext): void {
+export function startElection(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
   ctx.rule('LI1');
   becomeCandidate(s, why, ctx);
-  sendNewMessage(s, { type: 'ELECTION', initiator: ctx.self, list: [ctx.self] }, 'right', ctx);
+  sendNewRingMessage(s, { type: 'ELECTION', initiator: ctx.self, list: [ctx.self] }, 'right', ctx);
 }
 
-export function onElection(s: RingState, m: ListElectionMessage, ctx: RingMessageContext): void {
+export function onElectionMessage(s: RingNodeState, m: ListElectionMessage, ctx: RingMessageContext): void {
   const { initiator, list } = m;
   sendAck(m, ctx);
   // Discard a list that has skipped its crashed or slow initiator, because no other node can
@@ -37,12 +37,12 @@ export function onElection(s: RingState, m: ListElectionMessage, ctx: RingMessag
     ctx.when('LI4', list.includes(ctx.self), { members: list })
   )
     return;
-  if (!recordIfUnseen(s, m, ctx)) return;
+  if (!recordMessageIfUnseen(s, m, ctx)) return;
   if (ctx.when('LI3', initiator === ctx.self, { initiator })) {
     const leader = findTopRankedNode(list, ctx);
     s.members = list;
     adoptLeader(s, leader, leader === ctx.self ? 'best' : 'counted', ctx);
-    sendNewMessage(s, { type: 'COORDINATOR', initiator, leader, list }, 'right', ctx);
+    sendNewRingMessage(s, { type: 'COORDINATOR', initiator, leader, list }, 'right', ctx);
     return;
   }
   ctx.rule('LI2');
@@ -50,8 +50,8 @@ export function onElection(s: RingState, m: ListElectionMessage, ctx: RingMessag
   forwardMessage(s, { type: 'ELECTION', initiator, list: [...list, ctx.self] }, m, 'right', ctx);
 }
 
-export function onCoordinator(
-  s: RingState,
+export function onCoordinatorMessage(
+  s: RingNodeState,
   m: ListCoordinatorMessage,
   ctx: RingMessageContext,
 ): void {

@@ -5,15 +5,15 @@
  * forwards it twice. Otherwise every late ACK would duplicate the message, and a message whose
  * originator has crashed would circulate forever.
  */
-import { becomeLeaderAlone } from './roleTransitions';
-import { getNeighbor } from './topology';
+import { becomeLeaderAsLastLiveNode } from './roleTransitions';
+import { getRingNeighbor } from './topology';
 import type {
   AckMessage,
-  MessageTag,
+  MessageDeduplicationTag,
   PlainRingMessage,
-  RingContext,
+  RingHandlerContext,
   RingMessageContext,
-  RingState,
+  RingNodeState,
   TaggedRingMessage,
   RingDirection,
 } from './types';
@@ -21,7 +21,7 @@ import type {
 /** A ring message as a protocol creates it. The tag is added when the message is sent. */
 export type UntaggedRingMessage = TaggedRingMessage extends infer T
   ? T extends TaggedRingMessage
-    ? Omit<T, keyof MessageTag>
+    ? Omit<T, keyof MessageDeduplicationTag>
     : never
   : never;
 
@@ -36,7 +36,7 @@ const MAX_SEEN_TAGS = 128;
  */
 const MAX_INITIAL_SERIAL = 1_000_000_000;
 
-function formatTag({ origin, number }: MessageTag): string {
+function formatTag({ origin, number }: MessageDeduplicationTag): string {
   return `${origin}/${number}`;
 }
 
@@ -44,17 +44,17 @@ function formatTag({ origin, number }: MessageTag): string {
 export function sendToNeighbor(
   token: PlainRingMessage,
   direction: RingDirection,
-  ctx: RingContext,
+  ctx: RingHandlerContext,
 ): void {
-  ctx.send(getNeighbor(ctx.all, ctx.self, direction), token);
+  ctx.send(getRingNeighbor(ctx.all, ctx.self, direction), token);
 }
 
 /** Sends a new message around the ring, with a new tag if acknowledgments are on. */
-export function sendNewMessage(
-  s: RingState,
+export function sendNewRingMessage(
+  s: RingNodeState,
   token: UntaggedRingMessage,
   direction: RingDirection,
-  ctx: RingContext,
+  ctx: RingHandlerContext,
 ): void {
   if (ctx.params.ackWaitUs === null) {
     sendAndAwaitAck(
@@ -76,22 +76,22 @@ export function sendNewMessage(
 
 /** Forwards a received message. It keeps its tag even if its contents have changed. */
 export function forwardMessage(
-  s: RingState,
+  s: RingNodeState,
   token: UntaggedRingMessage,
-  { origin, number }: MessageTag,
+  { origin, number }: MessageDeduplicationTag,
   direction: RingDirection,
-  ctx: RingContext,
+  ctx: RingHandlerContext,
 ): void {
   sendAndAwaitAck(s, { ...token, origin, number } as TaggedRingMessage, direction, ctx);
 }
 
 function sendAndAwaitAck(
-  s: RingState,
+  s: RingNodeState,
   token: TaggedRingMessage,
   direction: RingDirection,
-  ctx: RingContext,
+  ctx: RingHandlerContext,
 ): void {
-  const to = getNeighbor(ctx.all, ctx.self, direction);
+  const to = getRingNeighbor(ctx.all, ctx.self, direction);
   ctx.send(to, token);
   const { ackWaitUs } = ctx.params;
   if (ackWaitUs === null || token.origin === null || to === ctx.self) return;
@@ -101,16 +101,16 @@ function sendAndAwaitAck(
 
 /** Acknowledges a message. Returns false if it is a duplicate and must be discarded. */
 export function acknowledgeAndDeduplicate(
-  s: RingState,
-  m: MessageTag,
+  s: RingNodeState,
+  m: MessageDeduplicationTag,
   ctx: RingMessageContext,
 ): boolean {
   sendAck(m, ctx);
-  return recordIfUnseen(s, m, ctx);
+  return recordMessageIfUnseen(s, m, ctx);
 }
 
 /** Replies with ACK if the message is tagged, which means that acknowledgments are on. */
-export function sendAck({ origin, number }: MessageTag, ctx: RingMessageContext): void {
+export function sendAck({ origin, number }: MessageDeduplicationTag, ctx: RingMessageContext): void {
   const isTagged = origin !== null && number !== null;
   ctx.when('PA1', isTagged);
   if (isTagged) ctx.reply({ type: 'ACK', origin, number });
@@ -119,9 +119,9 @@ export function sendAck({ origin, number }: MessageTag, ctx: RingMessageContext)
 /**
  * Remembers the message's tag. Returns false if the message is a duplicate and must be discarded.
  */
-export function recordIfUnseen(
-  s: RingState,
-  { origin, number }: MessageTag,
+export function recordMessageIfUnseen(
+  s: RingNodeState,
+  { origin, number }: MessageDeduplicationTag,
   ctx: RingMessageContext,
 ): boolean {
   const tag = origin === null || number === null ? null : formatTag({ origin, number });
@@ -131,7 +131,7 @@ export function recordIfUnseen(
 }
 
 /** Cancels the ACK timeout once the successor has confirmed receipt. */
-export function onAck(s: RingState, m: AckMessage, ctx: RingMessageContext): void {
+export function onAck(s: RingNodeState, m: AckMessage, ctx: RingMessageContext): void {
   const tag = formatTag(m);
   const isAwaited = s.unacked.some(
     (pending) => formatTag(pending.token) === tag && pending.to === ctx.from,
@@ -145,16 +145,16 @@ export function onAck(s: RingState, m: AckMessage, ctx: RingMessageContext): voi
 }
 
 /** Handles the ACK timeout by skipping the unresponsive node and resending to its successor. */
-export function onAckWait(s: RingState, ctx: RingContext, key: string): void {
+export function onAckTimeout(s: RingNodeState, ctx: RingHandlerContext, key: string): void {
   const unanswered = s.unacked.find((pending) => formatTag(pending.token) === key);
   const { ackWaitUs } = ctx.params;
   if (unanswered === undefined || ackWaitUs === null) return; // No message is awaiting this ACK, which happens only if the user fired the timer manually.
   const { to: silent, way: direction, token } = unanswered;
-  const to = getNeighbor(ctx.all, silent, direction);
+  const to = getRingNeighbor(ctx.all, silent, direction);
   const others = s.unacked.filter((pending) => pending !== unanswered);
   if (ctx.when('PA5', to === ctx.self, { successor: to })) {
     s.unacked = others;
-    becomeLeaderAlone(s, ctx);
+    becomeLeaderAsLastLiveNode(s, ctx);
     return;
   }
   ctx.rule('PA3', { silent });

@@ -4,16 +4,16 @@
  * "Decentralized extrema-finding in circular configurations of processors", CACM 23(11), 1980; N.
  * Lynch, "Distributed Algorithms", chapter 3.
  */
-import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './roleTransitions';
-import { outranks, findNodeById, getOppositeDirection, getOwnId } from './topology';
+import { becomeRelay, becomeCandidate, adoptLeaderById, isElectionParticipant } from './roleTransitions';
+import { outranksId, findNodeById, getOppositeDirection, getOwnId } from './topology';
 import { sendToNeighbor } from './forwarding';
 import type {
   HirschbergSinclairElectedMessage,
   ProbeMessage,
   ProbeReplyMessage,
-  RingContext,
+  RingHandlerContext,
   RingMessageContext,
-  RingState,
+  RingNodeState,
   RingDirection,
 } from './types';
 
@@ -22,7 +22,7 @@ function getDirection({ right }: { readonly right: boolean }): RingDirection {
 }
 
 /** Becomes a candidate and probes the two immediate neighbors. */
-export function startElection(s: RingState, why: string, ctx: RingContext): void {
+export function startElection(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
   ctx.rule('HS1');
   becomeCandidate(s, why, ctx);
   s.phase = 0;
@@ -30,7 +30,7 @@ export function startElection(s: RingState, why: string, ctx: RingContext): void
 }
 
 /** Sends a PROBE 2^phase hops in each direction. */
-function sendProbes(s: RingState, ctx: RingContext): void {
+function sendProbes(s: RingNodeState, ctx: RingHandlerContext): void {
   s.answered = [];
   let hopsLeft = 1;
   for (let phase = 0; phase < s.phase; phase++) hopsLeft *= 2;
@@ -44,14 +44,14 @@ function sendProbes(s: RingState, ctx: RingContext): void {
   }
 }
 
-export function onProbe(s: RingState, m: ProbeMessage, ctx: RingMessageContext): void {
+export function onProbe(s: RingNodeState, m: ProbeMessage, ctx: RingMessageContext): void {
   const { id, phase, hopsLeft, right } = m;
   const own = getOwnId(ctx);
   if (ctx.given('HS7', id === own, { id, own })) onOwnProbe(s, ctx);
   if (!ctx.given('HS4', id !== own, { id, own })) return;
-  if (ctx.when('HS4', !outranks(id, own, ctx), { id, own })) {
+  if (ctx.when('HS4', !outranksId(id, own, ctx), { id, own })) {
     s.swallowed = id;
-    if (!isParticipant(s)) startElection(s, 'asked', ctx);
+    if (!isElectionParticipant(s)) startElection(s, 'asked', ctx);
     return;
   }
   const shouldForward = ctx.when('HS2', hopsLeft > 1, { hopsLeft, lastHop: 1 });
@@ -70,7 +70,7 @@ export function onProbe(s: RingState, m: ProbeMessage, ctx: RingMessageContext):
 }
 
 /** The node's own PROBE has circled the ring, so no node has a better ID. */
-function onOwnProbe(s: RingState, ctx: RingMessageContext): void {
+function onOwnProbe(s: RingNodeState, ctx: RingMessageContext): void {
   if (!ctx.when('HS7', s.status === 'running', { status: s.status })) {
     // The PROBE sent in the other direction has already returned.
     ctx.rule('HS8');
@@ -80,7 +80,7 @@ function onOwnProbe(s: RingState, ctx: RingMessageContext): void {
   sendToNeighbor({ type: 'ELECTED', id: getOwnId(ctx) }, 'right', ctx);
 }
 
-export function onReply(s: RingState, m: ProbeReplyMessage, ctx: RingMessageContext): void {
+export function onProbeReply(s: RingNodeState, m: ProbeReplyMessage, ctx: RingMessageContext): void {
   const { id, phase, right } = m;
   const own = getOwnId(ctx);
   if (ctx.when('HS5', id !== own, { id, own })) {
@@ -99,8 +99,8 @@ export function onReply(s: RingState, m: ProbeReplyMessage, ctx: RingMessageCont
   sendProbes(s, ctx);
 }
 
-export function onElected(
-  s: RingState,
+export function onElectedMessage(
+  s: RingNodeState,
   { id }: HirschbergSinclairElectedMessage,
   ctx: RingMessageContext,
 ): void {

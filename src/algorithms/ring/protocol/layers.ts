@@ -8,28 +8,28 @@ import * as changRoberts from './changRoberts';
 import * as hirschbergSinclair from './hirschbergSinclair';
 import * as list from './circulatingList';
 import {
-  CHANG_ROBERTS_SCHEMAS,
-  HIRSCHBERG_SINCLAIR_SCHEMAS,
-  LIST_SCHEMAS,
-  PETERSON_SCHEMAS,
+  CHANG_ROBERTS_MESSAGE_SCHEMAS,
+  HIRSCHBERG_SINCLAIR_MESSAGE_SCHEMAS,
+  CIRCULATING_LIST_MESSAGE_SCHEMAS,
+  PETERSON_MESSAGE_SCHEMAS,
 } from './messages';
-import { onAck, onAckWait } from './forwarding';
+import { onAck, onAckTimeout } from './forwarding';
 import * as peterson from './peterson';
-import { createStartHandlers } from './startup';
-import type { ElectionStarter } from './startup';
-import { copyState, createState } from './state';
+import { createElectionTriggerHandlers } from './startup';
+import type { StartElectionFn } from './startup';
+import { copyRingState, createRingState } from './state';
 import type {
   ChangRobertsMessages,
   HirschbergSinclairMessages,
-  ListMessages,
+  CirculatingListMessages,
   PetersonMessages,
   RingParams,
-  RingState,
-  RingTimer,
+  RingNodeState,
+  RingTimerName,
 } from './types';
 
-type RingLayer<M extends MessageMap, T extends string = RingTimer> = ProtocolLayer<
-  RingState,
+type RingLayer<M extends MessageMap, T extends string = RingTimerName> = ProtocolLayer<
+  RingNodeState,
   M,
   T,
   RingParams
@@ -40,13 +40,13 @@ const pingHandlers = { PING: onPing, PONG: onPong };
 const sharedHandlers = { ACK: onAck, ...pingHandlers };
 
 /** The state, timers and startup handlers of a protocol that requires an intact ring. */
-function createBaseLayer(startElection: ElectionStarter) {
-  const { onStart, onRestart, onInitialState, onSuspect } = createStartHandlers(startElection);
+function createBaseLayer(startElection: StartElectionFn) {
+  const { onStart, onRestart, onInitialState, onSuspect } = createElectionTriggerHandlers(startElection);
   return {
     timers: ['ping', 'pingWait'] as const,
     suspect: 'pingWait' as const,
-    init: createState,
-    copyState,
+    init: createRingState,
+    copyState: copyRingState,
     onStart,
     onRestart,
     onInitialState,
@@ -55,43 +55,43 @@ function createBaseLayer(startElection: ElectionStarter) {
 }
 
 /** Extends the base layer with the timers needed to skip crashed nodes and retry an election. */
-function createRecoveringLayer(startElection: ElectionStarter) {
+function createRecoveringLayer(startElection: StartElectionFn) {
   const base = createBaseLayer(startElection);
-  const { onNoResult } = createStartHandlers(startElection);
+  const { onNoResult } = createElectionTriggerHandlers(startElection);
   return {
     ...base,
     timers: [...base.timers, 'ackWait', 'restart'] as const,
-    timeouts: { ...base.timeouts, ackWait: onAckWait, restart: onNoResult },
+    timeouts: { ...base.timeouts, ackWait: onAckTimeout, restart: onNoResult },
   };
 }
 
 export const changRobertsLayer: RingLayer<ChangRobertsMessages> = {
   ...createRecoveringLayer(changRoberts.startElection),
-  messages: CHANG_ROBERTS_SCHEMAS,
-  on: { ELECTION: changRoberts.onElection, ELECTED: changRoberts.onElected, ...sharedHandlers },
+  messages: CHANG_ROBERTS_MESSAGE_SCHEMAS,
+  on: { ELECTION: changRoberts.onElectionMessage, ELECTED: changRoberts.onElectedMessage, ...sharedHandlers },
 };
 
-export const listLayer: RingLayer<ListMessages> = {
+export const circulatingListLayer: RingLayer<CirculatingListMessages> = {
   ...createRecoveringLayer(list.startElection),
-  messages: LIST_SCHEMAS,
-  on: { ELECTION: list.onElection, COORDINATOR: list.onCoordinator, ...sharedHandlers },
+  messages: CIRCULATING_LIST_MESSAGE_SCHEMAS,
+  on: { ELECTION: list.onElectionMessage, COORDINATOR: list.onCoordinatorMessage, ...sharedHandlers },
 };
 
 export const hirschbergSinclairLayer: RingLayer<HirschbergSinclairMessages, PingTimer> = {
   ...createBaseLayer(hirschbergSinclair.startElection),
-  messages: HIRSCHBERG_SINCLAIR_SCHEMAS,
+  messages: HIRSCHBERG_SINCLAIR_MESSAGE_SCHEMAS,
   on: {
     PROBE: hirschbergSinclair.onProbe,
-    REPLY: hirschbergSinclair.onReply,
-    ELECTED: hirschbergSinclair.onElected,
+    REPLY: hirschbergSinclair.onProbeReply,
+    ELECTED: hirschbergSinclair.onElectedMessage,
     ...pingHandlers,
   },
 };
 
 export const petersonLayer: RingLayer<PetersonMessages, PingTimer> = {
   ...createBaseLayer(peterson.startElection),
-  messages: PETERSON_SCHEMAS,
+  messages: PETERSON_MESSAGE_SCHEMAS,
   // Peterson needs FIFO links, because it compares the first message of a phase with the second.
   ordered: true,
-  on: { ELECTION: peterson.onElection, ELECTED: peterson.onElected, ...pingHandlers },
+  on: { ELECTION: peterson.onElectionMessage, ELECTED: peterson.onElectedMessage, ...pingHandlers },
 };

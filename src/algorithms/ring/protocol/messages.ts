@@ -14,19 +14,19 @@ export const MESSAGE_TAG_FIELDS = { origin: idOrNull, number: intOrNull } as con
 const PING_SCHEMAS = { PING: {}, PONG: {} } as const;
 const SHARED_SCHEMAS = { ACK: { origin: 'id', number: 'int' }, ...PING_SCHEMAS } as const;
 
-export const CHANG_ROBERTS_SCHEMAS = {
+export const CHANG_ROBERTS_MESSAGE_SCHEMAS = {
   ELECTION: { id: 'int', ...MESSAGE_TAG_FIELDS },
   ELECTED: { id: 'int', ...MESSAGE_TAG_FIELDS },
   ...SHARED_SCHEMAS,
 } as const;
 
-export const LIST_SCHEMAS = {
+export const CIRCULATING_LIST_MESSAGE_SCHEMAS = {
   ELECTION: { initiator: 'id', list: { list: 'id' }, ...MESSAGE_TAG_FIELDS },
   COORDINATOR: { initiator: 'id', leader: 'id', list: { list: 'id' }, ...MESSAGE_TAG_FIELDS },
   ...SHARED_SCHEMAS,
 } as const;
 
-export const HIRSCHBERG_SINCLAIR_SCHEMAS = {
+export const HIRSCHBERG_SINCLAIR_MESSAGE_SCHEMAS = {
   /** `right` is true if the message travels in the order of the node list. */
   PROBE: { id: 'int', phase: 'int', hopsLeft: 'int', right: 'bool' },
   REPLY: { id: 'int', phase: 'int', right: 'bool' },
@@ -34,7 +34,7 @@ export const HIRSCHBERG_SINCLAIR_SCHEMAS = {
   ...PING_SCHEMAS,
 } as const;
 
-export const PETERSON_SCHEMAS = {
+export const PETERSON_MESSAGE_SCHEMAS = {
   /**
    * `second` is true for the second message of a phase, which forwards the ID received in the
    * first.
@@ -50,9 +50,9 @@ export const PETERSON_SCHEMAS = {
 
 /** The message types that count as election messages, across all variants. */
 export const ELECTION_MESSAGES: ElectionMessages<
-  | keyof typeof CHANG_ROBERTS_SCHEMAS
-  | keyof typeof LIST_SCHEMAS
-  | keyof typeof HIRSCHBERG_SINCLAIR_SCHEMAS
+  | keyof typeof CHANG_ROBERTS_MESSAGE_SCHEMAS
+  | keyof typeof CIRCULATING_LIST_MESSAGE_SCHEMAS
+  | keyof typeof HIRSCHBERG_SINCLAIR_MESSAGE_SCHEMAS
 > = {
   ELECTION: 'always',
   ELECTED: 'always',

@@ -5,38 +5,38 @@
  * unidirectional algorithm for the circular extrema problem", TOPLAS 4(4), 1982; D. Dolev, M.
  * Klawe, M. Rodeh, Journal of Algorithms 3(3), 1982.
  */
-import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './roleTransitions';
-import { outranks, getOwnId } from './topology';
+import { becomeRelay, becomeCandidate, adoptLeaderById, isElectionParticipant } from './roleTransitions';
+import { outranksId, getOwnId } from './topology';
 import { sendToNeighbor } from './forwarding';
 import type {
   PetersonElectedMessage,
   PetersonElectionMessage,
-  RingContext,
+  RingHandlerContext,
   RingMessageContext,
-  RingState,
+  RingNodeState,
 } from './types';
 
 /** Becomes a candidate with the node's own ID as its temporary ID. */
-export function startElection(s: RingState, why: string, ctx: RingContext): void {
+export function startElection(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
   ctx.rule('PD1');
   becomeCandidate(s, why, ctx);
   startPhase(s, getOwnId(ctx), ctx);
 }
 
 /** Starts a phase by sending the temporary ID `tid` to the successor. */
-function startPhase(s: RingState, tid: number, ctx: RingContext): void {
+function startPhase(s: RingNodeState, tid: number, ctx: RingHandlerContext): void {
   s.tid = tid;
   s.ntid = null;
   sendToNeighbor({ type: 'ELECTION', id: tid, second: false }, 'right', ctx);
 }
 
-export function onElection(
-  s: RingState,
+export function onElectionMessage(
+  s: RingNodeState,
   m: PetersonElectionMessage,
   ctx: RingMessageContext,
 ): void {
   // A non-participant joins the election before it handles its first message.
-  if (!isParticipant(s)) startElection(s, 'asked', ctx);
+  if (!isElectionParticipant(s)) startElection(s, 'asked', ctx);
   const { id, second } = m;
   if (ctx.when('PD5', s.status === 'outbid', { status: s.status })) {
     sendToNeighbor({ type: 'ELECTION', id, second }, 'right', ctx);
@@ -60,12 +60,12 @@ export function onElection(
  * The node advances to the next phase only if the previous candidate's ID outranks both its own
  * temporary ID and `nntid`, the ID before that.
  */
-function advanceOrDropOut(s: RingState, nntid: number, ctx: RingMessageContext): void {
+function advanceOrDropOut(s: RingNodeState, nntid: number, ctx: RingMessageContext): void {
   const { tid, ntid } = s;
   const isUnexpected = tid === null || ntid === null;
   ctx.when('PD8', isUnexpected, { ntid });
   if (isUnexpected) return;
-  const isWorse = outranks(tid, ntid, ctx) || outranks(nntid, ntid, ctx);
+  const isWorse = outranksId(tid, ntid, ctx) || outranksId(nntid, ntid, ctx);
   if (ctx.when('PD3', !isWorse, { ntid, tid, x: nntid })) {
     startPhase(s, ntid, ctx);
     return;
@@ -77,7 +77,7 @@ function advanceOrDropOut(s: RingState, nntid: number, ctx: RingMessageContext):
   becomeRelay(s, 'better', ctx);
 }
 
-export function onElected(s: RingState, m: PetersonElectedMessage, ctx: RingMessageContext): void {
+export function onElectedMessage(s: RingNodeState, m: PetersonElectedMessage, ctx: RingMessageContext): void {
   const { id, by } = m;
   if (ctx.when('PD9', by === ctx.self, { by })) return;
   ctx.rule('PD7');

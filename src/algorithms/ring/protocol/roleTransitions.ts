@@ -5,13 +5,13 @@
 import type { NodeId } from '../../../engine/protocol';
 import { stopPinging, startPinging } from '../../shared/pingFailureDetector';
 import { findNodeById } from './topology';
-import type { RingContext, RingState } from './types';
+import type { RingHandlerContext, RingNodeState } from './types';
 
 /**
  * Joins the election with the node's own ID. `why` is the reason that the UI shows for the role
  * change.
  */
-export function becomeCandidate(s: RingState, why: string, ctx: RingContext): void {
+export function becomeCandidate(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
   recordAttempt(s, ctx);
   stopPinging(s, ctx);
   s.status = 'running';
@@ -22,7 +22,7 @@ export function becomeCandidate(s: RingState, why: string, ctx: RingContext): vo
 }
 
 /** Makes the node a participant that forwards messages but does not compete. */
-export function becomeRelay(s: RingState, why: string, ctx: RingContext): void {
+export function becomeRelay(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
   if (s.status === 'outbid') return;
   stopPinging(s, ctx);
   s.status = 'outbid';
@@ -33,10 +33,10 @@ export function becomeRelay(s: RingState, why: string, ctx: RingContext): void {
 
 /** Ends the node's part in the election and makes it the leader or a follower. */
 export function adoptLeader(
-  s: RingState,
+  s: RingNodeState,
   leader: NodeId | null,
   why: string,
-  ctx: RingContext,
+  ctx: RingHandlerContext,
 ): void {
   stopPinging(s, ctx);
   if (ctx.params.restartUs !== null) ctx.cancelTimer('restart');
@@ -52,7 +52,7 @@ export function adoptLeader(
 }
 
 /** Like `adoptLeader`, but takes the leader's numeric ID. */
-export function adoptLeaderById(s: RingState, id: number, why: string, ctx: RingContext): void {
+export function adoptLeaderById(s: RingNodeState, id: number, why: string, ctx: RingHandlerContext): void {
   adoptLeader(s, findNodeById(id, ctx), why, ctx);
 }
 
@@ -60,13 +60,13 @@ export function adoptLeaderById(s: RingState, id: number, why: string, ctx: Ring
  * Called when no other node acknowledges a message, so this node assumes that it is alone on the
  * ring.
  */
-export function becomeLeaderAlone(s: RingState, ctx: RingContext): void {
+export function becomeLeaderAsLastLiveNode(s: RingNodeState, ctx: RingHandlerContext): void {
   s.members = [ctx.self];
   adoptLeader(s, ctx.self, 'alone', ctx);
 }
 
 /** True while the node is a candidate or a relay in an election. */
-export function isParticipant(s: RingState): boolean {
+export function isElectionParticipant(s: RingNodeState): boolean {
   return s.status === 'running' || s.status === 'outbid';
 }
 
@@ -75,7 +75,7 @@ export function isParticipant(s: RingState): boolean {
  * derived from the node's index and its election count. It is unique across nodes and is never
  * sent.
  */
-function recordAttempt(s: RingState, ctx: RingContext): void {
+function recordAttempt(s: RingNodeState, ctx: RingHandlerContext): void {
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
   s.bids += 1;
 }

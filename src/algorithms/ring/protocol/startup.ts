@@ -3,32 +3,32 @@
  * failure and the election timeout. Each protocol supplies its own `startElection`.
  */
 import type { InitialState } from '../../../engine/protocol';
-import { adoptLeader, isParticipant } from './roleTransitions';
-import type { RingContext, RingState } from './types';
+import { adoptLeader, isElectionParticipant } from './roleTransitions';
+import type { RingHandlerContext, RingNodeState } from './types';
 
 /** A protocol's function for starting an election at this node. */
-export type ElectionStarter = (s: RingState, why: string, ctx: RingContext) => void;
+export type StartElectionFn = (s: RingNodeState, why: string, ctx: RingHandlerContext) => void;
 
-export interface StartHandlers {
-  onStart(s: RingState, ctx: RingContext): void;
-  onRestart(s: RingState, ctx: RingContext): void;
-  onInitialState(s: RingState, initialState: InitialState, ctx: RingContext): void;
+export interface ElectionTriggerHandlers {
+  onStart(s: RingNodeState, ctx: RingHandlerContext): void;
+  onRestart(s: RingNodeState, ctx: RingHandlerContext): void;
+  onInitialState(s: RingNodeState, initialState: InitialState, ctx: RingHandlerContext): void;
   /**
    * Runs when the node suspects its leader, because a PING timed out or the user fired the timeout
    * manually.
    */
-  onSuspect(s: RingState, ctx: RingContext): void;
+  onSuspect(s: RingNodeState, ctx: RingHandlerContext): void;
   /** Runs when the election timeout expires before a leader is announced. */
-  onNoResult(s: RingState, ctx: RingContext): void;
+  onNoResult(s: RingNodeState, ctx: RingHandlerContext): void;
 }
 
-function isInitiator({ params, self }: RingContext): boolean {
+function isInitiator({ params, self }: RingHandlerContext): boolean {
   const { initiators } = params;
   return initiators === 'all' || (initiators !== 'detector' && initiators.includes(self));
 }
 
-export function createStartHandlers(startElection: ElectionStarter): StartHandlers {
-  const onStart = (s: RingState, ctx: RingContext): void => {
+export function createElectionTriggerHandlers(startElection: StartElectionFn): ElectionTriggerHandlers {
+  const onStart = (s: RingNodeState, ctx: RingHandlerContext): void => {
     if (ctx.when('ST1', isInitiator(ctx), { initiators: ctx.params.initiators })) {
       startElection(s, 'started', ctx);
       return;
@@ -53,12 +53,12 @@ export function createStartHandlers(startElection: ElectionStarter): StartHandle
     },
     onSuspect: (s, ctx) => {
       s.awaitingPong = false;
-      if (ctx.when('SU2', isParticipant(s), { status: s.status })) return;
+      if (ctx.when('SU2', isElectionParticipant(s), { status: s.status })) return;
       ctx.rule('SU1');
       startElection(s, 'suspects', ctx);
     },
     onNoResult: (s, ctx) => {
-      if (ctx.when('SU3', isParticipant(s), { status: s.status }))
+      if (ctx.when('SU3', isElectionParticipant(s), { status: s.status }))
         startElection(s, 'noResult', ctx);
     },
   };

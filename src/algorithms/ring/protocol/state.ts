@@ -1,9 +1,9 @@
 /** Creates and copies the state of a ring node. */
 import type { NodeEnv } from '../../../engine/protocol';
-import type { RingParams, RingState } from './types';
+import type { RingParams, RingNodeState } from './types';
 
 /** A new node knows its own ID and has no leader. */
-export function createState(env: NodeEnv<RingParams>): RingState {
+export function createRingState(env: NodeEnv<RingParams>): RingNodeState {
   return {
     stable: { id: env.self },
     status: 'idle',
@@ -22,7 +22,7 @@ export function createState(env: NodeEnv<RingParams>): RingState {
   };
 }
 
-export function copyState(s: RingState): RingState {
+export function copyRingState(s: RingNodeState): RingNodeState {
   return {
     stable: { id: s.stable.id },
     status: s.status,

@@ -8,7 +8,7 @@ import type { RingParams, RingDirection } from './types';
 type RingEnv = Pick<NodeEnv<RingParams>, 'self' | 'all' | 'rank' | 'params'>;
 
 /** Returns the node after or before `node` on the ring, or `node` itself if it is the only one. */
-export function getNeighbor(
+export function getRingNeighbor(
   all: readonly NodeId[],
   node: NodeId,
   direction: RingDirection,
@@ -27,7 +27,7 @@ export function getOwnId(env: RingEnv): number {
 }
 
 /** True if ID `a` wins against ID `b`, according to the `winner` parameter. */
-export function outranks(a: number, b: number, env: RingEnv): boolean {
+export function outranksId(a: number, b: number, env: RingEnv): boolean {
   return env.params.winner === 'max' ? a > b : a < b;
 }
 
@@ -38,6 +38,6 @@ export function findNodeById(id: number, env: RingEnv): NodeId | null {
 
 export function findTopRankedNode(nodes: readonly NodeId[], env: RingEnv): NodeId {
   return nodes.reduce((found, node) =>
-    outranks(env.rank(node), env.rank(found), env) ? node : found,
+    outranksId(env.rank(node), env.rank(found), env) ? node : found,
   );
 }

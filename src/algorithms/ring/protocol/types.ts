@@ -5,18 +5,18 @@
  */
 import type {
   Context,
-  FieldsOf,
+  MessageFieldsOf,
   MessageContext,
   MessagesOf,
   Micros,
   NodeId,
 } from '../../../engine/protocol';
 import type {
-  CHANG_ROBERTS_SCHEMAS,
-  HIRSCHBERG_SINCLAIR_SCHEMAS,
-  LIST_SCHEMAS,
+  CHANG_ROBERTS_MESSAGE_SCHEMAS,
+  HIRSCHBERG_SINCLAIR_MESSAGE_SCHEMAS,
+  CIRCULATING_LIST_MESSAGE_SCHEMAS,
   MESSAGE_TAG_FIELDS,
-  PETERSON_SCHEMAS,
+  PETERSON_MESSAGE_SCHEMAS,
 } from './messages';
 import type { PingParams, PingState } from '../../shared/pingFailureDetector';
 
@@ -25,7 +25,7 @@ import type { PingParams, PingState } from '../../shared/pingFailureDetector';
  * `outbid`: it is a participant that has seen a better ID or only relays messages. `settled`: it
  * knows the leader.
  */
-export type ElectionStatus = 'idle' | 'running' | 'outbid' | 'settled';
+export type RingElectionStatus = 'idle' | 'running' | 'outbid' | 'settled';
 
 /** `right` follows the order of the node list, and `left` is the reverse. */
 export type RingDirection = 'right' | 'left';
@@ -38,10 +38,10 @@ export interface UnackedMessage {
 }
 
 /** The state of a ring node. Everything outside `stable` is lost in a crash. */
-export interface RingState extends PingState {
+export interface RingNodeState extends PingState {
   /** The node's own ID is the only state that the algorithms need on disk. */
   stable: { readonly id: NodeId };
-  status: ElectionStatus;
+  status: RingElectionStatus;
   /**
    * The number of elections that this node has started since it started up. Used only to number
    * attempts in the UI.
@@ -70,23 +70,23 @@ export interface RingState extends PingState {
   ntid: number | null;
 }
 
-export type MessageTag = FieldsOf<typeof MESSAGE_TAG_FIELDS>;
+export type MessageDeduplicationTag = MessageFieldsOf<typeof MESSAGE_TAG_FIELDS>;
 
-export type ChangRobertsMessages = MessagesOf<typeof CHANG_ROBERTS_SCHEMAS>;
+export type ChangRobertsMessages = MessagesOf<typeof CHANG_ROBERTS_MESSAGE_SCHEMAS>;
 export type ElectionMessage = ChangRobertsMessages['ELECTION'];
 export type ElectedMessage = ChangRobertsMessages['ELECTED'];
 export type AckMessage = ChangRobertsMessages['ACK'];
 
-export type ListMessages = MessagesOf<typeof LIST_SCHEMAS>;
-export type ListElectionMessage = ListMessages['ELECTION'];
-export type ListCoordinatorMessage = ListMessages['COORDINATOR'];
+export type CirculatingListMessages = MessagesOf<typeof CIRCULATING_LIST_MESSAGE_SCHEMAS>;
+export type ListElectionMessage = CirculatingListMessages['ELECTION'];
+export type ListCoordinatorMessage = CirculatingListMessages['COORDINATOR'];
 
-export type HirschbergSinclairMessages = MessagesOf<typeof HIRSCHBERG_SINCLAIR_SCHEMAS>;
+export type HirschbergSinclairMessages = MessagesOf<typeof HIRSCHBERG_SINCLAIR_MESSAGE_SCHEMAS>;
 export type ProbeMessage = HirschbergSinclairMessages['PROBE'];
 export type ProbeReplyMessage = HirschbergSinclairMessages['REPLY'];
 export type HirschbergSinclairElectedMessage = HirschbergSinclairMessages['ELECTED'];
 
-export type PetersonMessages = MessagesOf<typeof PETERSON_SCHEMAS>;
+export type PetersonMessages = MessagesOf<typeof PETERSON_MESSAGE_SCHEMAS>;
 export type PetersonElectionMessage = PetersonMessages['ELECTION'];
 export type PetersonElectedMessage = PetersonMessages['ELECTED'];
 
@@ -104,7 +104,7 @@ export type PlainRingMessage =
   | ({ readonly type: 'ELECTED' } & (HirschbergSinclairElectedMessage | PetersonElectedMessage));
 
 /** When `pingWait` fires, the node suspects that the leader has crashed. */
-export type RingTimer = 'ping' | 'pingWait' | 'ackWait' | 'restart';
+export type RingTimerName = 'ping' | 'pingWait' | 'ackWait' | 'restart';
 
 /** Resolved parameters. Durations are in microseconds on the node's local clock. */
 export interface RingParams extends PingParams {
@@ -134,5 +134,5 @@ export type RingMessages = Pick<ChangRobertsMessages, 'ACK' | 'PING' | 'PONG'> &
   PROBE: object;
   REPLY: object;
 };
-export type RingContext = Context<RingMessages, RingTimer, RingParams>;
-export type RingMessageContext = MessageContext<RingMessages, RingTimer, RingParams>;
+export type RingHandlerContext = Context<RingMessages, RingTimerName, RingParams>;
+export type RingMessageContext = MessageContext<RingMessages, RingTimerName, RingParams>;

@@ -2,7 +2,7 @@
  * The outcome that theory predicts for the ring elections under each fault, and the reasons why
  * some observed outcomes differ.
  */
-import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // A ring that cannot skip crashed nodes stalls, but never has split brain.
@@ -11,7 +11,7 @@ export const expected: readonly ExpectedFaultResults[] = [
   ['ring list', 'H, H, H, H, V, H, V, V, V, V, H, V, H, X'],
 ];
 
-export const reasons: readonly DeviationReason[] = [
+export const reasons: readonly UnexpectedResultExplanation[] = [
   {
     columns: 'ring',
     row: 'crash-restart',

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import type { Command } from '../../../scenario/types';
 import type { TestRun } from './runScenario';
-import { validateAndStartScenario, startRing, getAscendingIds } from './runScenario';
+import { validateAndStartScenario, startRingTestRun, getAscendingIds } from './runScenario';
 
 /** The IDs of the rules that a node applied, in order. */
 function getAppliedRules({ steps }: TestRun, node: NodeId): readonly string[] {
@@ -22,7 +22,7 @@ const suspect = (atMs: number, node: NodeId): Command => ({ atMs, do: 'timeout',
 
 describe('Chang-Roberts', () => {
   it('CR3: a non-participant replaces a worse ID with its own', () => {
-    const run = startRing({ ids: getAscendingIds(3), params: { initiators: ['n1'] } }).to(900);
+    const run = startRingTestRun({ ids: getAscendingIds(3), params: { initiators: ['n1'] } }).to(900);
     expect(getAppliedRules(run, 'n2').slice(0, 3)).toEqual(['ST2', 'CR3', 'CR2']);
     expect(run.state('n2').swallowed).toBe(1);
     expect(run.beliefs()).toEqual(['n3', 'n3', 'n3']);
@@ -30,14 +30,14 @@ describe('Chang-Roberts', () => {
 
   it('SU2: a participant does not start another election', () => {
     const commands = [suspect(100, 'n1'), suspect(105, 'n1')];
-    const run = startRing({ ids: getAscendingIds(3), leader: 'n3', commands }).to(900);
+    const run = startRingTestRun({ ids: getAscendingIds(3), leader: 'n3', commands }).to(900);
     expect(getAppliedRules(run, 'n1').slice(0, 4)).toEqual(['ST4', 'SU1', 'CR1', 'SU2']);
     expect(run.counts()['ELECTION']).toBe(5);
   });
 
   it('SU3: retries an election whose message was lost at a crashed node, and loses it again', () => {
     const options = { ids: getAscendingIds(3), leader: 'n3', params: { restartMs: 300 } };
-    const run = startRing({ ...options, commands: [crash(50, 'n3'), suspect(100, 'n1')] }).to(750);
+    const run = startRingTestRun({ ...options, commands: [crash(50, 'n3'), suspect(100, 'n1')] }).to(750);
     const retries = run.steps.filter(({ event }) => event.timer?.name === 'restart');
     expect(retries.map(({ event, node }) => [node, event.us / 1000])).toEqual([
       ['n1', 400],
@@ -51,14 +51,14 @@ describe('Chang-Roberts', () => {
 
   it('ST3: a restarted node starts an election, and wins if it has the best ID', () => {
     const commands = [crash(50, 'n3'), { atMs: 200, do: 'restart', node: 'n3' } as const];
-    const run = startRing({ ids: getAscendingIds(3), leader: 'n3', commands }).to(900);
+    const run = startRingTestRun({ ids: getAscendingIds(3), leader: 'n3', commands }).to(900);
     expect(getAppliedRules(run, 'n3')).toEqual(['ST4', 'ST3', 'CR1', 'CR5', 'CR8']);
     expect(run.beliefs()).toEqual(['n3', 'n3', 'n3']);
   });
 
   it('CR9: in the passive variant, the leader discards a worse ID', () => {
     const options = { variant: 'passive', ids: getAscendingIds(3), leader: 'n3' };
-    const run = startRing({ ...options, commands: [suspect(100, 'n1')] }).to(900);
+    const run = startRingTestRun({ ...options, commands: [suspect(100, 'n1')] }).to(900);
     expect(getAppliedRules(run, 'n3')).toEqual(['ST4', 'CR9', 'CR8']);
     expect(run.beliefs()).toEqual(['n3', 'n3', 'n3']);
   });
@@ -67,7 +67,7 @@ describe('Chang-Roberts', () => {
 describe('circulating list', () => {
   it('PA5: a node that can reach no other node becomes the leader', () => {
     const commands = [crash(50, 'n2'), crash(50, 'n3'), suspect(100, 'n1')];
-    const run = startRing({ variant: 'list', ids: getAscendingIds(3), leader: 'n3', commands }).to(
+    const run = startRingTestRun({ variant: 'list', ids: getAscendingIds(3), leader: 'n3', commands }).to(
       900,
     );
     expect(getAppliedRules(run, 'n1')).toEqual(['ST4', 'SU1', 'LI1', 'PA3', 'PA5']);
@@ -77,7 +77,7 @@ describe('circulating list', () => {
 
   it('LI4: a list whose initiator has crashed is discarded by the first node that is already on it', () => {
     const commands = [crash(50, 'n4'), suspect(100, 'n1'), crash(105, 'n1')];
-    const run = startRing({
+    const run = startRingTestRun({
       variant: 'list',
       ids: getAscendingIds(4),
       leader: 'n4',
@@ -97,14 +97,14 @@ describe('circulating list', () => {
 describe('Peterson', () => {
   it('PD8: ignores the second message of a phase if the first is missing', () => {
     const commands = [crash(5, 'n2'), { atMs: 12, do: 'restart', node: 'n2' } as const];
-    const run = startRing({ variant: 'peterson', ids: [3, 1, 4, 2], commands }).to(900);
+    const run = startRingTestRun({ variant: 'peterson', ids: [3, 1, 4, 2], commands }).to(900);
     expect(getAppliedRules(run, 'n2').slice(0, 5)).toEqual(['ST1', 'PD1', 'ST3', 'PD1', 'PD8']);
   });
 });
 
 describe('failure detection', () => {
   it('PI1, PI2, PO1: a follower pings its leader, which replies', () => {
-    const run = startRing({
+    const run = startRingTestRun({
       ids: getAscendingIds(2),
       leader: 'n2',
       params: { pingEveryMs: 300 },
@@ -115,7 +115,7 @@ describe('failure detection', () => {
 
   it('PO2: ignores a PONG that arrives after the timeout', () => {
     const params = { pingEveryMs: 300, pingWaitMs: 15 };
-    const run = startRing({ ids: getAscendingIds(2), leader: 'n2', params }).to(325);
+    const run = startRingTestRun({ ids: getAscendingIds(2), leader: 'n2', params }).to(325);
     expect(getAppliedRules(run, 'n1')).toEqual(['ST4', 'PI1', 'SU1', 'CR1', 'PO2']);
   });
 

@@ -4,9 +4,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { TestRun } from './runScenario';
-import { startRing, getAscendingIds } from './runScenario';
+import { startRingTestRun, getAscendingIds } from './runScenario';
 import { algorithm } from '../index';
-import { listVariants } from '../../../engine/variants';
+import { listAlgorithmVariants } from '../../../engine/variants';
 import type { NodeId, LayerState } from '../../../engine/protocol';
 
 /** Each live node and its current successor, formatted as `n1>n2`. */
@@ -32,7 +32,7 @@ const suspect = { atMs: 100, do: 'timeout', node: 'n1' } as const;
 
 describe('the displayed successor', () => {
   it('is the next node, even a crashed one, when acknowledgments are off', () => {
-    const run = startRing({ ids: getAscendingIds(4), leader: 'n4', commands: [crash] }).to(60);
+    const run = startRingTestRun({ ids: getAscendingIds(4), leader: 'n4', commands: [crash] }).to(60);
     expect(listSuccessors(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
   });
 
@@ -43,7 +43,7 @@ describe('the displayed successor', () => {
       leader: 'n4',
       commands: [crash, suspect],
     };
-    const run = startRing(options).to(115);
+    const run = startRingTestRun(options).to(115);
     expect(listSuccessors(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
     expect(listSuccessors(run.to(165))).toEqual(['n1>n2', 'n2>n4', 'n4>n1']);
   });
@@ -51,7 +51,7 @@ describe('the displayed successor', () => {
 
 describe('the ID shown on a node', () => {
   it('is the temporary ID in Peterson, and is hidden on relays', () => {
-    const run = startRing({ variant: 'peterson', ids: [3, 8, 1, 5, 2, 7, 4, 6] }).to(35);
+    const run = startRingTestRun({ variant: 'peterson', ids: [3, 8, 1, 5, 2, 7, 4, 6] }).to(35);
     const ids = run.kernel.view.candidates.map((id) => getDisplayedId('peterson', run, id));
     const displayedIds = ids.filter((id) => id !== null);
     expect(displayedIds.length).toBeLessThan(8);
@@ -60,7 +60,7 @@ describe('the ID shown on a node', () => {
 });
 
 it('every variant labels its messages with the ID that they carry', () => {
-  const carried = listVariants(algorithm).map(({ presentation }) =>
+  const carried = listAlgorithmVariants(algorithm).map(({ presentation }) =>
     Object.entries(presentation.messages).map(
       ([type, getStyle]) =>
         `${type} ${getStyle({ type, id: 7, list: ['n1'], leader: 'n2' }).carries ?? ''}`,

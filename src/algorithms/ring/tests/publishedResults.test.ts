@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
-import { startRing, getAscendingIds } from './runScenario';
+import { startRingTestRun, getAscendingIds } from './runScenario';
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 12];
 const getDescendingIds = (n: number): readonly number[] => [...getAscendingIds(n)].reverse();
@@ -34,7 +34,7 @@ function countElectionMessages(ids: readonly number[]): number {
 
 describe('O-R1: Chang-Roberts, best case', () => {
   it.each(SIZES.slice(1))('n = %i: 2n - 1', (n) => {
-    const run = startRing({ ids: getAscendingIds(n) }).to(900);
+    const run = startRingTestRun({ ids: getAscendingIds(n) }).to(900);
     expect(run.counts()).toEqual({ ELECTION: 2 * n - 1, ELECTED: n });
     expect(new Set(run.beliefs())).toEqual(new Set([`n${n}`]));
   });
@@ -42,7 +42,7 @@ describe('O-R1: Chang-Roberts, best case', () => {
 
 describe('O-R2: Chang-Roberts, worst case', () => {
   it.each(SIZES.slice(1))('n = %i: n(n + 1) / 2', (n) => {
-    const run = startRing({ ids: getDescendingIds(n) }).to(900);
+    const run = startRingTestRun({ ids: getDescendingIds(n) }).to(900);
     expect(run.counts()).toEqual({ ELECTION: (n * (n + 1)) / 2, ELECTED: n });
     expect(new Set(run.beliefs())).toEqual(new Set(['n1']));
   });
@@ -56,7 +56,7 @@ describe('O-R1, O-R2, O-R8: every permutation of up to six IDs', () => {
       let most = 0;
       for (const [index, ids] of getPermutations(n).entries()) {
         const delayMs = index % 2 === 0 ? ([1, 40] as const) : 10;
-        const run = startRing({ ids, delayMs, seed: String(index) }).to(900);
+        const run = startRingTestRun({ ids, delayMs, seed: String(index) }).to(900);
         const { ELECTION = 0, ELECTED } = run.counts();
         expect(ELECTION).toBe(countElectionMessages(ids));
         expect(ELECTED).toBe(n);
@@ -74,7 +74,7 @@ describe('O-R5, O-R6: one initiator, with ID substitution', () => {
     'n = %i, initiator at index %i: n ELECTION messages plus the distance to the highest ID, and n ELECTED',
     (n, x) => {
       const ids = getAscendingIds(n);
-      const run = startRing({ ids, params: { initiators: [`n${x + 1}`] } }).to(900);
+      const run = startRingTestRun({ ids, params: { initiators: [`n${x + 1}`] } }).to(900);
       const toBest = (n - 1 - x + n) % n;
       expect(run.counts()).toEqual({ ELECTION: n + toBest, ELECTED: n });
       // O-R6: the worst case is 3n - 1 messages, when the highest node is the initiator's
@@ -89,7 +89,7 @@ describe('O-R7: election time with a constant delay d', () => {
     'n = %i: the winner knows after nd, all nodes after (2n - 1)d, and the announcement returns after 2nd',
     (n) => {
       const d = 10;
-      const run = startRing({ ids: getAscendingIds(n), delayMs: d }).to(2 * n * d);
+      const run = startRingTestRun({ ids: getAscendingIds(n), delayMs: d }).to(2 * n * d);
       const best: NodeId = `n${n}`;
       const learnedAt = run.learnedAt(best);
       expect(learnedAt.get(best)).toBe(n * d);
@@ -111,7 +111,7 @@ describe('O-R9: circulating list', () => {
     [4, ['n1', 'n2', 'n3', 'n4']],
   ] as const;
   it.each(cases)('a = %i live nodes and r initiators %j send 2ar messages', (a, initiators) => {
-    const run = startRing({ variant: 'list', ids: getAscendingIds(a), params: { initiators } }).to(
+    const run = startRingTestRun({ variant: 'list', ids: getAscendingIds(a), params: { initiators } }).to(
       900,
     );
     const each = a * initiators.length;
@@ -125,7 +125,7 @@ describe('O-R10: k consecutive crashed nodes', () => {
     const n = 7;
     const T = 50;
     const dead = Array.from({ length: k }, (_, i) => `n${4 + i}`);
-    const run = startRing({
+    const run = startRingTestRun({
       variant: 'list',
       ids: getAscendingIds(n),
       leader: 'n7',
@@ -153,7 +153,7 @@ describe('O-R11: Hirschberg-Sinclair', () => {
     let phases = 0;
     for (let reach = 1; reach < n; reach *= 2) phases += 1;
     for (const ids of [getAscendingIds(n), getDescendingIds(n), getShuffledIds(n)]) {
-      const run = startRing({ variant: 'hirschberg-sinclair', ids }).to(3000);
+      const run = startRingTestRun({ variant: 'hirschberg-sinclair', ids }).to(3000);
       const { PROBE = 0, REPLY = 0, ELECTED = 0 } = run.counts();
       expect(PROBE + REPLY).toBeLessThanOrEqual(8 * n * (1 + phases));
       expect(ELECTED).toBe(n === 1 ? 0 : n);
@@ -169,7 +169,7 @@ describe('Peterson', () => {
       let phases = 0;
       for (let reach = 1; reach < n; reach *= 2) phases += 1;
       for (const ids of [getAscendingIds(n), getDescendingIds(n), getShuffledIds(n)]) {
-        const run = startRing({ variant: 'peterson', ids, delayMs: [1, 40] }).to(9000);
+        const run = startRingTestRun({ variant: 'peterson', ids, delayMs: [1, 40] }).to(9000);
         const { ELECTION = 0, ELECTED = 0 } = run.counts();
         // Peterson 1982: two messages per node and phase, at most log2 n phases, and one more round
         // to detect the winner.
@@ -185,7 +185,7 @@ describe('the lowest ID wins if winner is "min"', () => {
   const VARIANTS = ['chang-roberts', 'passive', 'list', 'hirschberg-sinclair', 'peterson'];
   it.each(VARIANTS)('%s', (variant) => {
     const ids = getShuffledIds(7);
-    const run = startRing({ variant, ids, params: { winner: 'min' } }).to(3000);
+    const run = startRingTestRun({ variant, ids, params: { winner: 'min' } }).to(3000);
     expect(new Set(run.beliefs())).toEqual(new Set([`n${ids.indexOf(1) + 1}`]));
   });
 });

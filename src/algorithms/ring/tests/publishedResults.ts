@@ -1,7 +1,7 @@
 /** Published results for the ring elections, used as test oracles. */
-import type { Oracle } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allOracles';
 
-export const publishedResults: readonly Oracle[] = [
+export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-R1', what: 'Chang-Roberts, best case: 2n - 1' },
   { id: 'O-R2', what: 'worst case: n(n + 1)/2' },
   { id: 'O-R3', what: 'average over all arrangements: n times the n-th harmonic number' },

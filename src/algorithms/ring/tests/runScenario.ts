@@ -9,7 +9,7 @@ import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Command, Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
-import type { RingState } from '../protocol/types';
+import type { RingNodeState } from '../protocol/types';
 
 /** Options for a test ring. `ids` are listed in ring order. */
 export interface RingRunOptions {
@@ -27,7 +27,7 @@ export interface TestRun {
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
   to(ms: number): TestRun;
-  state(node: NodeId): RingState;
+  state(node: NodeId): RingNodeState;
   /** The number of messages sent so far by type, excluding PING, PONG and ACK. */
   counts(): { readonly [type: string]: number };
   /** The leader according to each live node. */
@@ -45,10 +45,10 @@ const UNCOUNTED_TYPES = ['PING', 'PONG', 'ACK'];
 export function validateAndStartScenario(document: unknown): TestRun {
   const checked = validateScenario(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
-  return startScenario(checked.value);
+  return startScenarioRun(checked.value);
 }
 
-export function startScenario(scenario: Scenario): TestRun {
+export function startScenarioRun(scenario: Scenario): TestRun {
   const spec = buildRunSpec(scenario, algorithm);
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
@@ -66,7 +66,7 @@ export function startScenario(scenario: Scenario): TestRun {
       }
       return run;
     },
-    state: (node) => view.node(node).state as RingState,
+    state: (node) => view.node(node).state as RingNodeState,
     counts: () => {
       const counts: { [type: string]: number } = {};
       for (const { effects, node } of steps) {
@@ -93,7 +93,7 @@ export function startScenario(scenario: Scenario): TestRun {
 }
 
 /** Creates a run on a ring with the given IDs. */
-export function startRing(options: RingRunOptions): TestRun {
+export function startRingTestRun(options: RingRunOptions): TestRun {
   const { ids, variant = 'chang-roberts', params, delayMs = 10, seed = '7' } = options;
   return validateAndStartScenario({
     v: 2,

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Json } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import { startScenario } from './runScenario';
+import { startScenarioRun } from './runScenario';
 
 const createRingNodes = (ids: readonly number[]): Scenario['nodes'] =>
   ids.map((priority, index) => ({ id: `n${index + 1}`, priority }));
@@ -77,7 +77,7 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const run = startScenario(scenario).to(untilMs);
+    const run = startScenarioRun(scenario).to(untilMs);
 
     await expect(formatGoldenTrace(run.steps, run.facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });

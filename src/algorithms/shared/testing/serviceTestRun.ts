@@ -78,14 +78,14 @@ export class ServiceTestRun {
   }
 
   /** Each node that took the leader role and the time in ms, such as `['n1', 25]`. */
-  led(): readonly (readonly [NodeId, number])[] {
+  leaderRoleStarts(): readonly (readonly [NodeId, number])[] {
     return this.facts.flatMap((fact) =>
       fact.fact === 'role' && fact.role === 'leader' ? [[fact.node, fact.us / 1000] as const] : [],
     );
   }
 
   /** The established leaders in order, as tuples of node, fencing token and time in ms. */
-  seated(): readonly (readonly [NodeId, number, number])[] {
+  establishedLeaders(): readonly (readonly [NodeId, number, number])[] {
     return this.facts.flatMap((fact) =>
       fact.fact === 'seated' ? [[fact.node, fact.attempt, fact.us / 1000] as const] : [],
     );

@@ -3,12 +3,12 @@
  * ahead of the elected server's.
  */
 import { createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/observers';
-import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import { createPrematureElectionScenario, createSlowLeaderClockScenario } from './faultExperiments';
 
-export const coverageGoals: AlgorithmCoverage = {
-  lookouts: [observeTwoLeaders],
-  own: [
+export const coverageGoals: AlgorithmCoverageGoals = {
+  observers: [observeTwoLeaders],
+  goals: [
     createCoverageGoal(
       'two-leaders',
       'Two simultaneous leaders in different epochs, caused by a slow clock',
@@ -17,5 +17,5 @@ export const coverageGoals: AlgorithmCoverage = {
       },
     ),
   ],
-  elsewhere: { 'rule:AE2': createPrematureElectionScenario },
+  scenarioOverrides: { 'rule:AE2': createPrematureElectionScenario },
 };

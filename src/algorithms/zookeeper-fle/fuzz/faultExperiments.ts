@@ -4,7 +4,7 @@
  * jumps are omitted because they move no timer and FLE does not depend on wall-clock time.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { ObservedRun } from '../../../fuzz/observedRun';
+import type { PropertyCheckedRun } from '../../../fuzz/observedRun';
 import type { Command, Scenario } from '../../../scenario/types';
 import {
   violatesProperty,
@@ -14,9 +14,9 @@ import {
   hadSplitBrain,
 } from '../../../fuzz/coverage/runQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
-import type { StateTransition } from '../properties/stateAccessors';
+import type { ServerStateTransition } from '../properties/stateAccessors';
 
-type FleState = StateTransition['after'];
+type FleState = ServerStateTransition['after'];
 
 const SAFETY_PROPERTIES = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F8', 'F9', 'F10', 'F11'];
 
@@ -45,12 +45,12 @@ function createScenarioWithLeader(
 }
 
 function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
 ): FaultExperiment {
   return {
     algorithm: 'zookeeper-fle',
     properties: SAFETY_PROPERTIES,
-    unbroken: SAFETY_PROPERTIES,
+    mustHold: SAFETY_PROPERTIES,
     ...rest,
   };
 }
@@ -59,7 +59,7 @@ function createExperiment(
  * True if two live servers were ever LEADING at the same time, whether only elected or already
  * active.
  */
-function hadTwoElectedServers(run: ObservedRun): boolean {
+function hadTwoElectedServers(run: PropertyCheckedRun): boolean {
   const leading = new Set<NodeId>();
   return run.facts.some((fact) => {
     if (fact.fact === 'crashed') leading.delete(fact.node);
@@ -71,7 +71,7 @@ function hadTwoElectedServers(run: ObservedRun): boolean {
 }
 
 /** True if any server decided to follow n5 while n5 was down. */
-function didFollowCrashedServer(run: ObservedRun): boolean {
+function didFollowCrashedServer(run: PropertyCheckedRun): boolean {
   let isDown = false;
   return run.facts.some((fact) => {
     if (fact.fact === 'crashed' && fact.node === 'n5') isDown = true;
@@ -85,7 +85,7 @@ const electedServerCrashes = createExperiment({
   fault: 'n5 crashes while the others wait for better votes',
   scenario: (seed, isFaulty) =>
     createScenario(seed, 1500, isFaulty ? [{ atMs: [60, 180], do: 'crash', node: 'n5' }] : []),
-  isSeen: didFollowCrashedServer,
+  showsEffect: didFollowCrashedServer,
 });
 
 /**
@@ -115,7 +115,7 @@ const twoElected = createExperiment({
       params: { finalizeWaitMs: isFaulty ? 1 : 200 },
       network: UNEVEN_NETWORK,
     }),
-  isSeen: hadTwoElectedServers,
+  showsEffect: hadTwoElectedServers,
 });
 
 /**
@@ -143,7 +143,7 @@ const staleLogElected = createExperiment({
   what: 'The elected server does not have the most recent log, which leader activation detects.',
   fault: 'servers wait 1 ms for better votes (control: 200 ms)',
   scenario: (seed, isFaulty) => createPrematureElectionScenario(seed, isFaulty ? 1 : 200),
-  isSeen: (run) => run.rules.has('AE2'),
+  showsEffect: (run) => run.rules.has('AE2'),
 });
 
 const diskWiped = createExperiment({
@@ -151,7 +151,7 @@ const diskWiped = createExperiment({
   what: 'A server with a wiped disk helps elect a leader that is missing a committed transaction (F8).',
   fault: 'a server’s disk is wiped before it restarts',
   properties: ['F8'],
-  unbroken: [],
+  mustHold: [],
   scenario: (seed, isFaulty) =>
     createScenarioWithLeader(
       seed,
@@ -165,7 +165,7 @@ const diskWiped = createExperiment({
       ],
       { nodes: 3, initial: { leader: 'n3' } },
     ),
-  isSeen: (run) => violatesProperty(run, 'F8'),
+  showsEffect: (run) => violatesProperty(run, 'F8'),
 });
 
 const majorityDown = createExperiment({
@@ -176,7 +176,7 @@ const majorityDown = createExperiment({
     createScenarioWithLeader(seed, 4500, [
       { atMs: [200, 400], do: 'crash', node: isFaulty ? ['n5', 'n4', 'n3'] : ['n5', 'n4'] },
     ]),
-  isSeen: isLeaderless,
+  showsEffect: isLeaderless,
 });
 
 const minorityLeader = createExperiment({
@@ -190,7 +190,7 @@ const minorityLeader = createExperiment({
         : []),
       { atMs: [500, 900], do: 'request', node: 'n5', op: { put: ['x', '1'] } },
     ]),
-  isSeen: ({ kernel }) => {
+  showsEffect: ({ kernel }) => {
     const { stable, committed } = kernel.view.node('n5').state as FleState;
     return stable.log.length > 0 && committed === 0;
   },
@@ -209,7 +209,7 @@ const slowClock = createExperiment({
   what: 'Two servers act as leader in different epochs, because the old leader times out too late.',
   fault: 'the partitioned leader’s clock runs at half speed',
   scenario: (seed, isFaulty) => createSlowLeaderClockScenario(seed, isFaulty ? -500_000 : 0),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 const pausedLeader = createExperiment({
@@ -222,7 +222,7 @@ const pausedLeader = createExperiment({
       3000,
       isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n5', forMs: 2000 }] : [],
     ),
-  isSeen: (run) => hadSplitBrain(run) && getSelfDeclaredLeaders(run).length === 1,
+  showsEffect: (run) => hadSplitBrain(run) && getSelfDeclaredLeaders(run).length === 1,
 });
 
 const slowMessages = createExperiment({
@@ -233,7 +233,7 @@ const slowMessages = createExperiment({
     createScenarioWithLeader(seed, 4000, [
       ...(isFaulty ? [{ atMs: 500, do: 'set', network: { delayMs: [1000, 2000] } } as const] : []),
     ]),
-  isSeen: (run) => countStepDowns(run) > 0 || isLeaderless(run),
+  showsEffect: (run) => countStepDowns(run) > 0 || isLeaderless(run),
 });
 
 export const faultExperiments: readonly FaultExperiment[] = [

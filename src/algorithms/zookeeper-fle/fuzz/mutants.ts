@@ -3,17 +3,17 @@
  * broadcast.
  */
 import type { Context, MessageContext } from '../../../engine/protocol';
-import type { StateTransition } from '../properties/stateAccessors';
+import type { ServerStateTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
-  castState,
-  overrideContext,
+  castLayerState,
+  overrideHandlerContext,
   wrapHandlerContexts,
   wrapMessageHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-type FleState = StateTransition['after'];
+type FleState = ServerStateTransition['after'];
 type Votes = FleState['recvset'];
 type ReceivedVote = Votes[string];
 
@@ -25,7 +25,7 @@ function getField(message: object, name: string): unknown {
 }
 
 const skipsFinalizeWait = wrapHandlerContexts(['NOTIFICATION'], (ctx) =>
-  overrideContext<Context>(ctx, {
+  overrideHandlerContext<Context>(ctx, {
     setTimer: (name, us, key) =>
       ctx.setTimer(name, name === 'finalize' ? Math.min(us, 1) : us, key),
   }),
@@ -33,7 +33,7 @@ const skipsFinalizeWait = wrapHandlerContexts(['NOTIFICATION'], (ctx) =>
 
 /** Treats the leader named in a vote as if it had itself reported that it is LEADING. */
 const noCheckLeader = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = castState<FleState>(state);
+  const s = castLayerState<FleState>(state);
   const leader = String(getField(m, 'leader'));
   const round = Number(getField(m, 'round'));
   if (
@@ -50,7 +50,7 @@ const noCheckLeader = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, 
 });
 
 const keepsOldVotes = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = castState<FleState>(state);
+  const s = castLayerState<FleState>(state);
   const kept: Votes = s.recvset;
   const { round } = s;
   handle(s, m, ctx);
@@ -59,7 +59,7 @@ const keepsOldVotes = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, 
 
 /** Compares votes as if all zxids were equal, but records the zxid that was actually received. */
 const ignoresZxid = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = castState<FleState>(state);
+  const s = castLayerState<FleState>(state);
   if (s.state !== 'LOOKING' || getField(m, 'state') !== 'LOOKING') {
     handle(s, m, ctx);
     return;
@@ -75,12 +75,12 @@ const ignoresZxid = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ct
 
 /** Acknowledges an already accepted epoch again, to any server that proposes it. */
 const acknowledgesTwice = wrapMessageHandler('LEADERINFO', (handle) => (state, m, ctx) => {
-  const s = castState<FleState>(state);
+  const s = castLayerState<FleState>(state);
   const { currentEpoch } = s.stable;
   handle(
     s,
     m,
-    overrideContext<MessageContext>(ctx, {
+    overrideHandlerContext<MessageContext>(ctx, {
       reply: (message) => {
         const isAck = message.type === 'ACKEPOCH';
         ctx.reply(isAck ? Object.assign({ ...message }, { currentEpoch }) : message);
@@ -90,11 +90,11 @@ const acknowledgesTwice = wrapMessageHandler('LEADERINFO', (handle) => (state, m
 });
 
 const epochNotWritten = wrapMessageHandler('LEADERINFO', (handle) => (s, m, ctx) => {
-  handle(s, m, overrideContext<MessageContext>(ctx, { persist: () => undefined }));
+  handle(s, m, overrideHandlerContext<MessageContext>(ctx, { persist: () => undefined }));
 });
 
 const servesBeforeSync = wrapMessageHandler('ACKEPOCH', (handle) => (state, m, ctx) => {
-  const s = castState<FleState>(state);
+  const s = castLayerState<FleState>(state);
   handle(s, m, ctx);
   if (s.state !== 'LEADING' || s.zab !== 'SYNCHRONIZATION') return;
   s.zab = 'BROADCAST';
@@ -104,18 +104,18 @@ const servesBeforeSync = wrapMessageHandler('ACKEPOCH', (handle) => (state, m, c
 
 /** A follower appends the leader's entries without truncating its own log first. */
 const neverTruncatesLog = wrapMessageHandler('NEWLEADER', (handle) => (state, m, ctx) => {
-  const s = castState<FleState>(state);
+  const s = castLayerState<FleState>(state);
   const last = s.stable.log.chunks.at(-1)?.at(-1)?.zxid ?? 0;
   handle(s, { ...m, after: last }, ctx);
 });
 
 const ignoresLookingServers = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = castState<FleState>(state);
+  const s = castLayerState<FleState>(state);
   if (s.state === 'LOOKING') handle(s, m, ctx);
 });
 
 const commitsWithoutQuorum = wrapMessageHandler('ACK', (handle) => (state, m, ctx) => {
-  const s = castState<FleState>(state);
+  const s = castLayerState<FleState>(state);
   handle(s, m, ctx);
   const zxid = Number(getField(m, 'zxid'));
   if (s.state === 'LEADING' && s.zab === 'BROADCAST') s.committed = Math.max(s.committed, zxid);

@@ -3,7 +3,7 @@
  * Source: ZooKeeper Internals, Leader Activation.
  */
 import type { TypedRuleTable } from '../../../sdk/ruleTable';
-import type { FleParams, FleState } from '../protocol/types';
+import type { FleParams, FleServerState } from '../protocol/types';
 import { formatZxid } from '../protocol/zxid';
 
 const INTERNALS = 'ZooKeeper Internals, Leader Activation';
@@ -68,7 +68,7 @@ const connecting = {
     caption:
       '{{node}} accepts epoch {{epoch}} from {{from}} and will not accept that epoch from any other server.',
   },
-} satisfies TypedRuleTable<FleState, FleParams>;
+} satisfies TypedRuleTable<FleServerState, FleParams>;
 
 const onAckEpoch = { group: 'On ACKEPOCH from a connected server', source: INTERNALS };
 
@@ -112,7 +112,7 @@ const agreeing = {
     caption:
       '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}, so {{node}} sends NEWLEADER to synchronize their logs.',
   },
-} satisfies TypedRuleTable<FleState, FleParams>;
+} satisfies TypedRuleTable<FleServerState, FleParams>;
 
 const onAck = { group: 'On ACK', source: LEADER };
 
@@ -171,6 +171,6 @@ const synchronizing = {
     do: 'start serving; become LOOKING if the leader is silent for syncLimit',
     caption: '{{node}} has caught up with {{from}} and follows it in epoch {{epoch}}.',
   },
-} satisfies TypedRuleTable<FleState, FleParams>;
+} satisfies TypedRuleTable<FleServerState, FleParams>;
 
-export const activationRules = { ...connecting, ...agreeing, ...synchronizing };
+export const leaderActivationRules = { ...connecting, ...agreeing, ...synchronizing };

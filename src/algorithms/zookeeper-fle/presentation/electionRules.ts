@@ -2,19 +2,19 @@
  * Pseudocode and captions for Fast Leader Election, in execution order from server start to the
  * decision. `activationRules` covers the steps after the decision.
  */
-import type { ConditionValues } from '../../../engine/protocol';
-import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
-import type { FleParams, FleState } from '../protocol/types';
+import type { RuleConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
+import type { FleParams, FleServerState } from '../protocol/types';
 
 const FLE = 'FastLeaderElection.java, lookForLeader';
 const WORKER = 'FastLeaderElection.java, WorkerReceiver';
 const RUN = 'QuorumPeer.java, run';
 
-type RuleStep = RuleContext<FleState, FleParams>;
+type RuleStep = RuleCaptionContext<FleServerState, FleParams>;
 
 const isFromSelf = ({ step }: RuleStep): boolean => step.from === step.node;
 /** Selects the caption variant by whether the server elected itself or another server. */
-const classifyDecision = ({ step, after }: RuleStep): ConditionValues => ({
+const classifyDecision = ({ step, after }: RuleStep): RuleConditionValues => ({
   whom: after.vote.leader === step.node ? 'self' : 'other',
 });
 
@@ -82,7 +82,7 @@ const starting = {
     if: 'LOOKING',
     do: 'resend my vote, in case it was lost with the old connection',
   },
-} satisfies TypedRuleTable<FleState, FleParams>;
+} satisfies TypedRuleTable<FleServerState, FleParams>;
 
 const onAny = { group: 'On NOTIFICATION n, in any state', source: WORKER };
 const onFinalizing = { group: 'On NOTIFICATION n, while finalizing', source: FLE };
@@ -118,12 +118,12 @@ const waiting = {
     getValues: (ruleStep) => ({ whose: classifyVote(ruleStep)['vote'] ?? '' }),
   },
   FW2: { ...onFinalizing, do: 'else: stop finalizing and process the notification as below' },
-} satisfies TypedRuleTable<FleState, FleParams>;
+} satisfies TypedRuleTable<FleServerState, FleParams>;
 
 const onLooking = { group: 'On NOTIFICATION n from a LOOKING server, while LOOKING', source: FLE };
 
 /** Classifies a received vote as the server's own, the same as its current vote, or worse. */
-function classifyVote(ruleStep: RuleStep): ConditionValues {
+function classifyVote(ruleStep: RuleStep): RuleConditionValues {
   if (isFromSelf(ruleStep)) return { vote: 'own' };
   return { vote: ruleStep.message['leader'] === ruleStep.after.vote.leader ? 'same' : 'worse' };
 }
@@ -182,7 +182,7 @@ const reading = {
     caption:
       '{{count}} of {{voters}} servers vote for {{leader}}, forming a quorum. Before deciding, {{node}} waits {{finalizeMs}} ms for a better vote.',
   },
-} satisfies TypedRuleTable<FleState, FleParams>;
+} satisfies TypedRuleTable<FleServerState, FleParams>;
 
 const onFollowingOrLeading = {
   group: 'On NOTIFICATION n from a FOLLOWING or LEADING server, while LOOKING',
@@ -275,6 +275,6 @@ const deciding = {
       '  become LOOKING if no reply arrives within initLimit',
     ],
   },
-} satisfies TypedRuleTable<FleState, FleParams>;
+} satisfies TypedRuleTable<FleServerState, FleParams>;
 
 export const electionRules = { ...starting, ...waiting, ...reading, ...deciding };

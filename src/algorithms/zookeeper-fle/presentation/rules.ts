@@ -2,20 +2,20 @@
  * Combines the election, activation and broadcast rules into numbered pseudocode, in execution
  * order, and defines the values available to all captions.
  */
-import type { ConditionValues } from '../../../engine/protocol';
+import type { RuleConditionValues } from '../../../engine/protocol';
 import { getMajoritySize } from '../../shared/quorum';
 import { buildPseudocode } from '../../../sdk/ruleTable';
-import type { RuleContext } from '../../../sdk/ruleTable';
-import { activationRules } from './activationRules';
+import type { RuleCaptionContext } from '../../../sdk/ruleTable';
+import { leaderActivationRules } from './activationRules';
 import { electionRules } from './electionRules';
-import { servingRules } from './servingRules';
-import type { FleParams, FleState } from '../protocol/types';
+import { broadcastAndPingRules } from './servingRules';
+import type { FleParams, FleServerState } from '../protocol/types';
 import { getLastZxid, formatZxid } from '../protocol/zxid';
 
-export const ruleTable = { ...electionRules, ...activationRules, ...servingRules };
-export type FleRule = keyof typeof ruleTable;
+export const fleRuleTable = { ...electionRules, ...leaderActivationRules, ...broadcastAndPingRules };
+export type FleRuleId = keyof typeof fleRuleTable;
 
-export const rules = buildPseudocode(ruleTable);
+export const flePseudocodeRules = buildPseudocode(fleRuleTable);
 
 const toMs = (us: number): number => Math.round(us / 1000);
 
@@ -29,7 +29,7 @@ export function getCommonCaptionValues({
   after,
   message,
   params,
-}: RuleContext<FleState, FleParams>): ConditionValues {
+}: RuleCaptionContext<FleServerState, FleParams>): RuleConditionValues {
   const voters = step.world.candidates.length;
   return {
     round: after.round,

@@ -1,6 +1,6 @@
 /** Pseudocode and captions for transaction broadcast, pings and lost connections. */
 import type { TypedRuleTable } from '../../../sdk/ruleTable';
-import type { FleParams, FleState } from '../protocol/types';
+import type { FleParams, FleServerState } from '../protocol/types';
 
 const MESSAGING = 'ZooKeeper Internals, Active Messaging';
 const LEADER = 'Leader.java';
@@ -66,7 +66,7 @@ const broadcasting = {
     do: 'else: send PING to every follower that has acknowledged NEWLEADER',
     caption: '{{node}} sends PING to its followers so that they do not start a new election.',
   },
-} satisfies TypedRuleTable<FleState, FleParams>;
+} satisfies TypedRuleTable<FleServerState, FleParams>;
 
 const onClose = { group: 'On CLOSE', source: LEARNER };
 
@@ -155,6 +155,6 @@ const contact = {
     do: 'send FOLLOWERINFO again',
     caption: '{{node}} tries again to join {{leader}} by resending FOLLOWERINFO.',
   },
-} satisfies TypedRuleTable<FleState, FleParams>;
+} satisfies TypedRuleTable<FleServerState, FleParams>;
 
-export const servingRules = { ...broadcasting, ...contact };
+export const broadcastAndPingRules = { ...broadcasting, ...contact };

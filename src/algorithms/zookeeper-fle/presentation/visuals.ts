@@ -9,20 +9,20 @@ import type {
   Json,
   MessageStyle,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
   WorldView,
 } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
-import { getItem } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { getListItem } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
-import { blocksOnDisk } from '../../shared/stepPredicates';
-import { getCommonCaptionValues, ruleTable } from './rules';
-import { en } from './texts';
-import type { AckEpoch, FleParams, FleState, Log, Notification } from '../protocol/types';
+import { didStepBlockOnDisk } from '../../shared/stepPredicates';
+import { getCommonCaptionValues, fleRuleTable } from './rules';
+import { englishTexts } from './texts';
+import type { AckEpochMessage, FleParams, FleServerState, TransactionLog, VoteNotification } from '../protocol/types';
 import { isSameVote } from '../protocol/votes';
-import { getZxidEpoch, getPrefixLength, formatZxid } from '../protocol/zxid';
+import { getZxidEpoch, countEntriesUpToZxid, formatZxid } from '../protocol/zxid';
 
 /** The number of log entries that fit beside a node. */
 const MAX_LOG_CELLS = 8;
@@ -57,7 +57,7 @@ const CLOSED = createMessageStyle('close', 'CL', 'refusal', 'no');
 
 /** A vote message shows only its candidate. The panel shows the epoch and zxid. */
 function vote(message: AnyMessage): MessageStyle {
-  const { leader, state } = message as AnyMessage & Notification;
+  const { leader, state } = message as AnyMessage & VoteNotification;
   return { ...(VOTE_STYLES[state] ?? CLOSED), carries: leader };
 }
 
@@ -66,14 +66,14 @@ const withEpoch =
   ({ epoch }: AnyMessage): MessageStyle => ({ ...presentation, carries: Number(epoch) });
 
 /** Shows for each server whether its vote matches this server's, differs, or has not arrived. */
-function createVotesDecoration(s: FleState, world: WorldView): Decoration {
+function createVotesDecoration(s: FleServerState, world: WorldView): NodeDecoration {
   const wanted = { ...s.vote, round: s.round, state: s.state };
   return {
     kind: 'voters',
     notch: getMajoritySize(world.candidates.length),
     label: 'fle.votes',
     voters: world.candidates.map((node) => {
-      const received = getOwn(s.recvset, node);
+      const received = getOwnProperty(s.recvset, node);
       return {
         node,
         vote: received === undefined ? 'pending' : isSameVote(received, wanted) ? 'yes' : 'no',
@@ -86,9 +86,9 @@ function createVotesDecoration(s: FleState, world: WorldView): Decoration {
  * Shows which servers have joined an elected server: first by accepting its epoch, then by
  * synchronizing their logs.
  */
-function createJoinedDecoration(s: FleState, world: WorldView): Decoration {
+function createJoinedDecoration(s: FleServerState, world: WorldView): NodeDecoration {
   const hasJoined = (node: NodeId): boolean => {
-    const learner = getOwn(s.learners, node);
+    const learner = getOwnProperty(s.learners, node);
     if (s.zab === 'SYNCHRONIZATION') return learner !== undefined && learner.acked !== null;
     return s.epoch > 0 ? learner?.counts === true : learner !== undefined;
   };
@@ -101,21 +101,21 @@ function createJoinedDecoration(s: FleState, world: WorldView): Decoration {
 }
 
 /** Shows the last log entries, each labeled with its epoch. */
-function createLogDecoration({ stable: { log }, committed }: FleState): Decoration {
+function createLogDecoration({ stable: { log }, committed }: FleServerState): NodeDecoration {
   const from = Math.max(0, log.length - MAX_LOG_CELLS);
   const shown: number[] = [];
-  for (let i = from; i < log.length; i++) shown.push(getZxidEpoch(getItem(log, i)?.zxid ?? 0));
+  for (let i = from; i < log.length; i++) shown.push(getZxidEpoch(getListItem(log, i)?.zxid ?? 0));
   return {
     kind: 'log',
     first: from + 1,
     cells: shown,
-    committed: Math.max(0, getPrefixLength(log, committed)),
+    committed: Math.max(0, countEntriesUpToZxid(log, committed)),
   };
 }
 
-function getDecorations(state: LayerState, world: WorldView): readonly Decoration[] {
-  const s = state as FleState;
-  const decorations: Decoration[] = [];
+function getDecorations(state: LayerState, world: WorldView): readonly NodeDecoration[] {
+  const s = state as FleServerState;
+  const decorations: NodeDecoration[] = [];
   // Once a quorum agrees, the finalize timer replaces the votes on the ring around the node.
   if (s.finalizing)
     decorations.push({ kind: 'window', timer: 'finalize', label: 'until.finalize' });
@@ -133,11 +133,11 @@ function formatRequest(command: string | null): string {
   return op.get === undefined ? command : `read ${op.get}`;
 }
 
-function formatLog(log: Log): Json {
+function formatLog(log: TransactionLog): Json {
   const from = Math.max(0, log.length - MAX_LISTED_ENTRIES);
   const lines: string[] = from > 0 ? [`... ${from} more`] : [];
   for (let i = from; i < log.length; i++) {
-    const entry = getItem(log, i);
+    const entry = getListItem(log, i);
     if (entry !== undefined)
       lines.push(`${formatZxid(entry.zxid)}: ${formatRequest(entry.command)}`);
   }
@@ -145,19 +145,19 @@ function formatLog(log: Log): Json {
 }
 
 /** Formats a vote as its candidate, epoch and last zxid. */
-function formatVote({ leader, peerEpoch, zxid }: FleState['vote']): string {
+function formatVote({ leader, peerEpoch, zxid }: FleServerState['vote']): string {
   return `${leader} (epoch ${peerEpoch}, zxid ${formatZxid(zxid)})`;
 }
 
-function formatVotes(votes: FleState['recvset'], world: readonly NodeId[]): Json {
+function formatVotes(votes: FleServerState['recvset'], world: readonly NodeId[]): Json {
   return world.flatMap((node) => {
-    const vote = getOwn(votes, node);
+    const vote = getOwnProperty(votes, node);
     return vote === undefined ? [] : [`${node}, ${vote.state}: ${formatVote(vote)}`];
   });
 }
 
 function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const s = state as FleState;
+  const s = state as FleServerState;
   const createVariable = (name: string, value: Json, durable = false) => {
     return { name, value, durable, help: `var.${name}` };
   };
@@ -207,7 +207,7 @@ export const presentation: Presentation = {
     FOLLOWERINFO: () => JOIN,
     LEADERINFO: withEpoch(EPOCH),
     ACKEPOCH: (m) =>
-      (m as AnyMessage & AckEpoch).currentEpoch === null ? ALREADY_ACCEPTED : AGREED,
+      (m as AnyMessage & AckEpochMessage).currentEpoch === null ? ALREADY_ACCEPTED : AGREED,
     NEWLEADER: withEpoch(NEW_LEADER),
     ACK: () => STORED,
     UPTODATE: withEpoch(UP_TO_DATE),
@@ -230,9 +230,9 @@ export const presentation: Presentation = {
     return { routineUs: pingEveryUs, detectionUs: syncLimitUs };
   },
   electedBy: ({ began }) => (began ? null : 'why.joined'),
-  awaits: getAwaitedQuorum,
-  badge: (state) => ({ word: 'badge.epoch', value: (state as FleState).stable.acceptedEpoch }),
-  sentences: buildCaptionFunctions(ruleTable, getCommonCaptionValues),
+  explainNoLeader: getAwaitedQuorum,
+  badge: (state) => ({ word: 'badge.epoch', value: (state as FleServerState).stable.acceptedEpoch }),
+  sentences: buildCaptionFunctions(fleRuleTable, getCommonCaptionValues),
   variables: getVariables,
   keyVariables: ['vote'],
   decorations: getDecorations,
@@ -250,10 +250,10 @@ export const presentation: Presentation = {
     {
       key: 'about.differs.disk',
       appliesTo: (step) =>
-        blocksOnDisk(step, (step.params as FleParams).pingEveryUs) &&
+        didStepBlockOnDisk(step, (step.params as FleParams).pingEveryUs) &&
         step.world.node(step.node ?? '').kind === 'replica',
     },
   ],
   layout: 'circle',
-  texts: { en: { ...en, ...buildCaptionTexts(ruleTable) } },
+  texts: { en: { ...englishTexts, ...buildCaptionTexts(fleRuleTable) } },
 };

@@ -1,44 +1,44 @@
 /** Properties F5 to F7: the conditions under which a LOOKING server may decide on a leader. */
 import type { NodeId, Step } from '../../../engine/protocol';
-import type { Notification, Vote } from '../protocol/types';
+import type { VoteNotification, Vote } from '../protocol/types';
 import {
   createViolation,
   createRewindableMap,
   createStatefulChecker,
   createStatelessChecker,
 } from '../../../properties/rewindable';
-import type { Violation, Property, RunInfo } from '../../../properties/types';
-import { getOwn } from '../../../lib/getOwn';
-import type { StateTransition } from './stateAccessors';
+import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
+import { getOwnProperty } from '../../../lib/getOwn';
+import type { ServerStateTransition } from './stateAccessors';
 import {
   isBetterVote,
   getElectionDecision,
-  getLastEntry,
-  getLookingVotes,
-  getParams,
-  getTransition,
+  getLastLogEntry,
+  getVotesOfLookingServers,
+  getFleParams,
+  getServerTransition,
 } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 
-type Rank = RunInfo['rank'];
+type Rank = CheckerRunInfo['rank'];
 
-function getNotification(step: Step): Notification | null {
+function getNotification(step: Step): VoteNotification | null {
   const { event, message } = step;
   if (event.kind === 'drop' || event.kind === 'arrive') return null;
-  return message?.type === 'NOTIFICATION' ? (message as unknown as Notification) : null;
+  return message?.type === 'NOTIFICATION' ? (message as unknown as VoteNotification) : null;
 }
 
 /**
  * True if the server decided by counting votes itself, rather than by adopting an existing leader.
  */
-function isDecidedByOwnCount(step: Step, { before }: StateTransition): boolean {
+function isDecidedByOwnCount(step: Step, { before }: ServerStateTransition): boolean {
   const received = getNotification(step);
   return received === null || (received.state === 'LOOKING' && !before.finalizing);
 }
 
-function getInitialVote({ node, before }: StateTransition): Vote {
+function getInitialVote({ node, before }: ServerStateTransition): Vote {
   const { currentEpoch, log } = before.stable;
-  return { leader: node, zxid: getLastEntry(log)?.zxid ?? 0, peerEpoch: currentEpoch };
+  return { leader: node, zxid: getLastLogEntry(log)?.zxid ?? 0, peerEpoch: currentEpoch };
 }
 
 /**
@@ -46,16 +46,16 @@ function getInitialVote({ node, before }: StateTransition): Vote {
  */
 function checkDecision(
   step: Step,
-  transition: StateTransition,
+  transition: ServerStateTransition,
   all: readonly NodeId[],
   rank: Rank,
 ): Violation | null {
   const { node, before, after } = transition;
   const { vote, round, recvset } = before;
-  const known = getLookingVotes(recvset, all);
+  const known = getVotesOfLookingServers(recvset, all);
   // A server that is already following also counts if every field of its vote matches.
   const count = all.filter((id) => {
-    const one = getOwn(recvset, id);
+    const one = getOwnProperty(recvset, id);
     if (one === undefined || one.round !== round || one.leader !== vote.leader) return false;
     return one.zxid === vote.zxid && one.peerEpoch === vote.peerEpoch;
   }).length;
@@ -78,7 +78,7 @@ function checkDecision(
   return createViolation(step, why, [node]);
 }
 
-export const bestVoteWithQuorum: Property = {
+export const bestVoteWithQuorumProperty: Property = {
   id: 'F5',
   kind: 'MUST',
   claim: 'A server is elected only with votes from a quorum.',
@@ -86,11 +86,11 @@ export const bestVoteWithQuorum: Property = {
   source: 'FastLeaderElection.java, lookForLeader and totalOrderPredicate',
   start: ({ candidates, rank }) =>
     createStatelessChecker((step) => {
-      const transition = getTransition(step);
+      const transition = getServerTransition(step);
       if (transition === null) return null;
       const { node, after } = transition;
       if (after.state === 'LOOKING') {
-        const old = getLookingVotes(after.recvset, candidates).find(
+        const old = getVotesOfLookingServers(after.recvset, candidates).find(
           ({ round }) => round !== after.round,
         );
         if (old === undefined) return null;
@@ -103,7 +103,7 @@ export const bestVoteWithQuorum: Property = {
     }),
 };
 
-export const joinsOnlyConfirmedLeader: Property = {
+export const joinsOnlyConfirmedLeaderProperty: Property = {
   id: 'F6',
   kind: 'MUST',
   claim:
@@ -120,7 +120,7 @@ export const joinsOnlyConfirmedLeader: Property = {
     const received = createRewindableMap<string, true>();
     const key = (node: NodeId, what: string): string =>
       `${node} ${electionCounts.get(node) ?? 0} ${what}`;
-    const checkJoin = (step: Step, { node, before, after }: StateTransition): Violation | null => {
+    const checkJoin = (step: Step, { node, before, after }: ServerStateTransition): Violation | null => {
       const { leader } = after.vote;
       if (leader === node) {
         const round = getNotification(step)?.round ?? 0;
@@ -144,7 +144,7 @@ export const joinsOnlyConfirmedLeader: Property = {
     };
     return createStatefulChecker([electionCounts, received], {
       see: (step) => {
-        const transition = getTransition(step);
+        const transition = getServerTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const begins =
@@ -164,7 +164,7 @@ export const joinsOnlyConfirmedLeader: Property = {
   },
 };
 
-export const waitsForBetterVotes: Property = {
+export const waitsForBetterVotesProperty: Property = {
   id: 'F7',
   kind: 'MUST',
   claim: 'A server waits for better votes before it decides.',
@@ -172,10 +172,10 @@ export const waitsForBetterVotes: Property = {
   source: 'FastLeaderElection.java, finalizeWait',
   start: () =>
     createStatelessChecker((step) => {
-      const transition = getTransition(step);
+      const transition = getServerTransition(step);
       if (transition === null) return null;
       const { node, before, after } = transition;
-      const waits = getParams(step).finalizeWaitUs;
+      const waits = getFleParams(step).finalizeWaitUs;
       if (after.state === 'LOOKING') {
         if (!after.finalizing || getNotification(step) === null) return null;
         const isSet = step.effects.some(

@@ -9,14 +9,14 @@ import {
 import type { Property } from '../../../properties/types';
 import {
   DURABLE_DISK_ASSUMPTION,
-  getLeaderActivation,
+  getLeaderActivationTransition,
   describeDiskWipe,
   getDurableState,
-  getTransition,
+  getServerTransition,
 } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 
-export const oneLeaderPerEpoch: Property = {
+export const oneLeaderPerEpochProperty: Property = {
   id: 'F1',
   kind: 'MUST',
   claim: 'Each epoch has at most one leader.',
@@ -27,7 +27,7 @@ export const oneLeaderPerEpoch: Property = {
     const leaders = createRewindableMap<number, NodeId>();
     return createStatefulChecker([leaders], {
       see: (step) => {
-        const transition = getLeaderActivation(step);
+        const transition = getLeaderActivationTransition(step);
         if (transition === null) return null;
         const { node, after } = transition;
         const first = leaders.get(after.epoch);
@@ -40,7 +40,7 @@ export const oneLeaderPerEpoch: Property = {
   },
 };
 
-export const epochsNeverDecrease: Property = {
+export const epochsNeverDecreaseProperty: Property = {
   id: 'F2',
   kind: 'MUST',
   claim: 'A server’s epoch never decreases.',
@@ -74,7 +74,7 @@ export const epochsNeverDecrease: Property = {
   },
 };
 
-export const oneAckPerEpoch: Property = {
+export const oneAckPerEpochProperty: Property = {
   id: 'F3',
   kind: 'MUST',
   claim: 'A server accepts each epoch from at most one leader.',
@@ -85,7 +85,7 @@ export const oneAckPerEpoch: Property = {
     const acked = createRewindableMap<string, NodeId>();
     return createStatefulChecker([acked], {
       see: (step) => {
-        const transition = getTransition(step);
+        const transition = getServerTransition(step);
         if (transition === null) return null;
         const { node, after } = transition;
         for (const effect of step.effects) {
@@ -110,7 +110,7 @@ export const oneAckPerEpoch: Property = {
   },
 };
 
-export const activatedByQuorum: Property = {
+export const leaderActivatedByQuorumProperty: Property = {
   id: 'F4',
   kind: 'MUST',
   claim: 'A leader serves only after a quorum has accepted its epoch.',
@@ -119,7 +119,7 @@ export const activatedByQuorum: Property = {
   source: 'ZooKeeper Internals, Leader Activation: a quorum has acknowledged NEWLEADER',
   start: ({ candidates }) =>
     createStatelessChecker((step) => {
-      const transition = getLeaderActivation(step);
+      const transition = getLeaderActivationTransition(step);
       // An initial leader set by the scenario is assumed to have a quorum.
       if (transition === null || step.event.kind === 'start') return null;
       const { node, after } = transition;

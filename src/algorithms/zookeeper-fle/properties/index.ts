@@ -3,32 +3,32 @@
  * only states and messages and do not depend on the handlers.
  */
 import {
-  activatedByQuorum,
-  oneAckPerEpoch,
-  oneLeaderPerEpoch,
-  epochsNeverDecrease,
+  leaderActivatedByQuorumProperty,
+  oneAckPerEpochProperty,
+  oneLeaderPerEpochProperty,
+  epochsNeverDecreaseProperty,
 } from './epochs';
-import { bestVoteWithQuorum, joinsOnlyConfirmedLeader, waitsForBetterVotes } from './elections';
-import { eventualStableLeader } from './liveness';
+import { bestVoteWithQuorumProperty, joinsOnlyConfirmedLeaderProperty, waitsForBetterVotesProperty } from './elections';
+import { eventualStableLeaderProperty } from './liveness';
 import {
-  leaderCompleteness,
-  totalOrder,
-  commitsNeverRolledBack,
-  commitRequiresQuorum,
+  leaderCompletenessProperty,
+  transactionTotalOrderProperty,
+  commitsNeverRolledBackProperty,
+  commitRequiresQuorumProperty,
 } from './logs';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
-  oneLeaderPerEpoch,
-  epochsNeverDecrease,
-  oneAckPerEpoch,
-  activatedByQuorum,
-  bestVoteWithQuorum,
-  joinsOnlyConfirmedLeader,
-  waitsForBetterVotes,
-  leaderCompleteness,
-  totalOrder,
-  commitsNeverRolledBack,
-  commitRequiresQuorum,
-  eventualStableLeader,
+  oneLeaderPerEpochProperty,
+  epochsNeverDecreaseProperty,
+  oneAckPerEpochProperty,
+  leaderActivatedByQuorumProperty,
+  bestVoteWithQuorumProperty,
+  joinsOnlyConfirmedLeaderProperty,
+  waitsForBetterVotesProperty,
+  leaderCompletenessProperty,
+  transactionTotalOrderProperty,
+  commitsNeverRolledBackProperty,
+  commitRequiresQuorumProperty,
+  eventualStableLeaderProperty,
 ];

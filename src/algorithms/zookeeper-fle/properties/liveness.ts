@@ -2,7 +2,7 @@
  * Property F12: liveness. It assumes a live, connected majority, no recent faults, and delays well
  * below the timeouts. These assumptions are checked against the recorded run.
  */
-import type { FleParams, FleState } from '../protocol/types';
+import type { FleParams, FleServerState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import {
   createViolation,
@@ -82,12 +82,12 @@ function computeElectionDeadline(
   const { finalizeWaitUs, initLimitUs, syncLimitUs } = params;
   let silence = 0;
   for (const id of voters) {
-    silence = Math.max(silence, (world.node(id).state as FleState).notTimeoutUs);
+    silence = Math.max(silence, (world.node(id).state as FleServerState).notTimeoutUs);
   }
   return MAX_FAILED_ELECTIONS * (finalizeWaitUs + initLimitUs + syncLimitUs) + 2 * silence;
 }
 
-export const eventualStableLeader: Property = {
+export const eventualStableLeaderProperty: Property = {
   id: 'F12',
   kind: 'IF',
   liveness: true,

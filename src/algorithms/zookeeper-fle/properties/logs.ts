@@ -1,7 +1,7 @@
 /** Properties F8 to F11: committed transactions are durable, and all logs agree. */
-import type { LogEntry, FleState, Log, Zxid } from '../protocol/types';
+import type { LogEntry, FleServerState, TransactionLog, Zxid } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
-import { getItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/persistentList';
 import {
   createViolation,
   createRewindableMap,
@@ -9,31 +9,31 @@ import {
   createStatefulChecker,
   createStatelessChecker,
 } from '../../../properties/rewindable';
-import { isAfterCommit } from '../../../properties/leaderCompleteness';
-import type { Commit, Leadership } from '../../../properties/leaderCompleteness';
+import { isLeaderElectedAfterCommit } from '../../../properties/leaderCompleteness';
+import type { CommitRecord, LeaderTermRecord } from '../../../properties/leaderCompleteness';
 import type { Violation, Property } from '../../../properties/types';
 import {
   DURABLE_DISK_ASSUMPTION,
-  getLeaderActivation,
+  getLeaderActivationTransition,
   getElectionDecision,
   describeDiskWipe,
   isActiveLeader,
-  getPrefixLength,
+  countEntriesUpToZxid,
   formatZxid,
   getDurableState,
-  getTransition,
+  getServerTransition,
 } from './stateAccessors';
-import type { StateTransition } from './stateAccessors';
+import type { ServerStateTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 
 /** A committed transaction, with the leadership period in which it was committed. */
-interface CommittedTransaction extends Commit {
+interface CommittedTransaction extends CommitRecord {
   readonly zxid: Zxid;
 }
 
-interface LeadershipWithLog extends Leadership {
+interface LeadershipWithLog extends LeaderTermRecord {
   /** The leader's log when it started serving. A leader never removes entries from its log. */
-  readonly log: Log;
+  readonly log: TransactionLog;
 }
 
 function checkLeaderHasCommit(
@@ -44,15 +44,15 @@ function checkLeaderHasCommit(
 ): Violation | null {
   const { zxid, by } = committed;
   if (
-    !isAfterCommit(leadership, committed, isStillLeading) ||
-    getPrefixLength(leadership.log, zxid) >= 0
+    !isLeaderElectedAfterCommit(leadership, committed, isStillLeading) ||
+    countEntriesUpToZxid(leadership.log, zxid) >= 0
   )
     return null;
   const why = `${leadership.node} became the leader in epoch ${leadership.term} without transaction ${formatZxid(zxid)}, which was committed in epoch ${by.term}`;
   return createViolation(step, why, [leadership.node]);
 }
 
-export const leaderCompleteness: Property = {
+export const leaderCompletenessProperty: Property = {
   id: 'F8',
   kind: 'MUST',
   claim: 'Leader Completeness: every committed transaction is in the log of every later leader.',
@@ -65,7 +65,7 @@ export const leaderCompleteness: Property = {
     const campaigns = createRewindableMap<NodeId, number>();
     /** The most recent leadership period of each node. */
     const latest = createRewindableMap<NodeId, LeadershipWithLog>();
-    const checkActivation = (step: Step, { node, after }: StateTransition): Violation | null => {
+    const checkActivation = (step: Step, { node, after }: ServerStateTransition): Violation | null => {
       const electedEvent = step.event.number;
       const campaignEvent = campaigns.get(node) ?? electedEvent;
       const leadership: LeadershipWithLog = {
@@ -88,7 +88,7 @@ export const leaderCompleteness: Property = {
       }
       return null;
     };
-    const checkCommit = (step: Step, { node, after }: StateTransition): Violation | null => {
+    const checkCommit = (step: Step, { node, after }: ServerStateTransition): Violation | null => {
       const by = latest.get(node);
       if (by === undefined) return null;
       const committed: CommittedTransaction = {
@@ -100,7 +100,7 @@ export const leaderCompleteness: Property = {
       for (const leadership of leaders.items) {
         const { up, state } = step.world.node(leadership.node);
         const isStillLeading =
-          latest.get(leadership.node) === leadership && up && isActiveLeader(state as FleState);
+          latest.get(leadership.node) === leadership && up && isActiveLeader(state as FleServerState);
         const violation = checkLeaderHasCommit(step, leadership, committed, isStillLeading);
         if (violation !== null) return violation;
       }
@@ -110,9 +110,9 @@ export const leaderCompleteness: Property = {
       see: (step) => {
         const decided = getElectionDecision(step);
         if (decided !== null) campaigns.set(decided.node, step.event.number);
-        const leader = getLeaderActivation(step);
+        const leader = getLeaderActivationTransition(step);
         const violation = leader === null ? null : checkActivation(step, leader);
-        const transition = getTransition(step);
+        const transition = getServerTransition(step);
         if (violation !== null || transition === null || !isActiveLeader(transition.after))
           return violation;
         return transition.after.committed > transition.before.committed
@@ -130,7 +130,7 @@ interface TransactionRecord {
   readonly node: NodeId;
 }
 
-export const totalOrder: Property = {
+export const transactionTotalOrderProperty: Property = {
   id: 'F9',
   kind: 'MUST',
   claim: 'Total order: all logs contain the same transactions in the same order.',
@@ -139,10 +139,10 @@ export const totalOrder: Property = {
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions: total order',
   start: () => {
     const records = createRewindableMap<Zxid, TransactionRecord>();
-    const checkLog = (step: Step, node: NodeId, log: Log, from: number): Violation | null => {
+    const checkLog = (step: Step, node: NodeId, log: TransactionLog, from: number): Violation | null => {
       for (let i = from; i < log.length; i++) {
-        const { zxid, command } = getItem(log, i) as LogEntry;
-        const after = getItem(log, i - 1)?.zxid ?? 0;
+        const { zxid, command } = getListItem(log, i) as LogEntry;
+        const after = getListItem(log, i - 1)?.zxid ?? 0;
         const first = records.get(zxid);
         if (first === undefined) records.set(zxid, { command, after, node });
         else if (first.command !== command || first.after !== after) {
@@ -154,7 +154,7 @@ export const totalOrder: Property = {
     };
     return createStatefulChecker([records], {
       see: (step) => {
-        const transition = getTransition(step);
+        const transition = getServerTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const old = before.stable.log;
@@ -163,14 +163,14 @@ export const totalOrder: Property = {
         // Unchanged entries were checked when they were appended, so start at the first entry that
         // differs.
         let from = Math.min(old.length, log.length);
-        while (from > 0 && getItem(old, from - 1)?.zxid !== getItem(log, from - 1)?.zxid) from--;
+        while (from > 0 && getListItem(old, from - 1)?.zxid !== getListItem(log, from - 1)?.zxid) from--;
         return checkLog(step, node, log, step.event.kind === 'restart' ? 0 : from);
       },
     });
   },
 };
 
-export const commitsNeverRolledBack: Property = {
+export const commitsNeverRolledBackProperty: Property = {
   id: 'F10',
   kind: 'MUST',
   claim: 'A committed transaction is never rolled back.',
@@ -181,20 +181,20 @@ export const commitsNeverRolledBack: Property = {
     const committed = createRewindableMap<number, { readonly zxid: Zxid; readonly node: NodeId }>();
     return createStatefulChecker([committed], {
       see: (step) => {
-        const transition = getTransition(step);
+        const transition = getServerTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const { log } = after.stable;
         if (before.committed === after.committed && before.stable.log === log) return null;
-        const length = getPrefixLength(log, after.committed);
+        const length = countEntriesUpToZxid(log, after.committed);
         const hasDecreased = step.event.kind !== 'restart' && after.committed < before.committed;
         if (length < 0 || hasDecreased) {
           const why = `${node} committed transaction ${formatZxid(Math.max(before.committed, after.committed))}, but it is missing from the log`;
           return createViolation(step, why, [node]);
         }
-        const known = Math.max(0, getPrefixLength(log, before.committed));
+        const known = Math.max(0, countEntriesUpToZxid(log, before.committed));
         for (let index = known + 1; index <= length; index++) {
-          const { zxid } = getItem(log, index - 1) as LogEntry;
+          const { zxid } = getListItem(log, index - 1) as LogEntry;
           const first = committed.get(index);
           if (first === undefined) committed.set(index, { zxid, node });
           else if (first.zxid !== zxid) {
@@ -208,7 +208,7 @@ export const commitsNeverRolledBack: Property = {
   },
 };
 
-export const commitRequiresQuorum: Property = {
+export const commitRequiresQuorumProperty: Property = {
   id: 'F11',
   kind: 'MUST',
   claim: 'A leader commits a transaction only after a quorum has written it to disk.',
@@ -217,14 +217,14 @@ export const commitRequiresQuorum: Property = {
   source: 'ZooKeeper Internals, Active Messaging: a leader commits once a quorum has acknowledged',
   start: ({ candidates }) =>
     createStatelessChecker((step) => {
-      const transition = getTransition(step);
+      const transition = getServerTransition(step);
       // Entries from the scenario's initial state are assumed to be validly committed.
       if (transition === null || step.event.kind === 'start' || !isActiveLeader(transition.after))
         return null;
       const { node, before, after } = transition;
       if (after.committed <= before.committed) return null;
       const have = candidates.filter(
-        (id) => getPrefixLength(getDurableState(step.world, id).log, after.committed) >= 0,
+        (id) => countEntriesUpToZxid(getDurableState(step.world, id).log, after.committed) >= 0,
       ).length;
       if (have >= getMajoritySize(candidates)) return null;
       const why = `${node} committed transaction ${formatZxid(after.committed)}, which is on disk on only ${have} of ${candidates.length} servers`;

@@ -5,19 +5,19 @@
 import type {
   LogEntry,
   FleParams,
-  FleStable,
-  FleState,
+  FlePersistentState,
+  FleServerState,
   ReceivedVote,
-  Log,
+  TransactionLog,
   Vote,
-  Votes,
+  VotesByServer,
   Zxid,
 } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
-import { getItem } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { getListItem } from '../../../lib/persistentList';
 import type { FaultStats } from '../../../properties/types';
-import { readStep } from '../../../properties/steps';
+import { readNodeTransition } from '../../../properties/steps';
 import type { NodeTransition as SteppedNode } from '../../../properties/steps';
 
 export const DURABLE_DISK_ASSUMPTION = 'Data written to disk is never lost.';
@@ -31,41 +31,41 @@ export function describeDiskWipe({ wiped }: FaultStats): string {
 }
 
 /** A server's state before and after one step. */
-export type StateTransition = SteppedNode<FleState>;
+export type ServerStateTransition = SteppedNode<FleServerState>;
 
-export const getTransition = readStep<FleState>;
+export const getServerTransition = readNodeTransition<FleServerState>;
 
-export function getParams(step: Step): FleParams {
+export function getFleParams(step: Step): FleParams {
   return step.params as FleParams;
 }
 
-const isServingAsLeader = ({ state, zab }: FleState): boolean =>
+const isServingAsLeader = ({ state, zab }: FleServerState): boolean =>
   state === 'LEADING' && zab === 'BROADCAST';
 
 /** Returns the transition if a server starts serving as leader in this step, otherwise null. */
-export function getLeaderActivation(step: Step): StateTransition | null {
-  const transition = getTransition(step);
+export function getLeaderActivationTransition(step: Step): ServerStateTransition | null {
+  const transition = getServerTransition(step);
   if (transition === null || !isServingAsLeader(transition.after)) return null;
   return isServingAsLeader(transition.before) && transition.before.epoch === transition.after.epoch
     ? null
     : transition;
 }
 
-export function isActiveLeader(state: FleState): boolean {
+export function isActiveLeader(state: FleServerState): boolean {
   return isServingAsLeader(state);
 }
 
 /** Returns the transition if a server leaves the LOOKING state in this step, otherwise null. */
-export function getElectionDecision(step: Step): StateTransition | null {
-  const transition = getTransition(step);
+export function getElectionDecision(step: Step): ServerStateTransition | null {
+  const transition = getServerTransition(step);
   if (transition === null || step.event.kind === 'start') return null;
   return transition.before.state === 'LOOKING' && transition.after.state !== 'LOOKING'
     ? transition
     : null;
 }
 
-export function getDurableState(world: WorldView, id: NodeId): FleStable {
-  return world.node(id).durable as FleStable;
+export function getDurableState(world: WorldView, id: NodeId): FlePersistentState {
+  return world.node(id).durable as FlePersistentState;
 }
 
 /** Votes are ranked by epoch, then zxid, then server rank. */
@@ -76,25 +76,25 @@ export function isBetterVote(a: Vote, b: Vote, rank: (id: NodeId) => number): bo
   return rank(a.leader) > rank(b.leader);
 }
 
-export function getLookingVotes(votes: Votes, all: readonly NodeId[]): readonly ReceivedVote[] {
+export function getVotesOfLookingServers(votes: VotesByServer, all: readonly NodeId[]): readonly ReceivedVote[] {
   return all.flatMap((id) => {
-    const vote = getOwn(votes, id);
+    const vote = getOwnProperty(votes, id);
     return vote?.state === 'LOOKING' ? [vote] : [];
   });
 }
 
-export function getLastEntry(log: Log): LogEntry | undefined {
-  return getItem(log, log.length - 1);
+export function getLastLogEntry(log: TransactionLog): LogEntry | undefined {
+  return getListItem(log, log.length - 1);
 }
 
 /**
  * Returns the number of entries up to and including `zxid`: 0 for zxid 0, or -1 if the log does not
  * contain it.
  */
-export function getPrefixLength(log: Log, zxid: Zxid): number {
+export function countEntriesUpToZxid(log: TransactionLog, zxid: Zxid): number {
   if (zxid === 0) return 0;
   for (let length = log.length; length > 0; length--) {
-    if (getItem(log, length - 1)?.zxid === zxid) return length;
+    if (getListItem(log, length - 1)?.zxid === zxid) return length;
   }
   return -1;
 }

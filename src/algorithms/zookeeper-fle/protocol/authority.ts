@@ -1,11 +1,11 @@
 /** Determines which active leader can still commit, and in which epoch. See `createQuorumLeaderFinder`. */
 import { createQuorumLeaderFinder } from '../../shared/quorum';
-import type { FleState } from './types';
+import type { FleServerState } from './types';
 
-export const leaderAuthority = createQuorumLeaderFinder({
+export const findEffectiveLeader = createQuorumLeaderFinder({
   leads: (state) => {
-    const { state: serverState, zab, epoch } = state as FleState;
+    const { state: serverState, zab, epoch } = state as FleServerState;
     return serverState === 'LEADING' && zab === 'BROADCAST' ? epoch : null;
   },
-  agreedTo: (state) => (state as FleState).stable.acceptedEpoch,
+  agreedTo: (state) => (state as FleServerState).stable.acceptedEpoch,
 });

@@ -3,14 +3,14 @@
  * Source: FastLeaderElection.java, lookForLeader and Messenger. Activation continues in
  * `startLeading` and `startFollowing`.
  */
-import type { ConditionValues } from '../../../engine/protocol';
+import type { RuleConditionValues } from '../../../engine/protocol';
 import { getMajoritySize } from '../../shared/quorum';
-import { getOwn } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwn';
 import { startFollowing } from './follower';
 import { startLeading } from './leader';
 import { broadcastVote } from './startElection';
-import { RESEND_MAX_US } from './params';
-import { NO_VOTES } from './state';
+import { MAX_VOTE_RESEND_INTERVAL_US } from './params';
+import { EMPTY_VOTE_MAP } from './state';
 import {
   toReceivedVote,
   isBetterVote,
@@ -21,15 +21,15 @@ import {
   getOutgoingVote,
 } from './votes';
 import type {
-  FleContext,
+  FleHandlerContext,
   FleMessageContext,
-  FleState,
+  FleServerState,
   ReceivedVote,
-  Notification,
-  Votes,
+  VoteNotification,
+  VotesByServer,
 } from './types';
 
-export function onNotification(s: FleState, m: Notification, ctx: FleMessageContext): void {
+export function onVoteNotification(s: FleServerState, m: VoteNotification, ctx: FleMessageContext): void {
   const isLooking = m.state === 'LOOKING';
   if (ctx.given('WR1', s.state !== 'LOOKING', { state: s.state })) {
     if (!ctx.when('WR1', isLooking, { state: m.state })) return;
@@ -60,18 +60,18 @@ export function onNotification(s: FleState, m: Notification, ctx: FleMessageCont
   if (s.state === 'LOOKING' && !s.finalizing) ctx.setTimer('resend', s.notTimeoutUs);
 }
 
-const getRoundValues = (s: FleState, m: Notification): ConditionValues => ({
+const getRoundValues = (s: FleServerState, m: VoteNotification): RuleConditionValues => ({
   its: m.round,
   own: s.round,
 });
 
 /** Handles a vote from a server that is also LOOKING. */
-function onLookingVote(s: FleState, m: Notification, ctx: FleMessageContext): void {
+function onLookingVote(s: FleServerState, m: VoteNotification, ctx: FleMessageContext): void {
   if (ctx.when('NO3', m.round < s.round, getRoundValues(s, m))) return;
   const isNewer = ctx.when('NO1', m.round > s.round, getRoundValues(s, m));
   if (isNewer) {
     s.round = m.round;
-    s.recvset = NO_VOTES;
+    s.recvset = EMPTY_VOTE_MAP;
     s.vote = createSelfVote(s, ctx.self);
   }
   const isBetterThanOwn = isBetterVote(m, s.vote, ctx.rank);
@@ -91,7 +91,7 @@ function onLookingVote(s: FleState, m: Notification, ctx: FleMessageContext): vo
 }
 
 /** Handles a vote from a server that is already FOLLOWING or LEADING. */
-function onFollowingOrLeadingVote(s: FleState, m: Notification, ctx: FleMessageContext): void {
+function onFollowingOrLeadingVote(s: FleServerState, m: VoteNotification, ctx: FleMessageContext): void {
   const received = toReceivedVote(m);
   const isSameRound = ctx.given('NO6', m.round === s.round, getRoundValues(s, m));
   if (isSameRound) s.recvset = { ...s.recvset, [ctx.from]: received };
@@ -110,37 +110,37 @@ function onFollowingOrLeadingVote(s: FleState, m: Notification, ctx: FleMessageC
  */
 function isLeaderConfirmedByQuorum(
   rule: 'NO6' | 'NO8',
-  votes: Votes,
+  votes: VotesByServer,
   received: ReceivedVote,
-  { round }: FleState,
+  { round }: FleServerState,
   ctx: FleMessageContext,
 ): boolean {
   const count = countMatchingVotes(votes, received, ctx.all);
   const quorum = getMajoritySize(ctx.all.length);
   if (!ctx.given(rule, count >= quorum, { count, quorum })) return false;
-  const state = getOwn(votes, received.leader)?.state ?? null;
+  const state = getOwnProperty(votes, received.leader)?.state ?? null;
   return ctx.when(rule, isLeaderConfirmed(votes, received, ctx.self, round), { state });
 }
 
 /** Resends the vote when no notification arrived in time, and doubles the timeout. */
-export function onResend(s: FleState, ctx: FleContext): void {
+export function onResendVoteTimer(s: FleServerState, ctx: FleHandlerContext): void {
   if (s.state !== 'LOOKING' || s.finalizing) return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('LK2');
-  s.notTimeoutUs = Math.min(2 * s.notTimeoutUs, RESEND_MAX_US);
+  s.notTimeoutUs = Math.min(2 * s.notTimeoutUs, MAX_VOTE_RESEND_INTERVAL_US);
   ctx.setTimer('resend', s.notTimeoutUs);
   broadcastVote(s, ctx);
 }
 
 /** Decides on the current vote because no better vote arrived during the finalize wait. */
-export function onFinalize(s: FleState, ctx: FleContext): void {
+export function onFinalizeElectionTimer(s: FleServerState, ctx: FleHandlerContext): void {
   if (s.state !== 'LOOKING' || !s.finalizing) return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('FW3');
   decide(s, ctx);
 }
 
-function decide(s: FleState, ctx: FleContext): void {
-  s.recvset = NO_VOTES;
-  s.outofelection = NO_VOTES;
+function decide(s: FleServerState, ctx: FleHandlerContext): void {
+  s.recvset = EMPTY_VOTE_MAP;
+  s.outofelection = EMPTY_VOTE_MAP;
   s.finalizing = false;
   ctx.cancelTimer('resend');
   const { leader } = s.vote;

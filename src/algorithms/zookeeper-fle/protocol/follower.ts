@@ -4,19 +4,19 @@
  * ZooKeeper Internals, Leader Activation.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { append } from '../../../lib/persistentList';
+import { appendToList } from '../../../lib/persistentList';
 import { startElection } from './startElection';
-import { getZxidEpoch, getLastZxid, getPrefixLength, getNextZxid, replaceLogSuffix } from './zxid';
+import { getZxidEpoch, getLastZxid, countEntriesUpToZxid, getNextZxid, replaceLogSuffix } from './zxid';
 import type {
-  Commit,
-  FleContext,
+  CommitMessage,
+  FleHandlerContext,
   FleMessageContext,
-  FleState,
-  LeaderInfo,
-  Log,
-  NewLeader,
-  Proposal,
-  UpToDate,
+  FleServerState,
+  LeaderInfoMessage,
+  TransactionLog,
+  NewLeaderMessage,
+  ProposalMessage,
+  UpToDateMessage,
 } from './types';
 
 /**
@@ -26,7 +26,7 @@ import type {
 export const MAX_CONNECT_ATTEMPTS = 5;
 
 /** Connects to the elected server, after another server won the election (rule DE2). */
-export function startFollowing(s: FleState, ctx: FleContext): void {
+export function startFollowing(s: FleServerState, ctx: FleHandlerContext): void {
   ctx.rule('DE2');
   s.state = 'FOLLOWING';
   s.zab = 'DISCOVERY';
@@ -39,14 +39,14 @@ export function startFollowing(s: FleState, ctx: FleContext): void {
  * Opens a connection to the leader. Connecting, and each reply while joining, may take up to
  * initLimit.
  */
-function sendFollowerInfo(s: FleState, ctx: FleContext): void {
+function sendFollowerInfo(s: FleServerState, ctx: FleHandlerContext): void {
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
   const { acceptedEpoch } = s.stable;
   ctx.send(s.vote.leader, { type: 'FOLLOWERINFO', acceptedEpoch });
 }
 
 /** Retries a refused connection after the retry delay. */
-export function onConnectRetry(s: FleState, ctx: FleContext): void {
+export function onConnectRetry(s: FleServerState, ctx: FleHandlerContext): void {
   if (s.state !== 'FOLLOWING' || s.zab !== 'DISCOVERY') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('CN1');
   s.tries += 1;
@@ -54,11 +54,11 @@ export function onConnectRetry(s: FleState, ctx: FleContext): void {
 }
 
 /** True if `from` is this follower's leader and the follower is in the given Zab phase. */
-function isFromLeaderInPhase(s: FleState, from: NodeId, zab: FleState['zab']): boolean {
+function isFromLeaderInPhase(s: FleServerState, from: NodeId, zab: FleServerState['zab']): boolean {
   return s.state === 'FOLLOWING' && s.vote.leader === from && s.zab === zab;
 }
 
-export function onLeaderInfo(s: FleState, m: LeaderInfo, ctx: FleMessageContext): void {
+export function onLeaderInfo(s: FleServerState, m: LeaderInfoMessage, ctx: FleMessageContext): void {
   if (!isFromLeaderInPhase(s, ctx.from, 'DISCOVERY')) return;
   const { acceptedEpoch, currentEpoch, log } = s.stable;
   if (ctx.when('BR1', m.epoch < acceptedEpoch, { epoch: m.epoch, acceptedEpoch })) {
@@ -80,7 +80,7 @@ export function onLeaderInfo(s: FleState, m: LeaderInfo, ctx: FleMessageContext)
 }
 
 /** Returns the log after applying NEWLEADER, or null if the log lacks the transaction `m.after`. */
-function computeSyncedLog(log: Log, m: NewLeader): Log | null {
+function computeSyncedLog(log: TransactionLog, m: NewLeaderMessage): TransactionLog | null {
   return replaceLogSuffix(log, m.after, m.entries);
 }
 
@@ -88,12 +88,12 @@ function computeSyncedLog(log: Log, m: NewLeader): Log | null {
  * True if NEWLEADER would truncate entries from the same leader, which means that the message is
  * stale. This cannot happen on a real connection, but the user can hold a message back.
  */
-function isOutdated(log: Log, m: NewLeader): boolean {
+function isOutdated(log: TransactionLog, m: NewLeaderMessage): boolean {
   const after = computeSyncedLog(log, m);
   return after !== null && getZxidEpoch(getLastZxid(log)) === m.epoch && after.length < log.length;
 }
 
-export function onNewLeader(s: FleState, m: NewLeader, ctx: FleMessageContext): void {
+export function onNewLeaderMessage(s: FleServerState, m: NewLeaderMessage, ctx: FleMessageContext): void {
   if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || m.epoch !== s.stable.acceptedEpoch)
     return;
   if (isOutdated(s.stable.log, m)) return;
@@ -112,7 +112,7 @@ export function onNewLeader(s: FleState, m: NewLeader, ctx: FleMessageContext): 
   ctx.reply({ type: 'ACK', epoch: m.epoch, zxid: getLastZxid(log) });
 }
 
-export function onUpToDate(s: FleState, m: UpToDate, ctx: FleMessageContext): void {
+export function onUpToDateMessage(s: FleServerState, m: UpToDateMessage, ctx: FleMessageContext): void {
   if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || !s.synced) return;
   if (m.epoch !== s.stable.currentEpoch) return;
   ctx.rule('UD1');
@@ -127,12 +127,12 @@ export function onUpToDate(s: FleState, m: UpToDate, ctx: FleMessageContext): vo
 }
 
 /** True if this follower has synchronized its log with `from` in the given epoch. */
-export function isSyncedWithLeader(s: FleState, from: NodeId, epoch: number): boolean {
+export function isSyncedWithLeader(s: FleServerState, from: NodeId, epoch: number): boolean {
   const isJoined = s.state === 'FOLLOWING' && s.vote.leader === from && s.synced;
   return isJoined && epoch === s.stable.currentEpoch;
 }
 
-export function onProposal(s: FleState, m: Proposal, ctx: FleMessageContext): void {
+export function onProposal(s: FleServerState, m: ProposalMessage, ctx: FleMessageContext): void {
   if (!isSyncedWithLeader(s, ctx.from, m.epoch)) return;
   resetSyncLimitTimer(s, ctx);
   const { log } = s.stable;
@@ -143,12 +143,12 @@ export function onProposal(s: FleState, m: Proposal, ctx: FleMessageContext): vo
     return;
   }
   ctx.rule('PR1');
-  s.stable.log = append(log, { zxid: m.zxid, command: m.command });
+  s.stable.log = appendToList(log, { zxid: m.zxid, command: m.command });
   ctx.persist();
   ctx.reply({ type: 'ACK', epoch: m.epoch, zxid: m.zxid });
 }
 
-export function onCommit(s: FleState, m: Commit, ctx: FleMessageContext): void {
+export function onCommit(s: FleServerState, m: CommitMessage, ctx: FleMessageContext): void {
   if (!isSyncedWithLeader(s, ctx.from, m.epoch)) return;
   resetSyncLimitTimer(s, ctx);
   const last = getLastZxid(s.stable.log);
@@ -161,13 +161,13 @@ export function onCommit(s: FleState, m: Commit, ctx: FleMessageContext): void {
 }
 
 /** Commits up to `zxid` if the log contains it. The commit point never decreases. */
-export function commitUpTo(s: FleState, zxid: number): void {
-  const known = getPrefixLength(s.stable.log, zxid) >= 0 ? zxid : 0;
+export function commitUpTo(s: FleServerState, zxid: number): void {
+  const known = countEntriesUpToZxid(s.stable.log, zxid) >= 0 ? zxid : 0;
   s.committed = Math.max(s.committed, known);
 }
 
 /** Restarts the leader timeout after a message from the leader. */
-export function resetSyncLimitTimer(s: FleState, ctx: FleContext): void {
+export function resetSyncLimitTimer(s: FleServerState, ctx: FleHandlerContext): void {
   if (s.zab !== 'BROADCAST') return;
   ctx.setTimer('syncLimit', ctx.params.syncLimitUs);
 }
@@ -176,7 +176,7 @@ export function resetSyncLimitTimer(s: FleState, ctx: FleContext): void {
  * Starts an election because the leader timed out. Also runs when the user makes this server
  * suspect its leader.
  */
-export function onSyncLimit(s: FleState, ctx: FleContext): void {
+export function onSyncLimitTimeout(s: FleServerState, ctx: FleHandlerContext): void {
   if (s.state !== 'FOLLOWING') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('SL1');
   startElection(s, 'silence', ctx);

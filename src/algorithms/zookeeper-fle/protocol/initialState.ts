@@ -3,12 +3,12 @@
  * normal startup, so the resulting state must be one that ZooKeeper could have reached.
  */
 import type { NodeId, InitialState } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
-import { append, emptyList } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { appendToList, emptyList } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import { startElection } from './startElection';
-import type { FleContext, FleState, Learner } from './types';
-import { getZxidEpoch, createEntriesFromEpochs, getLastZxid } from './zxid';
+import type { FleHandlerContext, FleServerState, LearnerRecord } from './types';
+import { getZxidEpoch, createLogEntriesFromEpochs, getLastZxid } from './zxid';
 
 type Logs = InitialState['logs'];
 
@@ -16,7 +16,7 @@ type Logs = InitialState['logs'];
 function findHighestEpoch(logs: Logs, all: readonly NodeId[]): number {
   let newest = 0;
   for (const node of all)
-    for (const epoch of getOwn(logs, node) ?? []) newest = Math.max(newest, epoch);
+    for (const epoch of getOwnProperty(logs, node) ?? []) newest = Math.max(newest, epoch);
   return newest;
 }
 
@@ -26,17 +26,17 @@ function findHighestEpoch(logs: Logs, all: readonly NodeId[]): number {
  */
 function computeLeaderEpoch(logs: Logs, leader: NodeId, all: readonly NodeId[]): number {
   const newest = findHighestEpoch(logs, all);
-  const own = getOwn(logs, leader) ?? [];
+  const own = getOwnProperty(logs, leader) ?? [];
   const madeAll = all.every((node) =>
-    (getOwn(logs, node) ?? []).every((epoch, i) => epoch !== newest || own[i] === newest),
+    (getOwnProperty(logs, node) ?? []).every((epoch, i) => epoch !== newest || own[i] === newest),
   );
   return Math.max(1, madeAll ? newest : newest + 1);
 }
 
 /** True if this server's log is identical to the leader's. */
 function hasLeaderLog(logs: Logs, leader: NodeId, node: NodeId): boolean {
-  const own = getOwn(logs, node) ?? [];
-  const leaderLog = getOwn(logs, leader) ?? [];
+  const own = getOwnProperty(logs, node) ?? [];
+  const leaderLog = getOwnProperty(logs, leader) ?? [];
   return own.length === leaderLog.length && own.every((epoch, i) => epoch === leaderLog[i]);
 }
 
@@ -45,15 +45,15 @@ function hasLeaderLog(logs: Logs, leader: NodeId, node: NodeId): boolean {
  * it lacks only proposals of the current epoch.
  */
 function isSynced(logs: Logs, leader: NodeId, node: NodeId, epoch: number): boolean {
-  const own = getOwn(logs, node) ?? [];
-  const leaderLog = getOwn(logs, leader) ?? [];
+  const own = getOwnProperty(logs, node) ?? [];
+  const leaderLog = getOwnProperty(logs, leader) ?? [];
   const isPrefix = own.every((entry, i) => entry === leaderLog[i]);
   return isPrefix && leaderLog.slice(own.length).every((entry) => entry === epoch);
 }
 
-export function onInitialState(s: FleState, { leader, logs }: InitialState, ctx: FleContext): void {
+export function onInitialState(s: FleServerState, { leader, logs }: InitialState, ctx: FleHandlerContext): void {
   ctx.rule('ST2');
-  s.stable.log = append(emptyList(), ...createEntriesFromEpochs(getOwn(logs, ctx.self) ?? []));
+  s.stable.log = appendToList(emptyList(), ...createLogEntriesFromEpochs(getOwnProperty(logs, ctx.self) ?? []));
   s.stable.currentEpoch = getZxidEpoch(getLastZxid(s.stable.log));
   s.stable.acceptedEpoch = findHighestEpoch(logs, ctx.all);
   if (leader === null) {
@@ -78,7 +78,7 @@ export function onInitialState(s: FleState, { leader, logs }: InitialState, ctx:
  * log, otherwise 0.
  */
 function computeCommittedZxid(
-  s: FleState,
+  s: FleServerState,
   logs: Logs,
   leader: NodeId,
   all: readonly NodeId[],
@@ -87,10 +87,10 @@ function computeCommittedZxid(
   return upToDateCount >= getMajoritySize(all.length) ? getLastZxid(s.stable.log) : 0;
 }
 
-function initAsLeader(s: FleState, logs: Logs, epoch: number, ctx: FleContext): void {
-  const learners: { [node: NodeId]: Learner } = {};
+function initAsLeader(s: FleServerState, logs: Logs, epoch: number, ctx: FleHandlerContext): void {
+  const learners: { [node: NodeId]: LearnerRecord } = {};
   for (const node of ctx.all) {
-    const zxid = createEntriesFromEpochs(getOwn(logs, node) ?? []).at(-1)?.zxid ?? 0;
+    const zxid = createLogEntriesFromEpochs(getOwnProperty(logs, node) ?? []).at(-1)?.zxid ?? 0;
     const isNewLeaderSent = isSynced(logs, ctx.self, node, epoch);
     learners[node] = {
       acceptedEpoch: epoch,
@@ -113,7 +113,7 @@ function initAsLeader(s: FleState, logs: Logs, epoch: number, ctx: FleContext): 
 }
 
 /** A server whose log needs more than proposals is connected to the leader and waits for NEWLEADER. */
-function awaitSync(s: FleState, ctx: FleContext): void {
+function awaitSync(s: FleServerState, ctx: FleHandlerContext): void {
   s.state = 'FOLLOWING';
   s.zab = 'SYNCHRONIZATION';
   ctx.becomes('joining', 'seated');
@@ -121,11 +121,11 @@ function awaitSync(s: FleState, ctx: FleContext): void {
 }
 
 function initAsFollower(
-  s: FleState,
+  s: FleServerState,
   leader: NodeId,
   logs: Logs,
   epoch: number,
-  ctx: FleContext,
+  ctx: FleHandlerContext,
 ): void {
   s.state = 'FOLLOWING';
   s.zab = 'BROADCAST';

@@ -6,69 +6,69 @@
  * either detects the gap or times out, and starts a new election.
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
-import { onFinalize, onNotification, onResend } from './election';
+import { onFinalizeElectionTimer, onVoteNotification, onResendVoteTimer } from './election';
 import {
   onCommit,
   onConnectRetry,
   onLeaderInfo,
-  onNewLeader,
+  onNewLeaderMessage,
   onProposal,
-  onSyncLimit,
-  onUpToDate,
+  onSyncLimitTimeout,
+  onUpToDateMessage,
 } from './follower';
 import { onAck, onAckEpoch, onFollowerInfo } from './leader';
-import { isConnected, startElection, onNewConnection } from './startElection';
+import { hasLeaderFollowerConnection, startElection, onNewConnection } from './startElection';
 import { MESSAGE_SCHEMAS } from './messages';
 import { onInitialState } from './initialState';
-import { onClose, onInitLimit, onPing, onPingDue, onRequest } from './serving';
-import { copyState, createInitialState } from './state';
-import type { FleContext, FleMessages, FleParams, FleState, FleTimer } from './types';
+import { onConnectionClosed, onInitLimitTimeout, onPing, onPingDue, onClientRequest } from './serving';
+import { copyFleState, createFleState } from './state';
+import type { FleHandlerContext, FleMessages, FleParams, FleServerState, FleTimerName } from './types';
 
-function onStart(s: FleState, ctx: FleContext): void {
+function onStart(s: FleServerState, ctx: FleHandlerContext): void {
   ctx.rule('ST1');
   startElection(s, 'start', ctx);
 }
 
 /** `s.stable` has been restored from disk. All other fields have their initial values. */
-function onRestart(s: FleState, ctx: FleContext): void {
+function onRestart(s: FleServerState, ctx: FleHandlerContext): void {
   ctx.rule('RS1');
   startElection(s, 'restart', ctx);
 }
 
 /** Fast Leader Election, leader activation and a simple broadcast, as one protocol layer. */
-export const fleLayer: ProtocolLayer<FleState, FleMessages, FleTimer, FleParams> = {
+export const fleLayer: ProtocolLayer<FleServerState, FleMessages, FleTimerName, FleParams> = {
   messages: MESSAGE_SCHEMAS,
   timers: ['resend', 'finalize', 'connect', 'initLimit', 'syncLimit', 'ping'],
   suspect: 'syncLimit',
   ordered: true,
-  init: createInitialState,
-  copyState,
+  init: createFleState,
+  copyState: copyFleState,
   onStart,
   onRestart,
   onInitialState,
-  connection: { closed: 'CLOSE', isOpen: isConnected },
+  connection: { closed: 'CLOSE', isOpen: hasLeaderFollowerConnection },
   refuse: ({ type }) => (type === 'FOLLOWERINFO' ? { type: 'CLOSE' } : null),
   onConnect: onNewConnection,
   on: {
-    NOTIFICATION: onNotification,
+    NOTIFICATION: onVoteNotification,
     FOLLOWERINFO: onFollowerInfo,
     LEADERINFO: onLeaderInfo,
     ACKEPOCH: onAckEpoch,
-    NEWLEADER: onNewLeader,
+    NEWLEADER: onNewLeaderMessage,
     ACK: onAck,
-    UPTODATE: onUpToDate,
+    UPTODATE: onUpToDateMessage,
     PROPOSAL: onProposal,
     COMMIT: onCommit,
     PING: onPing,
-    CLOSE: onClose,
+    CLOSE: onConnectionClosed,
   },
   timeouts: {
-    resend: onResend,
-    finalize: onFinalize,
+    resend: onResendVoteTimer,
+    finalize: onFinalizeElectionTimer,
     connect: onConnectRetry,
-    initLimit: onInitLimit,
-    syncLimit: onSyncLimit,
+    initLimit: onInitLimitTimeout,
+    syncLimit: onSyncLimitTimeout,
     ping: onPingDue,
   },
-  onRequest,
+  onRequest: onClientRequest,
 };

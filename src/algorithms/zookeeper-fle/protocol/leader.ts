@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getMajoritySize } from '../../shared/quorum';
-import { getOwn } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwn';
 import {
   countLearners,
   isLogAhead,
@@ -15,28 +15,28 @@ import {
   getQuorumZxid,
   removeLearner,
 } from './learners';
-import { NO_LEARNERS } from './state';
+import { EMPTY_LEARNER_TABLE } from './state';
 import { getLastZxid } from './zxid';
-import type { FleRule } from '../presentation/rules';
+import type { FleRuleId } from '../presentation/rules';
 import type {
-  Ack,
-  AckEpoch,
-  FleContext,
+  AckMessage,
+  AckEpochMessage,
+  FleHandlerContext,
   FleMessageContext,
-  FleState,
-  FollowerInfo,
-  Learner,
+  FleServerState,
+  FollowerInfoMessage,
+  LearnerRecord,
 } from './types';
 
 /**
  * Called when this server wins the election (rule DE1). It becomes the active leader only after a
  * quorum joins it.
  */
-export function startLeading(s: FleState, ctx: FleContext): void {
+export function startLeading(s: FleServerState, ctx: FleHandlerContext): void {
   s.state = 'LEADING';
   s.zab = 'DISCOVERY';
   s.epoch = 0;
-  s.learners = NO_LEARNERS;
+  s.learners = EMPTY_LEARNER_TABLE;
   s.pings = 0;
   ctx.becomes('elected', 'decided');
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
@@ -45,7 +45,7 @@ export function startLeading(s: FleState, ctx: FleContext): void {
   ctx.send(ctx.self, { type: 'FOLLOWERINFO', acceptedEpoch: s.stable.acceptedEpoch });
 }
 
-export function onFollowerInfo(s: FleState, m: FollowerInfo, ctx: FleMessageContext): void {
+export function onFollowerInfo(s: FleServerState, m: FollowerInfoMessage, ctx: FleMessageContext): void {
   if (ctx.when('FI1', s.state !== 'LEADING', { state: s.state })) {
     ctx.reply({ type: 'CLOSE' });
     return;
@@ -63,7 +63,7 @@ export function onFollowerInfo(s: FleState, m: FollowerInfo, ctx: FleMessageCont
     ctx.reply({ type: 'LEADERINFO', epoch: s.epoch });
     return;
   }
-  if (!ctx.given('FI3', getOwn(s.learners, ctx.self) !== undefined)) return;
+  if (!ctx.given('FI3', getOwnProperty(s.learners, ctx.self) !== undefined)) return;
   if (!checkQuorum('FI3', s, () => true, ctx)) return;
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
   s.epoch = computeNextEpoch(s.learners, ctx.all);
@@ -79,10 +79,10 @@ export function onFollowerInfo(s: FleState, m: FollowerInfo, ctx: FleMessageCont
  * condition of `rule`.
  */
 function checkQuorum(
-  rule: FleRule,
-  { learners }: FleState,
-  predicate: (one: Learner) => boolean,
-  ctx: FleContext,
+  rule: FleRuleId,
+  { learners }: FleServerState,
+  predicate: (one: LearnerRecord) => boolean,
+  ctx: FleHandlerContext,
 ): boolean {
   const count = countLearners(learners, ctx.all, predicate);
   const quorum = getMajoritySize(ctx.all.length);
@@ -90,12 +90,12 @@ function checkQuorum(
 }
 
 /** Calls `callback` for every connected server except this one, in node order. */
-function forEachLearner(s: FleState, ctx: FleContext, callback: (peer: NodeId) => void): void {
-  for (const peer of ctx.peers) if (getOwn(s.learners, peer) !== undefined) callback(peer);
+function forEachLearner(s: FleServerState, ctx: FleHandlerContext, callback: (peer: NodeId) => void): void {
+  for (const peer of ctx.peers) if (getOwnProperty(s.learners, peer) !== undefined) callback(peer);
 }
 
-export function onAckEpoch(s: FleState, m: AckEpoch, ctx: FleMessageContext): void {
-  const learner = getOwn(s.learners, ctx.from);
+export function onAckEpoch(s: FleServerState, m: AckEpochMessage, ctx: FleMessageContext): void {
+  const learner = getOwnProperty(s.learners, ctx.from);
   if (s.state !== 'LEADING' || s.epoch === 0 || learner === undefined) return;
   const isOpen = s.zab === 'DISCOVERY';
   if (ctx.given('AE2', isOpen) && isFollowerAhead(s, m, ctx)) {
@@ -111,14 +111,14 @@ export function onAckEpoch(s: FleState, m: AckEpoch, ctx: FleMessageContext): vo
     sendNewLeader(s, ctx.from, ctx);
     return;
   }
-  if (!ctx.given('AE3', getOwn(s.learners, ctx.self)?.counts === true)) return;
+  if (!ctx.given('AE3', getOwnProperty(s.learners, ctx.self)?.counts === true)) return;
   if (!checkQuorum('AE3', s, (one) => one.counts, ctx)) return;
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
   s.zab = 'SYNCHRONIZATION';
   s.stable.currentEpoch = s.epoch;
   ctx.persist();
   forEachLearner(s, ctx, (peer) => {
-    if (getOwn(s.learners, peer)?.zxid !== null) sendNewLeader(s, peer, ctx);
+    if (getOwnProperty(s.learners, peer)?.zxid !== null) sendNewLeader(s, peer, ctx);
   });
   ctx.send(ctx.self, { type: 'ACK', epoch: s.epoch, zxid: getLastZxid(s.stable.log) });
 }
@@ -127,7 +127,7 @@ export function onAckEpoch(s: FleState, m: AckEpoch, ctx: FleMessageContext): vo
  * True if a server that accepted the epoch has a more recent log, so this server should not have
  * been elected.
  */
-function isFollowerAhead(s: FleState, m: AckEpoch, ctx: FleContext): boolean {
+function isFollowerAhead(s: FleServerState, m: AckEpochMessage, ctx: FleHandlerContext): boolean {
   if (!ctx.given('AE2', m.currentEpoch !== null) || m.currentEpoch === null) return false;
   const its = { epoch: m.currentEpoch, last: m.zxid };
   const own = { epoch: s.stable.currentEpoch, last: getLastZxid(s.stable.log) };
@@ -136,8 +136,8 @@ function isFollowerAhead(s: FleState, m: AckEpoch, ctx: FleContext): boolean {
 }
 
 /** Sends NEWLEADER with the transactions that the follower is missing. */
-function sendNewLeader(s: FleState, peer: NodeId, ctx: FleContext): void {
-  const learner = getOwn(s.learners, peer);
+function sendNewLeader(s: FleServerState, peer: NodeId, ctx: FleHandlerContext): void {
+  const learner = getOwnProperty(s.learners, peer);
   if (learner === undefined || learner.zxid === null) return;
   s.learners = setLearner(s.learners, peer, { ...learner, told: true });
   const missingEntries = getMissingEntries(s.stable.log, learner.zxid);
@@ -148,9 +148,9 @@ function sendNewLeader(s: FleState, peer: NodeId, ctx: FleContext): void {
  * Sends lagging followers what they missed before the run began. This happens just before the leader's first
  * broadcast, not at 0 ms, so that a scenario that crashes the leader early keeps the logs it specified.
  */
-export function sendBacklogs(s: FleState, ctx: FleContext): void {
+export function sendBacklogsToLaggingFollowers(s: FleServerState, ctx: FleHandlerContext): void {
   for (const peer of ctx.peers) {
-    const learner = getOwn(s.learners, peer);
+    const learner = getOwnProperty(s.learners, peer);
     if (learner?.hasBacklog !== true) continue;
     s.learners = setLearner(s.learners, peer, { ...learner, hasBacklog: false });
     if (learner.acked === null) {
@@ -167,16 +167,16 @@ export function sendBacklogs(s: FleState, ctx: FleContext): void {
  * True if the ACK is for this leader's epoch and comes from the leader itself or a follower that
  * was sent NEWLEADER.
  */
-function isAwaitedAck(s: FleState, m: Ack, from: NodeId, self: NodeId): boolean {
-  const learner = getOwn(s.learners, from);
+function isAwaitedAck(s: FleServerState, m: AckMessage, from: NodeId, self: NodeId): boolean {
+  const learner = getOwnProperty(s.learners, from);
   const isOpen = s.zab === 'SYNCHRONIZATION' || s.zab === 'BROADCAST';
   if (s.state !== 'LEADING' || !isOpen || m.epoch !== s.epoch || learner === undefined)
     return false;
   return learner.told || from === self;
 }
 
-export function onAck(s: FleState, m: Ack, ctx: FleMessageContext): void {
-  const learner = getOwn(s.learners, ctx.from);
+export function onAck(s: FleServerState, m: AckMessage, ctx: FleMessageContext): void {
+  const learner = getOwnProperty(s.learners, ctx.from);
   if (learner === undefined || !isAwaitedAck(s, m, ctx.from, ctx.self)) return;
   ctx.rule('AK1');
   const isFirst = learner.acked === null;
@@ -189,11 +189,11 @@ export function onAck(s: FleState, m: Ack, ctx: FleMessageContext): void {
   if (ctx.when('AK3', isFirst && ctx.from !== ctx.self)) {
     ctx.reply({ type: 'UPTODATE', epoch: s.epoch, committed: s.committed });
   }
-  advanceCommit(s, ctx);
+  advanceCommitPoint(s, ctx);
 }
 
 /** Starts serving as leader, because a quorum has stored this server's log and epoch (rule AK2). */
-function activate(s: FleState, ctx: FleContext): void {
+function activate(s: FleServerState, ctx: FleHandlerContext): void {
   s.zab = 'BROADCAST';
   s.vote = { ...s.vote, peerEpoch: s.epoch };
   s.committed = Math.max(s.committed, getQuorumZxid(s.learners, ctx.all));
@@ -202,7 +202,7 @@ function activate(s: FleState, ctx: FleContext): void {
   ctx.cancelTimer('initLimit');
   ctx.setTimer('ping', ctx.params.pingEveryUs);
   forEachLearner(s, ctx, (peer) => {
-    if (getOwn(s.learners, peer)?.acked === null) return;
+    if (getOwnProperty(s.learners, peer)?.acked === null) return;
     ctx.send(peer, { type: 'UPTODATE', epoch: s.epoch, committed: s.committed });
   });
 }
@@ -211,13 +211,13 @@ function activate(s: FleState, ctx: FleContext): void {
  * Commits the transactions that a quorum has stored, and sends COMMIT to every follower that was
  * sent NEWLEADER (rule CO1).
  */
-export function advanceCommit(s: FleState, ctx: FleContext): void {
+export function advanceCommitPoint(s: FleServerState, ctx: FleHandlerContext): void {
   const stored = getQuorumZxid(s.learners, ctx.all);
   if (!ctx.when('CO1', stored > s.committed, { stored, known: s.committed })) return;
   s.committed = stored;
-  sendBacklogs(s, ctx);
+  sendBacklogsToLaggingFollowers(s, ctx);
   forEachLearner(s, ctx, (peer) => {
-    if (getOwn(s.learners, peer)?.told !== true) return;
+    if (getOwnProperty(s.learners, peer)?.told !== true) return;
     ctx.send(peer, { type: 'COMMIT', epoch: s.epoch, zxid: stored });
   });
 }

@@ -4,36 +4,36 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getHighestReachedByMajority } from '../../shared/quorum';
-import type { LogEntry, FleParams, Learner, Learners, Log, NewLeader, Zxid } from './types';
-import { getPrefixLength } from './zxid';
-import { getOwn } from '../../../lib/getOwn';
-import { slice } from '../../../lib/persistentList';
+import type { LogEntry, FleParams, LearnerRecord, LearnerTable, TransactionLog, NewLeaderMessage, Zxid } from './types';
+import { countEntriesUpToZxid } from './zxid';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { sliceList } from '../../../lib/persistentList';
 
 type ServerIds = readonly NodeId[];
 
 export function countLearners(
-  learners: Learners,
+  learners: LearnerTable,
   all: ServerIds,
-  predicate: (one: Learner) => boolean,
+  predicate: (one: LearnerRecord) => boolean,
 ): number {
   let count = 0;
   for (const id of all) {
-    const learner = getOwn(learners, id);
+    const learner = getOwnProperty(learners, id);
     if (learner !== undefined && predicate(learner)) count += 1;
   }
   return count;
 }
 
 /** Returns the highest epoch that any connected server has accepted, plus one. */
-export function computeNextEpoch(learners: Learners, all: ServerIds): number {
+export function computeNextEpoch(learners: LearnerTable, all: ServerIds): number {
   let newest = 0;
-  for (const id of all) newest = Math.max(newest, getOwn(learners, id)?.acceptedEpoch ?? 0);
+  for (const id of all) newest = Math.max(newest, getOwnProperty(learners, id)?.acceptedEpoch ?? 0);
   return newest + 1;
 }
 
 /** Returns the highest zxid that a quorum has stored. */
-export function getQuorumZxid(learners: Learners, all: ServerIds): Zxid {
-  return getHighestReachedByMajority(all.map((id) => getOwn(learners, id)?.acked ?? 0));
+export function getQuorumZxid(learners: LearnerTable, all: ServerIds): Zxid {
+  return getHighestReachedByMajority(all.map((id) => getOwnProperty(learners, id)?.acked ?? 0));
 }
 
 /** True if `other` has a newer epoch than `own`, or the same epoch and a higher last zxid. */
@@ -48,9 +48,9 @@ export function isLogAhead(
  * Returns the entries after `zxid`, or the whole log if the leader's log does not contain `zxid`
  * (SNAP).
  */
-export function getMissingEntries(log: Log, zxid: Zxid): Pick<NewLeader, 'after' | 'entries'> {
-  const shared = getPrefixLength(log, zxid);
-  const entries: readonly LogEntry[] = slice(log, Math.max(0, shared), log.length);
+export function getMissingEntries(log: TransactionLog, zxid: Zxid): Pick<NewLeaderMessage, 'after' | 'entries'> {
+  const shared = countEntriesUpToZxid(log, zxid);
+  const entries: readonly LogEntry[] = sliceList(log, Math.max(0, shared), log.length);
   return { after: shared < 0 ? 0 : zxid, entries };
 }
 
@@ -60,7 +60,7 @@ export function getMissingEntries(log: Log, zxid: Zxid): Pick<NewLeader, 'after'
  * LearnerHandler.synced and its socket timeout.
  */
 export function isLearnerResponsive(
-  { heardAt, acked }: Learner,
+  { heardAt, acked }: LearnerRecord,
   pings: number,
   params: FleParams,
 ): boolean {
@@ -68,14 +68,14 @@ export function isLearnerResponsive(
   return pings - heardAt <= Math.ceil(limitUs / params.pingEveryUs);
 }
 
-export function setLearner(learners: Learners, id: NodeId, learner: Learner): Learners {
+export function setLearner(learners: LearnerTable, id: NodeId, learner: LearnerRecord): LearnerTable {
   return { ...learners, [id]: learner };
 }
 
-export function removeLearner(learners: Learners, all: ServerIds, removedId: NodeId): Learners {
-  const kept: { [node: NodeId]: Learner } = {};
+export function removeLearner(learners: LearnerTable, all: ServerIds, removedId: NodeId): LearnerTable {
+  const kept: { [node: NodeId]: LearnerRecord } = {};
   for (const id of all) {
-    const learner = getOwn(learners, id);
+    const learner = getOwnProperty(learners, id);
     if (learner !== undefined && id !== removedId) kept[id] = learner;
   }
   return kept;

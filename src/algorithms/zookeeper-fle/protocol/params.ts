@@ -12,7 +12,7 @@ const MAX_DURATION_MS = 14_400_000;
 /**
  * Upper limit for the exponential backoff between notifications. Source: maxNotificationInterval.
  */
-export const RESEND_MAX_US = 60_000_000;
+export const MAX_VOTE_RESEND_INTERVAL_US = 60_000_000;
 
 function createDurationParam(name: string, ms: number, source: string): ParamSpec {
   return {

@@ -3,8 +3,8 @@
  * and timeouts. Source: Leader.java (propose, ping), LearnerHandler.java, Learner.java.
  */
 import type { ClientOperation } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
-import { append } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { appendToList } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import {
   MAX_CONNECT_ATTEMPTS,
@@ -13,13 +13,13 @@ import {
   isSyncedWithLeader,
 } from './follower';
 import { countLearners, isLearnerResponsive, setLearner, removeLearner } from './learners';
-import { advanceCommit, sendBacklogs } from './leader';
+import { advanceCommitPoint, sendBacklogsToLaggingFollowers } from './leader';
 import { startElection } from './startElection';
 import { getLastZxid, getNextZxid } from './zxid';
-import type { FleContext, FleMessageContext, FleState, Ping } from './types';
+import type { FleHandlerContext, FleMessageContext, FleServerState, PingMessage } from './types';
 
 /** Handles a client request. Only an active leader may turn it into a transaction. */
-export function onRequest(s: FleState, op: ClientOperation, ctx: FleContext): void {
+export function onClientRequest(s: FleServerState, op: ClientOperation, ctx: FleHandlerContext): void {
   const { state, zab } = s;
   if (ctx.when('RQ2', state !== 'LEADING' || zab !== 'BROADCAST', { state, zab })) {
     const knowsLeader = state === 'FOLLOWING' && s.synced;
@@ -35,18 +35,18 @@ export function onRequest(s: FleState, op: ClientOperation, ctx: FleContext): vo
  * RQ1).
  */
 export function proposeTransactions(
-  s: FleState,
+  s: FleServerState,
   commands: readonly string[],
-  ctx: FleContext,
+  ctx: FleHandlerContext,
 ): void {
   ctx.rule('RQ1');
-  sendBacklogs(s, ctx);
+  sendBacklogsToLaggingFollowers(s, ctx);
   let zxid = getLastZxid(s.stable.log);
   for (const command of commands) {
     zxid = getNextZxid(s.stable.log, s.epoch);
-    s.stable.log = append(s.stable.log, { zxid, command });
+    s.stable.log = appendToList(s.stable.log, { zxid, command });
     for (const peer of ctx.peers) {
-      if (getOwn(s.learners, peer)?.told !== true) continue;
+      if (getOwnProperty(s.learners, peer)?.told !== true) continue;
       ctx.send(peer, { type: 'PROPOSAL', epoch: s.epoch, zxid, command });
     }
   }
@@ -57,10 +57,10 @@ export function proposeTransactions(
 }
 
 /** Pings the followers, or steps down if fewer than a quorum are responsive. */
-export function onPingDue(s: FleState, ctx: FleContext): void {
+export function onPingDue(s: FleServerState, ctx: FleHandlerContext): void {
   if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return; // The check above ignores a timer that was fired manually in the wrong state.
   s.pings += 1;
-  const self = getOwn(s.learners, ctx.self);
+  const self = getOwnProperty(s.learners, ctx.self);
   if (self !== undefined)
     s.learners = setLearner(s.learners, ctx.self, { ...self, heardAt: s.pings });
   const count = countLearners(s.learners, ctx.all, (one) =>
@@ -72,10 +72,10 @@ export function onPingDue(s: FleState, ctx: FleContext): void {
     return;
   }
   ctx.rule('PI1');
-  sendBacklogs(s, ctx);
+  sendBacklogsToLaggingFollowers(s, ctx);
   ctx.setTimer('ping', ctx.params.pingEveryUs);
   for (const peer of ctx.peers) {
-    if (getOwn(s.learners, peer)?.acked === null || getOwn(s.learners, peer) === undefined)
+    if (getOwnProperty(s.learners, peer)?.acked === null || getOwnProperty(s.learners, peer) === undefined)
       continue;
     ctx.send(peer, {
       type: 'PING',
@@ -86,14 +86,14 @@ export function onPingDue(s: FleState, ctx: FleContext): void {
   }
 }
 
-export function onPing(s: FleState, m: Ping, ctx: FleMessageContext): void {
+export function onPing(s: FleServerState, m: PingMessage, ctx: FleMessageContext): void {
   if (s.state === 'LEADING') onPingFromFollower(s, m, ctx);
   else if (isSyncedWithLeader(s, ctx.from, m.epoch) && s.zab === 'BROADCAST')
     onPingFromLeader(s, m, ctx);
 }
 
 /** A follower replies to a ping, unless the ping reveals that a proposal was lost. */
-function onPingFromLeader(s: FleState, m: Ping, ctx: FleMessageContext): void {
+function onPingFromLeader(s: FleServerState, m: PingMessage, ctx: FleMessageContext): void {
   const last = getLastZxid(s.stable.log);
   if (ctx.when('BR1', m.zxid > last, { its: m.zxid, last })) {
     startElection(s, 'gap', ctx);
@@ -106,19 +106,19 @@ function onPingFromLeader(s: FleState, m: Ping, ctx: FleMessageContext): void {
 }
 
 /** Handles a follower's ping reply, which reports the last zxid it has stored. */
-function onPingFromFollower(s: FleState, m: Ping, ctx: FleMessageContext): void {
-  const learner = getOwn(s.learners, ctx.from);
+function onPingFromFollower(s: FleServerState, m: PingMessage, ctx: FleMessageContext): void {
+  const learner = getOwnProperty(s.learners, ctx.from);
   if (learner === undefined || learner.acked === null || m.epoch !== s.epoch) return;
   ctx.rule('PO1');
   const acked = Math.max(learner.acked, m.zxid);
   s.learners = setLearner(s.learners, ctx.from, { ...learner, acked, heardAt: s.pings });
-  advanceCommit(s, ctx);
+  advanceCommitPoint(s, ctx);
 }
 
 /** Handles a connection that the peer closed or refused. */
-export function onClose(s: FleState, _m: object, ctx: FleMessageContext): void {
+export function onConnectionClosed(s: FleServerState, _m: object, ctx: FleMessageContext): void {
   if (s.state === 'LEADING') {
-    if (!ctx.when('CL1', getOwn(s.learners, ctx.from) !== undefined)) return;
+    if (!ctx.when('CL1', getOwnProperty(s.learners, ctx.from) !== undefined)) return;
     s.learners = removeLearner(s.learners, ctx.all, ctx.from);
     return;
   }
@@ -136,7 +136,7 @@ export function onClose(s: FleState, _m: object, ctx: FleMessageContext): void {
 }
 
 /** Starts a new election because a phase of leader activation timed out. */
-export function onInitLimit(s: FleState, ctx: FleContext): void {
+export function onInitLimitTimeout(s: FleServerState, ctx: FleHandlerContext): void {
   if (s.state === 'LOOKING' || s.zab === 'BROADCAST') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('IL1');
   startElection(s, 'tooLate', ctx);

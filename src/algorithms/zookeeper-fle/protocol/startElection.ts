@@ -3,13 +3,13 @@
  * quorum. Source: the start of FastLeaderElection.lookForLeader, and QuorumPeer.run.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
-import { NO_LEARNERS, NO_VOTES } from './state';
+import { getOwnProperty } from '../../../lib/getOwn';
+import { EMPTY_LEARNER_TABLE, EMPTY_VOTE_MAP } from './state';
 import { createSelfVote, getOutgoingVote } from './votes';
-import type { FleContext, FleMessageContext, FleState } from './types';
+import type { FleHandlerContext, FleMessageContext, FleServerState } from './types';
 
 /** Sends this server's vote to all servers, including itself. */
-export function broadcastVote(s: FleState, ctx: FleContext): void {
+export function broadcastVote(s: FleServerState, ctx: FleHandlerContext): void {
   ctx.broadcast({ type: 'NOTIFICATION', ...getOutgoingVote(s) });
   ctx.send(ctx.self, { type: 'NOTIFICATION', ...getOutgoingVote(s) });
 }
@@ -18,15 +18,15 @@ export function broadcastVote(s: FleState, ctx: FleContext): void {
  * True if this server and `peer` have a leader-follower connection, which is separate from the
  * connection used for votes.
  */
-export function isConnected(s: FleState, peer: NodeId): boolean {
-  return s.state === 'FOLLOWING' ? s.vote.leader === peer : getOwn(s.learners, peer) !== undefined;
+export function hasLeaderFollowerConnection(s: FleServerState, peer: NodeId): boolean {
+  return s.state === 'FOLLOWING' ? s.vote.leader === peer : getOwnProperty(s.learners, peer) !== undefined;
 }
 
 /**
  * Resends the latest vote on a new election connection, because the vote may have been lost with
  * the previous connection.
  */
-export function onNewConnection(s: FleState, ctx: FleMessageContext): void {
+export function onNewConnection(s: FleServerState, ctx: FleMessageContext): void {
   if (!ctx.when('LK3', s.state === 'LOOKING', { state: s.state })) return;
   ctx.reply({ type: 'NOTIFICATION', ...getOutgoingVote(s) });
 }
@@ -37,14 +37,14 @@ export function onNewConnection(s: FleState, ctx: FleMessageContext): void {
  * CLOSE.
  */
 export function startElection(
-  s: FleState,
+  s: FleServerState,
   reason: string,
-  ctx: FleContext,
+  ctx: FleHandlerContext,
   closedBy: NodeId | null = null,
 ): void {
   ctx.rule('LK1');
   for (const peer of ctx.peers) {
-    if (peer !== closedBy && isConnected(s, peer)) ctx.send(peer, { type: 'CLOSE' });
+    if (peer !== closedBy && hasLeaderFollowerConnection(s, peer)) ctx.send(peer, { type: 'CLOSE' });
   }
   const hadLeader = s.state === 'LEADING' ? s.zab === 'BROADCAST' : s.synced;
   for (const timer of ['finalize', 'connect', 'initLimit', 'syncLimit', 'ping'] as const) {
@@ -55,12 +55,12 @@ export function startElection(
   s.tries = 0;
   s.synced = false;
   s.epoch = 0;
-  s.learners = NO_LEARNERS;
+  s.learners = EMPTY_LEARNER_TABLE;
   s.pings = 0;
   s.round += 1;
   s.vote = createSelfVote(s, ctx.self);
-  s.recvset = NO_VOTES;
-  s.outofelection = NO_VOTES;
+  s.recvset = EMPTY_VOTE_MAP;
+  s.outofelection = EMPTY_VOTE_MAP;
   s.finalizing = false;
   ctx.becomes('looking', reason);
   if (hadLeader) ctx.believes(null, null);

@@ -4,33 +4,33 @@
  */
 import type { NodeEnv } from '../../../engine/protocol';
 import { emptyList } from '../../../lib/persistentList';
-import type { FleParams, FleState, Learners, Votes } from './types';
+import type { FleParams, FleServerState, LearnerTable, VotesByServer } from './types';
 
-export const NO_VOTES: Votes = {};
-export const NO_LEARNERS: Learners = {};
+export const EMPTY_VOTE_MAP: VotesByServer = {};
+export const EMPTY_LEARNER_TABLE: LearnerTable = {};
 
 /** Returns the state of a server that has never run: epoch 0, round 0 and an empty log. */
-export function createInitialState({ self }: NodeEnv<FleParams>): FleState {
+export function createFleState({ self }: NodeEnv<FleParams>): FleServerState {
   return {
     stable: { acceptedEpoch: 0, currentEpoch: 0, log: emptyList() },
     state: 'LOOKING',
     zab: 'ELECTION',
     round: 0,
     vote: { leader: self, zxid: 0, peerEpoch: 0 },
-    recvset: NO_VOTES,
-    outofelection: NO_VOTES,
+    recvset: EMPTY_VOTE_MAP,
+    outofelection: EMPTY_VOTE_MAP,
     finalizing: false,
     notTimeoutUs: 0,
     tries: 0,
     synced: false,
     epoch: 0,
-    learners: NO_LEARNERS,
+    learners: EMPTY_LEARNER_TABLE,
     pings: 0,
     committed: 0,
   };
 }
 
-export function copyState(s: FleState): FleState {
+export function copyFleState(s: FleServerState): FleServerState {
   const { acceptedEpoch, currentEpoch, log } = s.stable;
   return {
     stable: { acceptedEpoch, currentEpoch, log },

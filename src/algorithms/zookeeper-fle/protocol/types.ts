@@ -5,17 +5,17 @@
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { MESSAGE_SCHEMAS } from './messages';
-import type { FleRule } from '../presentation/rules';
+import type { FleRuleId } from '../presentation/rules';
 import type { PersistentList } from '../../../lib/persistentList';
 
 /** A server's election state: looking for a leader, following one, or leading. */
-export type ServerState = 'LOOKING' | 'FOLLOWING' | 'LEADING';
+export type ServerElectionState = 'LOOKING' | 'FOLLOWING' | 'LEADING';
 
 /**
  * The Zab phase: electing a leader, agreeing on the epoch, synchronizing the log, or serving
  * requests.
  */
-export type ZabState = 'ELECTION' | 'DISCOVERY' | 'SYNCHRONIZATION' | 'BROADCAST';
+export type ZabPhase = 'ELECTION' | 'DISCOVERY' | 'SYNCHRONIZATION' | 'BROADCAST';
 
 /**
  * The role shown in the UI. `elected` and `joining` are a leader and a follower that have not
@@ -36,7 +36,7 @@ export interface LogEntry {
   readonly command: string | null;
 }
 
-export type Log = PersistentList<LogEntry>;
+export type TransactionLog = PersistentList<LogEntry>;
 
 /** A vote for a candidate, with the position of that candidate's log. */
 export interface Vote {
@@ -50,16 +50,16 @@ export interface Vote {
 /** A vote together with its sender's election round and state. */
 export interface ReceivedVote extends Vote {
   readonly round: number;
-  readonly state: ServerState;
+  readonly state: ServerElectionState;
 }
 
 /** The latest vote received from each server, by server ID. */
-export interface Votes {
+export interface VotesByServer {
   readonly [node: NodeId]: ReceivedVote;
 }
 
 /** The leader's record of a connected server. The leader also keeps one for itself. */
-export interface Learner {
+export interface LearnerRecord {
   /** The learner's accepted epoch at the time it connected. */
   readonly acceptedEpoch: number;
   /** The last zxid that the learner reported in ACKEPOCH, or null before its ACKEPOCH arrives. */
@@ -82,34 +82,34 @@ export interface Learner {
   readonly heardAt: number;
 }
 
-export interface Learners {
-  readonly [node: NodeId]: Learner;
+export interface LearnerTable {
+  readonly [node: NodeId]: LearnerRecord;
 }
 
 /** The persistent state, which survives a crash. */
-export interface FleStable {
+export interface FlePersistentState {
   /** The highest epoch this server has accepted from a prospective leader. */
   acceptedEpoch: number;
   /** The epoch of the last leader this server synchronized its log with. */
   currentEpoch: number;
-  log: Log;
+  log: TransactionLog;
 }
 
 /** A server's complete state. Everything outside `stable` is lost in a crash. */
-export interface FleState {
-  stable: FleStable;
-  state: ServerState;
-  zab: ZabState;
+export interface FleServerState {
+  stable: FlePersistentState;
+  state: ServerElectionState;
+  zab: ZabPhase;
   /** The election's logical clock, which increases with each election this server takes part in. */
   round: number;
   /** This server's current vote. While FOLLOWING or LEADING, the vote that won the election. */
   vote: Vote;
   /** While LOOKING, the votes received in this round. */
-  recvset: Votes;
+  recvset: VotesByServer;
   /**
    * While LOOKING, the votes from servers that are already FOLLOWING or LEADING, from any round.
    */
-  outofelection: Votes;
+  outofelection: VotesByServer;
   /** While LOOKING, true if a quorum agrees and the server is waiting for better votes. */
   finalizing: boolean;
   /** While LOOKING, how long the server waits for a notification before resending its vote. */
@@ -125,7 +125,7 @@ export interface FleState {
    */
   epoch: number;
   /** While LEADING, the connected servers, including this one. */
-  learners: Learners;
+  learners: LearnerTable;
   /** While LEADING, the number of ping rounds sent. */
   pings: number;
   /** The last zxid known to be committed, or 0 if there is none. */
@@ -133,18 +133,18 @@ export interface FleState {
 }
 
 export type FleMessages = MessagesOf<typeof MESSAGE_SCHEMAS>;
-export type Notification = FleMessages['NOTIFICATION'] & { readonly state: ServerState };
-export type FollowerInfo = FleMessages['FOLLOWERINFO'];
-export type LeaderInfo = FleMessages['LEADERINFO'];
-export type AckEpoch = FleMessages['ACKEPOCH'];
-export type NewLeader = FleMessages['NEWLEADER'];
-export type Ack = FleMessages['ACK'];
-export type UpToDate = FleMessages['UPTODATE'];
-export type Proposal = FleMessages['PROPOSAL'];
-export type Commit = FleMessages['COMMIT'];
-export type Ping = FleMessages['PING'];
+export type VoteNotification = FleMessages['NOTIFICATION'] & { readonly state: ServerElectionState };
+export type FollowerInfoMessage = FleMessages['FOLLOWERINFO'];
+export type LeaderInfoMessage = FleMessages['LEADERINFO'];
+export type AckEpochMessage = FleMessages['ACKEPOCH'];
+export type NewLeaderMessage = FleMessages['NEWLEADER'];
+export type AckMessage = FleMessages['ACK'];
+export type UpToDateMessage = FleMessages['UPTODATE'];
+export type ProposalMessage = FleMessages['PROPOSAL'];
+export type CommitMessage = FleMessages['COMMIT'];
+export type PingMessage = FleMessages['PING'];
 
-export type FleTimer = 'resend' | 'finalize' | 'connect' | 'initLimit' | 'syncLimit' | 'ping';
+export type FleTimerName = 'resend' | 'finalize' | 'connect' | 'initLimit' | 'syncLimit' | 'ping';
 
 /** Resolved parameters. Durations are in microseconds on the local clock. */
 export interface FleParams {
@@ -159,5 +159,5 @@ export interface FleParams {
   readonly syncLimitUs: Micros;
 }
 
-export type FleContext = Context<FleMessages, FleTimer, FleParams, FleRule>;
-export type FleMessageContext = MessageContext<FleMessages, FleTimer, FleParams, FleRule>;
+export type FleHandlerContext = Context<FleMessages, FleTimerName, FleParams, FleRuleId>;
+export type FleMessageContext = MessageContext<FleMessages, FleTimerName, FleParams, FleRuleId>;

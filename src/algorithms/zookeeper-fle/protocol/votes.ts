@@ -2,25 +2,25 @@
  * Pure functions that compare and count votes, following totalOrderPredicate and checkLeader in
  * FastLeaderElection.java.
  */
-import type { NodeId, ConditionValues } from '../../../engine/protocol';
-import { getOwn } from '../../../lib/getOwn';
+import type { NodeId, RuleConditionValues } from '../../../engine/protocol';
+import { getOwnProperty } from '../../../lib/getOwn';
 import { getLastZxid } from './zxid';
-import type { FleState, ReceivedVote, Notification, Vote, Votes } from './types';
+import type { FleServerState, ReceivedVote, VoteNotification, Vote, VotesByServer } from './types';
 
-export type Rank = (id: NodeId) => number;
+export type NodeRankFn = (id: NodeId) => number;
 
 /**
  * ZooKeeper's `totalOrderPredicate`: the higher epoch wins, then the higher zxid, then the higher
  * server ID.
  */
-export function isBetterVote(a: Vote, b: Vote, rank: Rank): boolean {
+export function isBetterVote(a: Vote, b: Vote, rank: NodeRankFn): boolean {
   if (a.peerEpoch !== b.peerEpoch) return a.peerEpoch > b.peerEpoch;
   if (a.zxid !== b.zxid) return a.zxid > b.zxid;
   return rank(a.leader) > rank(b.leader);
 }
 
 /** Returns the compared fields of two votes, for display beside a rule condition. */
-export function getVoteComparisonValues(a: Vote, b: Vote, rank: Rank): ConditionValues {
+export function getVoteComparisonValues(a: Vote, b: Vote, rank: NodeRankFn): RuleConditionValues {
   return {
     its: a.peerEpoch,
     itsLast: a.zxid,
@@ -39,24 +39,24 @@ export function isSameVote(a: ReceivedVote, b: ReceivedVote): boolean {
 }
 
 /** Returns the vote for itself with which a server starts an election. */
-export function createSelfVote({ stable }: Pick<FleState, 'stable'>, self: NodeId): Vote {
+export function createSelfVote({ stable }: Pick<FleServerState, 'stable'>, self: NodeId): Vote {
   return { leader: self, zxid: getLastZxid(stable.log), peerEpoch: stable.currentEpoch };
 }
 
 /** Returns the NOTIFICATION payload: this server's vote, round and state. */
-export function getOutgoingVote(s: Pick<FleState, 'vote' | 'round' | 'state'>): ReceivedVote {
+export function getOutgoingVote(s: Pick<FleServerState, 'vote' | 'round' | 'state'>): ReceivedVote {
   const { leader, zxid, peerEpoch } = s.vote;
   return { leader, zxid, peerEpoch, round: s.round, state: s.state };
 }
 
 export function countMatchingVotes(
-  votes: Votes,
+  votes: VotesByServer,
   wanted: ReceivedVote,
   all: readonly NodeId[],
 ): number {
   let count = 0;
   for (const id of all) {
-    const vote = getOwn(votes, id);
+    const vote = getOwnProperty(votes, id);
     if (vote !== undefined && isSameVote(vote, wanted)) count += 1;
   }
   return count;
@@ -68,13 +68,13 @@ export function countMatchingVotes(
  * leader would keep reelecting it.
  */
 export function isLeaderConfirmed(
-  votes: Votes,
+  votes: VotesByServer,
   n: ReceivedVote,
   self: NodeId,
   round: number,
 ): boolean {
   if (n.leader === self) return n.round === round;
-  return getOwn(votes, n.leader)?.state === 'LEADING';
+  return getOwnProperty(votes, n.leader)?.state === 'LEADING';
 }
 
 export function toReceivedVote({
@@ -83,6 +83,6 @@ export function toReceivedVote({
   peerEpoch,
   round,
   state,
-}: Notification): ReceivedVote {
+}: VoteNotification): ReceivedVote {
   return { leader, zxid, peerEpoch, round, state };
 }

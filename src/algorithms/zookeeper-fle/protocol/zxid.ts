@@ -3,9 +3,9 @@
  * into one number, so comparing zxids compares their epochs first.
  */
 import type { Json } from '../../../engine/protocol';
-import { append, getItem, truncate } from '../../../lib/persistentList';
+import { appendToList, getListItem, truncateList } from '../../../lib/persistentList';
 import { formatPseudocodeValue } from '../../../sdk/conditions';
-import type { LogEntry, Log, Zxid } from './types';
+import type { LogEntry, TransactionLog, Zxid } from './types';
 
 /** ZooKeeper keeps the epoch in the upper and the counter in the lower 32 bits. */
 const ZXIDS_PER_EPOCH = 4_294_967_296;
@@ -38,30 +38,30 @@ export function formatRuleValue(value: Json | undefined): string {
 }
 
 /** Returns 0 for an empty log. */
-export function getLastZxid(log: Log): Zxid {
-  return getItem(log, log.length - 1)?.zxid ?? 0;
+export function getLastZxid(log: TransactionLog): Zxid {
+  return getListItem(log, log.length - 1)?.zxid ?? 0;
 }
 
 /**
  * Returns the number of entries up to and including `zxid`: 0 for zxid 0, or -1 if the log does not
  * contain it.
  */
-export function getPrefixLength(log: Log, zxid: Zxid): number {
+export function countEntriesUpToZxid(log: TransactionLog, zxid: Zxid): number {
   if (zxid === 0) return 0;
   for (let length = log.length; length > 0; length--) {
-    if (getItem(log, length - 1)?.zxid === zxid) return length;
+    if (getListItem(log, length - 1)?.zxid === zxid) return length;
   }
   return -1;
 }
 
 /** Returns the zxid that the leader of `epoch` assigns to its next transaction. */
-export function getNextZxid(log: Log, epoch: number): Zxid {
+export function getNextZxid(log: TransactionLog, epoch: number): Zxid {
   const last = getLastZxid(log);
   return getZxidEpoch(last) === epoch ? last + 1 : createZxid(epoch, 1);
 }
 
 /** Creates one log entry per item of `epochs`, numbering the entries from 1 within each epoch. */
-export function createEntriesFromEpochs(epochs: readonly number[]): LogEntry[] {
+export function createLogEntriesFromEpochs(epochs: readonly number[]): LogEntry[] {
   const counters = new Map<number, number>();
   return epochs.map((epoch) => {
     const counter = (counters.get(epoch) ?? 0) + 1;
@@ -74,7 +74,7 @@ export function createEntriesFromEpochs(epochs: readonly number[]): LogEntry[] {
  * Truncates the log after the zxid `after` and appends `entries`. Returns null if the log does not
  * contain `after`.
  */
-export function replaceLogSuffix(log: Log, after: Zxid, entries: readonly LogEntry[]): Log | null {
-  const kept = getPrefixLength(log, after);
-  return kept < 0 ? null : append(truncate(log, kept), ...entries);
+export function replaceLogSuffix(log: TransactionLog, after: Zxid, entries: readonly LogEntry[]): TransactionLog | null {
+  const kept = countEntriesUpToZxid(log, after);
+  return kept < 0 ? null : appendToList(truncateList(log, kept), ...entries);
 }

@@ -4,29 +4,29 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
-import { ClusterDriver } from '../../../engine/testing/clusterDriver';
-import { toArray } from '../../../lib/persistentList';
+import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
+import { listToArray } from '../../../lib/persistentList';
 import { algorithm } from '../index';
 import { fleLayer } from '../protocol/layer';
 import { startFleRun, startRunFromDocument } from './runScenario';
 import type { TestRun } from './runScenario';
 import {
-  createEntriesFromEpochs,
-  getPrefixLength,
+  createLogEntriesFromEpochs,
+  countEntriesUpToZxid,
   getNextZxid,
   replaceLogSuffix,
   formatZxid,
   createZxid,
 } from '../protocol/zxid';
-import { append, emptyList } from '../../../lib/persistentList';
-import type { FleState } from '../protocol/types';
+import { appendToList, emptyList } from '../../../lib/persistentList';
+import type { FleServerState } from '../protocol/types';
 
 const put = (atMs: number, node = 'n3', value = '1') =>
   ({ atMs, do: 'request', node, op: { put: ['x', value] } }) as const;
 
 describe('zxids', () => {
   it('restart their counter in each epoch', () => {
-    const entries = createEntriesFromEpochs([1, 1, 2, 2, 2, 4]);
+    const entries = createLogEntriesFromEpochs([1, 1, 2, 2, 2, 4]);
     expect(entries.map(({ zxid }) => formatZxid(zxid))).toEqual([
       '1.1',
       '1.2',
@@ -35,14 +35,14 @@ describe('zxids', () => {
       '2.3',
       '4.1',
     ]);
-    const log = append(emptyList<(typeof entries)[number]>(), ...entries);
+    const log = appendToList(emptyList<(typeof entries)[number]>(), ...entries);
     expect(formatZxid(getNextZxid(log, 4))).toBe('4.2');
     expect(formatZxid(getNextZxid(log, 5))).toBe('5.1');
-    expect(getPrefixLength(log, createZxid(2, 2))).toBe(4);
-    expect(getPrefixLength(log, createZxid(3, 1))).toBe(-1);
+    expect(countEntriesUpToZxid(log, createZxid(2, 2))).toBe(4);
+    expect(countEntriesUpToZxid(log, createZxid(3, 1))).toBe(-1);
     expect(replaceLogSuffix(log, createZxid(3, 1), [])).toBeNull();
-    const cut = replaceLogSuffix(log, createZxid(1, 1), createEntriesFromEpochs([7]));
-    expect(cut && toArray(cut).map(({ zxid }) => formatZxid(zxid))).toEqual(['1.1', '7.1']);
+    const cut = replaceLogSuffix(log, createZxid(1, 1), createLogEntriesFromEpochs([7]));
+    expect(cut && listToArray(cut).map(({ zxid }) => formatZxid(zxid))).toEqual(['1.1', '7.1']);
   });
 });
 
@@ -112,7 +112,7 @@ describe('a broken connection', () => {
   });
 
   it('FI1, CL2, CN1, CL3: a follower starts a new election after five refused connection attempts', () => {
-    const driver = new ClusterDriver(algorithm, { nodes: 3 });
+    const driver = new TestClusterDriver(algorithm, { nodes: 3 });
     driver.settle();
     // Only n1 decides on n3, which is still LOOKING.
     driver.fire('n1', 'finalize').settle();
@@ -121,7 +121,7 @@ describe('a broken connection', () => {
       driver.fire('n1', 'connect').settle();
     }
     expect(driver.role('n1')).toBe('looking');
-    expect(driver.state<FleState>('n1').round).toBe(2);
+    expect(driver.state<FleServerState>('n1').round).toBe(2);
   });
 });
 
@@ -291,10 +291,10 @@ describe('stale messages', () => {
   });
 
   it('a leader lists a restarted follower among its learners after it reconnects', () => {
-    const driver = new ClusterDriver(algorithm, { nodes: 3, leader: 'n3' });
+    const driver = new TestClusterDriver(algorithm, { nodes: 3, leader: 'n3' });
     driver.do({ do: 'crash', node: 'n1' });
     driver.do({ do: 'restart', node: 'n1' }).settle();
-    const { learners } = driver.state<FleState>('n3');
+    const { learners } = driver.state<FleServerState>('n3');
     expect(Object.keys(learners).sort()).toEqual(['n1', 'n2', 'n3']);
   });
 });

@@ -3,7 +3,7 @@
  * variables.
  */
 import { describe, expect, it } from 'vitest';
-import type { NodeId, Decoration } from '../../../engine/protocol';
+import type { NodeId, NodeDecoration } from '../../../engine/protocol';
 import { algorithm } from '../index';
 import type { TestRun } from './runScenario';
 import { startFleRun } from './runScenario';
@@ -11,7 +11,7 @@ import { createZxid } from '../protocol/zxid';
 
 const { presentation } = algorithm;
 
-function getDecorations({ kernel }: TestRun, node: NodeId): readonly Decoration[] {
+function getDecorations({ kernel }: TestRun, node: NodeId): readonly NodeDecoration[] {
   return presentation.decorations(kernel.view.node(node).state, kernel.view, node);
 }
 

@@ -3,7 +3,7 @@
  * number servers from 0. Here they are n1, n2 and so on, ranked in the same order.
  */
 import { describe, expect, it } from 'vitest';
-import { ClusterDriver } from '../../../engine/testing/clusterDriver';
+import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
 import { freezeDeep } from '../../../engine/testing/freezeDeep';
 import type { NodeEnv, Json, MessageContext, NodeId } from '../../../engine/protocol';
 import { resolveTestParams } from '../../../engine/testing/clusterDriver';
@@ -13,10 +13,10 @@ import { startFleRun, startRunFromDocument } from './runScenario';
 import type {
   FleMessages,
   FleParams,
-  FleState,
+  FleServerState,
   ReceivedVote,
-  Notification,
-  Votes,
+  VoteNotification,
+  VotesByServer,
 } from '../protocol/types';
 import { isBetterVote, isLeaderConfirmed, countMatchingVotes } from '../protocol/votes';
 
@@ -92,7 +92,7 @@ function createIsolatedServer(self: NodeId, count: number) {
     down: (): Json => null,
     up: noop,
   } as unknown as MessageContext<FleMessages, 'resend' | 'finalize', FleParams>;
-  const receive = (sender: NodeId, received: Notification): FleState => {
+  const receive = (sender: NodeId, received: VoteNotification): FleServerState => {
     from = sender;
     fleLayer.on.NOTIFICATION(state, freezeDeep(received), ctx);
     return state;
@@ -102,7 +102,7 @@ function createIsolatedServer(self: NodeId, count: number) {
 
 describe('C-Z2: votes from servers that have left the election (FLEOutOfElectionTest)', () => {
   const all = createNodeIds(5);
-  const votes = (...received: (readonly [NodeId, ReceivedVote])[]): Votes =>
+  const votes = (...received: (readonly [NodeId, ReceivedVote])[]): VotesByServer =>
     Object.fromEntries(received);
 
   it('counts four votes for the same leader and epoch as a quorum, regardless of zxid and round', () => {
@@ -148,7 +148,7 @@ describe('C-Z2: votes from servers that have left the election (FLEOutOfElection
 describe('C-Z3: the round never decreases (FLEBackwardElectionRoundTest)', () => {
   it('stale votes from round 1 do not elect a server in round 2', () => {
     const { state, ctx, hear: receive } = createIsolatedServer('n1', 3);
-    const old: Notification = { leader: 'n1', zxid: 0, peerEpoch: 0, round: 1, state: 'FOLLOWING' };
+    const old: VoteNotification = { leader: 'n1', zxid: 0, peerEpoch: 0, round: 1, state: 'FOLLOWING' };
     fleLayer.onStart(state, ctx);
     receive('n2', old);
     expect(receive('n3', old)).toMatchObject({ state: 'LEADING', round: 1 });
@@ -260,7 +260,7 @@ describe('O-L12: election timing', () => {
 
 describe('a follower accepts each epoch only once', () => {
   it('a second ACKEPOCH for the same epoch does not count toward the quorum', () => {
-    const driver = new ClusterDriver(algorithm, { nodes: 3, leader: 'n3' });
+    const driver = new TestClusterDriver(algorithm, { nodes: 3, leader: 'n3' });
     driver.hup('n1').settle();
     const answers = driver.sent().filter(({ message }) => message.type === 'ACKEPOCH');
     expect(answers.map(({ from, message }) => [from, message['currentEpoch']])).toEqual([

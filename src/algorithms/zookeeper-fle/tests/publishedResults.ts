@@ -1,7 +1,7 @@
 /** Published results and test cases for ZooKeeper FLE. */
-import type { Oracle } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allOracles';
 
-export const publishedResults: readonly Oracle[] = [
+export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-L12', what: 'FLE decides 200 ms after a quorum agrees' },
   { id: 'C-Z1', what: 'how votes are ranked' },
   { id: 'C-Z2', what: 'votes from servers that have left the election' },

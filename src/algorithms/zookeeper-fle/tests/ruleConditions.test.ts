@@ -4,12 +4,12 @@
  */
 import { expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
-import { buildGuards } from '../../../sdk/ruleTable';
-import { ruleTable } from '../presentation/rules';
+import { buildRuleConditionEvaluators } from '../../../sdk/ruleTable';
+import { fleRuleTable } from '../presentation/rules';
 import { startFleRun, startPresetRun } from './runScenario';
 import { formatRuleValue } from '../protocol/zxid';
 
-const guards = buildGuards(ruleTable, formatRuleValue);
+const guards = buildRuleConditionEvaluators(fleRuleTable, formatRuleValue);
 
 /** Formats each condition as `+ condition | values` if it holds, or with `-` if it does not. */
 function formatConditions(step: Step | undefined, rule: string): readonly string[] | null {

@@ -8,7 +8,7 @@ import { Trace } from '../../../engine/trace';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import { algorithm as whole } from '../index';
-import type { FleState } from '../protocol/types';
+import type { FleServerState } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 export interface TestRun {
@@ -16,7 +16,7 @@ export interface TestRun {
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
   to(ms: number): TestRun;
-  state(node: NodeId): FleState;
+  state(node: NodeId): FleServerState;
   /** Counts the messages sent so far by type, excluding those a server sends to itself. */
   counts(): { readonly [type: string]: number };
   /** Returns the leader that each live node believes in. */
@@ -48,7 +48,7 @@ export function startRunFromDocument(document: unknown, algorithm: Algorithm = w
       }
       return run;
     },
-    state: (node) => view.node(node).state as FleState,
+    state: (node) => view.node(node).state as FleServerState,
     counts: () => {
       const counts: { [type: string]: number } = {};
       for (const { effects, node } of steps) {

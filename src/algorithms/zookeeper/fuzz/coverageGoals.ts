@@ -2,15 +2,15 @@
  * Coverage goals of the ZooKeeper recipe that random swarm runs rarely reach, with scenarios that
  * do reach them.
  */
-import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import {
   createElectionCrashScenario,
   createUnreliableEnsembleScenario,
   createDelayedWriteScenario,
 } from './faultExperiments';
 
-export const coverageGoals: AlgorithmCoverage = {
-  elsewhere: {
+export const coverageGoals: AlgorithmCoverageGoals = {
+  scenarioOverrides: {
     'rule:WR3': createDelayedWriteScenario,
     'rule:fle:AE2': createUnreliableEnsembleScenario,
     'restart:looking': createElectionCrashScenario,

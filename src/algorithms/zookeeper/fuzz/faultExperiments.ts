@@ -20,12 +20,12 @@ function createScenario(
 }
 
 function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'>,
+  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'>,
 ): FaultExperiment {
   return {
     algorithm: 'zookeeper',
     properties: SAFETY_PROPERTIES,
-    unbroken: SAFETY_PROPERTIES,
+    mustHold: SAFETY_PROPERTIES,
     ...rest,
   };
 }
@@ -45,7 +45,7 @@ const pausedLeader = createExperiment({
     createScenario(seed, 4000, [
       { atMs: [1000, 1500], do: 'pause', node: 'leader', forMs: isFaulty ? 2000 : 120 },
     ]),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 const partitionedLeader = createExperiment({
@@ -54,7 +54,7 @@ const partitionedLeader = createExperiment({
   fault: 'the leader is partitioned (control: with “careful” on)',
   scenario: (seed, isFaulty) =>
     createScenario(seed, 4000, [PARTITION_LEADER], { careful: !isFaulty, tickMs: 50 }),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 const clockDrift = createExperiment({
@@ -68,7 +68,7 @@ const clockDrift = createExperiment({
       [{ atMs: 900, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : 0 }, PARTITION_LEADER],
       { tickMs: 50, careful: true },
     ),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 const noMajority = createExperiment({
@@ -82,7 +82,7 @@ const noMajority = createExperiment({
       [{ atMs: [1000, 1500], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
       { replicas: 3 },
     ),
-  isSeen: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderless(run),
 });
 
 /**
@@ -106,7 +106,7 @@ const partitionedServer = createExperiment({
       ],
       { replicas: 3, careful: true },
     ),
-  isSeen: (run) => hadSplitBrain(run),
+  showsEffect: (run) => hadSplitBrain(run),
 });
 
 /** Delays forwarded writes until the candidates have reconnected to another server. */

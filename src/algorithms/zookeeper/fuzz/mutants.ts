@@ -3,8 +3,8 @@ import type { Algorithm, MessageContext } from '../../../engine/protocol';
 import type { getClientTransition, getServerTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
-  castState,
-  overrideContext,
+  castLayerState,
+  overrideHandlerContext,
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
@@ -27,8 +27,8 @@ function createServerMutant(
   change: LayerMutation,
 ): Mutant {
   return {
-    ...{ id, of: 'zookeeper', breaks, noticedBy },
-    exhibit: (algorithm, play) => play(withMutatedServers(algorithm, change)),
+    ...{ id, of: 'zookeeper', breaks, detectedBy: noticedBy },
+    runWithBug: (algorithm, play) => play(withMutatedServers(algorithm, change)),
   };
 }
 
@@ -45,7 +45,7 @@ function withMutatedServers(algorithm: Algorithm, change: LayerMutation): Algori
 }
 
 const leadsWhenWatchFires = wrapMessageHandler('NodeDeleted', (handle) => (state, m, ctx) => {
-  const s = castState<ClientState>(state);
+  const s = castLayerState<ClientState>(state);
   const wasWatching = s.watching !== null;
   handle(state, m, ctx);
   if (!wasWatching || s.watching !== null || s.link !== 'connected') return;
@@ -59,7 +59,7 @@ const leadsWhenWatchFires = wrapMessageHandler('NodeDeleted', (handle) => (state
  * one.
  */
 const createsAgain = wrapMessageHandler('ConnectReply', (handle) => (state, m, ctx) => {
-  const s = castState<ClientState>(state);
+  const s = castLayerState<ClientState>(state);
   const isCreateReplyLost = s.session !== null && s.guid !== null && s.node === null;
   handle(state, m, ctx);
   if (!isCreateReplyLost || s.link !== 'connected' || s.session === null) return;
@@ -70,7 +70,7 @@ const createsAgain = wrapMessageHandler('ConnectReply', (handle) => (state, m, c
 });
 
 const ignoresSilence = wrapTimerHandler('silence', (handle) => (state, ctx, key) => {
-  const s = castState<ClientState>(state);
+  const s = castLayerState<ClientState>(state);
   const wasLeader = s.leads;
   handle(state, ctx, key);
   if (!wasLeader || s.leads) return;
@@ -81,21 +81,21 @@ const ignoresSilence = wrapTimerHandler('silence', (handle) => (state, ctx, key)
 
 const watchesFirstZnode = wrapMessageHandler('GetChildrenReply', (handle) => (s, m, ctx) => {
   const params = { ...ctx.params, variant: 'herd' };
-  handle(s, m, overrideContext<MessageContext>(ctx, { params }));
+  handle(s, m, overrideHandlerContext<MessageContext>(ctx, { params }));
 });
 
 const ignoresCarefulSetting: LayerMutation = (part) => {
   const disableCareful = (params: object): object => ({ ...params, careful: false });
   const timers = ['silence', 'reply'].map((name) =>
     wrapTimerHandler(name, (handle) => (s, ctx, key) => {
-      handle(s, overrideContext(ctx, { params: disableCareful(ctx.params) }), key);
+      handle(s, overrideHandlerContext(ctx, { params: disableCareful(ctx.params) }), key);
     }),
   );
   return timers.reduce((changed, change) => change(changed), part);
 };
 
 const expiresAtOnce = wrapTimerHandler('tick', (handle) => (state, ctx, key) => {
-  const s = castState<ServerState>(state);
+  const s = castLayerState<ServerState>(state);
   s.tracked = s.tracked.map((one, place) => (place === 0 ? { ...one, expireUs: ctx.now } : one));
   handle(state, ctx, key);
 });
@@ -109,7 +109,7 @@ const keepsEphemeralZnodes: LayerMutation = (part) => {
     s.tree = { ...s.tree, nodes: [...lost, ...s.tree.nodes] };
   };
   const tick = wrapTimerHandler('tick', (handle) => (state, ctx, key) => {
-    const { tree } = castState<ServerState>(state);
+    const { tree } = castLayerState<ServerState>(state);
     handle(state, ctx, key);
     keep(state, tree);
   });
@@ -117,7 +117,7 @@ const keepsEphemeralZnodes: LayerMutation = (part) => {
 };
 
 const reusesSequenceNumbers = wrapMessageHandler('Create', (handle) => (state, m, ctx) => {
-  const s = castState<ServerState>(state);
+  const s = castLayerState<ServerState>(state);
   s.tree = { ...s.tree, counter: Math.max(0, s.tree.counter - 1) };
   handle(state, m, ctx);
 });

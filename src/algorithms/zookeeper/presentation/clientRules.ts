@@ -1,29 +1,29 @@
 /** Pseudocode and captions for a candidate: its session handling and the election recipe. */
-import type { NodeId, Step, ConditionValues } from '../../../engine/protocol';
-import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
-import { isServer } from '../protocol/authority';
-import type { ClientState, GetChildrenReply, ZooKeeperParams } from '../protocol/types';
+import type { NodeId, Step, RuleConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
+import { isServerNode } from '../protocol/authority';
+import type { ZooKeeperClientState, GetChildrenReply, ZooKeeperParams } from '../protocol/types';
 
 const RECIPE = 'ZooKeeper recipes, Leader Election';
 const CLIENT = 'ClientCnxn.java';
 
-type ClientRuleStep = RuleContext<ClientState, ZooKeeperParams>;
+type ClientRuleStep = RuleCaptionContext<ZooKeeperClientState, ZooKeeperParams>;
 
 const toMs = (us: number): number => Math.round(us) / 1000;
 
 /** Returns the recipient of the first message of this type sent in the step, or an empty string. */
-export function findRecipient({ effects }: Step, type: string): NodeId {
+export function findMessageRecipient({ effects }: Step, type: string): NodeId {
   for (const effect of effects) {
     if (effect.do === 'send' && effect.message.type === type) return effect.to;
   }
   return '';
 }
 
-const getConnectValues = ({ step }: ClientRuleStep): ConditionValues => ({
-  server: findRecipient(step, 'Connect'),
+const getConnectValues = ({ step }: ClientRuleStep): RuleConditionValues => ({
+  server: findMessageRecipient(step, 'Connect'),
 });
 
-function getDisconnectReason({ step, params }: ClientRuleStep): ConditionValues {
+function getDisconnectReason({ step, params }: ClientRuleStep): RuleConditionValues {
   const { timer } = step.event;
   const silentMs = toMs(params.silenceUs);
   if (timer !== null && step.byHand) return { how: 'by hand' };
@@ -64,7 +64,7 @@ const connecting = {
       'silent, no other': '{{node}}’s connection attempt times out, so it will try again.',
     },
     getValues: ({ step: { message, world } }) => {
-      const isOnly = world.ids.filter((id) => isServer(world.node(id))).length === 1;
+      const isOnly = world.ids.filter((id) => isServerNode(world.node(id))).length === 1;
       const how = message === null ? 'silent' : 'refused';
       return { how: isOnly ? `${how}, no other` : how };
     },
@@ -125,7 +125,7 @@ const connecting = {
     caption:
       '{{node}} is disconnected and cannot tell whether it is still the leader, so it steps down.',
   },
-} satisfies TypedRuleTable<ClientState, ZooKeeperParams>;
+} satisfies TypedRuleTable<ZooKeeperClientState, ZooKeeperParams>;
 
 const onIdle = { group: 'When idle for 1/3 of the session timeout' };
 const onQueue = { group: 'On GetChildrenReply', source: RECIPE };
@@ -140,7 +140,7 @@ const queueing = {
     priority: -1,
     caption:
       '{{node}} sends GetChildren to {{server}} to see who is first in the queue. This also keeps its session alive.',
-    getValues: ({ step }) => ({ server: findRecipient(step, 'GetChildren') }),
+    getValues: ({ step }) => ({ server: findMessageRecipient(step, 'GetChildren') }),
   },
   CC7: {
     ...onIdle,
@@ -148,7 +148,7 @@ const queueing = {
     do: 'else: send Ping (at least every 10 s)',
     priority: -1,
     caption: '{{node}} sends Ping to {{server}} to keep its session alive.',
-    getValues: ({ step }) => ({ server: findRecipient(step, 'Ping') }),
+    getValues: ({ step }) => ({ server: findMessageRecipient(step, 'Ping') }),
   },
   CC8: {
     group: 'On PingReply',
@@ -258,6 +258,6 @@ const queueing = {
     caption:
       '{{node}}’s znode has been deleted. It sends Create to rejoin at the back of the queue.',
   },
-} satisfies TypedRuleTable<ClientState, ZooKeeperParams>;
+} satisfies TypedRuleTable<ZooKeeperClientState, ZooKeeperParams>;
 
-export const clientRules = { ...connecting, ...queueing };
+export const zooKeeperClientRuleTable = { ...connecting, ...queueing };

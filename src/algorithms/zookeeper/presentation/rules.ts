@@ -4,13 +4,13 @@
  */
 import type { PseudocodeRule } from '../../../engine/protocol';
 import { buildPseudocode } from '../../../sdk/ruleTable';
-import { getEmbeddedRules } from '../../zookeeper-fle/embedded';
-import { clientRules } from './clientRules';
-import { serverRules } from './serverRules';
+import { getEmbeddedFleRules } from '../../zookeeper-fle/embedded';
+import { zooKeeperClientRuleTable } from './clientRules';
+import { zooKeeperServerRuleTable } from './serverRules';
 
-export const ruleTable = { ...clientRules, ...serverRules };
-export type ClientRule = keyof typeof clientRules;
-export type ServerRule = keyof typeof serverRules;
+export const zooKeeperRuleTable = { ...zooKeeperClientRuleTable, ...zooKeeperServerRuleTable };
+export type ClientRuleId = keyof typeof zooKeeperClientRuleTable;
+export type ServerRuleId = keyof typeof zooKeeperServerRuleTable;
 
 /**
  * FLE rules that never apply when embedded: scenarios set no initial state for the ensemble, and
@@ -18,7 +18,7 @@ export type ServerRule = keyof typeof serverRules;
  */
 export const UNREACHABLE_FLE_RULES: readonly string[] = ['ST2', 'RQ2'];
 
-export const rules: readonly PseudocodeRule[] = [
-  ...buildPseudocode(ruleTable),
-  ...getEmbeddedRules(UNREACHABLE_FLE_RULES),
+export const zooKeeperPseudocodeRules: readonly PseudocodeRule[] = [
+  ...buildPseudocode(zooKeeperRuleTable),
+  ...getEmbeddedFleRules(UNREACHABLE_FLE_RULES),
 ];

@@ -2,18 +2,18 @@
  * Pseudocode and captions for a ZooKeeper server: client connections, requests and ensemble
  * coordination.
  */
-import type { NodeId, Step, ConditionValues } from '../../../engine/protocol';
-import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
-import { findRecipient } from './clientRules';
-import { getLatestTree } from '../protocol/dataTree';
-import type { ServerState, ZooKeeperParams } from '../protocol/types';
+import type { NodeId, Step, RuleConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
+import { findMessageRecipient } from './clientRules';
+import { getLatestDataTree } from '../protocol/dataTree';
+import type { ZooKeeperServerState, ZooKeeperParams } from '../protocol/types';
 
 const SERVER = 'ZooKeeperServer.java';
 const TRACKER = 'SessionTrackerImpl.java, ExpiryQueue.java';
 const LEARNER = 'Learner.java, LearnerHandler.java';
 const PREP = 'PrepRequestProcessor.java';
 
-type ServerRuleStep = RuleContext<ServerState, ZooKeeperParams>;
+type ServerRuleStep = RuleCaptionContext<ZooKeeperServerState, ZooKeeperParams>;
 
 /**
  * Returns the first client that the step accepted or, if `isAccepted` is false, notified of an
@@ -34,10 +34,10 @@ function formatNotifiedWatchers({ effects }: Step): string {
   return found.join(', ');
 }
 
-const getTimeoutValues = ({ params }: ServerRuleStep): ConditionValues => ({
+const getTimeoutValues = ({ params }: ServerRuleStep): RuleConditionValues => ({
   timeoutMs: Math.round(params.sessionTimeoutUs) / 1000,
 });
-const getServerCountValues = ({ params }: ServerRuleStep): ConditionValues => ({
+const getServerCountValues = ({ params }: ServerRuleStep): RuleConditionValues => ({
   servers: params.replicas === 1 ? 'one' : 'several',
 });
 
@@ -93,7 +93,7 @@ const connections = {
       false:
         '{{from}} reconnects with its existing session, but {{node}} must first apply its pending transactions.',
     },
-    getValues: ({ step }) => ({ isAsking: findRecipient(step, 'Revalidate') !== '' }),
+    getValues: ({ step }) => ({ isAsking: findMessageRecipient(step, 'Revalidate') !== '' }),
   },
   RV1: {
     group: 'On Revalidate',
@@ -126,7 +126,7 @@ const connections = {
     caption: '{{node}} notifies {{client}} that its session has expired.',
     getValues: ({ step }) => ({ client: findConnectReplyRecipient(step, false) }),
   },
-} satisfies TypedRuleTable<ServerState, ZooKeeperParams>;
+} satisfies TypedRuleTable<ZooKeeperServerState, ZooKeeperParams>;
 
 const onExists = { group: 'On Exists', source: SERVER };
 const onWrite = { group: 'To write' };
@@ -195,7 +195,7 @@ const requests = {
     },
     getValues: ({ step }) => ({
       asked: step.message?.type ?? '',
-      server: findRecipient(step, 'Request'),
+      server: findMessageRecipient(step, 'Request'),
     }),
   },
   WR3: {
@@ -207,10 +207,10 @@ const requests = {
       '{{node}} drops a stale request, because its session has moved to another connection or expired.',
   },
   WR2: { ...onWrite, source: PREP, do: 'else: propose the write as a transaction' },
-} satisfies TypedRuleTable<ServerState, ZooKeeperParams>;
+} satisfies TypedRuleTable<ZooKeeperServerState, ZooKeeperParams>;
 
-function findSessionClient(state: ServerState, session: number): NodeId {
-  return getLatestTree(state).sessions.find((one) => one.session === session)?.client ?? 'a client';
+function findSessionClient(state: ZooKeeperServerState, session: number): NodeId {
+  return getLatestDataTree(state).sessions.find((one) => one.session === session)?.client ?? 'a client';
 }
 
 /** Returns the sessions that the step closed or started closing. */
@@ -234,7 +234,7 @@ const writing = {
     do: 'if a local client requested the write: reply to that client',
     caption: { by: 'what', node: '{{node}} creates {{client}}’s znode at the back of the queue.' },
     getValues: ({ step }) => {
-      const client = findRecipient(step, 'CreateReply');
+      const client = findMessageRecipient(step, 'CreateReply');
       return { client, what: client === '' ? 'none' : 'node' };
     },
   },
@@ -253,7 +253,7 @@ const writing = {
     priority: -1,
     caption:
       '{{node}} sends Touch to the ensemble leader, {{server}}, to keep its clients’ sessions alive.',
-    getValues: ({ step }) => ({ server: findRecipient(step, 'Touch') }),
+    getValues: ({ step }) => ({ server: findMessageRecipient(step, 'Touch') }),
   },
   TO2: {
     group: 'On Touch',
@@ -309,6 +309,6 @@ const writing = {
     do: 'close all client connections',
     caption: '{{node}} no longer has an ensemble leader, so it closes all client connections.',
   },
-} satisfies TypedRuleTable<ServerState, ZooKeeperParams>;
+} satisfies TypedRuleTable<ZooKeeperServerState, ZooKeeperParams>;
 
-export const serverRules = { ...connections, ...requests, ...writing };
+export const zooKeeperServerRuleTable = { ...connections, ...requests, ...writing };

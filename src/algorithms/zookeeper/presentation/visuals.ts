@@ -12,23 +12,23 @@ import type {
   NodeKindStyle,
   MessageStyle,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
   Deadline,
   WorldView,
 } from '../../../engine/protocol';
-import { createEmbeddedPresentation, createFleEmbedding } from '../../zookeeper-fle/embedded';
-import { blocksOnDisk } from '../../shared/stepPredicates';
-import { isServer, findNewestTree } from '../protocol/authority';
-import { UNREACHABLE_FLE_RULES, ruleTable } from './rules';
+import { createEmbeddedFlePresentation, createFleEmbedding } from '../../zookeeper-fle/embedded';
+import { didStepBlockOnDisk } from '../../shared/stepPredicates';
+import { isServerNode, findNewestDataTree } from '../protocol/authority';
+import { UNREACHABLE_FLE_RULES, zooKeeperRuleTable } from './rules';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
-import { en } from './texts';
-import { getLatestTree } from '../protocol/dataTree';
-import type { ClientState, ServerState, ZooKeeperParams } from '../protocol/types';
+import { englishTexts } from './texts';
+import { getLatestDataTree } from '../protocol/dataTree';
+import type { ZooKeeperClientState, ZooKeeperServerState, ZooKeeperParams } from '../protocol/types';
 
 /** Describes how the ensemble's election is embedded in `replica` nodes. */
 export const FLE_EMBEDDING = createFleEmbedding('replica');
-const flePresentation = createEmbeddedPresentation(FLE_EMBEDDING, UNREACHABLE_FLE_RULES);
+const flePresentation = createEmbeddedFlePresentation(FLE_EMBEDDING, UNREACHABLE_FLE_RULES);
 
 function createMessageStyle(
   word: string,
@@ -94,7 +94,7 @@ const ROUTINE_MESSAGES: readonly string[] = [
 
 /** Returns the server IDs in the order in which candidates index them. */
 function getServerIds(world: WorldView): readonly NodeId[] {
-  return world.ids.filter((id) => isServer(world.node(id)));
+  return world.ids.filter((id) => isServerNode(world.node(id)));
 }
 
 /**
@@ -103,7 +103,7 @@ function getServerIds(world: WorldView): readonly NodeId[] {
 function findSessionExpiry(session: number | null, world: WorldView): Deadline | null {
   for (const id of getServerIds(world)) {
     const { up, state, clock } = world.node(id);
-    const tracked = (state as ServerState).tracked.find((one) => one.session === session);
+    const tracked = (state as ZooKeeperServerState).tracked.find((one) => one.session === session);
     if (!up || tracked === undefined) continue;
     const { wallClock } = world.params as ZooKeeperParams;
     const aheadUs = wallClock ? clock.wallUs - clock.localUs : 0;
@@ -117,12 +117,12 @@ function findSessionExpiry(session: number | null, world: WorldView): Deadline |
  * disconnected, and its znode remains until its session expires.
  */
 function findBlockingSession(world: WorldView): BlockingLease | null {
-  const first = findNewestTree(world)?.nodes[0];
+  const first = findNewestDataTree(world)?.nodes[0];
   const until = first === undefined ? null : findSessionExpiry(first.session, world);
   if (first === undefined || until === null) return null;
   const { owner: of, session } = first;
   const { up, state } = world.node(of);
-  const { session: own, link } = state as ClientState;
+  const { session: own, link } = state as ZooKeeperClientState;
   const ownsSession = up && own === session;
   // The owner is still connected, so it will learn that it is first.
   if (ownsSession && link === 'connected') return null;
@@ -138,14 +138,14 @@ function findBlockingSession(world: WorldView): BlockingLease | null {
 }
 
 function getClientDecorations(
-  s: ClientState,
+  s: ZooKeeperClientState,
   world: WorldView,
   node: NodeId,
-): readonly Decoration[] {
+): readonly NodeDecoration[] {
   const { sessionTimeoutUs, careful } = world.params as ZooKeeperParams;
-  const decorations: Decoration[] = [];
+  const decorations: NodeDecoration[] = [];
   if (s.link === 'connected') decorations.push({ kind: 'tie', to: s.server, label: 'mark.tie' });
-  const nodes = findNewestTree(world)?.nodes ?? [];
+  const nodes = findNewestDataTree(world)?.nodes ?? [];
   const place = nodes.findIndex((one) => one.owner === node && one.node === s.node);
   // Each candidate shows one number: its queue position while waiting, or its fencing token while
   // leading.
@@ -177,9 +177,9 @@ function getClientDecorations(
   return decorations;
 }
 
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
   const { kind } = world.node(node);
-  if (kind === 'client') return getClientDecorations(state as ClientState, world, node);
+  if (kind === 'client') return getClientDecorations(state as ZooKeeperClientState, world, node);
   return kind === 'replica'
     ? flePresentation.decorations(world, node).filter((one) => one.kind !== 'log')
     : [];
@@ -192,8 +192,8 @@ function one(name: string, value: Json, durable = false) {
 }
 
 function getServerVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const s = state as ServerState;
-  const { zxid, sessions, nodes } = getLatestTree(s);
+  const s = state as ZooKeeperServerState;
+  const { zxid, sessions, nodes } = getLatestDataTree(s);
   const isDurable = s.stable.tree !== null;
   return [
     one('role', s.role),
@@ -225,7 +225,7 @@ function getServerVariables(state: LayerState): ReturnType<Presentation['variabl
 }
 
 function getClientVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const s = state as ClientState;
+  const s = state as ZooKeeperClientState;
   return [
     one('link', s.link),
     one('session', s.session),
@@ -291,7 +291,7 @@ export const presentation: Presentation = {
   leadsBy: 'why.smallest',
   heldBy: findBlockingSession,
   badge: () => null,
-  sentences: { ...flePresentation.sentences, ...buildCaptionFunctions(ruleTable) },
+  sentences: { ...flePresentation.sentences, ...buildCaptionFunctions(zooKeeperRuleTable) },
   variables: getClientVariables,
   keyVariables: ['node', 'watching', 'zxid'],
   decorations: getDecorations,
@@ -309,11 +309,11 @@ export const presentation: Presentation = {
     {
       key: 'about.differs.disk',
       appliesTo: (step) =>
-        blocksOnDisk(step, (step.params as ZooKeeperParams).pingEveryUs) &&
+        didStepBlockOnDisk(step, (step.params as ZooKeeperParams).pingEveryUs) &&
         ['server', 'replica'].includes(step.world.node(step.node ?? '').kind),
     },
   ],
   layout: 'tiers',
   hasQueue: true,
-  texts: { en: { ...flePresentation.texts, ...en, ...buildCaptionTexts(ruleTable) } },
+  texts: { en: { ...flePresentation.texts, ...englishTexts, ...buildCaptionTexts(zooKeeperRuleTable) } },
 };

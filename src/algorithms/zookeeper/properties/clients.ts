@@ -11,7 +11,7 @@ import {
   createStatelessChecker,
 } from '../../../properties/rewindable';
 import type { FaultStats, Property } from '../../../properties/types';
-import { getClientTransition, getDeliveredMessage, getParams } from './stateAccessors';
+import { getClientTransition, getDeliveredMessage, getZooKeeperParams } from './stateAccessors';
 
 const becomesLeader = ({ effects }: Step): boolean =>
   effects.some((effect) => effect.do === 'becomes' && effect.role === 'leader');
@@ -24,7 +24,7 @@ function didReadOwnZnodeFirst(step: Step, node: NodeId): boolean {
   return first?.owner === node;
 }
 
-export const readsQueueBeforeLeading: Property = {
+export const readsQueueBeforeLeadingProperty: Property = {
   id: 'Z2',
   kind: 'MUST',
   claim: 'A candidate becomes the leader only after reading that its znode is first in the queue.',
@@ -48,7 +48,7 @@ export const readsQueueBeforeLeading: Property = {
 const claimsLeadership = ({ effects }: Step, node: NodeId): boolean =>
   effects.some((effect) => effect.do === 'believes' && effect.leader === node);
 
-export const stepsDownOnSessionLoss: Property = {
+export const stepsDownOnSessionLossProperty: Property = {
   id: 'Z3',
   kind: 'MUST',
   claim:
@@ -63,7 +63,7 @@ export const stepsDownOnSessionLoss: Property = {
       if (!after.leads && !claimsLeadership(step, node)) return null;
       if (after.session === null)
         return createViolation(step, `${node} is acting as leader without a session`, [node]);
-      if (after.link === 'connected' || !getParams(step).careful) return null;
+      if (after.link === 'connected' || !getZooKeeperParams(step).careful) return null;
       return createViolation(step, `${node} is acting as leader while disconnected`, [node]);
     }),
 };
@@ -106,7 +106,7 @@ function findViolatedAssumption(params: ZooKeeperParams, faultStats: FaultStats)
 
 const wasDiskWiped = ({ wiped }: FaultStats): boolean => wiped > 0;
 
-export const noSplitBrain: Property = {
+export const noSplitBrainProperty: Property = {
   id: 'Z8',
   kind: 'IF',
   claim: 'At most one candidate believes it is the leader at any time.',

@@ -2,34 +2,34 @@
  * The safety and liveness properties of the ZooKeeper recipe, loaded by algorithm ID. They include
  * the FLE properties, applied to the ensemble's own election.
  */
-import type { FleState } from '../../zookeeper-fle/protocol/types';
-import type { LayerEmbedding } from '../../../engine/embeddedView';
-import { embedProperties } from '../../../properties/embeddedProperties';
+import type { FleServerState } from '../../zookeeper-fle/protocol/types';
+import type { EmbeddedLayerSpec } from '../../../engine/embeddedView';
+import { adaptPropertiesToEmbeddedLayer } from '../../../properties/embeddedProperties';
 import type { Property } from '../../../properties/types';
 import { properties as ofFle } from '../../zookeeper-fle/properties';
-import { noSplitBrain, readsQueueBeforeLeading, stepsDownOnSessionLoss } from './clients';
-import { eventualLeader } from './liveness';
+import { noSplitBrainProperty, readsQueueBeforeLeadingProperty, stepsDownOnSessionLossProperty } from './clients';
+import { eventualLeaderProperty } from './liveness';
 import {
-  oneZnodePerSession,
-  serversAgreeOnQueue,
-  notifiesOnlySuccessor,
-  fencingTokensIncrease,
+  oneZnodePerSessionProperty,
+  serversAgreeOnQueueProperty,
+  notifiesOnlySuccessorProperty,
+  fencingTokensIncreaseProperty,
 } from './service';
 
 /** Describes how the FLE layer is embedded in the servers of an ensemble. */
-const FLE_EMBEDDING: LayerEmbedding = {
+const FLE_EMBEDDING: EmbeddedLayerSpec = {
   kind: 'replica',
   part: 'fle',
   place: 1,
   asked: ['RQ1'],
   roleOf: (state) => {
-    const { state: serverState, zab } = state as FleState;
+    const { state: serverState, zab } = state as FleServerState;
     if (serverState === 'LOOKING') return 'looking';
     if (serverState === 'LEADING') return zab === 'BROADCAST' ? 'leading' : 'elected';
     return zab === 'BROADCAST' ? 'following' : 'joining';
   },
   beliefOf: (state) => {
-    const s = state as FleState;
+    const s = state as FleServerState;
     const { leader } = s.vote;
     if (s.state === 'LEADING' && s.zab === 'BROADCAST') return { leader, attempt: s.epoch };
     return s.state === 'FOLLOWING' && s.synced
@@ -39,13 +39,13 @@ const FLE_EMBEDDING: LayerEmbedding = {
 };
 
 export const properties: readonly Property[] = [
-  serversAgreeOnQueue,
-  readsQueueBeforeLeading,
-  stepsDownOnSessionLoss,
-  notifiesOnlySuccessor,
-  oneZnodePerSession,
-  fencingTokensIncrease,
-  eventualLeader,
-  noSplitBrain,
-  ...embedProperties(ofFle, FLE_EMBEDDING),
+  serversAgreeOnQueueProperty,
+  readsQueueBeforeLeadingProperty,
+  stepsDownOnSessionLossProperty,
+  notifiesOnlySuccessorProperty,
+  oneZnodePerSessionProperty,
+  fencingTokensIncreaseProperty,
+  eventualLeaderProperty,
+  noSplitBrainProperty,
+  ...adaptPropertiesToEmbeddedLayer(ofFle, FLE_EMBEDDING),
 ];

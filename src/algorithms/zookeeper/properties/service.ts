@@ -16,7 +16,7 @@ import {
   findLowestZnode,
   describeDiskWipe,
   getDeletedZnodes,
-  getParams,
+  getZooKeeperParams,
   getServerTransition,
   getServerIds,
   getClientState,
@@ -42,7 +42,7 @@ function formatQueue({ nodes }: DataTree): string {
   return nodes.map(({ node, owner, czxid }) => `${node}:${owner}:${czxid}`).join(' ');
 }
 
-export const serversAgreeOnQueue: Property = {
+export const serversAgreeOnQueueProperty: Property = {
   id: 'Z1',
   kind: 'MUST',
   claim: 'Servers that have applied the same number of transactions have the same queue.',
@@ -70,7 +70,7 @@ export const serversAgreeOnQueue: Property = {
   },
 };
 
-export const oneZnodePerSession: Property = {
+export const oneZnodePerSessionProperty: Property = {
   id: 'Z5',
   kind: 'MUST',
   claim: 'A session never owns more than one znode in the queue.',
@@ -93,7 +93,7 @@ export const oneZnodePerSession: Property = {
     }),
 };
 
-export const fencingTokensIncrease: Property = {
+export const fencingTokensIncreaseProperty: Property = {
   id: 'Z6',
   kind: 'MUST',
   claim:
@@ -142,7 +142,7 @@ function findViolatedAssumption(faultStats: FaultStats): string {
   return '';
 }
 
-export const notifiesOnlySuccessor: Property = {
+export const notifiesOnlySuccessorProperty: Property = {
   id: 'Z4',
   kind: 'IF',
   claim:
@@ -154,7 +154,7 @@ export const notifiesOnlySuccessor: Property = {
       see: (step) => {
         const transition = getServerTransition(step);
         if (transition === null || getServerIds(step.world).length > 1) return null;
-        const isHerd = getParams(step).variant === 'herd';
+        const isHerd = getZooKeeperParams(step).variant === 'herd';
         for (const { node, owner } of getDeletedZnodes(
           transition.before.tree,
           transition.after.tree,

@@ -4,31 +4,31 @@
  */
 import type {
   Znode,
-  ClientState,
-  ServerState,
+  ZooKeeperClientState,
+  ZooKeeperServerState,
   DataTree,
   ZooKeeperMessages,
   ZooKeeperParams,
 } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
-import { readStep, readStepOfKind } from '../../../properties/steps';
+import { readNodeTransition, readNodeTransitionOfKind } from '../../../properties/steps';
 import type { NodeTransition } from '../../../properties/steps';
 
 const SERVER_KINDS: readonly string[] = ['server', 'replica'];
 
 /** Returns null unless a server took this step. */
-export function getServerTransition(step: Step): NodeTransition<ServerState> | null {
+export function getServerTransition(step: Step): NodeTransition<ZooKeeperServerState> | null {
   const isServer = step.node !== null && SERVER_KINDS.includes(step.world.node(step.node).kind);
-  return isServer ? readStep<ServerState>(step) : null;
+  return isServer ? readNodeTransition<ZooKeeperServerState>(step) : null;
 }
 
 /** Returns null unless a candidate took this step. */
-export function getClientTransition(step: Step): NodeTransition<ClientState> | null {
-  return readStepOfKind<ClientState>(step, 'client');
+export function getClientTransition(step: Step): NodeTransition<ZooKeeperClientState> | null {
+  return readNodeTransitionOfKind<ZooKeeperClientState>(step, 'client');
 }
 
-export function getParams(step: Step): ZooKeeperParams {
+export function getZooKeeperParams(step: Step): ZooKeeperParams {
   return step.params as ZooKeeperParams;
 }
 
@@ -37,8 +37,8 @@ export function getServerIds(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => SERVER_KINDS.includes(world.node(id).kind));
 }
 
-export function getClientState(world: WorldView, client: NodeId): ClientState {
-  return world.node(client).state as ClientState;
+export function getClientState(world: WorldView, client: NodeId): ZooKeeperClientState {
+  return world.node(client).state as ZooKeeperClientState;
 }
 
 /** Returns the message that the step delivered if it has this type, otherwise null. */

@@ -3,31 +3,31 @@
  * up-to-date server. Its fencing token is the zxid that created the znode.
  */
 import type { NodeId, NodeView, WorldView } from '../../../engine/protocol';
-import { getLatestTree } from './dataTree';
-import type { ServerState, DataTree } from './types';
+import { getLatestDataTree } from './dataTree';
+import type { ZooKeeperServerState, DataTree } from './types';
 
-export const isServer = ({ kind }: NodeView): boolean => kind === 'server' || kind === 'replica';
+export const isServerNode = ({ kind }: NodeView): boolean => kind === 'server' || kind === 'replica';
 
 /**
  * Returns the tree of the server that has applied the most transactions, or null if there is no
  * server.
  */
-export function findNewestTree(world: WorldView): DataTree | null {
+export function findNewestDataTree(world: WorldView): DataTree | null {
   let newest: DataTree | null = null;
   for (const id of world.ids) {
     const node = world.node(id);
-    if (!isServer(node)) continue;
-    const tree = getLatestTree(node.state as ServerState);
+    if (!isServerNode(node)) continue;
+    const tree = getLatestDataTree(node.state as ZooKeeperServerState);
     if (newest === null || tree.zxid > newest.zxid) newest = tree;
   }
   return newest;
 }
 
 /** Returns the owner and czxid of the lowest znode, or null if the queue is empty. */
-export function findActualLeader(
+export function findEffectiveLeader(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
-  const first = findNewestTree(world)?.nodes[0];
+  const first = findNewestDataTree(world)?.nodes[0];
   return first === undefined ? null : { leader: first.owner, token: first.czxid };
 }
 
@@ -39,8 +39,8 @@ export function findEnsembleLeader(world: WorldView): NodeId | null {
   let best: { readonly id: NodeId; readonly epoch: number } | null = null;
   for (const id of world.ids) {
     const node = world.node(id);
-    if (!isServer(node) || !node.up) continue;
-    const { role, epoch } = node.state as ServerState;
+    if (!isServerNode(node) || !node.up) continue;
+    const { role, epoch } = node.state as ZooKeeperServerState;
     const isLeading = role === 'leading' || role === 'serving';
     if (isLeading && (best === null || epoch > best.epoch)) best = { id, epoch };
   }

@@ -4,30 +4,30 @@
  */
 import {
   connectToServer,
-  disconnect,
-  resetReadTimer,
-  acceptPacket,
+  disconnectFromServer,
+  resetReadTimeout,
+  acceptPacketInSequence,
   clearConnectionState,
-  shouldPollQueue,
+  shouldPollElectionQueue,
   scheduleReconnect,
   sendPacket,
   getServerIds,
 } from './clientConnection';
-import { readQueue, pollQueue, volunteer } from './recipe';
+import { readElectionQueue, pollElectionQueue, joinElection } from './recipe';
 import type {
-  ClientContext,
+  ClientHandlerContext,
   ClientMessageContext,
-  ClientState,
-  Closed,
+  ZooKeeperClientState,
+  ConnectionClosedMessage,
   ConnectReply,
-  Packet,
+  SequencedPacket,
 } from './types';
 
 /** Connection IDs start at a random value after each start, like TCP sequence numbers. */
 const CONNECTION_ID_RANGE = 1_000_000;
 
 /** Starts or restarts a candidate. It remembers nothing of any session it had before a crash. */
-export function onStart(s: ClientState, ctx: ClientContext): void {
+export function onClientStart(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   ctx.rule('CC0');
   s.conn = ctx.random.between(1, CONNECTION_ID_RANGE) * 1000;
   s.at = ctx.random.between(0, getServerIds(ctx).length - 1);
@@ -36,7 +36,7 @@ export function onStart(s: ClientState, ctx: ClientContext): void {
 }
 
 /** Tries the next server after the reconnect delay. */
-export function onReconnect(s: ClientState, ctx: ClientContext): void {
+export function onReconnectTimer(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   if (s.link !== 'apart') return; // The check above ignores a timer that was fired manually in the wrong state.
   s.at = (s.at + 1) % getServerIds(ctx).length;
   connectToServer(s, ctx);
@@ -46,17 +46,17 @@ export function onReconnect(s: ClientState, ctx: ClientContext): void {
  * Handles a server that did not answer Connect. A running server that cannot serve replies with
  * Closed instead.
  */
-export function onConnectTimeout(s: ClientState, ctx: ClientContext): void {
+export function onConnectTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   if (s.link !== 'connecting') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('CC6');
   scheduleReconnect(s, ctx);
 }
 
-function isPendingConnection(s: ClientState, conn: number): boolean {
+function isPendingConnection(s: ZooKeeperClientState, conn: number): boolean {
   return s.link === 'connecting' && s.conn === conn;
 }
 
-export function onConnectReply(s: ClientState, m: ConnectReply, ctx: ClientMessageContext): void {
+export function onConnectReply(s: ZooKeeperClientState, m: ConnectReply, ctx: ClientMessageContext): void {
   if (!isPendingConnection(s, m.conn)) return;
   ctx.cancelTimer('connectWait');
   if (ctx.when('CC4', m.session === null)) {
@@ -65,18 +65,18 @@ export function onConnectReply(s: ClientState, m: ConnectReply, ctx: ClientMessa
   }
   s.link = 'connected';
   ctx.cancelTimer('expiry');
-  resetReadTimer(s, ctx);
+  resetReadTimeout(s, ctx);
   if (ctx.when('CC2', s.session === null, { session: s.session })) {
     s.session = m.session;
-    volunteer(s, ctx);
+    joinElection(s, ctx);
   } else {
     ctx.rule('CC3');
-    readQueue(s, ctx);
+    readElectionQueue(s, ctx);
   }
 }
 
 /** Discards the expired session and its znode, and reconnects to join at the back of the queue. */
-function handleSessionExpired(s: ClientState, ctx: ClientContext): void {
+function handleSessionExpired(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   ctx.cancelTimer('expiry');
   s.session = null;
   s.guid = null;
@@ -91,15 +91,15 @@ function handleSessionExpired(s: ClientState, ctx: ClientContext): void {
 }
 
 /** Disconnects after two thirds of the session timeout without a message from the server. */
-export function onReadTimeout(s: ClientState, ctx: ClientContext): void {
-  if (s.link === 'connected') disconnect(s, 'silence', ctx);
+export function onReadTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+  if (s.link === 'connected') disconnectFromServer(s, 'silence', ctx);
 }
 
 /**
  * After four thirds of the session timeout without a server, the client treats its session as
  * expired without waiting for confirmation.
  */
-export function onSessionTimeout(s: ClientState, ctx: ClientContext): void {
+export function onSessionTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   if (s.session === null) return; // The check above ignores a timer that was fired manually when there is no session.
   ctx.rule('CC9');
   clearConnectionState(s, ctx);
@@ -111,43 +111,43 @@ export function onSessionTimeout(s: ClientState, ctx: ClientContext): void {
  * Disconnects when a request is unanswered for two thirds of the session timeout, even if other
  * messages arrived.
  */
-export function onRequestTimeout(s: ClientState, ctx: ClientContext): void {
-  if (s.link === 'connected') disconnect(s, 'noAnswer', ctx);
+export function onRequestTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+  if (s.link === 'connected') disconnectFromServer(s, 'noAnswer', ctx);
 }
 
-export function onClosed(s: ClientState, m: Closed, ctx: ClientMessageContext): void {
+export function onConnectionClosed(s: ZooKeeperClientState, m: ConnectionClosedMessage, ctx: ClientMessageContext): void {
   if (s.conn === m.conn) handleConnectionLost(s, ctx);
 }
 
 /** Handles the crash of the client's server process. */
-export function onGone(s: ClientState, _m: object, ctx: ClientMessageContext): void {
+export function onServerCrashed(s: ZooKeeperClientState, _m: object, ctx: ClientMessageContext): void {
   if (s.server === ctx.from) handleConnectionLost(s, ctx);
 }
 
 /** Handles a connection that the server closed or refused. */
-function handleConnectionLost(s: ClientState, ctx: ClientMessageContext): void {
+function handleConnectionLost(s: ZooKeeperClientState, ctx: ClientMessageContext): void {
   if (s.link === 'connecting') {
     ctx.cancelTimer('connectWait');
     ctx.rule('CC6');
     scheduleReconnect(s, ctx);
   } else if (s.link === 'connected') {
-    disconnect(s, 'closed', ctx);
+    disconnectFromServer(s, 'closed', ctx);
   }
 }
 
 /**
  * Keeps the session alive after the client has sent nothing for one third of the session timeout.
  */
-export function onIdle(s: ClientState, ctx: ClientContext): void {
+export function onIdlePingTimer(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   if (s.link !== 'connected') return; // The check above ignores a timer that was fired manually while disconnected.
-  if (ctx.when('LI2', shouldPollQueue(s), { own: s.node, asked: s.asked })) {
-    pollQueue(s, ctx);
+  if (ctx.when('LI2', shouldPollElectionQueue(s), { own: s.node, asked: s.asked })) {
+    pollElectionQueue(s, ctx);
     return;
   }
   ctx.rule('CC7');
   sendPacket(s, { type: 'Ping' }, ctx);
 }
 
-export function onPingReply(s: ClientState, m: Packet, ctx: ClientMessageContext): void {
-  if (acceptPacket(s, m, ctx)) ctx.rule('CC8');
+export function onPingReply(s: ZooKeeperClientState, m: SequencedPacket, ctx: ClientMessageContext): void {
+  if (acceptPacketInSequence(s, m, ctx)) ctx.rule('CC8');
 }

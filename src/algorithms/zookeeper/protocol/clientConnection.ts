@@ -4,20 +4,20 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import type {
-  PendingRequest,
-  ClientContext,
+  PendingRequestKind,
+  ClientHandlerContext,
   ClientMessageContext,
-  ClientState,
-  Packet,
+  ZooKeeperClientState,
+  SequencedPacket,
 } from './types';
 
 /** Returns the ZooKeeper servers in node order. */
-export function getServerIds({ of }: ClientContext): readonly NodeId[] {
+export function getServerIds({ of }: ClientHandlerContext): readonly NodeId[] {
   return [...of('server'), ...of('replica')];
 }
 
 /** Sends Connect to open a new session or resume the current one. */
-export function connectToServer(s: ClientState, ctx: ClientContext): void {
+export function connectToServer(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   ctx.rule('CC1');
   const servers = getServerIds(ctx);
   s.server = servers[s.at % Math.max(1, servers.length)] ?? '';
@@ -31,13 +31,13 @@ export function connectToServer(s: ClientState, ctx: ClientContext): void {
 }
 
 /** Waits for a random delay before trying the next server. */
-export function scheduleReconnect(s: ClientState, ctx: ClientContext): void {
+export function scheduleReconnect(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   s.link = 'apart';
   ctx.setTimer('reconnect', ctx.random.between(0, ctx.params.reconnectUs));
 }
 
 /** Clears the pending requests, watch and timers of the current connection. */
-export function clearConnectionState(s: ClientState, ctx: ClientContext): void {
+export function clearConnectionState(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   s.asked = [];
   s.target = null;
   s.watching = null;
@@ -48,7 +48,7 @@ export function clearConnectionState(s: ClientState, ctx: ClientContext): void {
  * Drops the connection, although the session may still be alive. With `careful` on, a leader steps
  * down.
  */
-export function disconnect(s: ClientState, reason: string, ctx: ClientContext): void {
+export function disconnectFromServer(s: ZooKeeperClientState, reason: string, ctx: ClientHandlerContext): void {
   ctx.rule('CC5');
   clearConnectionState(s, ctx);
   ctx.setTimer('expiry', Math.max(0, s.heardUs + ctx.params.expiryUs - ctx.now));
@@ -67,12 +67,12 @@ export function disconnect(s: ClientState, reason: string, ctx: ClientContext): 
  * Records a message from the server, from which both the read timeout and the session timeout are
  * measured.
  */
-export function resetReadTimer(s: ClientState, ctx: ClientContext): void {
+export function resetReadTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   s.heardUs = ctx.now;
   ctx.setTimer('silence', ctx.params.silenceUs);
 }
 
-function isFromCurrentConnection(s: ClientState, m: Packet): boolean {
+function isFromCurrentConnection(s: ZooKeeperClientState, m: SequencedPacket): boolean {
   return s.link === 'connected' && s.conn === m.conn;
 }
 
@@ -80,19 +80,19 @@ function isFromCurrentConnection(s: ClientState, m: Packet): boolean {
  * Accepts the next packet in sequence. Returns false for a packet from another connection, or after
  * a gap, which also disconnects the client.
  */
-export function acceptPacket(s: ClientState, m: Packet, ctx: ClientMessageContext): boolean {
+export function acceptPacketInSequence(s: ZooKeeperClientState, m: SequencedPacket, ctx: ClientMessageContext): boolean {
   if (!isFromCurrentConnection(s, m)) return false;
   if (m.at !== s.inAt + 1) {
-    disconnect(s, 'gap', ctx);
+    disconnectFromServer(s, 'gap', ctx);
     return false;
   }
   s.inAt = m.at;
-  resetReadTimer(s, ctx);
+  resetReadTimeout(s, ctx);
   return true;
 }
 
 /** Removes an answered request from the pending list. */
-export function completeRequest(s: ClientState, request: PendingRequest, ctx: ClientContext): void {
+export function removePendingRequest(s: ZooKeeperClientState, request: PendingRequestKind, ctx: ClientHandlerContext): void {
   const index = s.asked.indexOf(request);
   if (index < 0) return;
   s.asked = s.asked.filter((_, i) => i !== index);
@@ -102,7 +102,7 @@ export function completeRequest(s: ClientState, request: PendingRequest, ctx: Cl
 type PacketBody = { readonly type: string; readonly [field: string]: unknown };
 
 /** Sends a message to the server with the next sequence number, and restarts the ping timer. */
-export function sendPacket(s: ClientState, message: PacketBody, ctx: ClientContext): void {
+export function sendPacket(s: ZooKeeperClientState, message: PacketBody, ctx: ClientHandlerContext): void {
   s.outAt += 1;
   ctx.setTimer('idle', ctx.params.idleUs);
   const packet = { ...message, conn: s.conn, at: s.outAt };
@@ -111,10 +111,10 @@ export function sendPacket(s: ClientState, message: PacketBody, ctx: ClientConte
 
 /** Sends a packet that expects a reply, and starts the request timer. */
 export function sendRequest(
-  s: ClientState,
-  request: PendingRequest,
+  s: ZooKeeperClientState,
+  request: PendingRequestKind,
   message: PacketBody,
-  ctx: ClientContext,
+  ctx: ClientHandlerContext,
 ): void {
   s.asked = [...s.asked, request];
   ctx.setTimer('reply', ctx.params.silenceUs);
@@ -125,6 +125,6 @@ export function sendRequest(
  * True if the candidate is waiting in the queue with no pending request, so it polls for the leader
  * instead of pinging.
  */
-export function shouldPollQueue({ node, leads, asked }: ClientState): boolean {
+export function shouldPollElectionQueue({ node, leads, asked }: ZooKeeperClientState): boolean {
   return node !== null && !leads && asked.length === 0;
 }

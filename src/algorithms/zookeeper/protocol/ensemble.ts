@@ -3,37 +3,37 @@
  * revalidation and session keepalives. Session expiry is here too, because only the ensemble leader
  * decides it. Source: Learner.java, LeaderZooKeeperServer, SessionTrackerImpl.
  */
-import type { LayerCall } from '../../../engine/protocol';
+import type { InterLayerCall } from '../../../engine/protocol';
 import { closeConnection } from './serverConnections';
 import {
   isEnsembleLeader,
   findExpiredSessions,
   moveSessionToConnection,
   isServingClients,
-  touchSession,
+  extendSessionExpiry,
   resetSessionTimeouts,
   getTimeUntilNextTick,
 } from './sessionTracker';
 import {
   acceptWrite,
   applyCommittedTransactions,
-  isStandalone,
+  isStandaloneServer,
   countProposedTransactions,
   submitTransactions,
   parseForwardedWrite,
 } from './writePipeline';
 import type {
   ForwardedRequest,
-  Revalidate,
-  ServerContext,
+  RevalidateSessionRequest,
+  ServerHandlerContext,
   ServerMessageContext,
   ServerRole,
-  ServerState,
-  Touch,
-  Transaction,
+  ZooKeeperServerState,
+  ActiveSessionsReport,
+  DataTreeTransaction,
 } from './types';
 
-export function onStart(s: ServerState, ctx: ServerContext): void {
+export function onServerStart(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
   ctx.rule('ST1');
   startServer(s, 'start', ctx);
 }
@@ -41,14 +41,14 @@ export function onStart(s: ServerState, ctx: ServerContext): void {
 /**
  * `s.stable` has been restored from disk. In an ensemble, the tree is rebuilt from the log instead.
  */
-export function onRestart(s: ServerState, ctx: ServerContext): void {
+export function onServerRestart(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
   ctx.rule('ST2');
   if (s.stable.tree !== null) s.tree = s.stable.tree;
   startServer(s, 'restart', ctx);
 }
 
-function startServer(s: ServerState, why: 'start' | 'restart', ctx: ServerContext): void {
-  if (!isStandalone(ctx)) {
+function startServer(s: ZooKeeperServerState, why: 'start' | 'restart', ctx: ServerHandlerContext): void {
+  if (!isStandaloneServer(ctx)) {
     ctx.becomes('looking', why);
     ctx.down({ call: why });
     return;
@@ -60,11 +60,11 @@ function startServer(s: ServerState, why: 'start' | 'restart', ctx: ServerContex
 }
 
 /** Handles the FLE layer's report that this server's role in the ensemble has changed. */
-export function onRoleChange(s: ServerState, event: LayerCall, ctx: ServerContext): void {
+export function onEnsembleRoleChange(s: ZooKeeperServerState, event: InterLayerCall, ctx: ServerHandlerContext): void {
   const role = event['role'] as ServerRole;
   const wasServing = isServingClients(s);
   s.role = role;
-  s.leader = event['leader'] as ServerState['leader'];
+  s.leader = event['leader'] as ZooKeeperServerState['leader'];
   s.epoch = Number(event['epoch']);
   ctx.becomes(role, 'ensemble');
   if (ctx.when('LE1', role === 'leading', { role })) {
@@ -81,7 +81,7 @@ export function onRoleChange(s: ServerState, event: LayerCall, ctx: ServerContex
  * Closes all client connections after losing the ensemble leader, so that the clients try another
  * server.
  */
-function stopServing(s: ServerState, ctx: ServerContext): void {
+function stopServing(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
   ctx.cancelTimer('tick');
   ctx.cancelTimer('touch');
   s.tracked = [];
@@ -92,18 +92,18 @@ function stopServing(s: ServerState, ctx: ServerContext): void {
 }
 
 /** Applies the transactions that the FLE layer has newly committed. */
-export function onCommitted(s: ServerState, _event: LayerCall, ctx: ServerContext): void {
+export function onTransactionsCommitted(s: ZooKeeperServerState, _event: InterLayerCall, ctx: ServerHandlerContext): void {
   const commands = ctx.down({ call: 'read', from: s.tree.zxid }) as readonly (string | null)[];
-  const txns = commands.flatMap((text) => (text === null ? [] : [JSON.parse(text) as Transaction]));
+  const txns = commands.flatMap((text) => (text === null ? [] : [JSON.parse(text) as DataTreeTransaction]));
   if (txns.length > 0) applyCommittedTransactions(s, txns, ctx);
 }
 
-function isLeaderOfEpoch(s: ServerState, epoch: number): boolean {
+function isLeaderOfEpoch(s: ZooKeeperServerState, epoch: number): boolean {
   return s.role === 'leading' && s.epoch === epoch;
 }
 
 export function onForwardedRequest(
-  s: ServerState,
+  s: ZooKeeperServerState,
   m: ForwardedRequest,
   ctx: ServerMessageContext,
 ): void {
@@ -119,13 +119,13 @@ export function onForwardedRequest(
  * once.
  */
 function isDuplicateRequest(
-  { taken }: ServerState,
+  { taken }: ZooKeeperServerState,
   { client, conn, at }: ForwardedRequest,
 ): boolean {
   return taken.some((one) => one.client === client && one.conn === conn && one.at >= at);
 }
 
-export function onRevalidate(s: ServerState, m: Revalidate, ctx: ServerMessageContext): void {
+export function onRevalidateSession(s: ZooKeeperServerState, m: RevalidateSessionRequest, ctx: ServerMessageContext): void {
   if (!isLeaderOfEpoch(s, m.epoch)) return;
   ctx.rule('RV1');
   moveSessionToConnection(s, m.session, ctx.from, m.conn, ctx);
@@ -134,7 +134,7 @@ export function onRevalidate(s: ServerState, m: Revalidate, ctx: ServerMessageCo
 }
 
 /** A follower reports its recently active sessions to the ensemble leader. */
-export function onTouchDue(s: ServerState, ctx: ServerContext): void {
+export function onReportActiveSessionsTimer(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
   if (s.role !== 'following' || s.leader === null) return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.setTimer('touch', Math.max(1, Math.floor(ctx.params.tickUs / 2)));
   if (!ctx.when('TO1', s.touched.length > 0, { heard: s.touched.length, none: 0 })) return;
@@ -142,16 +142,16 @@ export function onTouchDue(s: ServerState, ctx: ServerContext): void {
   s.touched = [];
 }
 
-export function onTouch(s: ServerState, m: Touch, ctx: ServerMessageContext): void {
+export function onActiveSessionsReport(s: ZooKeeperServerState, m: ActiveSessionsReport, ctx: ServerMessageContext): void {
   if (!isLeaderOfEpoch(s, m.epoch)) return;
   ctx.rule('TO2');
-  for (const session of m.sessions) touchSession(s, session, ctx);
+  for (const session of m.sessions) extendSessionExpiry(s, session, ctx);
 }
 
 /**
  * Closes expired sessions on each tick. One transaction closes a session and deletes its znodes.
  */
-export function onTick(s: ServerState, ctx: ServerContext): void {
+export function onSessionExpiryTick(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
   if (!isEnsembleLeader(s)) return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.setTimer('tick', getTimeUntilNextTick(s, ctx.now, ctx.params));
   const sessions = findExpiredSessions(s, ctx.now);

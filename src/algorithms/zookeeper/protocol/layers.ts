@@ -15,16 +15,16 @@ import * as recipe from './recipe';
 import * as server from './server';
 import { copyClientState, copyServerState, createClientState, createServerState } from './state';
 import type {
-  ClientState,
-  ClientTimer,
+  ZooKeeperClientState,
+  ClientTimerName,
   ServerMessages,
-  ServerState,
-  ServerTimer,
+  ZooKeeperServerState,
+  ServerTimerName,
   ServerToClientMessages,
   ZooKeeperParams,
 } from './types';
 
-export const serverLayer: ProtocolLayer<ServerState, ServerMessages, ServerTimer, ZooKeeperParams> =
+export const zooKeeperServerLayer: ProtocolLayer<ZooKeeperServerState, ServerMessages, ServerTimerName, ZooKeeperParams> =
   {
     messages: { ...CLIENT_TO_SERVER_MESSAGES, ...SERVER_TO_SERVER_MESSAGES },
     sends: SERVER_TO_CLIENT_MESSAGES,
@@ -38,29 +38,29 @@ export const serverLayer: ProtocolLayer<ServerState, ServerMessages, ServerTimer
     wallClock: ({ wallClock }) => wallClock,
     init: createServerState,
     copyState: copyServerState,
-    onStart: ensemble.onStart,
-    onRestart: ensemble.onRestart,
+    onStart: ensemble.onServerStart,
+    onRestart: ensemble.onServerRestart,
     on: {
-      Gone: server.onGone,
-      Connect: server.onConnect,
-      Create: server.onCreate,
+      Gone: server.onClientCrashed,
+      Connect: server.onClientConnect,
+      Create: server.onCreateZnode,
       GetChildren: server.onGetChildren,
-      Exists: server.onExists,
-      Delete: server.onDelete,
+      Exists: server.onZnodeExistsRequest,
+      Delete: server.onDeleteZnode,
       Ping: server.onPing,
       Request: ensemble.onForwardedRequest,
-      Revalidate: ensemble.onRevalidate,
-      RevalidateReply: server.onRevalidateReply,
-      Touch: ensemble.onTouch,
+      Revalidate: ensemble.onRevalidateSession,
+      RevalidateReply: server.onRevalidateSessionReply,
+      Touch: ensemble.onActiveSessionsReport,
     },
-    timeouts: { tick: ensemble.onTick, touch: ensemble.onTouchDue },
-    ups: { standing: ensemble.onRoleChange, committed: ensemble.onCommitted },
+    timeouts: { tick: ensemble.onSessionExpiryTick, touch: ensemble.onReportActiveSessionsTimer },
+    ups: { standing: ensemble.onEnsembleRoleChange, committed: ensemble.onTransactionsCommitted },
   };
 
-export const clientLayer: ProtocolLayer<
-  ClientState,
+export const zooKeeperClientLayer: ProtocolLayer<
+  ZooKeeperClientState,
   ServerToClientMessages,
-  ClientTimer,
+  ClientTimerName,
   ZooKeeperParams
 > = {
   messages: SERVER_TO_CLIENT_MESSAGES,
@@ -71,30 +71,30 @@ export const clientLayer: ProtocolLayer<
   connection: { closed: 'Gone', isOpen: (s, server) => s.link !== 'apart' && s.server === server },
   init: createClientState,
   copyState: copyClientState,
-  onStart: client.onStart,
-  onRestart: client.onStart,
+  onStart: client.onClientStart,
+  onRestart: client.onClientStart,
   on: {
-    Gone: client.onGone,
+    Gone: client.onServerCrashed,
     ConnectReply: client.onConnectReply,
-    Closed: client.onClosed,
-    CreateReply: recipe.onCreateReply,
+    Closed: client.onConnectionClosed,
+    CreateReply: recipe.onCreateZnodeReply,
     GetChildrenReply: recipe.onGetChildrenReply,
-    ExistsReply: recipe.onExistsReply,
-    DeleteReply: recipe.onDeleteReply,
+    ExistsReply: recipe.onZnodeExistsReply,
+    DeleteReply: recipe.onDeleteZnodeReply,
     PingReply: client.onPingReply,
-    NodeDeleted: recipe.onNodeDeleted,
+    NodeDeleted: recipe.onWatchedZnodeDeleted,
   },
   timeouts: {
     connectWait: client.onConnectTimeout,
-    reconnect: client.onReconnect,
+    reconnect: client.onReconnectTimer,
     silence: client.onReadTimeout,
     expiry: client.onSessionTimeout,
     reply: client.onRequestTimeout,
-    idle: client.onIdle,
+    idle: client.onIdlePingTimer,
   },
   actions: {
     resign: (s, args, ctx) => {
-      recipe.resign(s, args, ctx);
+      recipe.resignFromElection(s, args, ctx);
     },
   },
 };

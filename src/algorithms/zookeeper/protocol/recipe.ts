@@ -3,13 +3,13 @@
  * lowest one leads. The others watch their predecessor, or the lowest znode in the herd variant.
  * Source: ZooKeeper recipes, Leader Election.
  */
-import { completeRequest, sendRequest, acceptPacket } from './clientConnection';
+import { removePendingRequest, sendRequest, acceptPacketInSequence } from './clientConnection';
 import type {
-  ClientContext,
+  ClientHandlerContext,
   ClientMessageContext,
-  ClientState,
-  CreateReply,
-  ExistsReply,
+  ZooKeeperClientState,
+  CreateZnodeReply,
+  ZnodeExistsReply,
   GetChildrenReply,
   ListedZnode,
   ZnodePacket,
@@ -22,34 +22,34 @@ const MAX_GUID = 1_000_000_000;
  * Joins the election by creating a znode, with a GUID by which the candidate can recognize it
  * later.
  */
-export function volunteer(s: ClientState, ctx: ClientContext): void {
+export function joinElection(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   ctx.rule('VO1');
   s.guid ??= ctx.random.between(1, MAX_GUID);
   sendRequest(s, 'create', { type: 'Create', guid: s.guid }, ctx);
 }
 
-export function onCreateReply(s: ClientState, m: CreateReply, ctx: ClientMessageContext): void {
-  if (!acceptPacket(s, m, ctx)) return;
-  completeRequest(s, 'create', ctx);
+export function onCreateZnodeReply(s: ZooKeeperClientState, m: CreateZnodeReply, ctx: ClientMessageContext): void {
+  if (!acceptPacketInSequence(s, m, ctx)) return;
+  removePendingRequest(s, 'create', ctx);
   ctx.rule('VO2');
   s.node = m.node;
   s.czxid = m.czxid;
-  readQueue(s, ctx);
+  readElectionQueue(s, ctx);
 }
 
 /** Reads the queue to find this candidate's position. */
-export function readQueue(s: ClientState, ctx: ClientContext): void {
+export function readElectionQueue(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   ctx.rule('LI1');
   sendRequest(s, 'list', { type: 'GetChildren' }, ctx);
 }
 
 /** Reads the queue only to learn who is first. Sent instead of a ping. */
-export function pollQueue(s: ClientState, ctx: ClientContext): void {
+export function pollElectionQueue(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   sendRequest(s, 'look', { type: 'GetChildren' }, ctx);
 }
 
 function findOwnZnode(
-  { guid }: ClientState,
+  { guid }: ZooKeeperClientState,
   children: readonly ListedZnode[],
   self: string,
 ): ListedZnode | undefined {
@@ -70,14 +70,14 @@ function findZnodeToWatch(
 }
 
 export function onGetChildrenReply(
-  s: ClientState,
+  s: ZooKeeperClientState,
   m: GetChildrenReply,
   ctx: ClientMessageContext,
 ): void {
-  if (!acceptPacket(s, m, ctx)) return;
+  if (!acceptPacketInSequence(s, m, ctx)) return;
   const request = s.asked.find((one) => one === 'list' || one === 'look');
   if (request === undefined) return;
-  completeRequest(s, request, ctx);
+  removePendingRequest(s, request, ctx);
   if (s.asked.includes('delete')) return;
   const first = m.children[0];
   s.first = first === undefined ? null : { owner: first.owner, czxid: first.czxid };
@@ -92,7 +92,7 @@ export function onGetChildrenReply(
  * Treats the owner of the first znode as the leader. A znode that this candidate left behind before
  * a crash does not make it the leader.
  */
-function followFirstInQueue(first: ListedZnode, ctx: ClientContext): void {
+function followFirstInQueue(first: ListedZnode, ctx: ClientHandlerContext): void {
   if (first.owner === ctx.self) ctx.believes(null, null);
   else ctx.believes(first.owner, first.czxid);
 }
@@ -100,13 +100,13 @@ function followFirstInQueue(first: ListedZnode, ctx: ClientContext): void {
 /**
  * Acts on the queue just read: the candidate volunteers again, becomes the leader or sets a watch.
  */
-function leadOrWatch(s: ClientState, children: readonly ListedZnode[], ctx: ClientContext): void {
+function leadOrWatch(s: ZooKeeperClientState, children: readonly ListedZnode[], ctx: ClientHandlerContext): void {
   const own = findOwnZnode(s, children, ctx.self);
   if (ctx.when('VO4', own === undefined, { guid: s.guid }) || own === undefined) {
     s.node = null;
     s.czxid = null;
     ctx.becomes('outside', 'noNode');
-    volunteer(s, ctx);
+    joinElection(s, ctx);
     return;
   }
   ctx.when('VO3', s.node === null, { known: s.node });
@@ -130,9 +130,9 @@ function leadOrWatch(s: ClientState, children: readonly ListedZnode[], ctx: Clie
   sendRequest(s, 'exists', { type: 'Exists', node: target.node }, ctx);
 }
 
-export function onExistsReply(s: ClientState, m: ExistsReply, ctx: ClientMessageContext): void {
-  if (!acceptPacket(s, m, ctx)) return;
-  completeRequest(s, 'exists', ctx);
+export function onZnodeExistsReply(s: ZooKeeperClientState, m: ZnodeExistsReply, ctx: ClientMessageContext): void {
+  if (!acceptPacketInSequence(s, m, ctx)) return;
+  removePendingRequest(s, 'exists', ctx);
   if (s.asked.includes('delete')) return;
   s.target = null;
   if (ctx.when('EL6', m.exists)) {
@@ -140,23 +140,23 @@ export function onExistsReply(s: ClientState, m: ExistsReply, ctx: ClientMessage
     return;
   }
   ctx.rule('EL3');
-  readQueue(s, ctx);
+  readElectionQueue(s, ctx);
 }
 
 /**
  * Reads the queue again when the watched znode is deleted. The deletion alone does not make this
  * candidate the leader.
  */
-export function onNodeDeleted(s: ClientState, m: ZnodePacket, ctx: ClientMessageContext): void {
-  if (!acceptPacket(s, m, ctx) || s.watching !== m.node) return;
+export function onWatchedZnodeDeleted(s: ZooKeeperClientState, m: ZnodePacket, ctx: ClientMessageContext): void {
+  if (!acceptPacketInSequence(s, m, ctx) || s.watching !== m.node) return;
   s.watching = null;
   if (s.asked.includes('delete')) return;
   ctx.rule('EL4');
-  readQueue(s, ctx);
+  readElectionQueue(s, ctx);
 }
 
 /** True if the candidate is connected, has a znode and is not already resigning. */
-function canResign({ link, node, asked }: ClientState): boolean {
+function canResign({ link, node, asked }: ZooKeeperClientState): boolean {
   return link === 'connected' && node !== null && !asked.includes('delete');
 }
 
@@ -164,7 +164,7 @@ function canResign({ link, node, asked }: ClientState): boolean {
  * Handles the user's Resign action: the candidate deletes its znode and rejoins at the back of the
  * queue.
  */
-export function resign(s: ClientState, _args: unknown, ctx: ClientContext): void {
+export function resignFromElection(s: ZooKeeperClientState, _args: unknown, ctx: ClientHandlerContext): void {
   if (s.node === null) return ctx.refuse('nothingHeld');
   if (!canResign(s)) return ctx.refuse(s.link === 'connected' ? 'awaitingReply' : 'noSession');
   ctx.rule('RS1');
@@ -174,13 +174,13 @@ export function resign(s: ClientState, _args: unknown, ctx: ClientContext): void
   sendRequest(s, 'delete', { type: 'Delete', node: s.node }, ctx);
 }
 
-export function onDeleteReply(s: ClientState, m: ZnodePacket, ctx: ClientMessageContext): void {
-  if (!acceptPacket(s, m, ctx)) return;
-  completeRequest(s, 'delete', ctx);
+export function onDeleteZnodeReply(s: ZooKeeperClientState, m: ZnodePacket, ctx: ClientMessageContext): void {
+  if (!acceptPacketInSequence(s, m, ctx)) return;
+  removePendingRequest(s, 'delete', ctx);
   ctx.rule('RS2');
   s.guid = null;
   s.node = null;
   s.czxid = null;
   s.watching = null;
-  volunteer(s, ctx);
+  joinElection(s, ctx);
 }

@@ -14,22 +14,22 @@ import {
   isEnsembleLeader,
   moveSessionToConnection,
   isServingClients,
-  touchSession,
+  extendSessionExpiry,
 } from './sessionTracker';
 import { findZnode } from './dataTree';
 import type {
-  Connect,
+  ConnectRequest,
   ClientConnection,
-  Create,
+  CreateZnodeRequest,
   ZnodePacket,
-  Packet,
-  RevalidateReply,
+  SequencedPacket,
+  RevalidateSessionReply,
   ServerMessageContext,
-  ServerState,
+  ZooKeeperServerState,
 } from './types';
-import { routeWrite, countProposedTransactions } from './writePipeline';
+import { routeWriteToLeader, countProposedTransactions } from './writePipeline';
 
-export function onConnect(s: ServerState, m: Connect, ctx: ServerMessageContext): void {
+export function onClientConnect(s: ZooKeeperServerState, m: ConnectRequest, ctx: ServerMessageContext): void {
   const { from: client } = ctx;
   // Ignore a Connect that the user duplicated in flight, as TCP would. A second session would take
   // over the connection and own its znodes, with no client to keep that session alive.
@@ -43,7 +43,7 @@ export function onConnect(s: ServerState, m: Connect, ctx: ServerMessageContext)
   const fresh = { client, conn, session, upTo: null, ready: false, inAt: 0, outAt: 0 };
   s.conns = [...s.conns, fresh];
   if (ctx.when('CN1', session === null, { session }) || session === null) {
-    routeWrite(s, client, { op: 'open', client, via: ctx.self, conn }, 0, ctx);
+    routeWriteToLeader(s, client, { op: 'open', client, via: ctx.self, conn }, 0, ctx);
     return;
   }
   ctx.rule('CN2');
@@ -56,9 +56,9 @@ export function onConnect(s: ServerState, m: Connect, ctx: ServerMessageContext)
   }
 }
 
-export function onRevalidateReply(
-  s: ServerState,
-  m: RevalidateReply,
+export function onRevalidateSessionReply(
+  s: ZooKeeperServerState,
+  m: RevalidateSessionReply,
   ctx: ServerMessageContext,
 ): void {
   const conn = findConnection(s, m.client);
@@ -71,7 +71,7 @@ export function onRevalidateReply(
  * Drops a crashed client's connection. The session stays open because a client may reconnect with
  * it.
  */
-export function onGone(s: ServerState, _m: object, ctx: ServerMessageContext): void {
+export function onClientCrashed(s: ZooKeeperServerState, _m: object, ctx: ServerMessageContext): void {
   ctx.rule('CX2');
   removeConnection(s, ctx.from);
 }
@@ -81,8 +81,8 @@ export function onGone(s: ServerState, _m: object, ctx: ServerMessageContext): v
  * packet keeps the session alive.
  */
 function acceptPacket(
-  s: ServerState,
-  m: Packet,
+  s: ZooKeeperServerState,
+  m: SequencedPacket,
   ctx: ServerMessageContext,
 ): ClientConnection | null {
   const conn = findConnection(s, ctx.from);
@@ -97,19 +97,19 @@ function acceptPacket(
   }
   const updated = { ...conn, inAt: m.at };
   updateConnection(s, updated);
-  if (isEnsembleLeader(s)) touchSession(s, conn.session, ctx);
+  if (isEnsembleLeader(s)) extendSessionExpiry(s, conn.session, ctx);
   else if (!s.touched.includes(conn.session)) s.touched = [...s.touched, conn.session];
   return updated;
 }
 
-export function onPing(s: ServerState, m: Packet, ctx: ServerMessageContext): void {
+export function onPing(s: ZooKeeperServerState, m: SequencedPacket, ctx: ServerMessageContext): void {
   const conn = acceptPacket(s, m, ctx);
   if (conn === null) return;
   ctx.rule('PG1');
   sendToClient(s, conn, { type: 'PingReply' }, ctx);
 }
 
-export function onGetChildren(s: ServerState, m: Packet, ctx: ServerMessageContext): void {
+export function onGetChildren(s: ZooKeeperServerState, m: SequencedPacket, ctx: ServerMessageContext): void {
   const conn = acceptPacket(s, m, ctx);
   if (conn === null) return;
   ctx.rule('RD1');
@@ -122,7 +122,7 @@ export function onGetChildren(s: ServerState, m: Packet, ctx: ServerMessageConte
   sendToClient(s, conn, { type: 'GetChildrenReply', children }, ctx);
 }
 
-export function onExists(s: ServerState, m: ZnodePacket, ctx: ServerMessageContext): void {
+export function onZnodeExistsRequest(s: ZooKeeperServerState, m: ZnodePacket, ctx: ServerMessageContext): void {
   const conn = acceptPacket(s, m, ctx);
   if (conn === null) return;
   const exists = findZnode(s.tree, m.node) !== undefined;
@@ -133,18 +133,18 @@ export function onExists(s: ServerState, m: ZnodePacket, ctx: ServerMessageConte
   sendToClient(s, conn, { type: 'ExistsReply', node: m.node, exists }, ctx);
 }
 
-export function onCreate(s: ServerState, m: Create, ctx: ServerMessageContext): void {
+export function onCreateZnode(s: ZooKeeperServerState, m: CreateZnodeRequest, ctx: ServerMessageContext): void {
   const conn = acceptPacket(s, m, ctx);
   if (conn === null || conn.session === null) return;
   const { session } = conn;
   const create = { op: 'create', session, guid: m.guid, via: ctx.self, conn: m.conn } as const;
-  routeWrite(s, ctx.from, create, m.at, ctx);
+  routeWriteToLeader(s, ctx.from, create, m.at, ctx);
 }
 
-export function onDelete(s: ServerState, m: ZnodePacket, ctx: ServerMessageContext): void {
+export function onDeleteZnode(s: ZooKeeperServerState, m: ZnodePacket, ctx: ServerMessageContext): void {
   const conn = acceptPacket(s, m, ctx);
   if (conn === null || conn.session === null) return;
   const { session } = conn;
   const deletion = { op: 'delete', session, node: m.node, via: ctx.self, conn: m.conn } as const;
-  routeWrite(s, ctx.from, deletion, m.at, ctx);
+  routeWriteToLeader(s, ctx.from, deletion, m.at, ctx);
 }

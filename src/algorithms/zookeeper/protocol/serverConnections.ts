@@ -1,38 +1,38 @@
 /** A server's table of client connections, and helpers that send on them. */
 import type { NodeId } from '../../../engine/protocol';
 import { hasSession } from './dataTree';
-import type { ClientConnection, ServerContext, ServerState } from './types';
+import type { ClientConnection, ServerHandlerContext, ZooKeeperServerState } from './types';
 
 type PacketBody = { readonly type: string; readonly [field: string]: unknown };
 
 export function findConnection(
-  { conns }: ServerState,
+  { conns }: ZooKeeperServerState,
   client: NodeId,
 ): ClientConnection | undefined {
   return conns.find((one) => one.client === client);
 }
 
 /** True if the client's current connection has this ID. */
-export function hasConnection(s: ServerState, client: NodeId, conn: number): boolean {
+export function hasConnection(s: ZooKeeperServerState, client: NodeId, conn: number): boolean {
   return findConnection(s, client)?.conn === conn;
 }
 
-export function updateConnection(s: ServerState, conn: ClientConnection): void {
+export function updateConnection(s: ZooKeeperServerState, conn: ClientConnection): void {
   s.conns = s.conns.map((other) => (other.client === conn.client ? conn : other));
 }
 
 /** Removes a client's connection and its watches. */
-export function removeConnection(s: ServerState, client: NodeId): void {
+export function removeConnection(s: ZooKeeperServerState, client: NodeId): void {
   s.conns = s.conns.filter((one) => one.client !== client);
   s.watches = s.watches.filter((one) => one.client !== client);
 }
 
 /** Sends a message to a client with the next sequence number. */
 export function sendToClient(
-  s: ServerState,
+  s: ZooKeeperServerState,
   to: ClientConnection,
   message: PacketBody,
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): void {
   const known = findConnection(s, to.client) ?? to;
   const outAt = known.outAt + 1;
@@ -49,7 +49,7 @@ function isReadyToAdmit({ ready, session, upTo }: ClientConnection, zxid: number
  * Admits reconnecting clients once the server has caught up, or notifies them that their session
  * has expired.
  */
-export function admitReconnectedClients(s: ServerState, ctx: ServerContext): void {
+export function admitReconnectedClients(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
   for (const conn of s.conns.filter((one) => isReadyToAdmit(one, s.tree.zxid))) {
     const { client, session } = conn;
     const isKnown = session !== null && hasSession(s.tree, session);
@@ -65,7 +65,7 @@ function sendConnectReply(
   client: NodeId,
   conn: number,
   session: number | null,
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): void {
   const timeout = Math.round(ctx.params.sessionTimeoutUs / 1000);
   ctx.send(client, { type: 'ConnectReply', conn, session, timeout });
@@ -73,11 +73,11 @@ function sendConnectReply(
 
 /** Sends a newly opened session to its client, if the client is still on the same connection. */
 export function confirmNewSession(
-  s: ServerState,
+  s: ZooKeeperServerState,
   session: number,
   client: NodeId,
   conn: number,
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): void {
   const known = findConnection(s, client);
   if (known === undefined || known.conn !== conn || known.session !== null) return;
@@ -88,9 +88,9 @@ export function confirmNewSession(
 
 /** Removes a connection and notifies the client. */
 export function closeConnection(
-  s: ServerState,
+  s: ZooKeeperServerState,
   { client, conn }: ClientConnection,
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): void {
   removeConnection(s, client);
   ctx.send(client, { type: 'Closed', conn });

@@ -5,20 +5,20 @@
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
 import type {
-  ServerContext,
-  ServerState,
+  ServerHandlerContext,
+  ZooKeeperServerState,
   TrackedSession,
-  Transaction,
+  DataTreeTransaction,
   ZooKeeperParams,
 } from './types';
 
 /** True for the ensemble leader or a standalone server. */
-export function isEnsembleLeader({ role }: ServerState): boolean {
+export function isEnsembleLeader({ role }: ZooKeeperServerState): boolean {
   return role === 'serving' || role === 'leading';
 }
 
 /** True if the server accepts client connections. */
-export function isServingClients(s: ServerState): boolean {
+export function isServingClients(s: ZooKeeperServerState): boolean {
   return isEnsembleLeader(s) || s.role === 'following';
 }
 
@@ -36,12 +36,12 @@ export function computeSessionExpiry(
   return bornUs + ticks * tickUs;
 }
 
-function findTrackedSession({ tracked }: ServerState, session: number): TrackedSession | undefined {
+function findTrackedSession({ tracked }: ZooKeeperServerState, session: number): TrackedSession | undefined {
   return tracked.find((one) => one.session === session);
 }
 
 /** Extends a session's expiry time, unless the session is already being closed. */
-export function touchSession(s: ServerState, session: number, ctx: ServerContext): void {
+export function extendSessionExpiry(s: ZooKeeperServerState, session: number, ctx: ServerHandlerContext): void {
   const known = findTrackedSession(s, session);
   if (known === undefined || s.closing.includes(session)) return;
   const expireUs = computeSessionExpiry(ctx.now, s.bornUs, ctx.params);
@@ -49,17 +49,17 @@ export function touchSession(s: ServerState, session: number, ctx: ServerContext
   updateTrackedSession(s, { ...known, expireUs });
 }
 
-function updateTrackedSession(s: ServerState, one: TrackedSession): void {
+function updateTrackedSession(s: ZooKeeperServerState, one: TrackedSession): void {
   s.tracked = s.tracked.map((other) => (other.session === one.session ? one : other));
 }
 
 /** Starts tracking a newly opened session. */
 export function trackSession(
-  s: ServerState,
+  s: ZooKeeperServerState,
   session: number,
   via: NodeId,
   conn: number,
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): void {
   const expireUs = computeSessionExpiry(ctx.now, s.bornUs, ctx.params);
   s.tracked = [...s.tracked, { session, via, conn, expireUs }];
@@ -67,23 +67,23 @@ export function trackSession(
 
 /** Makes this connection the only one that may act for the session. */
 export function moveSessionToConnection(
-  s: ServerState,
+  s: ZooKeeperServerState,
   session: number,
   via: NodeId,
   conn: number,
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): void {
   const known = findTrackedSession(s, session);
   if (known === undefined) return;
   updateTrackedSession(s, { ...known, via, conn });
-  touchSession(s, session, ctx);
+  extendSessionExpiry(s, session, ctx);
 }
 
 /**
  * True if the transaction came from the connection that currently owns its session. Always true for
  * opening or closing a session.
  */
-export function isFromSessionOwner(s: ServerState, txn: Transaction): boolean {
+export function isFromSessionOwner(s: ZooKeeperServerState, txn: DataTreeTransaction): boolean {
   if (txn.op === 'open' || txn.op === 'close') return true;
   const known = findTrackedSession(s, txn.session);
   if (known === undefined || s.closing.includes(txn.session)) return false;
@@ -94,7 +94,7 @@ export function isFromSessionOwner(s: ServerState, txn: Transaction): boolean {
  * Gives every session a full timeout from now, because this server was not tracking their activity
  * before.
  */
-export function resetSessionTimeouts(s: ServerState, ctx: ServerContext): void {
+export function resetSessionTimeouts(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
   s.bornUs = ctx.now;
   s.closing = [];
   s.touched = [];
@@ -105,7 +105,7 @@ export function resetSessionTimeouts(s: ServerState, ctx: ServerContext): void {
 
 /** Returns the sessions that have expired by this server's clock and are not yet being closed. */
 export function findExpiredSessions(
-  { tracked, closing }: ServerState,
+  { tracked, closing }: ZooKeeperServerState,
   nowUs: Micros,
 ): readonly number[] {
   return tracked
@@ -115,7 +115,7 @@ export function findExpiredSessions(
 
 /** Returns the time until the next session expiry check, measured on the server's local clock. */
 export function getTimeUntilNextTick(
-  { bornUs }: ServerState,
+  { bornUs }: ZooKeeperServerState,
   nowUs: Micros,
   { tickUs }: ZooKeeperParams,
 ): Micros {

@@ -1,15 +1,15 @@
 /** Creates and copies the states of servers and candidates. */
-import { EMPTY_TREE } from './dataTree';
-import type { ClientState, ServerState } from './types';
+import { EMPTY_DATA_TREE } from './dataTree';
+import type { ZooKeeperClientState, ZooKeeperServerState } from './types';
 
 /** Returns the state of a server that has applied no transactions. */
-export function createServerState(): ServerState {
+export function createServerState(): ZooKeeperServerState {
   return {
     stable: { tree: null },
     role: 'looking',
     leader: null,
     epoch: 0,
-    tree: EMPTY_TREE,
+    tree: EMPTY_DATA_TREE,
     conns: [],
     watches: [],
     bornUs: 0,
@@ -20,12 +20,12 @@ export function createServerState(): ServerState {
   };
 }
 
-export function copyServerState(s: ServerState): ServerState {
+export function copyServerState(s: ZooKeeperServerState): ZooKeeperServerState {
   return { ...s, stable: { ...s.stable } };
 }
 
 /** Returns the state of a candidate without a session. */
-export function createClientState(): ClientState {
+export function createClientState(): ZooKeeperClientState {
   return {
     stable: {},
     link: 'apart',
@@ -47,6 +47,6 @@ export function createClientState(): ClientState {
   };
 }
 
-export function copyClientState(s: ClientState): ClientState {
+export function copyClientState(s: ZooKeeperClientState): ZooKeeperClientState {
   return { ...s, stable: { ...s.stable } };
 }

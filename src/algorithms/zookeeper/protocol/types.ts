@@ -15,11 +15,11 @@ import type {
   SERVER_TO_CLIENT_MESSAGES,
   CLIENT_TO_SERVER_MESSAGES,
 } from './messages';
-import type { ClientRule, ServerRule } from '../presentation/rules';
+import type { ClientRuleId, ServerRuleId } from '../presentation/rules';
 import type { FleParams } from '../../zookeeper-fle/embedded';
 
 /** An open client session. */
-export interface Session {
+export interface ZooKeeperSessionRecord {
   /** The session ID, which is the zxid of the transaction that opened the session. */
   readonly session: number;
   readonly client: NodeId;
@@ -52,7 +52,7 @@ export interface DataTree {
   readonly zxid: number;
   /** The sequence number of the next znode. */
   readonly counter: number;
-  readonly sessions: readonly Session[];
+  readonly sessions: readonly ZooKeeperSessionRecord[];
   /** The election znodes, sorted by sequence number. */
   readonly nodes: readonly Znode[];
 }
@@ -64,7 +64,7 @@ export interface ReplyRoute {
 }
 
 /** A write, as it is replicated to all servers. */
-export type Transaction =
+export type DataTreeTransaction =
   | ({ readonly op: 'open'; readonly client: NodeId } & ReplyRoute)
   | ({ readonly op: 'create'; readonly session: number; readonly guid: number } & ReplyRoute)
   | ({ readonly op: 'delete'; readonly session: number; readonly node: number } & ReplyRoute)
@@ -95,7 +95,7 @@ export interface ClientConnection {
 }
 
 /** A one-time watch. It is local to one server and is removed with the client's connection. */
-export interface Watch {
+export interface ZnodeWatch {
   readonly node: number;
   readonly client: NodeId;
 }
@@ -123,20 +123,20 @@ export interface ForwardedWrite {
  * A standalone server's on-disk tree. In an ensemble the FLE log holds all data, and `tree` is
  * null.
  */
-export interface ServerStable {
+export interface ServerPersistentState {
   tree: DataTree | null;
 }
 
 /** A server's state, excluding its `fle` layer. Everything outside `stable` is lost in a crash. */
-export interface ServerState extends LayerState {
-  stable: ServerStable;
+export interface ZooKeeperServerState extends LayerState {
+  stable: ServerPersistentState;
   role: ServerRole;
   /** The ensemble leader. This is the server's own ID if it leads or is standalone. */
   leader: NodeId | null;
   epoch: number;
   tree: DataTree;
   conns: readonly ClientConnection[];
-  watches: readonly Watch[];
+  watches: readonly ZnodeWatch[];
   /**
    * The local time at which this server became the ensemble leader. Ticks are counted from this
    * time.
@@ -164,15 +164,15 @@ export type ConnectionStatus = 'apart' | 'connecting' | 'connected';
  * The kind of a request that awaits a reply. `list` reads the queue, and `look` only polls it for
  * the leader.
  */
-export type PendingRequest = 'create' | 'list' | 'look' | 'exists' | 'delete';
+export type PendingRequestKind = 'create' | 'list' | 'look' | 'exists' | 'delete';
 
 /** The znode that was first in the queue when the candidate last read it. */
-export interface QueueHead {
+export interface ElectionQueueHead {
   readonly owner: NodeId;
   readonly czxid: number;
 }
 
-export interface ClientState extends LayerState {
+export interface ZooKeeperClientState extends LayerState {
   stable: object;
   link: ConnectionStatus;
   /** The index of the current server in the server list. `server` is its ID. */
@@ -184,7 +184,7 @@ export interface ClientState extends LayerState {
   /** The local time of the last message from a server. */
   heardUs: Micros;
   session: number | null;
-  asked: readonly PendingRequest[];
+  asked: readonly PendingRequestKind[];
   /** The GUID that identifies this candidate's znode, or null if it has not requested one. */
   guid: number | null;
   /** The sequence number of this candidate's znode, or null if it knows of none. */
@@ -192,7 +192,7 @@ export interface ClientState extends LayerState {
   czxid: number | null;
   /** True while this candidate acts as leader. */
   leads: boolean;
-  first: QueueHead | null;
+  first: ElectionQueueHead | null;
   /**
    * `target` is the znode on which a watch has been requested, and `watching` the znode on which
    * one is set.
@@ -206,28 +206,28 @@ export type ServerToClientMessages = MessagesOf<typeof SERVER_TO_CLIENT_MESSAGES
 export type ServerMessages = ClientToServerMessages & MessagesOf<typeof SERVER_TO_SERVER_MESSAGES>;
 
 /** A packet with only a connection ID and a sequence number. */
-export type Packet = ClientToServerMessages['Ping'];
-export type Connect = ClientToServerMessages['Connect'];
-export type Create = ClientToServerMessages['Create'];
+export type SequencedPacket = ClientToServerMessages['Ping'];
+export type ConnectRequest = ClientToServerMessages['Connect'];
+export type CreateZnodeRequest = ClientToServerMessages['Create'];
 /** A packet that identifies a znode by its sequence number. */
 export type ZnodePacket = ClientToServerMessages['Exists'];
 export type ConnectReply = ServerToClientMessages['ConnectReply'];
-export type Closed = ServerToClientMessages['Closed'];
-export type CreateReply = ServerToClientMessages['CreateReply'];
+export type ConnectionClosedMessage = ServerToClientMessages['Closed'];
+export type CreateZnodeReply = ServerToClientMessages['CreateReply'];
 export type GetChildrenReply = ServerToClientMessages['GetChildrenReply'];
-export type ExistsReply = ServerToClientMessages['ExistsReply'];
+export type ZnodeExistsReply = ServerToClientMessages['ExistsReply'];
 /** A znode as listed in GetChildrenReply. */
 export type ListedZnode = GetChildrenReply['children'][number];
 export type ForwardedRequest = ServerMessages['Request'];
-export type Revalidate = ServerMessages['Revalidate'];
-export type RevalidateReply = ServerMessages['RevalidateReply'];
-export type Touch = ServerMessages['Touch'];
+export type RevalidateSessionRequest = ServerMessages['Revalidate'];
+export type RevalidateSessionReply = ServerMessages['RevalidateReply'];
+export type ActiveSessionsReport = ServerMessages['Touch'];
 
 /** All message types, for use by the property checkers. */
 export type ZooKeeperMessages = ServerMessages & ServerToClientMessages;
 
-export type ServerTimer = 'tick' | 'touch';
-export type ClientTimer = 'connectWait' | 'reconnect' | 'silence' | 'expiry' | 'reply' | 'idle';
+export type ServerTimerName = 'tick' | 'touch';
+export type ClientTimerName = 'connectWait' | 'reconnect' | 'silence' | 'expiry' | 'reply' | 'idle';
 
 /**
  * Resolved parameters, including those of the embedded FLE layer. Durations are in microseconds on
@@ -261,18 +261,18 @@ export interface ZooKeeperParams extends FleParams {
 }
 
 type SentByServers = ServerMessages & ServerToClientMessages;
-export type ServerContext = Context<SentByServers, ServerTimer, ZooKeeperParams, ServerRule>;
+export type ServerHandlerContext = Context<SentByServers, ServerTimerName, ZooKeeperParams, ServerRuleId>;
 export type ServerMessageContext = MessageContext<
   SentByServers,
-  ServerTimer,
+  ServerTimerName,
   ZooKeeperParams,
-  ServerRule
+  ServerRuleId
 >;
 type SentByClients = ClientToServerMessages & ServerToClientMessages;
-export type ClientContext = Context<SentByClients, ClientTimer, ZooKeeperParams, ClientRule>;
+export type ClientHandlerContext = Context<SentByClients, ClientTimerName, ZooKeeperParams, ClientRuleId>;
 export type ClientMessageContext = MessageContext<
   SentByClients,
-  ClientTimer,
+  ClientTimerName,
   ZooKeeperParams,
-  ClientRule
+  ClientRuleId
 >;

@@ -15,32 +15,32 @@ import { applyTransaction, getDeletedZnodes } from './dataTree';
 import type {
   Znode,
   ForwardedRequest,
-  ServerContext,
-  ServerState,
+  ServerHandlerContext,
+  ZooKeeperServerState,
   DataTree,
-  Transaction,
+  DataTreeTransaction,
 } from './types';
 
 /** True if this is the only server, which commits by writing to its own disk. */
-export function isStandalone({ all }: ServerContext): boolean {
+export function isStandaloneServer({ all }: ServerHandlerContext): boolean {
   return all.length === 1;
 }
 
 /** Counts all transactions proposed so far, including those that are not committed yet. */
-export function countProposedTransactions(s: ServerState, ctx: ServerContext): number {
-  return isStandalone(ctx) ? s.tree.zxid : Number(ctx.down({ call: 'size' }));
+export function countProposedTransactions(s: ZooKeeperServerState, ctx: ServerHandlerContext): number {
+  return isStandaloneServer(ctx) ? s.tree.zxid : Number(ctx.down({ call: 'size' }));
 }
 
 /**
  * Accepts a client's write on the ensemble leader, or forwards it from a follower. `at` is the
  * client's packet number.
  */
-export function routeWrite(
-  s: ServerState,
+export function routeWriteToLeader(
+  s: ZooKeeperServerState,
   client: NodeId,
-  txn: Exclude<Transaction, { op: 'close' }>,
+  txn: Exclude<DataTreeTransaction, { op: 'close' }>,
   at: number,
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): void {
   if (isEnsembleLeader(s)) {
     acceptWrite(s, txn, ctx);
@@ -66,7 +66,7 @@ export function routeWrite(
  * Converts a request forwarded by the server `via` to a transaction. Returns null if the request is
  * malformed.
  */
-export function parseForwardedWrite(m: ForwardedRequest, via: NodeId): Transaction | null {
+export function parseForwardedWrite(m: ForwardedRequest, via: NodeId): DataTreeTransaction | null {
   const { op, client, conn, session, number } = m;
   if (op === 'open') return { op, client, via, conn };
   if (session === null || number === null) return null;
@@ -75,7 +75,7 @@ export function parseForwardedWrite(m: ForwardedRequest, via: NodeId): Transacti
 }
 
 /** On the ensemble leader, submits the write unless its connection no longer owns the session. */
-export function acceptWrite(s: ServerState, txn: Transaction, ctx: ServerContext): void {
+export function acceptWrite(s: ZooKeeperServerState, txn: DataTreeTransaction, ctx: ServerHandlerContext): void {
   if (ctx.when('WR3', !isFromSessionOwner(s, txn))) return;
   submitTransactions(s, [txn], ctx);
 }
@@ -85,12 +85,12 @@ export function acceptWrite(s: ServerState, txn: Transaction, ctx: ServerContext
  * directly.
  */
 export function submitTransactions(
-  s: ServerState,
-  txns: readonly Transaction[],
-  ctx: ServerContext,
+  s: ZooKeeperServerState,
+  txns: readonly DataTreeTransaction[],
+  ctx: ServerHandlerContext,
 ): void {
   ctx.rule('WR2');
-  if (!isStandalone(ctx)) {
+  if (!isStandaloneServer(ctx)) {
     ctx.down({ call: 'propose', commands: txns.map((txn) => JSON.stringify(txn)) });
     return;
   }
@@ -104,9 +104,9 @@ export function submitTransactions(
  * connections.
  */
 export function applyCommittedTransactions(
-  s: ServerState,
-  txns: readonly Transaction[],
-  ctx: ServerContext,
+  s: ZooKeeperServerState,
+  txns: readonly DataTreeTransaction[],
+  ctx: ServerHandlerContext,
 ): void {
   ctx.rule('TX1');
   for (const txn of txns) {
@@ -123,10 +123,10 @@ export function applyCommittedTransactions(
  * server.
  */
 function completeTransaction(
-  s: ServerState,
-  txn: Transaction,
+  s: ZooKeeperServerState,
+  txn: DataTreeTransaction,
   before: DataTree,
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): void {
   if (txn.op === 'close') {
     s.tracked = s.tracked.filter(({ session }) => session !== txn.session);
@@ -154,7 +154,7 @@ function completeTransaction(
 }
 
 /** Notifies every watcher of a deleted znode and removes the watches. */
-function fireWatches(s: ServerState, { node }: Znode, ctx: ServerContext): void {
+function fireWatches(s: ZooKeeperServerState, { node }: Znode, ctx: ServerHandlerContext): void {
   const fired = s.watches.filter((watch) => watch.node === node);
   if (!ctx.when('NT1', fired.length > 0, { gone: node })) return;
   s.watches = s.watches.filter((watch) => watch.node !== node);

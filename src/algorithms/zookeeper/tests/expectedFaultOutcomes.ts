@@ -2,7 +2,7 @@
  * The outcomes that theory predicts for the ZooKeeper recipe under each fault, with reasons for
  * results that differ.
  */
-import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // Candidates are only clients of the service, so crashed candidates do not affect any quorum.
@@ -11,7 +11,7 @@ export const expected: readonly ExpectedFaultResults[] = [
   ['zookeeper', 'H, H, H, H, V, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 
-export const reasons: readonly DeviationReason[] = [
+export const reasons: readonly UnexpectedResultExplanation[] = [
   {
     columns: 'zookeeper',
     row: 'drift-beyond',

@@ -3,7 +3,7 @@
  * views of a session.
  */
 import { describe, expect, it } from 'vitest';
-import type { Decoration } from '../../../engine/protocol';
+import type { NodeDecoration } from '../../../engine/protocol';
 import { presentation } from '../presentation/visuals';
 import { startScenarioRun } from './runScenario';
 import type { ZooKeeperTestRun } from './runScenario';
@@ -26,7 +26,7 @@ function startRun(replicas: number, variant = 'successor'): ZooKeeperTestRun {
 function getDecorations(
   { kernel: { view } }: ZooKeeperTestRun,
   node: string,
-): readonly Decoration[] {
+): readonly NodeDecoration[] {
   return presentation.decorations(view.node(node).state, view, node);
 }
 

@@ -1,7 +1,7 @@
 /** Published results and test cases for the ZooKeeper recipe. */
-import type { Oracle } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allOracles';
 
-export const publishedResults: readonly Oracle[] = [
+export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-L5', what: 'ZooKeeper limits session timeouts to between 2 and 20 ticks' },
   { id: 'O-L6', what: 'the time at which a ZooKeeper session expires' },
   {

@@ -3,15 +3,15 @@ import type { Algorithm, NodeId } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as zookeeper } from '../index';
-import type { ClientState, ServerState } from '../protocol/types';
+import type { ZooKeeperClientState, ZooKeeperServerState } from '../protocol/types';
 
 export class ZooKeeperTestRun extends ServiceTestRun {
-  server(node: NodeId): ServerState {
-    return this.view.node(node).state as ServerState;
+  server(node: NodeId): ZooKeeperServerState {
+    return this.view.node(node).state as ZooKeeperServerState;
   }
 
-  client(node: NodeId): ClientState {
-    return this.view.node(node).state as ClientState;
+  client(node: NodeId): ZooKeeperClientState {
+    return this.view.node(node).state as ZooKeeperClientState;
   }
 }
 

@@ -59,6 +59,6 @@ describe('a Connect that is manually duplicated in flight', () => {
     expect(run.applied('CN1')).toHaveLength(1);
     expect(tree.sessions).toHaveLength(1);
     expect(tree.nodes.map(({ session }) => session)).toEqual([run.client('n1').session]);
-    expect(run.seated()).toHaveLength(1);
+    expect(run.establishedLeaders()).toHaveLength(1);
   });
 });

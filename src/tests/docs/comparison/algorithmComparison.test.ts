@@ -7,10 +7,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
 import type { Algorithm } from '../../../engine/protocol';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import type { CompareJob, Comparison } from '../../../lab/clusterComparison';
+import type { ClusterComparisonJob, ClusterComparisonReport } from '../../../lab/clusterComparison';
 import {
   runComparisonBatch,
-  runComparison,
+  runClusterComparison,
   applySharedFaults,
 } from '../../../lab/clusterComparison';
 import { COMPARED_CLUSTERS, COMPARED_FAULTS, createComparedScenarios } from './comparedScenarios';
@@ -33,16 +33,16 @@ const algorithms = await Promise.all(
 );
 
 /** Equivalent to running `sim compare --vary` on these scenarios. */
-function runFaultComparison(fault: ComparedFault, atMs: number, runs: number): Promise<Comparison> {
+function runFaultComparison(fault: ComparedFault, atMs: number, runs: number): Promise<ClusterComparisonReport> {
   const scenarios = applySharedFaults(createComparedScenarios(fault, atMs), algorithms, true);
-  return runComparison({ scenarios, firstSeed: 1, runs }, <T>(_: string, jobs: readonly object[]) =>
-    Promise.resolve(jobs.map((job) => runComparisonBatch(job as CompareJob, algorithms) as T)),
+  return runClusterComparison({ scenarios, firstSeed: 1, runs }, <T>(_: string, jobs: readonly object[]) =>
+    Promise.resolve(jobs.map((job) => runComparisonBatch(job as ClusterComparisonJob, algorithms) as T)),
   );
 }
 
 beforeAll(async () => {
   if (process.env['UPDATE_COMPARED'] !== '1') return;
-  const all: Comparison[] = [];
+  const all: ClusterComparisonReport[] = [];
   for (const fault of COMPARED_FAULTS) all.push(await runFaultComparison(fault, 1000, RUNS));
   const page = readFileSync(PAGE, 'utf8');
   writeFileSync(

@@ -1,5 +1,5 @@
 /** Renders comparison results as the table and the chart in docs/experiments.md. */
-import type { ClusterReport, Comparison } from '../../../lab/clusterComparison';
+import type { ClusterReport, ClusterComparisonReport } from '../../../lab/clusterComparison';
 import type { MetricDistribution } from '../../../lab/statistics';
 import { computeDistribution } from '../../../lab/statistics';
 import { COMPARED_CLUSTERS, COMPARED_FAULTS } from './comparedScenarios';
@@ -46,7 +46,7 @@ function formatCell({ of, unit }: ComparisonMetric, cluster: ClusterReport): str
 }
 
 /** One row per fault and metric, and one column per cluster. */
-export function formatComparisonTable(comparisons: readonly Comparison[]): string {
+export function formatComparisonTable(comparisons: readonly ClusterComparisonReport[]): string {
   const head = [
     'Fault',
     'Median (5th–95th percentile)',
@@ -90,7 +90,7 @@ const text = (x: number, y: number, anchor: string, label: string): string =>
 function drawPanel(
   metric: ComparisonMetric,
   left: number,
-  comparisons: readonly Comparison[],
+  comparisons: readonly ClusterComparisonReport[],
 ): string[] {
   const isEndless = (cluster: ClusterReport): boolean => metric.of(cluster).p50 === null;
   const shown = comparisons.flatMap(({ clusters }) => clusters.filter((one) => !isEndless(one)));
@@ -117,7 +117,7 @@ function drawPanel(
 }
 
 /** Draws the table's time metrics side by side. */
-export function renderComparisonChart(comparisons: readonly Comparison[]): string {
+export function renderComparisonChart(comparisons: readonly ClusterComparisonReport[]): string {
   const names = COMPARED_CLUSTERS.flatMap(({ name }, index) => [
     `<rect x="${NAMES + 110 * index}" y="10" width="12" height="12" fill="${COLORS[index]}"/>`,
     text(NAMES + 110 * index + 18, 21, 'start', name),

@@ -5,10 +5,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
 import { loadScenarioDocument } from '../../../scenario/loadScenario';
-import type { LabJob } from '../../../lab/batch';
-import { LAB_JOB_HANDLERS } from '../../../lab/jobHandlers';
-import { runLab } from '../../../lab/runLab';
-import { withSweepValue } from '../../../lab/sweep';
+import type { BatchRunJob } from '../../../lab/batch';
+import { BATCH_JOB_HANDLERS } from '../../../lab/jobHandlers';
+import { runBatchExperiment } from '../../../lab/runLab';
+import { applySweepValueToScenario } from '../../../lab/sweep';
 import { READ_MODES, createBottleneckScenario } from './bottleneckScenario';
 import type { ReadMode } from './bottleneckScenario';
 import { renderResponseTimeChart } from './responseTimeChart';
@@ -27,15 +27,15 @@ async function measureMeanWait(
   runs: number,
 ): Promise<ResponseTimePoint> {
   const loaded = await loadScenarioDocument(
-    withSweepValue(createBottleneckScenario(readMode), 'workload.clients', users),
+    applySweepValueToScenario(createBottleneckScenario(readMode), 'workload.clients', users),
     'link',
   );
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const { scenario } = loaded.value;
-  const { report } = await runLab(
+  const { report } = await runBatchExperiment(
     { scenario, election: 'last', firstSeed: 1, runs },
     <T>(_: string, jobs: readonly object[]) =>
-      Promise.all(jobs.map((job) => LAB_JOB_HANDLERS.lab(job as LabJob) as Promise<T>)),
+      Promise.all(jobs.map((job) => BATCH_JOB_HANDLERS.lab(job as BatchRunJob) as Promise<T>)),
   );
   return { users, ms: Math.round(report.measures.workload?.['waitMs']?.mean ?? NaN) };
 }

@@ -8,9 +8,9 @@ import { ascending, bisectRight, max, quantileSorted } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../../algorithms/raft/index';
 import type { Scenario } from '../../../scenario/types';
-import { runBatch } from '../../../lab/batch';
+import { runScenarioBatch } from '../../../lab/batch';
 import { series } from './measured.json';
-import { drawPlot } from './plot';
+import { drawFailoverTimePlot } from './plot';
 
 const PAGE = join(import.meta.dirname, '../../../../docs/etcd-failover.md');
 const SEEDS = 1500;
@@ -20,7 +20,7 @@ const documented = JSON.parse(/```json\n([^`]*)```/.exec(page)?.[1] ?? '') as Sc
 
 function simulate(nodes: number, params: Scenario['params'], runs = SEEDS): number[] {
   const scenario = { ...documented, nodes, params: { ...documented.params, ...params } };
-  const { rows } = runBatch({ scenario, firstSeed: 1, runs, election: 'fault' }, raft);
+  const { rows } = runScenarioBatch({ scenario, firstSeed: 1, runs, election: 'fault' }, raft);
   return rows.map(({ electedMs }) => electedMs ?? Infinity).sort(ascending);
 }
 
@@ -70,5 +70,5 @@ it('matches the table and plot in the docs', async () => {
     return `| ${cells.join(' | ')} |\n`;
   });
   await expect(page.replace(/(?<=---\|\n)(\|.*\n)*/, rows.join(''))).toMatchFileSnapshot(PAGE);
-  await expect(drawPlot(clusters)).toMatchFileSnapshot(PAGE.replace(/md$/, 'svg'));
+  await expect(drawFailoverTimePlot(clusters)).toMatchFileSnapshot(PAGE.replace(/md$/, 'svg'));
 });

@@ -1,7 +1,7 @@
 /** The plot in docs/etcd-failover.md: measured and simulated cumulative distributions, one panel per cluster. */
 import { line, curveStepAfter, scaleLinear } from 'd3';
 
-export interface Panel {
+export interface FailoverPlotPanel {
   readonly title: string;
   /** Failover times in ms, ascending. */
   readonly measured: readonly number[];
@@ -24,7 +24,7 @@ const y = scaleLinear([0, 1], [TOP + HEIGHT, TOP]);
 const drawText = (x: number, top: number, text: string, anchor = 'middle'): string =>
   `<text x="${x}" y="${top}" text-anchor="${anchor}">${text}</text>`;
 
-function drawPanel(panel: Panel, left: number): string[] {
+function drawPanel(panel: FailoverPlotPanel, left: number): string[] {
   const x = scaleLinear([MIN_MS, MAX_MS], [left, left + WIDTH]);
   const trace = line().curve(curveStepAfter).digits(1);
   const curves = CURVES.map(({ key, style }) => {
@@ -45,7 +45,7 @@ function drawPanel(panel: Panel, left: number): string[] {
   ];
 }
 
-export function drawPlot(panels: readonly Panel[]): string {
+export function drawFailoverTimePlot(panels: readonly FailoverPlotPanel[]): string {
   const [width, height] = [LEFT + panels.length * (WIDTH + GAP) - GAP + 20, TOP + HEIGHT + 52];
   const legend = CURVES.flatMap(({ label, style }, index) => [
     `<path d="M${LEFT + 130 * index} 16h30" ${style}/>`,

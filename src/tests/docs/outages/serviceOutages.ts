@@ -4,7 +4,7 @@
  */
 import type { Algorithm } from '../../../engine/protocol';
 import type { Command, CommandAction, Scenario } from '../../../scenario/types';
-import { runBatch } from '../../../lab/batch';
+import { runScenarioBatch } from '../../../lab/batch';
 
 /** A service with its default settings. */
 export interface CoordinationService {
@@ -114,7 +114,7 @@ export function measureOutageImpact(
   runs: number,
 ): OutageImpact {
   const job = { scenario, firstSeed: 1, runs, election: 'first' } as const;
-  const { rows } = runBatch(job, algorithm);
+  const { rows } = runScenarioBatch(job, algorithm);
   return {
     leaderlessMs: Math.max(
       ...rows.map(({ leaderlessMs, downtimeMs }) => leaderlessMs - (downtimeMs ?? 0)),

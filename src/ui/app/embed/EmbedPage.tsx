@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Problem } from '../../../scenario/types';
 import { AppContext, useApp, useSessionTick } from '../../state/context/app';
-import { Announcer } from '../../components/Announcer';
+import { ScreenReaderAnnouncer } from '../../components/Announcer';
 import { useCaption, useHighlightCaptionNodes } from '../../features/caption/useCaption';
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { Button } from '../../components/Button';
@@ -85,7 +85,7 @@ function ReadOnlyStage(): ReactNode {
       <div className="stage-frame">
         <svg ref={svg} aria-hidden="true" />
       </div>
-      <StageLegend told={stage.told} words={stage.words} />
+      <StageLegend sceneStore={stage.sceneStore} words={stage.words} />
     </div>
   );
 }
@@ -106,7 +106,7 @@ function EmbedCaption(): ReactNode {
         )}
         <GlossaryText key={text} text={text} />
       </p>
-      <Announcer text={aloud ? text : null} playing={playing} />
+      <ScreenReaderAnnouncer text={aloud ? text : null} playing={playing} />
       <GlossaryCardHost />
     </div>
   );

@@ -2,10 +2,10 @@
  * Keyboard shortcuts for the embedded view, limited to playback. Keys that the focused element
  * handles are ignored.
  */
-import type { Controls } from '../../state/player/controls';
+import type { RunControls } from '../../state/player/controls';
 
 type PlaybackAction = keyof Pick<
-  Controls,
+  RunControls,
   'toggle' | 'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'toStart' | 'toEnd'
 >;
 
@@ -19,7 +19,7 @@ const KEYS: { readonly [key: string]: PlaybackAction } = {
   End: 'toEnd',
 };
 
-export function bindEmbedShortcuts(controls: Controls): void {
+export function bindEmbedShortcuts(controls: RunControls): void {
   window.addEventListener('keydown', (event) => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const action = KEYS[event.shiftKey ? `Shift+${event.key}` : event.key];

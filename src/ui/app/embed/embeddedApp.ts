@@ -5,24 +5,24 @@
 import { algorithmRegistry } from '../../../algorithms/registry';
 import type { Micros } from '../../../engine/protocol';
 import type { EmbedOptions } from '../../../scenario/embedLink';
-import { encodeLink } from '../../../scenario/shareLink';
+import { encodeShareLink } from '../../../scenario/shareLink';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
-import type { LinkedRun } from '../../../scenario/types';
+import type { RunInShareLink } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
-import type { App, ModeHandlers } from '../../state/context/app';
+import type { App, AppModeHandlers } from '../../state/context/app';
 import { createBrowserFrameScheduler, createFrameLoop } from '../../lib/frameLoop';
-import type { RunAccess } from '../../state/context/runAccess';
+import type { RunOpenSaveApi } from '../../state/context/runAccess';
 import type { UrlSync } from '../../state/player/urlSync';
-import type { Controls } from '../../state/player/controls';
-import { createControls } from '../../state/player/controls';
+import type { RunControls } from '../../state/player/controls';
+import { createRunControls } from '../../state/player/controls';
 import { isAtRunEnd } from '../../state/player/runEnd';
-import type { Player } from '../../state/player/player';
-import { createPlayer } from '../../state/player/player';
+import type { PlaybackDriver } from '../../state/player/player';
+import { createPlaybackDriver } from '../../state/player/player';
 import { createGestureState } from '../../state/context/gestureState';
 import type { RunStores } from '../../state/stores/stores';
 import { createRunStores } from '../../state/stores/stores';
-import { applyViewHints } from '../../state/stores/viewHints';
+import { applyScenarioViewSettings } from '../../state/stores/viewHints';
 
 export interface EmbeddedApp {
   readonly app: App;
@@ -49,7 +49,7 @@ const throwUnsupported = (): never => {
   throw new Error('An embedded view cannot open a different run.');
 };
 
-const DISABLED_RUN_ACCESS: RunAccess = {
+const DISABLED_RUN_ACCESS: RunOpenSaveApi = {
   openStart: throwUnsupported,
   openScenario: throwUnsupported,
   openAtPosition: throwUnsupported,
@@ -65,7 +65,7 @@ const DISABLED_RUN_ACCESS: RunAccess = {
   saveFile: throwUnsupported,
 };
 
-const DISABLED_MODES: ModeHandlers = {
+const DISABLED_MODES: AppModeHandlers = {
   resumeLesson: throwUnsupported,
   openLessonEditor: throwUnsupported,
   togglePresentation: throwUnsupported,
@@ -92,14 +92,14 @@ export function createEmbeddedApp(
   const session = createSession(scenario, algorithm, at?.event ?? scenario.view?.at);
   const stores = createRunStores();
   const frames = createFrameLoop(createBrowserFrameScheduler());
-  applyViewHints(stores, scenario.view);
-  const player = createPlayer({
+  applyScenarioViewSettings(stores, scenario.view);
+  const player = createPlaybackDriver({
     session,
     stores,
     frames,
     onSettled: () => controls.changed('moved'),
   });
-  const baseControls = createControls({
+  const baseControls = createRunControls({
     session,
     stores,
     frames,
@@ -123,7 +123,7 @@ export function createEmbeddedApp(
   }
   const comparedRuns = loaded.beside?.map(toLinkedRun);
   const link = (): string => {
-    const made = encodeLink({ ...session.toLink(), ...(comparedRuns && { beside: comparedRuns }) });
+    const made = encodeShareLink({ ...session.toLink(), ...(comparedRuns && { beside: comparedRuns }) });
     return made.ok ? made.value : fragment;
   };
   const app: App = {
@@ -139,7 +139,7 @@ export function createEmbeddedApp(
   return { app, link };
 }
 
-function toLinkedRun(loaded: LoadedScenario): LinkedRun {
+function toLinkedRun(loaded: LoadedScenario): RunInShareLink {
   const { made } = loaded;
   const { scenario, at } = loaded.saved ?? loaded;
   if (made === null) throw new Error('the share link is missing its version information');
@@ -148,10 +148,10 @@ function toLinkedRun(loaded: LoadedScenario): LinkedRun {
 
 /** Makes the end of the range act as the end of the run. Pressing Play there restarts the range. */
 function limitControlsToRange(
-  controls: Controls,
+  controls: RunControls,
   { session, stores }: Pick<App, 'session' | 'stores'>,
   { fromUs, toUs }: PlaybackRange,
-): Controls {
+): RunControls {
   const play = (): void => {
     if (isAtRunEnd(session) || session.playhead.us >= toUs) session.seekUs(fromUs);
     controls.play();
@@ -178,7 +178,7 @@ function showRangeAsLoop({ time }: RunStores, { fromUs, toUs }: PlaybackRange): 
 }
 
 interface PlaybackContext extends Pick<App, 'session' | 'stores' | 'frames' | 'controls'> {
-  readonly player: Player;
+  readonly player: PlaybackDriver;
 }
 
 /**

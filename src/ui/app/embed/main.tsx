@@ -27,7 +27,7 @@ import type { Theme } from '../../state/stores/pageStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { applyTheme } from '../../state/persistence/theme';
 import { embedTexts } from '../../../i18n/en/embed';
-import { pageTexts } from '../../../i18n/en/page';
+import { initialPageTexts } from '../../../i18n/en/page';
 import { stageTexts } from '../../../i18n/en/stage';
 import { initTranslations } from '../../../i18n/translations';
 import '../enableHighlights';
@@ -48,7 +48,7 @@ async function loadContent(fragment: string): Promise<ReactNode> {
   );
   const parsed = parseEmbedLink(fragment);
   if (!parsed.ok) return renderError(parsed.problems);
-  const { link, look: options } = parsed.value;
+  const { link, options } = parsed.value;
   pageStore.setState({ theme: THEMES[options.theme] });
   const loaded = await loadScenarioLink(link);
   if (!loaded.ok) return renderError(loaded.problems);
@@ -67,7 +67,7 @@ async function loadContent(fragment: string): Promise<ReactNode> {
 }
 
 async function boot(): Promise<void> {
-  initTranslations({ ...pageTexts, ...stageTexts, ...embedTexts }, narrationTexts);
+  initTranslations({ ...initialPageTexts, ...stageTexts, ...embedTexts }, narrationTexts);
   pageStore.setState({ isEmbedded: true });
   applyTheme();
   const root = document.getElementById('root');

@@ -9,16 +9,16 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { PopoverAnchor } from '../../../scene/popoverPlacement';
 import {
-  createLinkAnchor,
-  createNodeAnchor,
-  createPointAnchor,
+  createLinkPopoverAnchor,
+  createNodePopoverAnchor,
+  createPointPopoverAnchor,
 } from '../../../scene/popoverPlacement';
-import type { Point, Scene } from '../../../scene/types';
+import type { Point, StageScene } from '../../../scene/types';
 import type { ActionTarget } from '../../state/stores/actionMenuStore';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { LinkStatus } from './LinkStatus';
-import type { ActionChoice } from '../../state/actions/action';
+import { NetworkLinkStatus } from './LinkStatus';
+import type { MenuActionChoice } from '../../state/actions/action';
 import { getActionIcon, getAvailableActions } from '../../state/actions/clusterActions';
 import { runMenuChoice } from '../../state/actions/runMenuChoice';
 import { ActionMenuItems, ActionMenuTitle } from './menuItems';
@@ -28,22 +28,22 @@ import { useActionLabels } from './useActionLabels';
 import './actions.css';
 
 export interface ActionMenuProps {
-  readonly scene: () => Scene | null;
+  readonly scene: () => StageScene | null;
   /** Available width: the stage minus any open panel. */
   readonly width: number;
   /** Closes the menu and restores the previous focus. */
   readonly onClose: () => void;
 }
 
-function getAnchor(scene: Scene, subject: ActionTarget, at: Point | null): PopoverAnchor {
+function getAnchor(scene: StageScene, subject: ActionTarget, at: Point | null): PopoverAnchor {
   switch (subject.of) {
     case 'node':
-      return createNodeAnchor(scene, subject.node);
+      return createNodePopoverAnchor(scene, subject.node);
     case 'link':
-      return createLinkAnchor(scene, subject.from, subject.to, at);
+      return createLinkPopoverAnchor(scene, subject.from, subject.to, at);
     case 'message':
     case 'network':
-      return createPointAnchor(at ?? scene.table);
+      return createPointPopoverAnchor(at ?? scene.table);
   }
 }
 
@@ -74,7 +74,7 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
     ...rendered,
     canScroll: true,
     getAnchor: (now) =>
-      subject === null ? createPointAnchor(now.table) : getAnchor(now, subject, at),
+      subject === null ? createPointPopoverAnchor(now.table) : getAnchor(now, subject, at),
   });
 
   if (subject === null) return null;
@@ -103,7 +103,7 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
     event.preventDefault();
     event.stopPropagation();
   };
-  const choose = (choice: ActionChoice): void => {
+  const choose = (choice: MenuActionChoice): void => {
     if (!('opens' in choice)) onClose();
     runMenuChoice(app, choice, usedKeyboard.current);
   };
@@ -115,7 +115,7 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
   return (
     <div ref={box} className="act-menu" onKeyDownCapture={onKeyDown} data-scrolls>
       {icons.length === 0 && <ActionMenuTitle text={title} onBack={open === null ? null : back} />}
-      {subject.of === 'link' && open === null && <LinkStatus link={subject} />}
+      {subject.of === 'link' && open === null && <NetworkLinkStatus link={subject} />}
       <Menu key={`${subjectKey} ${act}`} label={title} onLayout={onLayout}>
         <ActionMenuItems
           title={title}

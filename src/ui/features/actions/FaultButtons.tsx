@@ -8,8 +8,8 @@ import { Button } from '../../components/Button';
 import { getActionShortcut, getPageAction } from '../../state/actions/pageActions';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { canHealNetwork, getQuickAction } from '../../state/player/quickActions';
-import { notify } from '../../state/stores/noticeStore';
-import { selectTool } from '../../state/stores/toolStore';
+import { showNotice } from '../../state/stores/noticeStore';
+import { selectPointerTool } from '../../state/stores/toolStore';
 import { chooseMinority } from './leaderPartition';
 
 /** `offersRestart` is false while the suggestion next to these buttons offers the same. */
@@ -57,7 +57,7 @@ function PartitionButton(): ReactNode {
   const { session, controls, stores } = useApp();
   const isDrawing = useStore(stores.tool, ({ tool }) => tool === 'knife');
   if (isDrawing) {
-    const stopDrawing = (): void => selectTool(stores.tool, 'hand');
+    const stopDrawing = (): void => selectPointerTool(stores.tool, 'hand');
     return <FaultButton label={t('faults.stopDrawing')} icon={X} onPress={stopDrawing} />;
   }
   const { groups, ids } = session.world;
@@ -92,7 +92,7 @@ function FaultButton({ reasonKey = null, ...button }: FaultButtonProps): ReactNo
       iconSize={18}
       {...(reasonKey !== null && {
         disabledReason: t(reasonKey),
-        onDisabledPress: () => notify({ key: reasonKey, values: {}, tone: 'done', way: null }),
+        onDisabledPress: () => showNotice({ key: reasonKey, values: {}, tone: 'done', way: null }),
       })}
       {...button}
     >

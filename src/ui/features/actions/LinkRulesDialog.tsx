@@ -13,8 +13,8 @@ import { useApp } from '../../state/context/app';
 import { Button } from '../../components/Button';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
 import type { LinkSettingsTarget } from '../../state/actions/networkActions';
-import type { LinkRulesFields } from './linkRulesForm';
-import { getChangedLinkRules, linkRulesToFields } from './linkRulesForm';
+import type { LinkSettingsFormFields } from './linkRulesForm';
+import { getChangedLinkSettings, linkSettingsToFormFields } from './linkRulesForm';
 import './actions.css';
 
 /** A scope is `all`, `n1>n2` for one direction, or `n1-n2` for both. */
@@ -29,7 +29,7 @@ function getEndpoints(scope: string, ids: readonly NodeId[]): readonly [NodeId, 
   return [from, to];
 }
 
-export function LinkRulesDialog(): ReactNode {
+export function NetworkLinkSettingsDialog(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const rulesOf = useStore(stores.acts, (state) => state.rulesOf);
@@ -73,9 +73,9 @@ interface FormProps {
 function LinkRulesForm({ scope, from, to }: FormProps): ReactNode {
   const { t } = useTranslation();
   const { session, controls } = useApp();
-  const [before] = useState(() => linkRulesToFields(getEffectiveLinkRules(session, from, to)));
-  const [fields, setFields] = useState<LinkRulesFields>(before);
-  const set = getChangedLinkRules(before, fields);
+  const [before] = useState(() => linkSettingsToFormFields(getEffectiveLinkRules(session, from, to)));
+  const [fields, setFields] = useState<LinkSettingsFormFields>(before);
+  const set = getChangedLinkSettings(before, fields);
   const { from: minDelay, to: maxDelay, loss, duplicate } = fields;
   const ambiguityMessage = getAmbiguousNumberError(t, minDelay, maxDelay, loss, duplicate);
   const problem = 'refused' in set ? (ambiguityMessage ?? t(set.refused)) : null;
@@ -123,8 +123,8 @@ function LinkRulesForm({ scope, from, to }: FormProps): ReactNode {
 }
 
 interface NumberFieldsProps {
-  readonly fields: LinkRulesFields;
-  readonly onChange: (part: Partial<LinkRulesFields>) => void;
+  readonly fields: LinkSettingsFormFields;
+  readonly onChange: (part: Partial<LinkSettingsFormFields>) => void;
 }
 
 /** Inputs for delay, loss and duplication. */

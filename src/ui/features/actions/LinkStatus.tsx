@@ -11,13 +11,13 @@ import {
   getCurrentNetworkRules,
 } from '../../../scene/networkRules';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { describeLinkRules } from './describeLinkRules';
+import { describeNetworkLinkSettings } from './describeLinkRules';
 
-export interface LinkStatusProps {
+export interface NetworkLinkStatusProps {
   readonly link: { readonly from: NodeId; readonly to: NodeId };
 }
 
-export function LinkStatus({ link }: LinkStatusProps): ReactNode {
+export function NetworkLinkStatus({ link }: NetworkLinkStatusProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   useSessionTick();
@@ -25,7 +25,7 @@ export function LinkStatus({ link }: LinkStatusProps): ReactNode {
     if (!session.world.linked(from, to)) return t('rules.cut');
     const blocked = getBlockedMessageTypes(getCurrentNetworkRules(session), from, to);
     return [
-      ...describeLinkRules(getEffectiveLinkRules(session, from, to)).map(({ key, values }) =>
+      ...describeNetworkLinkSettings(getEffectiveLinkRules(session, from, to)).map(({ key, values }) =>
         t(key, { ...values }),
       ),
       ...(blocked.length === 0 ? [] : [t('rules.blocked', { types: blocked.join(', ') })]),

@@ -5,9 +5,9 @@ import { useTranslation } from 'react-i18next';
 import { selectMessage } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
-import type { ActionChoice } from '../../state/actions/action';
+import type { MenuActionChoice } from '../../state/actions/action';
 import { getAvailableActions } from '../../state/actions/clusterActions';
-import { findFlight } from '../../state/actions/messageActions';
+import { findInFlightMessage } from '../../state/actions/messageActions';
 import { parseDelayMs } from './linkRulesForm';
 import { useActionLabels } from './useActionLabels';
 import './actions.css';
@@ -19,7 +19,7 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
   useSessionTick();
   const id = useId();
   const [typed, setTyped] = useState('50');
-  const flight = findFlight(session, sent);
+  const flight = findInFlightMessage(session, sent);
   if (flight === undefined) return <p className="message-card__ended">{t('message.ended')}</p>;
   const all = getAvailableActions(
     session,
@@ -27,7 +27,7 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
     { of: 'message', sent },
     true,
   );
-  const choose = (choice: ActionChoice): void => {
+  const choose = (choice: MenuActionChoice): void => {
     if (!('deed' in choice)) return;
     selectMessage(stores.selection, null);
     controls.act(choice.deed);

@@ -1,8 +1,8 @@
 /** Converts network link rules to form fields, and edited fields to the rules to set. */
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
-import type { NetworkDelay, LinkRules } from '../../../scenario/types';
+import type { NetworkDelay, NetworkLinkSettings } from '../../../scenario/types';
 
-export interface LinkRulesFields {
+export interface LinkSettingsFormFields {
   readonly loss: string;
   readonly duplicate: string;
   readonly from: string;
@@ -11,7 +11,7 @@ export interface LinkRulesFields {
 }
 
 /** Holds the i18n key of a validation error. */
-export type LinkRulesError = { readonly refused: string };
+export type LinkSettingsFormError = { readonly refused: string };
 
 const MAX_DELAY_MS = 14_400_000;
 
@@ -24,7 +24,7 @@ function getDelayRange(delay: NetworkDelay | undefined): readonly [number, numbe
   return 'dist' in delay ? [delay.min, delay.p99] : delay;
 }
 
-export function linkRulesToFields(rules: LinkRules): LinkRulesFields {
+export function linkSettingsToFormFields(rules: NetworkLinkSettings): LinkSettingsFormFields {
   const [from, to] = getDelayRange(rules.delayMs);
   return {
     loss: toPercentText(rules.loss),
@@ -46,10 +46,10 @@ export const parseDelayMs = (text: string): number | null =>
   parseNumberInRange(text, 0.001, MAX_DELAY_MS);
 
 /** Returns only the rules that the user changed, or a validation error. */
-export function getChangedLinkRules(
-  before: LinkRulesFields,
-  after: LinkRulesFields,
-): LinkRules | LinkRulesError {
+export function getChangedLinkSettings(
+  before: LinkSettingsFormFields,
+  after: LinkSettingsFormFields,
+): NetworkLinkSettings | LinkSettingsFormError {
   const loss = parseNumberInRange(after.loss, 0, 100);
   const duplicate = parseNumberInRange(after.duplicate, 0, 100);
   if (loss === null || duplicate === null) return { refused: 'rules.refused.percent' };

@@ -7,7 +7,7 @@ import { createElement } from 'react';
 import { MenuItem as AriaMenuItem, MenuSection as AriaMenuSection } from 'react-aria-components';
 import { useTranslation } from 'react-i18next';
 import { MenuItem } from '../../components/Menu';
-import type { ActionChoice } from '../../state/actions/action';
+import type { MenuActionChoice } from '../../state/actions/action';
 import type { AvailableAction } from '../../state/actions/clusterActions';
 import { getActionIcon } from '../../state/actions/clusterActions';
 import { formatShortcutSequence } from '../../state/actions/pageActions';
@@ -40,7 +40,7 @@ export function ActionMenuTitle({ text, onBack }: TitleProps): ReactNode {
 
 interface IconItemProps {
   readonly offer: AvailableAction;
-  readonly onSelect: (choice: ActionChoice) => void;
+  readonly onSelect: (choice: MenuActionChoice) => void;
 }
 
 /** A one-click action, shown as an icon with its label and shortcut in the tooltip. */
@@ -70,7 +70,7 @@ function IconItem({ offer: { act, choices }, onSelect }: IconItemProps): ReactNo
 interface ActionItemProps {
   readonly offer: AvailableAction;
   readonly onOpen: (offer: AvailableAction) => void;
-  readonly onSelect: (choice: ActionChoice) => void;
+  readonly onSelect: (choice: MenuActionChoice) => void;
 }
 
 /** Runs the action immediately if it has a single choice, and otherwise opens its submenu. */
@@ -98,7 +98,7 @@ export interface ActionMenuItemsProps {
   /** The action whose submenu is open, or null at the top level. */
   readonly open: AvailableAction | null;
   readonly onOpen: (offer: AvailableAction) => void;
-  readonly onSelect: (choice: ActionChoice) => void;
+  readonly onSelect: (choice: MenuActionChoice) => void;
 }
 
 export function ActionMenuItems(props: ActionMenuItemsProps): ReactNode {

@@ -5,14 +5,14 @@ import { useTranslation } from 'react-i18next';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../../state/stores/actionMenuStore';
 import { useApp } from '../../state/context/app';
-import type { AnyAction, TranslatableText } from '../../state/actions/action';
-import { actionTexts } from '../../../i18n/en/actions';
-import { addPageTexts, getAlgorithmNamespace } from '../../../i18n/translations';
+import type { AnyMenuAction, TranslatableText } from '../../state/actions/action';
+import { faultActionTexts } from '../../../i18n/en/actions';
+import { registerUiTranslations, getAlgorithmI18nNamespace } from '../../../i18n/translations';
 
-addPageTexts(actionTexts);
+registerUiTranslations(faultActionTexts);
 
 export interface ActionLabels {
-  readonly action: (act: AnyAction) => string;
+  readonly action: (act: AnyMenuAction) => string;
   readonly choice: (words: TranslatableText) => string;
   readonly subject: (subject: ActionTarget) => string;
 }
@@ -29,7 +29,7 @@ function createActionLabels(t: TFunction, session: RunView): ActionLabels {
       Object.entries(values).map(([name, value]) => [
         name,
         typeof value === 'string' && value.startsWith('@')
-          ? t(value.slice(1), { ns: getAlgorithmNamespace(session.algorithm) })
+          ? t(value.slice(1), { ns: getAlgorithmI18nNamespace(session.algorithm) })
           : value,
       ]),
     );

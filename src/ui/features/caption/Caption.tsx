@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
 import { GlossaryCardHost } from '../glossary/GlossaryCardHost';
 import { GlossaryText } from '../glossary/GlossaryText';
-import { Announcer } from '../../components/Announcer';
+import { ScreenReaderAnnouncer } from '../../components/Announcer';
 import type { CaptionContent } from './useCaption';
 import { useHighlightCaptionNodes } from './useCaption';
 import { useReadingPause } from './useReadingPause';
@@ -48,7 +48,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
       {waitMs > 0 && (
         <span key={text} className="caption__wait" style={{ animationDuration: `${waitMs}ms` }} />
       )}
-      <Announcer
+      <ScreenReaderAnnouncer
         text={aloud ? [speaker, text].filter(Boolean).join(': ') : null}
         playing={playing}
       />

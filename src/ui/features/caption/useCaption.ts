@@ -2,15 +2,15 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { DeadEnd } from '../../../narration/deadEnd';
-import { findDeadEnd } from '../../../narration/deadEnd';
+import type { StuckClusterDiagnosis } from '../../../narration/deadEnd';
+import { findWhyRunIsStuck } from '../../../narration/deadEnd';
 import { getCurrentCaption, formatCaptionText } from '../../../narration/currentCaption';
 import type { KeyEvent } from '../../../narration/keyEvent';
 import { pageStore } from '../../state/stores/pageStore';
 import { setCaptionNodes } from '../../state/stores/viewStore';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { formatTime } from '../../../i18n/format';
-import { isAwaitingAnswer, isNarratedScene } from '../../state/stores/lessonStore';
+import { isAwaitingAnswer, shouldHideStuckRunWarning } from '../../state/stores/lessonStore';
 import { isLandscapePhone, isSmallPage } from '../../lib/pageWidth';
 import { usePhraseFormatter } from '../../lib/phrases';
 import { useBreakpointMessage } from './useBreakpointMessage';
@@ -27,7 +27,7 @@ const MAX_CHARS_BESIDE_TIMELINE = 68;
 export interface CaptionContent {
   readonly text: string;
   readonly when: string;
-  readonly end: DeadEnd | null;
+  readonly end: StuckClusterDiagnosis | null;
   /** True for key events, manual steps and dead ends. False for status updates during playback. */
   readonly aloud: boolean;
   /** The key event that the sentence describes during playback. */
@@ -46,12 +46,12 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const present = useStore(pageStore, (state) => state.present);
   const timeline = useStore(stores.view, (state) => state.timeline);
   const stopped = useBreakpointMessage();
-  const isNarratedByLesson = useStore(stores.lesson, isNarratedScene);
+  const isNarratedByLesson = useStore(stores.lesson, shouldHideStuckRunWarning);
   const isQuestionOpen = useStore(
     stores.lesson,
     ({ active }) => active !== null && isAwaitingAnswer(active),
   );
-  const stuck = isNarratedByLesson ? null : findDeadEnd(session);
+  const stuck = isNarratedByLesson ? null : findWhyRunIsStuck(session);
   // While the user picks the next event manually, describe the result of each choice instead of
   // repeating that events are on hold.
   const end =
@@ -65,7 +65,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   }
   const caption = getCurrentCaption(session, playing, pace);
   if (caption === null) return { ...silent, text: t('caption.start') };
-  const { us, beat: keyEvent } = caption;
+  const { us, keyEvent } = caption;
   const isNarrow = present || isSmallPage();
   const layoutLimit =
     timeline && isLandscapePhone()

@@ -10,7 +10,7 @@ import { useStore } from 'zustand';
 import type { Algorithm } from '../../../engine/protocol';
 import { MAX_COMPARED_CLUSTERS } from '../../../scenario/limits';
 import type { Problem, Scenario } from '../../../scenario/types';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { useApp } from '../../state/context/app';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { loadComparisonPage } from './comparisonLauncher';
@@ -128,7 +128,7 @@ async function startComparison(
   try {
     await (await loadComparisonPage()).startComparison(own, scenarios);
   } catch {
-    notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
   }
 }
 

@@ -18,10 +18,10 @@ import { ActionButton } from '../actions/ActionButton';
 import { Caption } from '../caption/Caption';
 import { useCaption } from '../caption/useCaption';
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
-import { Notices } from '../notices/Notices';
+import { ToastNotices } from '../notices/Notices';
 import { Button } from '../../components/Button';
 import { MoreButton } from '../menus/MoreButton';
-import { NodesPicker, SeedField } from '../settings/RunPickers';
+import { NodeCountPicker, SeedField } from '../settings/RunPickers';
 import { prefersReducedMotion } from '../../state/persistence/theme';
 import {
   PlaybackClock,
@@ -30,21 +30,21 @@ import {
   PlaybackDialog,
 } from '../playback/PlaybackBar';
 import { compareTexts } from '../../../i18n/en/compare';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import type { QuickAction } from '../../state/player/quickActions';
 import { canHealNetwork, getQuickAction } from '../../state/player/quickActions';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
-import type { Controls } from '../../state/player/controls';
-import { Stage } from '../stage/Stage';
+import type { RunControls } from '../../state/player/controls';
+import { ClusterStage } from '../stage/Stage';
 import { StageTextAlternative } from '../stage/StageTextAlternative';
 import { ComparisonTable } from './ComparisonTable';
-import { RecoveryAnnouncer, RecoveryVerdict } from './RecoveryVerdict';
+import { RecoveryAnnouncer, ClusterRecoveryStatus } from './RecoveryVerdict';
 import './compare.css';
 
 export { startComparison, openRunsSideBySide } from './comparison';
 export { GuaranteesDialog } from './GuaranteesDialog';
 
-addPageTexts(compareTexts);
+registerUiTranslations(compareTexts);
 
 /**
  * The details panel and timeline apply to a single run and do not fit here. Opening one shows a
@@ -108,7 +108,7 @@ export function ComparisonPage({
           </div>
           <ErrorBoundary fallback={() => null}>
             <RecoveryAnnouncer />
-            <Notices />
+            <ToastNotices />
           </ErrorBoundary>
         </div>
         <SectionBoundary name="strip">
@@ -137,7 +137,7 @@ function ComparisonHeader({ now }: { readonly now: ActiveComparison }): ReactNod
     <header className="title-row compare__title">
       <h1 className="title-row__name">{title}</h1>
       <div className="title-row__wide">
-        <NodesPicker />
+        <NodeCountPicker />
         <SeedField />
       </div>
       <span className="title-row__gap" />
@@ -191,7 +191,7 @@ function Cluster({ index, side, next }: ClusterProps): ReactNode {
     <section className="compare__cluster" aria-label={side.name} data-cluster={side.name}>
       <header className="compare__head">
         <h2>{side.name}</h2>
-        <RecoveryVerdict index={index} />
+        <ClusterRecoveryStatus index={index} />
       </header>
       <Button className="compare__next" label={label} onPress={() => scrollToCluster(next)}>
         {label}
@@ -201,7 +201,7 @@ function Cluster({ index, side, next }: ClusterProps): ReactNode {
           name="stage"
           fallbackContent={<StageTextAlternative visible clusterName={side.name} />}
         >
-          <Stage />
+          <ClusterStage />
           <StageTextAlternative clusterName={side.name} />
         </SectionBoundary>
       </div>
@@ -267,7 +267,7 @@ function isHealthy(run: RunView): boolean {
   return down.length === 0 && paused.length === 0 && !canHealNetwork(run);
 }
 
-function repair(run: RunView, controls: Controls): void {
+function repair(run: RunView, controls: RunControls): void {
   const { down, paused } = getFaultyNodes(run);
   if (down.length > 0) controls.act({ do: 'restart', node: down });
   if (paused.length > 0) controls.act({ do: 'resume', node: paused });

@@ -13,14 +13,14 @@ import { openDialog } from '../settings/RunPickers';
 import { chooseDurationUnit, formatDuration } from '../../../i18n/duration';
 import { formatTime, formatNumber } from '../../../i18n/format';
 import { LeaderBar } from '../leader-bar/LeaderBar';
-import type { MetricColumn } from './comparisonMetrics';
-import { computeMetricColumns, getWorstCaseDetectionMs } from './comparisonMetrics';
+import type { ComparisonMetricColumn } from './comparisonMetrics';
+import { computeComparisonMetricColumns, getWorstCaseDetectionMs } from './comparisonMetrics';
 
 export function ComparisonTable({ now }: { readonly now: ActiveComparison }): ReactNode {
   const { t, i18n } = useTranslation();
   useSessionTick();
   const { sides, ledUs } = now;
-  const columns = computeMetricColumns(
+  const columns = computeComparisonMetricColumns(
     sides.map(({ app }) => app.session),
     ledUs,
   );
@@ -70,7 +70,7 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
 interface RowProps {
   readonly side: ComparedCluster;
   readonly index: number;
-  readonly columns: readonly MetricColumn[];
+  readonly columns: readonly ComparisonMetricColumn[];
   readonly detectionMs: readonly number[];
 }
 

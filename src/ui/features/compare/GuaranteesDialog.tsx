@@ -9,12 +9,12 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import measured from '../../../../docs/faults.md?raw';
 import { FAULT_TABLE_ROWS } from '../../../lab/faultRows';
-import { parseFaultTable, getCellKey } from '../../../lab/faultTable';
+import { parseFaultTable, getFaultTableCellKey } from '../../../lab/faultTable';
 import { getLoadedProperties } from '../../../properties/registry';
 import type { RunView } from '../../../session/types';
 import type { ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';
-import { groupResultsByCategory } from '../inspector/checkGroups';
+import { groupPropertyResultsByCategory } from '../inspector/checkGroups';
 
 const FAULT_OUTCOMES = parseFaultTable(measured);
 
@@ -45,7 +45,7 @@ export function GuaranteesDialog(): ReactNode {
   const columns = sides.map(({ app }) => getColumnName(app.session));
   const rows = FAULT_TABLE_ROWS.flatMap(({ id, name, description }) => {
     const outcomes = columns.map(
-      (column) => FAULT_OUTCOMES.get(getCellKey(column, id)) ?? 'unmeasured',
+      (column) => FAULT_OUTCOMES.get(getFaultTableCellKey(column, id)) ?? 'unmeasured',
     );
     return outcomes.includes(NOT_APPLICABLE) ? [] : [{ id, name, description, outcomes }];
   });
@@ -158,7 +158,7 @@ function PropertyList({ side }: { readonly side: ComparedCluster }): ReactNode {
   const { t } = useTranslation();
   const { session } = side.app;
   const { id: algorithm, workload } = session.algorithm;
-  const groups = groupResultsByCategory(
+  const groups = groupPropertyResultsByCategory(
     session.findings(),
     getLoadedProperties(algorithm, workload?.id),
   );

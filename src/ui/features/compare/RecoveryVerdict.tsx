@@ -12,8 +12,8 @@ import { useSessionTick } from '../../state/context/app';
 import type { ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { chooseDurationUnit, formatDuration } from '../../../i18n/duration';
-import type { Recovery } from './recovery';
-import { markFastestRecovery, computeRecoveries } from './recovery';
+import type { LeaderRecoveryStatus } from './recovery';
+import { markFastestRecovery, computeLeaderRecoveries } from './recovery';
 
 const ICONS = {
   first: Award,
@@ -32,7 +32,7 @@ interface VerdictText {
 }
 
 function explainRecovery(
-  { state, us, soughtUs, isServed, outages, isUnsafe, violated }: Recovery,
+  { state, us, soughtUs, isServed, outages, isUnsafe, violated }: LeaderRecoveryStatus,
   t: TFunction,
   language: string,
 ): string {
@@ -56,7 +56,7 @@ function explainRecovery(
 
 /** Returns null if the cluster never lost its leader and stayed safe. */
 function formatVerdict(
-  recovery: Recovery,
+  recovery: LeaderRecoveryStatus,
   isFirst: boolean,
   t: TFunction,
   language: string,
@@ -80,19 +80,19 @@ function useVerdicts(): readonly {
   useSessionTick();
   if (now === null) return [];
   const { sides, ledUs } = now;
-  const all = computeRecoveries(
+  const all = computeLeaderRecoveries(
     sides.map(({ app }) => app.session),
     ledUs,
   );
   const first = markFastestRecovery(all);
   return sides.map((side, index) => ({
     side,
-    said: formatVerdict(all[index] as Recovery, first[index] === true, t, i18n.language),
+    said: formatVerdict(all[index] as LeaderRecoveryStatus, first[index] === true, t, i18n.language),
   }));
 }
 
 /** Shows whether the cluster at `index` has recovered from the last fault. */
-export function RecoveryVerdict({ index }: { readonly index: number }): ReactNode {
+export function ClusterRecoveryStatus({ index }: { readonly index: number }): ReactNode {
   const all = useVerdicts();
   const { how, text, why } = all[index]?.said ?? {};
   const Icon = how && ICONS[how];

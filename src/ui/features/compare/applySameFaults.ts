@@ -3,12 +3,12 @@
  * cluster has had a leader.
  */
 import type { Algorithm, Micros } from '../../../engine/protocol';
-import { findAllHaveLeaderUs, applySharedFaults } from '../../../lab/clusterComparison';
+import { findTimeWhenAllClustersHaveLeader, applySharedFaults } from '../../../lab/clusterComparison';
 import type { AdaptedScenario } from '../../../scenario/adaptToAlgorithm';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
-import { getScenarioShiftUs } from '../../../scenario/commandTimeShift';
+import { getScenarioTimeShiftUs } from '../../../scenario/commandTimeShift';
 import type { Command, CommandAction, Result, Scenario } from '../../../scenario/types';
-import { makeStartReachable, retargetFaults } from '../../../session/comparisonSetup';
+import { withElectableInitialLeader, retargetFaultsToClusterLeader } from '../../../session/comparisonSetup';
 import { createSession } from '../../../session/createSession';
 import type { CommandRecord, Session } from '../../../session/types';
 import { mapCommandToCluster } from './mapCommand';
@@ -101,15 +101,15 @@ export function applySameFaults(
     if (!fit.ok) return fit;
     const cluster = { scenario: fit.value.scenario, algorithm: algorithms[index] as Algorithm };
     const start =
-      index === 0 ? cluster.scenario : makeStartReachable(cluster, { scenario, algorithm });
+      index === 0 ? cluster.scenario : withElectableInitialLeader(cluster, { scenario, algorithm });
     fits.push({ ...fit.value, scenario: start });
   }
-  const ledUs = findAllHaveLeaderUs(
+  const ledUs = findTimeWhenAllClustersHaveLeader(
     fits.map((fit) => fit.scenario),
     algorithms,
   );
   // A scenario that was already shifted to wait for leaders is not shifted again.
-  const ownUs = getScenarioShiftUs(scenario);
+  const ownUs = getScenarioTimeShiftUs(scenario);
   const firstUs = script.length > 0 ? ownUs : (manualCommands[0]?.us ?? ledUs);
   const delayUs = firstUs < ledUs ? ledUs : 0;
   const shiftMs = (ownUs + delayUs) / 1000;
@@ -121,7 +121,7 @@ export function applySameFaults(
   if (isNew) run.open(first as Scenario, algorithm);
   const sessions = rest.map((one, index) => {
     const other = { scenario: one, algorithm: algorithms[index + 1] as Algorithm };
-    const retargeted = retargetFaults(other, { scenario: first as Scenario, algorithm });
+    const retargeted = retargetFaultsToClusterLeader(other, { scenario: first as Scenario, algorithm });
     return createSession(retargeted, other.algorithm);
   });
   const unmatchedCount = replayManualCommands(

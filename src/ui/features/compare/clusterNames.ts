@@ -16,17 +16,17 @@ function formatParamValue(spec: ParamSpec | undefined, value: Json | undefined):
 
 type NamedRun = Pick<RunView, 'scenario' | 'algorithm'>;
 
-export interface ClusterName {
+export interface ComparedClusterName {
   /** Includes the names and values of the differing parameters. */
   readonly name: string;
   /** A shorter form with only the values. */
   readonly short: string;
 }
 
-export function getClusterNames(
+export function getComparedClusterNames(
   runs: readonly NamedRun[],
   algorithms: App['algorithms'],
-): readonly ClusterName[] {
+): readonly ComparedClusterName[] {
   const params = runs.map(({ scenario, algorithm }) => getParamsWithDefaults(scenario, algorithm));
   return runs.map(({ scenario, algorithm }, index) => {
     const { id } = algorithm;

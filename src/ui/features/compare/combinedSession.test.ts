@@ -10,8 +10,8 @@ import type { Command, Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import type { ComparisonSetup } from './applySameFaults';
-import { computeMetricColumns } from './comparisonMetrics';
-import { markFastestRecovery, haveAllClustersSettled, computeRecoveries } from './recovery';
+import { computeComparisonMetricColumns } from './comparisonMetrics';
+import { markFastestRecovery, haveAllClustersSettled, computeLeaderRecoveries } from './recovery';
 import { applySameFaults } from './applySameFaults';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };
@@ -140,7 +140,7 @@ describe('comparison metrics', () => {
     const { together, ledUs } = all;
     together.seekUs(ledUs);
     const at = (metric: string) =>
-      computeMetricColumns(together.runs, ledUs).find((column) => column.metric === metric);
+      computeComparisonMetricColumns(together.runs, ledUs).find((column) => column.metric === metric);
     expect(at('leaderlessMs')).toMatchObject({ values: [0, 0], best: [false, false] });
     together.seekUs(ledUs + 4_000_000);
     const [raftMs, bullyMs] = at('leaderlessMs')?.values ?? [];
@@ -155,7 +155,7 @@ describe('comparison metrics', () => {
     together.seekUs(ledUs + 4_000_000);
     const [, bully] = together.runs;
     together.seekUs((bully?.reigns.at(-1)?.fromUs ?? NaN) - 1);
-    const messages = computeMetricColumns(together.runs, ledUs).find(
+    const messages = computeComparisonMetricColumns(together.runs, ledUs).find(
       ({ metric }) => metric === 'messages',
     );
     const [ofRaft, ofBully] = messages?.values ?? [];
@@ -168,7 +168,7 @@ describe('comparison metrics', () => {
 describe('recovery from a fault', () => {
   const statesAt = ({ together, ledUs }: ComparisonSetup, us: number) => {
     together.seekUs(us);
-    const all = computeRecoveries(together.runs, ledUs);
+    const all = computeLeaderRecoveries(together.runs, ledUs);
     return {
       states: all.map(({ state }) => state),
       first: markFastestRecovery(all),
@@ -190,7 +190,7 @@ describe('recovery from a fault', () => {
     expect(statesAt(all, crashUs + 500_000)).toEqual({ states: raftLeads, first, over: false });
     const allLead = ['again', 'again', 'again'];
     expect(statesAt(all, crashUs + 2_000_000)).toEqual({ states: allLead, first, over: true });
-    const [ofRaft, ofBully, ofService] = computeRecoveries(together.runs, ledUs);
+    const [ofRaft, ofBully, ofService] = computeLeaderRecoveries(together.runs, ledUs);
     // Bully checks its leader only periodically, so detection takes most of its recovery time.
     expect(ofBully?.soughtUs).toBeGreaterThan(ofRaft?.soughtUs ?? Infinity);
     for (const { us, soughtUs } of [ofRaft!, ofBully!]) {

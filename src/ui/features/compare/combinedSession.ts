@@ -6,10 +6,10 @@ import type { Micros } from '../../../engine/protocol';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import type { CommandAction } from '../../../scenario/types';
 import type {
-  ActionResult,
+  UserActionResult,
   UndoableChange,
   Playhead,
-  RunEnd,
+  RunEndInfo,
   Session,
 } from '../../../session/types';
 import { mapCommandToCluster } from './mapCommand';
@@ -108,7 +108,7 @@ export class CombinedSession implements Session {
    * Applies the equivalent command to every run. If any run has no equivalent, applies nothing and
    * returns null.
    */
-  applyToAll(run: Session, command: CommandAction): readonly ActionResult[] | null {
+  applyToAll(run: Session, command: CommandAction): readonly UserActionResult[] | null {
     const commands = this.runs.map((other) =>
       other === run ? command : mapCommandToCluster(command, run, other),
     );
@@ -116,7 +116,7 @@ export class CombinedSession implements Session {
     return this.runs.map((other, index) => other.act(commands[index] as CommandAction));
   }
 
-  act(command: CommandAction): ActionResult {
+  act(command: CommandAction): UserActionResult {
     const result = this.applyToAll(this.first, command)?.[0];
     if (result === undefined) throw new Error(`Not every cluster supports ${command.do}`);
     return result;
@@ -152,7 +152,7 @@ export class CombinedSession implements Session {
    * The combined run has ended only when all runs have, or when the first reaches its scenario's
    * end.
    */
-  get ended(): RunEnd | null {
+  get ended(): RunEndInfo | null {
     if (this.first.ended?.reason === 'until') return this.first.ended;
     const ends = this.runs.map((run) => run.ended);
     return ends.reduce((last, end) =>

@@ -4,14 +4,14 @@
  * comparison ends.
  */
 import type { Micros } from '../../../engine/protocol';
-import type { AutoSpeed } from '../../../narration/playbackSpeed';
-import { computeAutoSpeed } from '../../../narration/playbackSpeed';
-import { findAllHaveLeaderUs } from '../../../lab/clusterComparison';
+import type { AutoPlaybackSpeed } from '../../../narration/playbackSpeed';
+import { computeAutoPlaybackSpeed } from '../../../narration/playbackSpeed';
+import { findTimeWhenAllClustersHaveLeader } from '../../../lab/clusterComparison';
 import { seekToPosition } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { createPlayerStore } from '../../state/stores/playerStore';
 import { clearSelection } from '../../state/stores/selectionStore';
 import type { App } from '../../state/context/app';
@@ -20,15 +20,15 @@ import { comparisonStore } from '../../state/context/comparisonStore';
 import { prefersReducedMotion } from '../../state/persistence/theme';
 import type { ComparedRun } from '../../state/stores/comparedRun';
 import { generateSeed } from '../../lib/randomSeed';
-import { notifyOfEdit } from '../../state/player/editNotices';
+import { notifyOfScenarioEdit } from '../../state/player/editNotices';
 import type { ScenarioEdit } from '../../state/player/editScenario';
 import { editScenario } from '../../state/player/editScenario';
-import { createPlayer } from '../../state/player/player';
+import { createPlaybackDriver } from '../../state/player/player';
 import { createGestureState } from '../../state/context/gestureState';
 import type { RunStores } from '../../state/stores/stores';
 import { createRunStores } from '../../state/stores/stores';
 import { createComparisonControls } from './comparisonControls';
-import { getClusterNames } from './clusterNames';
+import { getComparedClusterNames } from './clusterNames';
 import { haveAllClustersSettled } from './recovery';
 import type { ComparisonSetup } from './applySameFaults';
 import { applySameFaults } from './applySameFaults';
@@ -44,8 +44,8 @@ const SETTLED_US = 200_000;
  * Returns the slowest pace that any run needs, so that no event is missed. Idle runs are ignored
  * while another is active.
  */
-export function getSharedAutoPace(runs: readonly Session[], us: Micros): AutoSpeed {
-  const paces = runs.map((run) => computeAutoSpeed(run, us));
+export function getSharedAutoPlaybackSpeed(runs: readonly Session[], us: Micros): AutoPlaybackSpeed {
+  const paces = runs.map((run) => computeAutoPlaybackSpeed(run, us));
   const busy = paces.filter(({ why }) => why !== 'paceQuiet');
   return (busy.length > 0 ? busy : paces).reduce((slowest, one) =>
     one.msPerSecond < slowest.msPerSecond ? one : slowest,
@@ -66,7 +66,7 @@ function showComparison(
 ): void {
   const { playing, others } = options;
   const { frames, algorithms, runAccess, modes } = own;
-  const names = getClusterNames(together.runs, algorithms);
+  const names = getComparedClusterNames(together.runs, algorithms);
   const { time, span } = createRunStores();
   const common = { player: createPlayerStore(), time, span, lesson: own.stores.lesson };
   common.player.setState({ playing, pace: own.stores.player.getState().pace });
@@ -77,12 +77,12 @@ function showComparison(
   const stores = together.runs.map((_, index) => getStores(index));
   const [first] = stores;
   if (first === undefined) throw new Error('Nothing to compare');
-  const player = createPlayer({
+  const player = createPlaybackDriver({
     session: together,
     stores: first,
     frames,
     onSettled: () => front.controls.changed('moved'),
-    paceAt: (_, us) => getSharedAutoPace(together.runs, us),
+    paceAt: (_, us) => getSharedAutoPlaybackSpeed(together.runs, us),
   });
   const leave = (): void => {
     comparisonStore.setState({ now: null });
@@ -207,7 +207,7 @@ async function editAllScenarios(
 ): Promise<void> {
   const [first, ...others] = runs.map(({ scenario }) => editScenario(scenario, change));
   if (first === undefined) return;
-  notifyOfEdit(own.session.scenario, first);
+  notifyOfScenarioEdit(own.session.scenario, first);
   await own.runAccess.openScenario(first, 'firstReign');
   await startComparison(own, others);
 }
@@ -230,14 +230,14 @@ export async function startComparison(own: App, scenarios: readonly Scenario[]):
   if (!compared.ok) {
     const [problem] = compared.problems;
     const why = problem === undefined ? '' : `${problem.problem} ${problem.hint}`;
-    notify({ key: 'notice.runFailed', values: { why }, tone: 'alert', way: null });
+    showNotice({ key: 'notice.runFailed', values: { why }, tone: 'alert', way: null });
     return;
   }
   const { leftOut, together, ledUs } = compared.value;
   together.seekUs(Math.max(together.playhead.us, ledUs + SETTLED_US));
   showComparison(own, compared.value, { playing: !prefersReducedMotion() });
   if (leftOut > 0) {
-    notify({ key: 'compare.leftOut', values: { count: leftOut }, tone: 'info', way: null });
+    showNotice({ key: 'compare.leftOut', values: { count: leftOut }, tone: 'info', way: null });
   }
   own.controls.changed('edited');
 }
@@ -261,12 +261,12 @@ export async function openRunsSideBySide(
   );
   const { playing } = own.stores.player.getState();
   own.controls.pause();
-  const ledUs = findAllHaveLeaderUs(
+  const ledUs = findTimeWhenAllClustersHaveLeader(
     [own.session, ...others].map(({ scenario }) => scenario),
     [own.session, ...others].map(({ algorithm }) => algorithm),
   );
   const together = new CombinedSession([own.session, ...sessions]);
   if (!keepPosition && own.session.playhead.event === 0) together.seekUs(ledUs + SETTLED_US);
   showComparison(own, { together, ledUs }, { playing, others });
-  if (differs) notify({ key: 'compare.diverged', values: {}, tone: 'alert', way: null });
+  if (differs) showNotice({ key: 'compare.diverged', values: {}, tone: 'alert', way: null });
 }

@@ -6,17 +6,17 @@ import i18next from 'i18next';
 import type { Micros } from '../../../engine/protocol';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import type { CommandAction } from '../../../scenario/types';
-import type { ActionResult, Session } from '../../../session/types';
-import { notify } from '../../state/stores/noticeStore';
+import type { UserActionResult, Session } from '../../../session/types';
+import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
 import { shouldPlayAfterCommand } from '../../state/stores/lessonStore';
 import type { UrlSync } from '../../state/player/urlSync';
 import { stepThroughImmediateEffects } from '../../state/player/immediateEffects';
-import type { Controls } from '../../state/player/controls';
-import type { Player } from '../../state/player/player';
+import type { RunControls } from '../../state/player/controls';
+import type { PlaybackDriver } from '../../state/player/player';
 import { createPlaybackControls } from '../../state/player/playbackControls';
 import type { RunStores } from '../../state/stores/stores';
-import { createComparisonSteps } from './comparisonSteps';
+import { createComparisonStepControls } from './comparisonSteps';
 import type { CombinedSession } from './combinedSession';
 
 export interface ComparisonControlsDependencies {
@@ -27,15 +27,15 @@ export interface ComparisonControlsDependencies {
   readonly names: readonly string[];
   /** The time by which every cluster has had a leader. Commands are rejected before it. */
   readonly ledUs: Micros;
-  readonly player: Player;
+  readonly player: PlaybackDriver;
   /** The first stage's stores, including the shared player store. */
   readonly stores: RunStores;
   readonly leave: () => void;
-  readonly edit: Controls['edit'];
+  readonly edit: RunControls['edit'];
   readonly drawSeed: () => string;
 }
 
-type SharedControls = Omit<Controls, 'act' | 'intervene' | 'seekEvent'>;
+type SharedControls = Omit<RunControls, 'act' | 'intervene' | 'seekEvent'>;
 
 /** The URL contains all runs, and is updated through the first run's controls. */
 function createUrlSync({ controls }: App): UrlSync {
@@ -51,7 +51,7 @@ function createUrlSync({ controls }: App): UrlSync {
 /** Returns a factory that creates the controls for one run's stage. */
 export function createComparisonControls(
   dependencies: ComparisonControlsDependencies,
-): (run: Session) => Controls {
+): (run: Session) => RunControls {
   const { own, together, ledUs, player, stores, leave, edit, drawSeed } = dependencies;
   const urlSync = createUrlSync(own);
   const time = createPlaybackControls({
@@ -73,15 +73,15 @@ export function createComparisonControls(
     stores.player.setState({ playing: false });
     time.changed('edited');
   };
-  const act = (run: Session, command: CommandAction, then?: () => void): ActionResult | null => {
+  const act = (run: Session, command: CommandAction, then?: () => void): UserActionResult | null => {
     if (together.playhead.us < ledUs) {
       const way = { key: 'compare.toLed', go: () => time.seekUs(ledUs) };
-      notify({ key: 'compare.notLed', values: {}, tone: 'info', way });
+      showNotice({ key: 'compare.notLed', values: {}, tone: 'info', way });
       return null;
     }
     const results = together.applyToAll(run, command);
     if (results === null) {
-      notify({ key: 'compare.unlike', values: {}, tone: 'info', way: null });
+      showNotice({ key: 'compare.unlike', values: {}, tone: 'info', way: null });
       return null;
     }
     if (then !== undefined) then();
@@ -99,11 +99,11 @@ export function createComparisonControls(
   };
   const notifySingleRunOnly = (): void => {
     const way = { key: 'compare.leave', go: leave };
-    notify({ key: 'compare.alone', values: {}, tone: 'info', way });
+    showNotice({ key: 'compare.alone', values: {}, tone: 'info', way });
   };
   const shared: SharedControls = {
     ...time,
-    ...createComparisonSteps(
+    ...createComparisonStepControls(
       together,
       pauseAndMove,
       () => stores.view.getState().messages === 'all',
@@ -130,7 +130,7 @@ export function createComparisonControls(
 /** Reports the clusters in which a command had no effect, and why. */
 function reportSkippedCommands(
   { together, names }: ComparisonControlsDependencies,
-  results: readonly ActionResult[],
+  results: readonly UserActionResult[],
 ): void {
   for (const [index, run] of together.runs.entries()) {
     const outcome = run.commands[results[index]?.index ?? -1]?.outcome;
@@ -138,6 +138,6 @@ function reportSkippedCommands(
     const reason = `missed.${outcome.why}`;
     const why = i18next.t(reason, { ns: NARRATION_NAMESPACE });
     const values = { name: names[index] ?? '', why };
-    notify({ key: 'compare.missed', values, tone: 'info', way: null });
+    showNotice({ key: 'compare.missed', values, tone: 'info', way: null });
   }
 }

@@ -1,5 +1,5 @@
 /** Entry point for side-by-side comparison, which loads on first use. */
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
 import type { ComparedRun } from '../../state/stores/comparedRun';
 
@@ -14,6 +14,6 @@ export async function launchComparison(
   try {
     await (await loadComparisonPage()).openRunsSideBySide(app, runs, keepPosition);
   } catch {
-    notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
   }
 }

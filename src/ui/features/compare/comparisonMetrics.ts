@@ -6,7 +6,7 @@ import type { Micros } from '../../../engine/protocol';
 import type { RunMetricName } from '../../../session/runMetrics';
 import { listMetricNames, getMetricOverRange } from '../../../session/runMetrics';
 import type { RunView } from '../../../session/types';
-import { hasSplitAuthority, hasViolatedSafety } from './safety';
+import { hasTwoEffectiveLeaders, hasViolatedSafety } from './safety';
 
 /** Metrics that every run has, in column order. */
 const COMMON_METRICS: readonly RunMetricName[] = [
@@ -19,7 +19,7 @@ const COMMON_METRICS: readonly RunMetricName[] = [
 /** Workload metrics that count incorrect results. */
 const WORKLOAD_ERROR_METRICS: readonly string[] = ['doubleCharges', 'staleReads'];
 
-export interface MetricColumn {
+export interface ComparisonMetricColumn {
   readonly metric: string;
   /** One value per cluster. Null if the cluster does not have this metric. */
   readonly values: readonly (number | null)[];
@@ -48,7 +48,7 @@ export function hasComparisonStarted({ playhead, trace }: RunView, ledUs: Micros
 function isOngoing(run: RunView, metric: string): boolean {
   const { world } = run;
   if (metric === 'leaderlessMs') return world.leaderships.length === 0;
-  if (metric === 'splitAuthorityMs') return hasSplitAuthority(run);
+  if (metric === 'splitAuthorityMs') return hasTwoEffectiveLeaders(run);
   if (metric !== 'splitBrainMs') return false;
   const believers = world.candidates.filter((id) => {
     const { up, belief } = world.node(id);
@@ -57,10 +57,10 @@ function isOngoing(run: RunView, metric: string): boolean {
   return believers.length > 1;
 }
 
-export function computeMetricColumns(
+export function computeComparisonMetricColumns(
   runs: readonly RunView[],
   ledUs: Micros,
-): readonly MetricColumn[] {
+): readonly ComparisonMetricColumn[] {
   const metrics = [
     ...COMMON_METRICS,
     ...WORKLOAD_ERROR_METRICS.filter((name) =>

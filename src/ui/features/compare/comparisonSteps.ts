@@ -7,8 +7,8 @@ import { findNextNotableEvent, findPreviousNotableEvent } from '../../../narrati
 import type { Micros } from '../../../engine/protocol';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import type { Session } from '../../../session/types';
-import { notify } from '../../state/stores/noticeStore';
-import type { Controls } from '../../state/player/controls';
+import { showNotice } from '../../state/stores/noticeStore';
+import type { RunControls } from '../../state/player/controls';
 import type { CombinedSession } from './combinedSession';
 
 /** How far ahead to search, and how much virtual time to compute per step. */
@@ -78,8 +78,8 @@ function findPreviousPosition(
   );
 }
 
-export type StepControls = Pick<
-  Controls,
+export type PlaybackStepControls = Pick<
+  RunControls,
   'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'nextReign'
 >;
 
@@ -87,14 +87,14 @@ export type StepControls = Pick<
  * `pauseAndMove` pauses, runs the move and updates the page. If `everyEvent` returns true, routine
  * events count as steps too.
  */
-export function createComparisonSteps(
+export function createComparisonStepControls(
   together: CombinedSession,
   pauseAndMove: (move: () => void) => void,
   everyEvent: () => boolean,
-): StepControls {
+): PlaybackStepControls {
   const go = (position: RunPosition | null, notFoundKey: string): void => {
     if (position !== null) together.seekIn(position.run, position.event);
-    else notify({ key: notFoundKey, values: {}, tone: 'info', way: null });
+    else showNotice({ key: notFoundKey, values: {}, tone: 'info', way: null });
   };
   const forward = (find: EventFinder, notFoundKey: string) => (): void =>
     pauseAndMove(() => {

@@ -8,8 +8,8 @@ import { loadProperties } from '../../../properties/registry';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
-import { computeMetricColumns } from './comparisonMetrics';
-import { markFastestRecovery, computeRecoveries } from './recovery';
+import { computeComparisonMetricColumns } from './comparisonMetrics';
+import { markFastestRecovery, computeLeaderRecoveries } from './recovery';
 import { applySameFaults } from './applySameFaults';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', initial: { leader: 'n1' } };
@@ -87,16 +87,16 @@ describe('medals and verdicts', () => {
   it('give a cluster in split brain no medal, and show that it has not recovered', async () => {
     const { together, ledUs } = await compare(PARTITIONED, { algorithm: 'bully' });
     together.seekUs(5_000_000);
-    const columns = computeMetricColumns(together.runs, ledUs);
+    const columns = computeComparisonMetricColumns(together.runs, ledUs);
     expect(columns.filter(({ best }) => best[1])).toEqual([]);
     expect(columns.find(({ metric }) => metric === 'splitAuthorityMs')).toMatchObject({
       best: [true, false],
       ongoing: [false, true],
     });
-    const all = computeRecoveries(together.runs, ledUs);
+    const all = computeLeaderRecoveries(together.runs, ledUs);
     expect(all.map(({ state }) => state)).toEqual(['again', 'split']);
     together.seekUs(300_000);
-    expect(computeRecoveries(together.runs, ledUs).map(({ isUnsafe }) => isUnsafe)).toEqual([
+    expect(computeLeaderRecoveries(together.runs, ledUs).map(({ isUnsafe }) => isUnsafe)).toEqual([
       false,
       false,
     ]);
@@ -107,9 +107,9 @@ describe('medals and verdicts', () => {
     together.seekUs(1_000_000);
     together.seekEvent(0);
     expect(
-      computeMetricColumns(together.runs, ledUs).filter(({ values }) => values[0] !== null),
+      computeComparisonMetricColumns(together.runs, ledUs).filter(({ values }) => values[0] !== null),
     ).toEqual([]);
-    expect(computeRecoveries(together.runs, ledUs).map(({ state }) => state)).toEqual([
+    expect(computeLeaderRecoveries(together.runs, ledUs).map(({ state }) => state)).toEqual([
       'steady',
       'steady',
     ]);
@@ -120,16 +120,16 @@ describe('medals and verdicts', () => {
     const { together, ledUs } = await compare({ ...RAFT, commands }, { algorithm: 'bully' });
     together.seekUs(3_000_000);
     together.seekUs(together.reigns.at(-1)?.fromUs ?? NaN);
-    expect(markFastestRecovery(computeRecoveries(together.runs, ledUs))).toEqual([true, false]);
-    expect(computeMetricColumns(together.runs, ledUs)[0]?.best).toEqual([true, false]);
+    expect(markFastestRecovery(computeLeaderRecoveries(together.runs, ledUs))).toEqual([true, false]);
+    expect(computeComparisonMetricColumns(together.runs, ledUs)[0]?.best).toEqual([true, false]);
   });
 
   it('use the total downtime of the table after several outages', async () => {
     const commands = [500, 3000].map((atMs) => ({ atMs, do: 'crash', node: 'leader' }) as const);
     const { together, ledUs } = await compare({ ...RAFT, commands }, { algorithm: 'bully' });
     together.seekUs(6_000_000);
-    const all = computeRecoveries(together.runs, ledUs);
-    const [downtime] = computeMetricColumns(together.runs, ledUs);
+    const all = computeLeaderRecoveries(together.runs, ledUs);
+    const [downtime] = computeComparisonMetricColumns(together.runs, ledUs);
     expect(all.map(({ outages }) => outages)).toEqual([2, 2]);
     expect(all.map(({ totalUs }) => totalUs / 1000)).toEqual(downtime?.values);
     expect(markFastestRecovery(all)).toEqual(downtime?.best);

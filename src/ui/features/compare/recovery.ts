@@ -4,18 +4,18 @@
  */
 import type { Micros } from '../../../engine/protocol';
 import { RECOVERY_TIMEOUT_FACTOR } from '../../../lab/clusterComparison';
-import { findDeadEnd } from '../../../narration/deadEnd';
+import { findWhyRunIsStuck } from '../../../narration/deadEnd';
 import { getCoordinationServers } from '../../../narration/coordinationService';
 import { findLeaderlessSpans, sumSpansInRange } from '../../../session/leaderlessTime';
 import type { RunView } from '../../../session/types';
 import { hasComparisonStarted } from './comparisonMetrics';
-import { findViolatedProperty, hasSplitAuthority, hasViolatedSafety } from './safety';
+import { findViolatedProperty, hasTwoEffectiveLeaders, hasViolatedSafety } from './safety';
 
 /**
  * `steady`: it has kept its leader. `without`: it has been leaderless for `us`. `again`: it has a
  * leader again after `us`. `never`: it will not recover unaided. `split`: several leaders can act.
  */
-export interface Recovery {
+export interface LeaderRecoveryStatus {
   readonly state: 'steady' | 'without' | 'again' | 'never' | 'split';
   readonly us: Micros;
   /** The periods without a leader since the comparison began, and their total, which the table shows. */
@@ -90,18 +90,18 @@ const getGiveUpUs = (runs: readonly RunView[], commandUs: Micros): Micros =>
 
 /** True if there is no leader, and there will be none unless the user intervenes. */
 function isStuck(run: RunView): boolean {
-  const remedy = run.world.leaderships.length > 0 ? undefined : findDeadEnd(run)?.remedy;
+  const remedy = run.world.leaderships.length > 0 ? undefined : findWhyRunIsStuck(run)?.remedy;
   return remedy !== undefined && remedy !== 'replay' && remedy !== 'unhold';
 }
 
-export function computeRecoveries(runs: readonly RunView[], ledUs: Micros): readonly Recovery[] {
+export function computeLeaderRecoveries(runs: readonly RunView[], ledUs: Micros): readonly LeaderRecoveryStatus[] {
   const lastFaultUs =
     getLastCommandUs(
       runs,
       (commandType) => commandType !== 'request' && !REPAIR_COMMANDS.includes(commandType),
     ) ?? 0;
   const giveUpUs = getGiveUpUs(runs, getLastCommandUs(runs) ?? Infinity);
-  return runs.map((run): Recovery => {
+  return runs.map((run): LeaderRecoveryStatus => {
     const { reigns, playhead, world } = run;
     const { us: now } = playhead;
     const known = reigns
@@ -121,7 +121,7 @@ export function computeRecoveries(runs: readonly RunView[], ledUs: Micros): read
       violated: findViolatedProperty(run),
     };
     if (!hasComparisonStarted(run, ledUs)) return { ...base, state: 'steady' };
-    if (hasSplitAuthority(run)) return { ...base, state: 'split' };
+    if (hasTwoEffectiveLeaders(run)) return { ...base, state: 'split' };
     if (last === undefined) return { ...base, state: hasLeader ? 'steady' : 'without' };
     const us = last.toUs - Math.max(last.fromUs, ledUs);
     const found = {
@@ -162,7 +162,7 @@ export function haveAllClustersSettled(runs: readonly RunView[]): boolean {
 }
 
 /** For each cluster, whether it recovered safely with less downtime than any other, as the table shows it. */
-export function markFastestRecovery(all: readonly Recovery[]): readonly boolean[] {
+export function markFastestRecovery(all: readonly LeaderRecoveryStatus[]): readonly boolean[] {
   const didAllLoseLeader = all.every(({ state }) => state !== 'steady');
   // On equal downtime, a cluster that is still without a leader ranks behind one that has
   // recovered.

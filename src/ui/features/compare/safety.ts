@@ -7,7 +7,7 @@ import { getMetricAt } from '../../../session/runMetrics';
 import type { RunView } from '../../../session/types';
 
 /** True while two leaders can both make operations take effect. A stale Raft leader cannot. */
-export function hasSplitAuthority({ algorithm, world }: RunView): boolean {
+export function hasTwoEffectiveLeaders({ algorithm, world }: RunView): boolean {
   return algorithm.leadershipRule === 'component' && world.leaderships.length > 1;
 }
 
@@ -22,14 +22,14 @@ export function findViolatedProperty(run: RunView): string | undefined {
   return run
     .findings()
     .find(
-      ({ id, breach, isOfNow }) =>
-        safety.includes(id) && breach !== null && isOfNow !== true && breach.event < playhead.event,
+      ({ id, breach, describesCurrentState }) =>
+        safety.includes(id) && breach !== null && describesCurrentState !== true && breach.event < playhead.event,
     )?.id;
 }
 
 export function hasViolatedSafety(run: RunView): boolean {
   return (
-    hasSplitAuthority(run) ||
+    hasTwoEffectiveLeaders(run) ||
     (getMetricAt(run, 'splitAuthorityMs', run.playhead) ?? 0) > 0 ||
     findViolatedProperty(run) !== undefined
   );

@@ -7,10 +7,10 @@ import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '../../../i18n/format';
-import type { ClusterReport, CompareRow } from '../../../lab/clusterComparison';
+import type { ClusterReport, ClusterComparisonRow } from '../../../lab/clusterComparison';
 import { Button } from '../../components/Button';
 import { useElementWidth } from '../leader-bar/leaderBarHooks';
-import { findNearestDot, stackDots } from './dotPlotLayout';
+import { findNearestDot, layoutDotPlot } from './dotPlotLayout';
 import type { ExperimentMetric } from './experimentMetrics';
 import { readStatistic } from './experimentMetrics';
 import { useMetricAxis, useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
@@ -39,7 +39,7 @@ interface Props {
   readonly max: number;
   /** True if this chart, or one that shares its scale, has runs that never recovered. */
   readonly hasCensored: boolean;
-  readonly onOpen: (row: CompareRow) => void;
+  readonly onOpen: (row: ClusterComparisonRow) => void;
 }
 
 export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): ReactNode {
@@ -63,7 +63,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
     // Runs that never recovered have no order, so their dots fill the width of their area.
     const placeDot = (value: number, index: number): number =>
       x(value) + (value === Infinity ? ((index % 8) - 3.5) * (NEVER_PX / 10) : 0);
-    return { scale, x, dots: stackDots(values, placeDot, DOTS_PX) };
+    return { scale, x, dots: layoutDotPlot(values, placeDot, DOTS_PX) };
   }, [rows, metric, max, axisPx, neverX, ticks]);
   const { scale, x, dots } = layout;
   const [chosen, setChosen] = useState(-1);

@@ -7,14 +7,14 @@ import type { ReactNode } from 'react';
 import { useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { CompareRow } from '../../../lab/clusterComparison';
-import { buildScenarioForRow } from '../../../lab/clusterComparison';
-import { formatLabCsv } from '../../../lab/csv';
+import type { ClusterComparisonRow } from '../../../lab/clusterComparison';
+import { buildScenarioForResultRow } from '../../../lab/clusterComparison';
+import { formatBatchResultsCsv } from '../../../lab/csv';
 import { BYTE_ORDER_MARK, formatCsvRow } from '../../../lib/csv';
 import { formatSweepValues, listSweepSuggestions } from '../../../lab/sweepSuggestions';
 import { parseSweepValues } from '../../../lab/sweep';
-import { getDefaultElectionSelection } from '../../../lab/electionSelection';
-import { notify } from '../../state/stores/noticeStore';
+import { getDefaultElectionToMeasure } from '../../../lab/electionSelection';
+import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { RUN_LIMIT_TEXT } from '../../../session/runEnd';
 import type { App } from '../../state/context/app';
@@ -26,38 +26,38 @@ import { tryExport } from '../../state/actions/tryExport';
 import { formatNumber } from '../../../i18n/format';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
 import { batchRunTexts } from '../../../i18n/en/batchRuns';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { SweepChart } from './SweepChart';
 import { ChartExportButtons } from './ChartExportButtons';
 import { DotPlot } from './DotPlot';
 import { describeFaults, getSweepLabel } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getExperimentMetrics } from './experimentMetrics';
-import type { ExperimentCluster, ExperimentState, ExperimentPoint } from './experimentStore';
+import type { ExperimentCluster, ExperimentState, ExperimentResultGroup } from './experimentStore';
 import { runExperiment, experimentStore, stopExperiment } from './experimentStore';
 import { buildSeedIndependentScript } from './generalizeCommands';
 import { ViolationsTable } from './ViolationsTable';
-import { StatisticCells, StatisticHeaders } from './PercentileColumns';
+import { PercentileCells, PercentileHeaders } from './PercentileColumns';
 import { useMetricNameFormatter } from './metricFormatters';
 import '../../../styles/batchRuns.css';
 
-addPageTexts({ ...actionHistoryTexts, ...batchRunTexts });
+registerUiTranslations({ ...actionHistoryTexts, ...batchRunTexts });
 
 const RUN_COUNT_OPTIONS = [100, 1000, 10_000];
 /** More values would be indistinguishable in the chart. */
 const MAX_SWEEP_VALUES = 12;
 
 /** Opens a dot's run at the start of its election, with a notice that leads back to the results. */
-async function openRun({ runAccess, controls }: App, { report }: ExperimentPoint, row: CompareRow) {
+async function openRun({ runAccess, controls }: App, { report }: ExperimentResultGroup, row: ClusterComparisonRow) {
   pageStore.setState({ dialog: null });
-  const run = buildScenarioForRow(report.scenario, row);
+  const run = buildScenarioForResultRow(report.scenario, row);
   if (!(await runAccess.openAtPosition(run, { event: 0, us: 0 }, 'push'))) return;
   controls.seekUs(Math.round((row.startMs ?? row.shiftMs) * 1000));
   const way = { key: 'many.back', go: () => pageStore.setState({ dialog: 'many' }) };
-  notify({ key: 'notice.many', values: { seed: row.seed }, tone: 'info', way });
+  showNotice({ key: 'notice.many', values: { seed: row.seed }, tone: 'info', way });
 }
 
-export function ExperimentDialog(): ReactNode {
+export function BatchRunDialog(): ReactNode {
   const { t } = useTranslation();
   return (
     <div className="many">
@@ -244,7 +244,7 @@ function ExperimentResults(): ReactNode {
   const metric = metrics.find((one) => one.id === id) ?? metrics[0];
   if (first === undefined || metric === undefined) return null;
   const selection =
-    getDefaultElectionSelection(first.report.scenario) === 'fault' ? 'fault' : 'last';
+    getDefaultElectionToMeasure(first.report.scenario) === 'fault' ? 'fault' : 'last';
   const { coversWholeRun } = metric;
   const about = coversWholeRun ? '' : t(`many.figure.about.${selection}`);
   const notes = listNotes(t, state, metric);
@@ -374,7 +374,7 @@ function ResultChart({ state: { over, points }, metric, metrics }: ResultChartPr
 interface SummaryRow {
   readonly name: string;
   readonly metric: ExperimentMetric;
-  readonly report: ExperimentPoint['report'];
+  readonly report: ExperimentResultGroup['report'];
 }
 
 /** Shows all metrics for a single cluster, or the selected metric for several clusters. */
@@ -387,14 +387,14 @@ function Summary({ lines }: { readonly lines: readonly SummaryRow[] }): ReactNod
       <thead>
         <tr>
           <th scope="col">{t('many.what')}</th>
-          <StatisticHeaders hasCensored={hasCensored} />
+          <PercentileHeaders hasCensored={hasCensored} />
         </tr>
       </thead>
       <tbody>
         {lines.map(({ name, metric, report }) => (
           <tr key={name}>
             <th scope="row">{name}</th>
-            <StatisticCells metric={metric} report={report} hasCensored={hasCensored} />
+            <PercentileCells metric={metric} report={report} hasCensored={hasCensored} />
           </tr>
         ))}
       </tbody>
@@ -442,7 +442,7 @@ function Notes({
  * value.
  */
 function buildCsv({ over, points }: ExperimentState): string {
-  const rows = formatLabCsv(points.flatMap(({ report }) => report.perRun));
+  const rows = formatBatchResultsCsv(points.flatMap(({ report }) => report.perRun));
   if (points.length === 1 && over === null) return rows.join('\r\n');
   const names = points.flatMap(({ name, value, report }) =>
     report.perRun.map(() =>

@@ -1,7 +1,7 @@
 /** The percentile columns shared by the summary table and the sweep table. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { LabReport } from '../../../lab/statistics';
+import type { BatchStatisticsReport } from '../../../lab/statistics';
 import { formatNumber } from '../../../i18n/format';
 import type { ExperimentMetric } from './experimentMetrics';
 import { readStatistic } from './experimentMetrics';
@@ -10,7 +10,7 @@ import { useMetricValueFormatter } from './metricFormatters';
 const STATISTICS = ['p50', 'p95', 'max'] as const;
 
 /** `hasCensored` adds a column that counts the runs that never recovered. */
-export function StatisticHeaders({ hasCensored }: { readonly hasCensored: boolean }): ReactNode {
+export function PercentileHeaders({ hasCensored }: { readonly hasCensored: boolean }): ReactNode {
   const { t } = useTranslation();
   return (
     <>
@@ -26,11 +26,11 @@ export function StatisticHeaders({ hasCensored }: { readonly hasCensored: boolea
 
 interface Props {
   readonly metric: ExperimentMetric;
-  readonly report: LabReport;
+  readonly report: BatchStatisticsReport;
   readonly hasCensored: boolean;
 }
 
-export function StatisticCells({ metric, report, hasCensored }: Props): ReactNode {
+export function PercentileCells({ metric, report, hasCensored }: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const formatValue = useMetricValueFormatter(metric);
   const spread = metric.measure(report);

@@ -6,13 +6,13 @@ import { scaleLinear } from 'd3';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findReferenceCurves } from '../../../lab/referenceCurves';
+import { findPublishedReferenceCurves } from '../../../lab/referenceCurves';
 import { useElementWidth } from '../leader-bar/leaderBarHooks';
 import { formatSweepValue } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
 import { readStatistic } from './experimentMetrics';
-import type { ExperimentPoint } from './experimentStore';
-import { StatisticCells, StatisticHeaders } from './PercentileColumns';
+import type { ExperimentResultGroup } from './experimentStore';
+import { PercentileCells, PercentileHeaders } from './PercentileColumns';
 import { useMetricAxis, useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
 import { Y_AXIS_PX, YAxis } from './YAxis';
 
@@ -28,7 +28,7 @@ const toSvgPath = (toCoordinates: readonly Coordinates[]): string =>
   toCoordinates.map(([x, y], at) => `${at === 0 ? 'M' : 'L'}${x} ${y}`).join('');
 
 interface Props {
-  readonly points: readonly ExperimentPoint[];
+  readonly points: readonly ExperimentResultGroup[];
   readonly over: string;
   readonly sweepLabel: string;
   readonly metric: ExperimentMetric;
@@ -45,7 +45,7 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   const [first] = points;
   const curve =
     first &&
-    findReferenceCurves(first.report.scenario, over).find((one) => one.measure === metric.id);
+    findPublishedReferenceCurves(first.report.scenario, over).find((one) => one.measure === metric.id);
   const published = points.map(({ value }) => curve?.at(value) ?? null);
   const max = Math.max(
     1,
@@ -122,7 +122,7 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
         <thead>
           <tr>
             <th scope="col">{sweepLabel}</th>
-            <StatisticHeaders hasCensored={hasCensored} />
+            <PercentileHeaders hasCensored={hasCensored} />
             {curve && <th scope="col">{t('many.published')}</th>}
           </tr>
         </thead>
@@ -132,7 +132,7 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
             return (
               <tr key={formatSweepValue(t, value)}>
                 <th scope="row">{formatSweepValue(t, value)}</th>
-                <StatisticCells metric={metric} report={report} hasCensored={hasCensored} />
+                <PercentileCells metric={metric} report={report} hasCensored={hasCensored} />
                 {curve && <td>{expected === null ? '–' : formatValue(expected)}</td>}
               </tr>
             );

@@ -4,14 +4,14 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CompareRow } from '../../../lab/clusterComparison';
+import type { ClusterComparisonRow } from '../../../lab/clusterComparison';
 import { Button } from '../../components/Button';
-import type { ExperimentPoint } from './experimentStore';
+import type { ExperimentResultGroup } from './experimentStore';
 import { formatSweepValue } from './experimentLabels';
 
 interface Props {
-  readonly points: readonly ExperimentPoint[];
-  readonly onOpen: (point: ExperimentPoint, row: CompareRow) => void;
+  readonly points: readonly ExperimentResultGroup[];
+  readonly onOpen: (point: ExperimentResultGroup, row: ClusterComparisonRow) => void;
 }
 
 export function ViolationsTable({ points, onOpen }: Props): ReactNode {

@@ -1,7 +1,7 @@
 /** Lays out a dot plot, in which dots with similar values are stacked. */
 import { ascending } from 'd3';
 
-export interface Dot {
+export interface DotPlotDot {
   /** Index into the input values. */
   readonly index: number;
   readonly x: number;
@@ -13,7 +13,7 @@ export interface DotPlotLayout {
   /** The height that each dot adds to its stack. */
   readonly stepPx: number;
   /** Sorted by ascending value, and from bottom to top within a stack. */
-  readonly dots: readonly Dot[];
+  readonly dots: readonly DotPlotDot[];
 }
 
 const MAX_DOT_PX = 10;
@@ -32,7 +32,7 @@ function getStackHeights(positions: readonly number[], size: number): readonly n
  * Makes the dots as large as the tallest stack allows. If even the smallest dots do not fit, they
  * overlap. `x` maps a value to px from the left.
  */
-export function stackDots(
+export function layoutDotPlot(
   values: readonly number[],
   x: (value: number, index: number) => number,
   heightPx: number,

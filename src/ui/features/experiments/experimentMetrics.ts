@@ -1,9 +1,9 @@
 /** The metrics that an experiment can show, and how to read each from a run's results. */
 import type { DurationUnit } from '../../../i18n/duration';
 import { chooseDurationUnit } from '../../../i18n/duration';
-import type { LabRow } from '../../../lab/batch';
-import type { LabReport, MetricDistribution, LabMetric } from '../../../lab/statistics';
-import { computeDistribution, readMetric, readWorkloadMetric } from '../../../lab/statistics';
+import type { ElectionResultRow } from '../../../lab/batch';
+import type { BatchStatisticsReport, MetricDistribution, BatchMetricName } from '../../../lab/statistics';
+import { computeDistribution, readRowMetric, readWorkloadMetric } from '../../../lab/statistics';
 
 interface MetricDefinition {
   readonly id: string;
@@ -12,8 +12,8 @@ interface MetricDefinition {
   /** The metric's name in the workload, or null for a built-in metric. */
   readonly workloadMetric: string | null;
   /** `Infinity` if the run never recovered; null if it had no election. */
-  readonly getValue: (row: LabRow) => number | null;
-  readonly measure: (report: LabReport) => MetricDistribution;
+  readonly getValue: (row: ElectionResultRow) => number | null;
+  readonly measure: (report: BatchStatisticsReport) => MetricDistribution;
 }
 
 export interface ExperimentMetric extends MetricDefinition {
@@ -21,12 +21,12 @@ export interface ExperimentMetric extends MetricDefinition {
   readonly unit: DurationUnit | null;
 }
 
-function defineMetric(id: LabMetric, coversWholeRun: boolean): MetricDefinition {
+function defineMetric(id: BatchMetricName, coversWholeRun: boolean): MetricDefinition {
   return {
     id,
     coversWholeRun,
     workloadMetric: null,
-    getValue: (row) => readMetric(row, id),
+    getValue: (row) => readRowMetric(row, id),
     measure: ({ measures }) => measures[id],
   };
 }
@@ -40,7 +40,7 @@ const BUILT_IN_METRICS: readonly MetricDefinition[] = [
 ];
 
 /** Returns the built-in metrics followed by the workload's. */
-export function getExperimentMetrics(reports: readonly LabReport[]): readonly ExperimentMetric[] {
+export function getExperimentMetrics(reports: readonly BatchStatisticsReport[]): readonly ExperimentMetric[] {
   const workloadMetrics = Object.keys(reports[0]?.measures.workload ?? {}).map(
     (name): MetricDefinition => ({
       id: `workload.${name}`,

@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { algorithm as bully } from '../../../algorithms/bully/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';
 import { algorithm as ring } from '../../../algorithms/ring/index';
-import { LAB_JOB_HANDLERS } from '../../../lab/jobHandlers';
+import { BATCH_JOB_HANDLERS } from '../../../lab/jobHandlers';
 import type { Scenario } from '../../../scenario/types';
 import { loadAlgorithmWithWorkload } from '../../../scenario/loadWorkload';
 import type { PoolWorker } from './workerPool';
@@ -28,7 +28,7 @@ const REQUEST: ExperimentRequest = {
 
 /** Responds asynchronously, like a real worker. */
 function createFakeWorker(
-  answer: (job: never) => Promise<unknown> = LAB_JOB_HANDLERS.compare,
+  answer: (job: never) => Promise<unknown> = BATCH_JOB_HANDLERS.compare,
 ): PoolWorker {
   const self: PoolWorker = {
     onmessage: null,
@@ -134,7 +134,7 @@ it('keeps the partial results when stopped', async () => {
   let done = 0;
   const slow = async (job: never): Promise<unknown> => {
     if (done++ === 5) stopExperiment();
-    return LAB_JOB_HANDLERS.compare(job);
+    return BATCH_JOB_HANDLERS.compare(job);
   };
   await runExperiment(
     REQUEST,

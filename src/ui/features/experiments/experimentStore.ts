@@ -4,16 +4,16 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { Algorithm, Json } from '../../../engine/protocol';
-import type { StoppedRun } from '../../../lab/batch';
+import type { RunStoppedAtLimit } from '../../../lab/batch';
 import type { ClusterReport } from '../../../lab/clusterComparison';
-import { runComparison, applySharedFaults } from '../../../lab/clusterComparison';
+import { runClusterComparison, applySharedFaults } from '../../../lab/clusterComparison';
 import { splitSeedRange } from '../../../lab/runLab';
-import { withSweepValue } from '../../../lab/sweep';
+import { applySweepValueToScenario } from '../../../lab/sweep';
 import { loadProperties } from '../../../properties/registry';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Scenario } from '../../../scenario/types';
-import { makeStartReachable } from '../../../session/comparisonSetup';
+import { withElectableInitialLeader } from '../../../session/comparisonSetup';
 import type { WorkerPool } from './workerPool';
 import { createWorkerPool } from './workerPool';
 
@@ -39,7 +39,7 @@ export interface ExperimentRequest {
 }
 
 /** The results of all runs for one cluster or one sweep value. */
-export interface ExperimentPoint {
+export interface ExperimentResultGroup {
   /** The sweep value, or null without a sweep. */
   readonly value: Json;
   readonly name: string;
@@ -50,12 +50,12 @@ export interface ExperimentPoint {
 export interface ExperimentState {
   /** Fraction of the work that is done, or null if no experiment is running. */
   readonly progress: number | null;
-  readonly points: readonly ExperimentPoint[];
+  readonly points: readonly ExperimentResultGroup[];
   readonly over: string | null;
   /** True if the user stopped the experiment early. */
   readonly isStopped: boolean;
   /** Runs that the simulator stopped at one of its limits. */
-  readonly limited: readonly StoppedRun[];
+  readonly limited: readonly RunStoppedAtLimit[];
   readonly problems: readonly Problem[];
   /** The error message if the experiment failed. */
   readonly failed: string | null;
@@ -104,10 +104,10 @@ export function planExperiment({ clusters, randomizeFaultTimes, over }: Experime
   const planned: PlannedCluster[] = [];
   const wanted = over === null ? clusters : over.values.map(() => first);
   for (const [index, cluster] of wanted.entries()) {
-    const scenario = cluster === first ? first.scenario : makeStartReachable(cluster, first);
+    const scenario = cluster === first ? first.scenario : withElectableInitialLeader(cluster, first);
     const given = randomizeFaultTimes ? randomizeUnsetParams({ ...cluster, scenario }) : scenario;
     const value = over?.values[index] ?? null;
-    const document = over === null ? given : withSweepValue(given, over.name, value);
+    const document = over === null ? given : applySweepValueToScenario(given, over.name, value);
     const result = validateScenario(document, cluster.algorithm, 'link');
     if (!result.ok) return { planned: [], problems: result.problems };
     planned.push({ ...cluster, value, scenario: result.value });
@@ -158,12 +158,12 @@ export async function runExperiment(
         ),
       );
       const checks = request.checkProperties && { properties };
-      const { clusters, stopped } = await runComparison(
+      const { clusters, stopped } = await runClusterComparison(
         { scenarios, ...seeds, ...checks },
         pool.runJobs,
       );
       if (activePool !== pool) return;
-      const found = clusters.flatMap((report, index): readonly ExperimentPoint[] => {
+      const found = clusters.flatMap((report, index): readonly ExperimentResultGroup[] => {
         const { value, name, algorithm } = group[index] as PlannedCluster;
         return report.perRun.length > 0 ? [{ value, name, algorithm, report }] : [];
       });

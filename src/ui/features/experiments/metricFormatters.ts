@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
 import { formatDuration, MS_PER_UNIT } from '../../../i18n/duration';
 import { formatNumber } from '../../../i18n/format';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 import type { ExperimentMetric } from './experimentMetrics';
 
 export function useMetricValueFormatter({ unit }: ExperimentMetric): (value: number) => string {
@@ -42,7 +42,7 @@ export function useMetricNameFormatter(): (metric: ExperimentMetric) => string {
   return ({ id, workloadMetric, unit }) => {
     if (workloadMetric === null) return t(`many.figure.${id}`);
     const label = t(`${algorithm.workload?.id}.amount.${workloadMetric}`, {
-      ns: getAlgorithmNamespace(algorithm),
+      ns: getAlgorithmI18nNamespace(algorithm),
     });
     if (unit !== null) return t('many.figure.time', { words: label });
     return `${label.slice(0, 1).toUpperCase()}${label.slice(1)}`;

@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import type { EventLogFormat, ExportTimeRange } from '../../../export/eventLog';
 import { EVENT_FORMAT_EXTENSIONS, formatEventLog } from '../../../export/eventLog';
 import { MERMAID_MAX_CHARACTERS } from '../../../export/mermaid';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { useApp } from '../../state/context/app';
 import { Button } from '../../components/Button';
 import { downloadText } from '../../lib/download';
@@ -27,7 +27,7 @@ export function EventExportSection({ range }: { readonly range: ExportTimeRange 
     const text = `${lines.join('\n')}\n`;
     if (format === 'mermaid' && text.length > MERMAID_MAX_CHARACTERS) {
       const values = { most: formatNumber(MERMAID_MAX_CHARACTERS, 0, i18n.language) };
-      notify({ key: 'export.longDiagram', values, tone: 'info', way: null });
+      showNotice({ key: 'export.longDiagram', values, tone: 'info', way: null });
     }
     downloadText(
       `${getRunFileName(session)}.${EVENT_FORMAT_EXTENSIONS[format]}`,

@@ -11,14 +11,14 @@ import { useApp } from '../../state/context/app';
 import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
 import { formatTime } from '../../../i18n/format';
 import { exportTexts } from '../../../i18n/en/export';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { EventExportSection } from './EventExportSection';
 import { AnimationExportSection } from './AnimationExportSection';
 import { useExportRange } from './useExportRange';
 import { ImageExportSection } from './ImageExportSection';
 import './export.css';
 
-addPageTexts(exportTexts);
+registerUiTranslations(exportTexts);
 
 function useCurrentTheme(): ExportTheme {
   const theme = useStore(pageStore, (state) => state.theme);

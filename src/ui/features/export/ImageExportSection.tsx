@@ -5,8 +5,8 @@ import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { ExportTheme } from '../../../export/inlineStyles';
-import type { ImageView } from '../../../export/runImage';
-import { IMAGE_VIEWS, renderComparisonSvg, renderRunSvg } from '../../../export/runImage';
+import type { ExportableView } from '../../../export/runImage';
+import { EXPORTABLE_VIEWS, renderComparisonSvg, renderRunSvg } from '../../../export/runImage';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
 import { comparisonStore } from '../../state/context/comparisonStore';
@@ -25,7 +25,7 @@ interface Props {
 
 function renderSvg(
   app: App,
-  subject: ImageView | 'comparison',
+  subject: ExportableView | 'comparison',
   style: { readonly look: ExportTheme; readonly transparent: boolean; readonly wide: boolean },
 ): string {
   const sides = comparisonStore.getState().now?.sides ?? [];
@@ -55,8 +55,8 @@ export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
   const app = useApp();
   const id = useId();
   const isCompared = useStore(comparisonStore, ({ now }) => now !== null);
-  const subjects = isCompared ? (['comparison', ...IMAGE_VIEWS] as const) : IMAGE_VIEWS;
-  const [subject, setSubject] = useState<ImageView | 'comparison'>(subjects[0]);
+  const subjects = isCompared ? (['comparison', ...EXPORTABLE_VIEWS] as const) : EXPORTABLE_VIEWS;
+  const [subject, setSubject] = useState<ExportableView | 'comparison'>(subjects[0]);
   const [wide, setWide] = useState(true);
   const [transparent, setTransparent] = useState(false);
   const svg = useMemo(
@@ -75,7 +75,7 @@ export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
           id={`${id}-subject`}
           className="field"
           value={subject}
-          onChange={({ target }) => setSubject(target.value as ImageView)}
+          onChange={({ target }) => setSubject(target.value as ExportableView)}
         >
           {subjects.map((one) => (
             <option key={one} value={one}>

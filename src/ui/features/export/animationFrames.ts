@@ -7,12 +7,12 @@ import { buildImageCaption } from '../../../export/caption';
 import type { ExportTheme } from '../../../export/inlineStyles';
 import { SLIDE_SIZE_PX, SLIDE_VIEWBOX_SIZE } from '../../../export/runImage';
 import { renderSvgDocument } from '../../../export/svgDocument';
-import { createExportFormatter } from '../../../export/formatter';
+import { createExportTextFormatter } from '../../../export/formatter';
 import type { StageExportOptions } from '../../../export/stageImage';
-import { getStageHeight, drawStageWithCaption, createStaticView } from '../../../export/stageImage';
+import { getExportedStageHeight, drawStageWithCaption, createStaticSceneOptions } from '../../../export/stageImage';
 import { SvgNode, asSvgElement, createSvgElement } from '../../../export/svgTree';
 import { advanceAutoPlayback } from '../../../narration/autoPlayback';
-import { computeAutoSpeed } from '../../../narration/playbackSpeed';
+import { computeAutoPlaybackSpeed } from '../../../narration/playbackSpeed';
 import { computeAutoPlaybackSeconds } from '../../../narration/playbackDuration';
 import { buildLegend } from '../../../scene/legend';
 import type { Scenario } from '../../../scenario/types';
@@ -88,9 +88,9 @@ export async function* renderAnimationFrames(
   const session = await prepareSession(source, isWanted);
   if (session === null) return;
   const { fromUs, toUs, pace, look } = source;
-  const speech = createExportFormatter(source.algorithm);
+  const speech = createExportTextFormatter(source.algorithm);
   const { width, height } = SLIDE_VIEWBOX_SIZE;
-  const view = createStaticView(speech, { width, height: getStageHeight(height) }, source.stage);
+  const view = createStaticSceneOptions(speech, { width, height: getExportedStageHeight(height) }, source.stage);
   const shape = new SvgNode('g');
   const renderer = new StageRenderer(
     asSvgElement(shape),
@@ -99,7 +99,7 @@ export async function* renderAnimationFrames(
     createSvgElement,
   );
   let legend: ReturnType<typeof mergeLegendEntries> = [];
-  let playback = { exactUs: fromUs, msPerSecond: computeAutoSpeed(session, fromUs).msPerSecond };
+  let playback = { exactUs: fromUs, msPerSecond: computeAutoPlaybackSpeed(session, fromUs).msPerSecond };
   const advanceTo = (us: Micros, maxEvents: number): boolean =>
     session.advanceTo(Math.min(us, toUs), maxEvents);
   for (let frame = 0; ; frame++) {

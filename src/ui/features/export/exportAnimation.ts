@@ -4,7 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { SLIDE_SIZE_PX } from '../../../export/runImage';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { downloadBlob } from '../../lib/download';
 import type { AnimationSource } from './animationFrames';
 import { FINAL_FRAME_SECONDS, renderAnimationFrames } from './animationFrames';
@@ -109,7 +109,7 @@ export async function exportAnimation(request: AnimationExportRequest): Promise<
     const blob = await encodeAnimation(request);
     if (blob === null) return;
     downloadBlob(request.name, blob);
-    notify({ key: 'export.made', values: { name: request.name }, tone: 'done', way: null });
+    showNotice({ key: 'export.made', values: { name: request.name }, tone: 'done', way: null });
   } catch (error) {
     // Ignore errors from a canceled export.
     if (activeRequest === request) throw error;

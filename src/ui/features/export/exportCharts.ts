@@ -1,7 +1,7 @@
 /** Exports the charts on the page as one image, by reading their SVG back from the DOM. */
-import type { Chart } from '../../../export/chartImage';
+import type { ExportedChart } from '../../../export/chartImage';
 import { renderChartsSvg } from '../../../export/chartImage';
-import type { ImageStyle } from '../../../export/svgDocument';
+import type { ImageExportStyle } from '../../../export/svgDocument';
 import { SvgNode } from '../../../export/svgTree';
 import { downloadBlob, downloadText } from '../../lib/download';
 import { svgToPng } from './rasterizeSvg';
@@ -16,7 +16,7 @@ function elementToShape(element: Element): SvgNode {
   return shape;
 }
 
-const readChart = (svg: SVGSVGElement): Chart => ({
+const readChart = (svg: SVGSVGElement): ExportedChart => ({
   name: svg.closest('section')?.querySelector('h3')?.textContent ?? '',
   svg: elementToShape(svg),
   width: svg.clientWidth,
@@ -32,7 +32,7 @@ export interface ChartExportRequest {
   readonly how: string | null;
   /** Sentences to print after `how`. */
   readonly notes: readonly string[];
-  readonly style: ImageStyle & { readonly wide: boolean };
+  readonly style: ImageExportStyle & { readonly wide: boolean };
   readonly as: 'svg' | 'png';
 }
 

@@ -2,9 +2,9 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { ExportTimeRange } from '../../../export/eventLog';
-import { getDefaultExportRange } from '../../../export/eventLog';
+import { getDefaultExportTimeRange } from '../../../export/eventLog';
 import { useApp } from '../../state/context/app';
-import { getLoopRange } from '../../state/stores/timeStore';
+import { getPlaybackLoopRange } from '../../state/stores/timeStore';
 import { withRunComputedTo } from './withComputedRun';
 import { estimateAnimationSeconds } from './animationFrames';
 
@@ -21,8 +21,8 @@ export function useExportRange(): ExportRange {
   const pace = useStore(stores.player, (state) => state.pace);
   return useMemo(() => {
     void loop;
-    const marked = getLoopRange(stores.time);
-    const { fromUs, toUs } = marked ?? getDefaultExportRange(session);
+    const marked = getPlaybackLoopRange(stores.time);
+    const { fromUs, toUs } = marked ?? getDefaultExportTimeRange(session);
     return withRunComputedTo(session, toUs, () => {
       // The run may end before the range does.
       const range = { fromUs, toUs: Math.min(toUs, session.frontier.us) };

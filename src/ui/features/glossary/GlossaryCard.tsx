@@ -9,11 +9,11 @@ import { useTranslation } from 'react-i18next';
 import { pageStore } from '../../state/stores/pageStore';
 import { Button } from '../../components/Button';
 import { glossaryTexts } from '../../../i18n/en/glossary';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import type { OpenGlossaryTerm } from './glossaryStore';
 import { closeGlossaryCard } from './glossaryStore';
 
-addPageTexts(glossaryTexts);
+registerUiTranslations(glossaryTexts);
 
 const GAP_PX = 8;
 const EDGE_PX = 8;

@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { glossaryTexts } from '../../../i18n/en/glossary';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import './glossary.css';
 
-addPageTexts(glossaryTexts);
+registerUiTranslations(glossaryTexts);
 
 const IDS = Object.keys(glossaryPhrases);
 

@@ -2,11 +2,11 @@
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
-import { parseTermForms, createTermFinder } from './findTerms';
+import { parseGlossaryTermForms, createGlossaryTermFinder } from './findTerms';
 import { GlossaryTerm } from './GlossaryTerm';
 import './glossary.css';
 
-const findTerms = createTermFinder(parseTermForms(glossaryPhrases));
+const findTerms = createGlossaryTermFinder(parseGlossaryTermForms(glossaryPhrases));
 
 /** Only the first occurrence of each term is linked. */
 export function GlossaryText({ text }: { readonly text: string }): ReactNode {

@@ -8,11 +8,11 @@ import { algorithm as raft } from '../../../algorithms/raft/index';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { glossaryTexts } from '../../../i18n/en/glossary';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
-import { parseTermForms, createTermFinder } from './findTerms';
+import { parseGlossaryTermForms, createGlossaryTermFinder } from './findTerms';
 
 const catalog: { readonly [key: string]: string } = glossaryTexts;
-const forms = parseTermForms(glossaryPhrases);
-const find = createTermFinder(forms);
+const forms = parseGlossaryTermForms(glossaryPhrases);
+const find = createGlossaryTermFinder(forms);
 const ids = (text: string): readonly string[] => find(text).flatMap(({ id }) => id ?? []);
 
 describe('terms in running text', () => {
@@ -40,10 +40,10 @@ describe('terms in running text', () => {
   });
 
   it('treat word forms as literal text, not as patterns', () => {
-    const odd = createTermFinder(new Map([['a', ['a.b (c)?']]]));
+    const odd = createGlossaryTermFinder(new Map([['a', ['a.b (c)?']]]));
     expect(odd('x a.b (c)? y')).toHaveLength(3);
     expect(odd('x aXb c y')).toHaveLength(1);
-    expect(createTermFinder(new Map())('a term')).toEqual([{ text: 'a term', id: null }]);
+    expect(createGlossaryTermFinder(new Map())('a term')).toEqual([{ text: 'a term', id: null }]);
   });
 });
 

@@ -1,23 +1,23 @@
 /** Finds glossary terms in text, using the word forms listed for each term. */
 
 /** A segment of text. `id` is the glossary ID, or null for plain text. */
-export interface TermSegment {
+export interface GlossaryTextSegment {
   readonly text: string;
   readonly id: string | null;
 }
 
 /** Maps each term ID to the word forms that match it. */
-export type TermForms = ReadonlyMap<string, readonly string[]>;
+export type GlossaryTermForms = ReadonlyMap<string, readonly string[]>;
 
 /** Splits a text into segments. Only the first occurrence of a term gets its own segment. */
-export type TermFinder = (text: string) => readonly TermSegment[];
+export type GlossaryTermFinder = (text: string) => readonly GlossaryTextSegment[];
 
 function escapeRegExp(form: string): string {
   return form.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
 }
 
 /** Matches whole words case-insensitively, and prefers longer forms. */
-export function createTermFinder(forms: TermForms): TermFinder {
+export function createGlossaryTermFinder(forms: GlossaryTermForms): GlossaryTermFinder {
   const ids = new Map<string, string>();
   for (const [id, words] of forms) for (const word of words) ids.set(word.toLowerCase(), id);
   const longestFirst = [...ids.keys()].sort((a, b) => b.length - a.length || (a < b ? -1 : 1));
@@ -27,7 +27,7 @@ export function createTermFinder(forms: TermForms): TermFinder {
     'giu',
   );
   return (text) => {
-    const segments: TermSegment[] = [];
+    const segments: GlossaryTextSegment[] = [];
     const used = new Set<string>();
     let end = 0;
     for (const { 0: found, index } of text.matchAll(pattern)) {
@@ -44,7 +44,7 @@ export function createTermFinder(forms: TermForms): TermFinder {
 }
 
 /** Parses a catalog that lists each term's forms separated by `|`. */
-export function parseTermForms(catalog: { readonly [id: string]: string }): TermForms {
+export function parseGlossaryTermForms(catalog: { readonly [id: string]: string }): GlossaryTermForms {
   return new Map(
     Object.entries(catalog).map(([id, text]) => [id, text === '' ? [] : text.split('|')]),
   );

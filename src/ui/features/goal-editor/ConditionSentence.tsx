@@ -3,22 +3,22 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { MAX_METRIC_BOUND } from '../../../lessons/limits';
+import { MAX_GOAL_METRIC_BOUND } from '../../../lessons/limits';
 import { getSupportedConditionKeys } from '../../../scenario/conditionSchema';
 import type { EventCondition, MetricGoal } from '../../../scenario/types';
-import { isLastingGoal } from '../../../session/goals';
+import { isDurationGoal } from '../../../session/goals';
 import { useApp } from '../../state/context/app';
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
 import { formatTimeInput, parseTimeInput } from '../../lib/timeInput';
-import type { ConditionType } from './conditionTypes';
+import type { GoalConditionType } from './conditionTypes';
 import {
-  createCondition,
-  getConditionType,
+  createGoalCondition,
+  getGoalConditionType,
   isTimeMetric,
   getNodePositionInSentence,
   setConditionField,
 } from './conditionTypes';
-import type { SimpleGoal } from './goalTree';
+import type { SingleConditionGoal } from './goalTree';
 import { InlineSelect } from './InlineSelect';
 import type { InlineSelectOption } from './InlineSelect';
 import { InlineNumberField } from './InlineNumberField';
@@ -26,15 +26,15 @@ import { useGoalLabels } from './useGoalLabels';
 import { ConditionTypeSelect } from './ConditionTypeSelect';
 import { ConditionNodeSelect } from './ConditionNodeSelect';
 
-interface Props<P extends SimpleGoal = SimpleGoal> {
+interface Props<P extends SingleConditionGoal = SingleConditionGoal> {
   readonly goal: P;
-  readonly onChange: (goal: SimpleGoal) => void;
+  readonly onChange: (goal: SingleConditionGoal) => void;
 }
 
 export function ConditionSentence({ goal, onChange, isNew }: Props & { readonly isNew: boolean }) {
   const { t } = useTranslation();
   const { session } = useApp();
-  const choice = getConditionType(goal);
+  const choice = getGoalConditionType(goal);
   const node = 'figure' in goal ? undefined : goal.node;
   const place = getNodePositionInSentence(choice) ?? (node === undefined ? null : 'last');
   const who = place !== null && <NodeField goal={goal} choice={choice} onChange={onChange} />;
@@ -47,13 +47,13 @@ export function ConditionSentence({ goal, onChange, isNew }: Props & { readonly 
         choice={choice}
         hasNode={node !== undefined}
         isNew={isNew}
-        onPick={(next) => onChange(createCondition(next, goal, session))}
+        onPick={(next) => onChange(createGoalCondition(next, goal, session))}
       />
-      {!('figure' in goal) && !isLastingGoal(goal) && (
+      {!('figure' in goal) && !isDurationGoal(goal) && (
         <EventQualifiers goal={goal} onChange={onChange} />
       )}
       {place === 'last' && <ByClause>{who}</ByClause>}
-      {!('figure' in goal) && isLastingGoal(goal) && (
+      {!('figure' in goal) && isDurationGoal(goal) && (
         <DurationField
           label={t('goal.for')}
           ms={goal.forMs}
@@ -79,7 +79,7 @@ function NodeField({
   goal,
   choice,
   onChange,
-}: Props & { readonly choice: ConditionType }): ReactNode {
+}: Props & { readonly choice: GoalConditionType }): ReactNode {
   const words = useGoalLabels();
   if ('figure' in goal) return null;
   return (
@@ -237,7 +237,7 @@ function MetricBounds({ goal, onChange }: Props<MetricGoal>): ReactNode {
       parse={(text) => {
         const typed = isTimeMetric(metric) ? parseMs(text) : parseTypedNumber(text);
         const [low, high] = key === 'atLeast' ? [0, atMost] : [atLeast ?? 0, undefined];
-        const fits = typed !== null && typed >= low && typed <= (high ?? MAX_METRIC_BOUND);
+        const fits = typed !== null && typed >= low && typed <= (high ?? MAX_GOAL_METRIC_BOUND);
         return fits ? typed : null;
       }}
       errorMessage={t(

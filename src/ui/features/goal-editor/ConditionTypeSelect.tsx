@@ -5,24 +5,24 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
-import type { ConditionType } from './conditionTypes';
-import { CONDITION_CATEGORIES, getConditionTypeKey, getConditionTypes } from './conditionTypes';
+import type { GoalConditionType } from './conditionTypes';
+import { GOAL_CONDITION_CATEGORIES, getConditionTypeKey, getGoalConditionTypes } from './conditionTypes';
 import { useGoalLabels } from './useGoalLabels';
 
 interface Props {
   /** Null if nothing has been chosen. */
-  readonly choice: ConditionType | null;
+  readonly choice: GoalConditionType | null;
   readonly hasNode: boolean;
   /** True if the condition was just added, so the select takes focus. */
   readonly isNew: boolean;
-  readonly onPick: (choice: ConditionType) => void;
+  readonly onPick: (choice: GoalConditionType) => void;
 }
 
 export function ConditionTypeSelect({ choice, hasNode, isNew, onPick }: Props): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const labels = useGoalLabels();
-  const known = getConditionTypes(session);
+  const known = getGoalConditionTypes(session);
   const key = choice === null ? '' : getConditionTypeKey(choice);
   const isKnown = choice === null || known.some((one) => getConditionTypeKey(one) === key);
   const all = isKnown ? known : [...known, choice];
@@ -38,7 +38,7 @@ export function ConditionTypeSelect({ choice, hasNode, isNew, onPick }: Props): 
       }}
     >
       {choice === null && <option value="">{t('goal.choose')}</option>}
-      {CONDITION_CATEGORIES.map((kind) => (
+      {GOAL_CONDITION_CATEGORIES.map((kind) => (
         <optgroup key={kind} label={t(`goal.kind.${kind}`)}>
           {all
             .filter(({ of }) => of === kind)

@@ -10,17 +10,17 @@ import { MAX_SUBGOALS } from '../../../lessons/limits';
 import type { Goal } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import { useApp } from '../../state/context/app';
-import { conditionTexts } from '../../../i18n/en/conditions';
-import { addPageTexts } from '../../../i18n/translations';
-import { createCondition } from './conditionTypes';
-import { AddConditionButtons, GoalSection, useDepthLimitReason } from './GoalSection';
+import { conditionEditorTexts } from '../../../i18n/en/conditions';
+import { registerUiTranslations } from '../../../i18n/translations';
+import { createGoalCondition } from './conditionTypes';
+import { AddConditionButtons, GoalConditionTree, useGoalDepthLimitMessage } from './GoalSection';
 import type { GoalOperator } from './goalTree';
 import { getGoalOperator, getSubgoals, appendSubgoal } from './goalTree';
 import { GoalStatus } from './GoalStatus';
 import { ConditionTypeSelect } from './ConditionTypeSelect';
 import './goalEditor.css';
 
-addPageTexts(conditionTexts);
+registerUiTranslations(conditionEditorTexts);
 
 export interface GoalFormProps {
   readonly label: string;
@@ -37,7 +37,7 @@ export function GoalForm({ label, goal, onChange, from }: GoalFormProps): ReactN
   const form = useRef<HTMLDivElement>(null);
   const [newLine, setNewLine] = useState<Goal | null>(null);
   const createLine = (): Goal => {
-    const line = createCondition({ of: 'event', name: 'seated' }, null, session);
+    const line = createGoalCondition({ of: 'event', name: 'seated' }, null, session);
     setNewLine(line);
     return line;
   };
@@ -62,14 +62,14 @@ export function GoalForm({ label, goal, onChange, from }: GoalFormProps): ReactN
           hasNode={false}
           isNew={false}
           onPick={(choice) => {
-            const line = createCondition(choice, null, session);
+            const line = createGoalCondition(choice, null, session);
             setNewLine(line);
             onChange(line);
           }}
         />
       ) : (
         <>
-          <GoalSection
+          <GoalConditionTree
             goal={goal}
             level={0}
             newLine={newLine}
@@ -95,7 +95,7 @@ interface AddProps {
 
 function AddTopLevelLine({ goal, onAdd }: AddProps): ReactNode {
   const { t } = useTranslation();
-  const tooDeep = useDepthLimitReason(0, goal);
+  const tooDeep = useGoalDepthLimitMessage(0, goal);
   const tooMany =
     getSubgoals(goal).length < MAX_SUBGOALS ? null : t('goal.tooMany', { count: MAX_SUBGOALS });
   const reason = (operator: GoalOperator): string | null =>

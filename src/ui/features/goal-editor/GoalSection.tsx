@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { MAX_SUBGOALS, MAX_GOAL_DEPTH } from '../../../lessons/limits';
 import type { Goal } from '../../../scenario/types';
 import { Button } from '../../components/Button';
-import type { GoalOperator, SimpleGoal } from './goalTree';
+import type { GoalOperator, SingleConditionGoal } from './goalTree';
 import {
   GOAL_OPERATORS,
   getGoalDepth,
@@ -19,7 +19,7 @@ import {
 import { InlineSelect } from './InlineSelect';
 import { ConditionSentence } from './ConditionSentence';
 
-export interface GoalSectionProps {
+export interface GoalConditionTreeProps {
   readonly goal: Goal;
   /** Nesting depth, which is 0 at the top level. */
   readonly level: number;
@@ -40,19 +40,19 @@ export interface GoalSectionProps {
 }
 
 /** Returns the message to show if one more level would exceed the nesting limit, or null. */
-export function useDepthLimitReason(level: number, goal: Goal): string | null {
+export function useGoalDepthLimitMessage(level: number, goal: Goal): string | null {
   const { t } = useTranslation();
   return level + getGoalDepth(goal) < MAX_GOAL_DEPTH ? null : t('goal.tooDeep');
 }
 
-export function GoalSection(props: GoalSectionProps): ReactNode {
+export function GoalConditionTree(props: GoalConditionTreeProps): ReactNode {
   const { goal, level, onChange, isNegated = false, onNegate } = props;
   const { t } = useTranslation();
   if ('not' in goal) {
     return (
       <div className="goal__turned">
         <strong>{t('goal.not')}</strong>
-        <GoalSection
+        <GoalConditionTree
           {...props}
           goal={goal.not}
           level={level + 1}
@@ -84,7 +84,7 @@ export function GoalSection(props: GoalSectionProps): ReactNode {
     );
   }
   return (
-    <ConditionRow {...props} goal={goal as SimpleGoal} isNegated={isNegated} onNegate={negate} />
+    <ConditionRow {...props} goal={goal as SingleConditionGoal} isNegated={isNegated} onNegate={negate} />
   );
 }
 
@@ -104,8 +104,8 @@ function NegateButton({ isNegated, reason, onNegate }: NegateButtonProps): React
   );
 }
 
-type ConditionRowProps = GoalSectionProps & {
-  readonly goal: SimpleGoal;
+type ConditionRowProps = GoalConditionTreeProps & {
+  readonly goal: SingleConditionGoal;
   readonly isNegated: boolean;
   readonly onNegate: () => void;
 };
@@ -115,7 +115,7 @@ function ConditionRow(props: ConditionRowProps): ReactNode {
   const { goal, level, newLine, onAdd, isNegated, onNegate, onChange } = props;
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);
-  const tooDeep = useDepthLimitReason(level, goal);
+  const tooDeep = useGoalDepthLimitMessage(level, goal);
   return (
     <div className="goal__line">
       <div className="goal__sentence">
@@ -188,7 +188,7 @@ export function AddConditionButtons({ label, reasons, onAdd }: AddProps): ReactN
 /**
  * Conditions separated by an operator. The first operator is editable, and the others mirror it.
  */
-function GoalLines(props: GoalSectionProps): ReactNode {
+function GoalLines(props: GoalConditionTreeProps): ReactNode {
   const { goal, level, createLine, onChange } = props;
   const { t } = useTranslation();
   const [removed, setRemoved] = useState(0);
@@ -211,7 +211,7 @@ function GoalLines(props: GoalSectionProps): ReactNode {
             />
           )}
           {at > 1 && <strong className="goal__joint">{t(`goal.joint.${operator}`)}</strong>}
-          <GoalSection
+          <GoalConditionTree
             {...props}
             goal={line}
             level={level + 1}

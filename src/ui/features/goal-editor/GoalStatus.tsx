@@ -12,15 +12,15 @@ import type { Playhead } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { Button } from '../../components/Button';
 import { formatTime, formatNumber } from '../../../i18n/format';
-import type { GoalSearch } from './goalSearch';
-import { createGoalSearch } from './goalSearch';
+import type { IncrementalGoalCheck } from './goalSearch';
+import { createIncrementalGoalCheck } from './goalSearch';
 
 /** The longest wall-clock time that one search slice may block the page. */
 const TIME_SLICE_MS = 8;
 const INITIAL_BATCH_SIZE = 64;
 
 interface SearchResult {
-  readonly search: GoalSearch;
+  readonly search: IncrementalGoalCheck;
   readonly result: GoalResult;
 }
 
@@ -32,10 +32,10 @@ function useGoalResult(goal: Goal, from: Playhead): GoalResult | null {
   const { event, us } = from;
   // Compare goals by value, because each render may pass a new object.
   const goalJson = JSON.stringify(goal);
-  const [search, setSearch] = useState<GoalSearch | null>(null);
+  const [search, setSearch] = useState<IncrementalGoalCheck | null>(null);
   const [found, setFound] = useState<SearchResult | null>(null);
   useEffect(() => {
-    setSearch(createGoalSearch(JSON.parse(goalJson) as Goal, { event, us }));
+    setSearch(createIncrementalGoalCheck(JSON.parse(goalJson) as Goal, { event, us }));
   }, [goalJson, event, us, revision]);
   useEffect(() => {
     if (search === null) return undefined;

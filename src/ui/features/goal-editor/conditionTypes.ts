@@ -11,51 +11,51 @@ import type {
 } from '../../../scenario/types';
 import { isConditionApplicable } from '../../../session/eventConditions';
 import { listMetricNames } from '../../../session/runMetrics';
-import { isLastingGoal } from '../../../session/goals';
+import { isDurationGoal } from '../../../session/goals';
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
-import { LASTING_STATES, LASTING_STATE_NAMES } from '../../../session/lastingStates';
+import { CLUSTER_STATE_CONDITIONS, CLUSTER_STATE_CONDITION_NAMES } from '../../../session/lastingStates';
 import type { RunView } from '../../../session/types';
-import type { SimpleGoal } from './goalTree';
+import type { SingleConditionGoal } from './goalTree';
 
-export type ConditionType =
+export type GoalConditionType =
   | { readonly of: 'event'; readonly name: EventConditionName }
   | { readonly of: 'state'; readonly name: StateCondition['when'] }
   | { readonly of: 'figure'; readonly name: string };
 
 /** The categories of goal conditions, in display order. */
-export const CONDITION_CATEGORIES = [
+export const GOAL_CONDITION_CATEGORIES = [
   'event',
   'state',
   'figure',
-] as const satisfies readonly ConditionType['of'][];
+] as const satisfies readonly GoalConditionType['of'][];
 
-export function getConditionTypes(run: RunView): readonly ConditionType[] {
+export function getGoalConditionTypes(run: RunView): readonly GoalConditionType[] {
   return [
     ...EVENT_CONDITION_NAMES.filter((when) => isConditionApplicable(run, { when })).map(
-      (name): ConditionType => ({
+      (name): GoalConditionType => ({
         of: 'event',
         name,
       }),
     ),
-    ...LASTING_STATE_NAMES.map((name): ConditionType => ({ of: 'state', name })),
-    ...listMetricNames(run).map((name): ConditionType => ({ of: 'figure', name })),
+    ...CLUSTER_STATE_CONDITION_NAMES.map((name): GoalConditionType => ({ of: 'state', name })),
+    ...listMetricNames(run).map((name): GoalConditionType => ({ of: 'figure', name })),
   ];
 }
 
-export function getConditionType(goal: SimpleGoal): ConditionType {
+export function getGoalConditionType(goal: SingleConditionGoal): GoalConditionType {
   if ('figure' in goal) return { of: 'figure', name: goal.figure };
-  return isLastingGoal(goal) ? { of: 'state', name: goal.when } : { of: 'event', name: goal.when };
+  return isDurationGoal(goal) ? { of: 'state', name: goal.when } : { of: 'event', name: goal.when };
 }
 
-export const getConditionTypeKey = ({ of, name }: ConditionType): string => `${of} ${name}`;
+export const getConditionTypeKey = ({ of, name }: GoalConditionType): string => `${of} ${name}`;
 
 /**
  * Returns where the node goes in the condition's sentence, or null if the condition takes no node.
  */
-export function getNodePositionInSentence(choice: ConditionType): 'first' | 'last' | null {
+export function getNodePositionInSentence(choice: GoalConditionType): 'first' | 'last' | null {
   if (choice.of === 'figure') return null;
   const { does } =
-    choice.of === 'event' ? EVENT_CONDITIONS[choice.name] : LASTING_STATES[choice.name];
+    choice.of === 'event' ? EVENT_CONDITIONS[choice.name] : CLUSTER_STATE_CONDITIONS[choice.name];
   if (does !== undefined) return 'first';
   return choice.of === 'event' && getSupportedConditionKeys(choice.name).rule ? 'last' : null;
 }
@@ -65,7 +65,7 @@ const DEFAULT_COUNT = 1;
 
 export const isTimeMetric = (metric: string): boolean => metric.endsWith('Ms');
 
-function createMetricGoal(metric: string, before: SimpleGoal | null): MetricGoal {
+function createMetricGoal(metric: string, before: SingleConditionGoal | null): MetricGoal {
   const defaults = { atLeast: isTimeMetric(metric) ? DEFAULT_MS : DEFAULT_COUNT };
   if (before === null || !('figure' in before)) return { figure: metric, ...defaults };
   const hasSameUnit = isTimeMetric(metric) === isTimeMetric(before.figure);
@@ -73,11 +73,11 @@ function createMetricGoal(metric: string, before: SimpleGoal | null): MetricGoal
 }
 
 /** Creates a condition of the given type, keeping the fields of `before` that still apply. */
-export function createCondition(
-  choice: ConditionType,
-  before: SimpleGoal | null,
+export function createGoalCondition(
+  choice: GoalConditionType,
+  before: SingleConditionGoal | null,
   run: RunView,
-): SimpleGoal {
+): SingleConditionGoal {
   if (choice.of === 'figure') return createMetricGoal(choice.name, before);
   const known = before === null || 'figure' in before ? null : before;
   const node =
@@ -85,12 +85,12 @@ export function createCondition(
       ? {}
       : { node: known.node };
   if (choice.of === 'state') {
-    const forMs = known !== null && isLastingGoal(known) ? known.forMs : DEFAULT_MS;
+    const forMs = known !== null && isDurationGoal(known) ? known.forMs : DEFAULT_MS;
     return { when: choice.name, ...node, forMs };
   }
   const { algorithm } = run;
   const needs = getSupportedConditionKeys(choice.name);
-  const event = known === null || isLastingGoal(known) ? null : known;
+  const event = known === null || isDurationGoal(known) ? null : known;
   const type = event?.type ?? Object.keys(algorithm.presentation.messages)[0];
   const rule = event?.rule ?? algorithm.rules[0]?.id;
   return {
@@ -109,8 +109,8 @@ type Key = Exclude<
 >;
 
 /** Returns a copy with `key` set, or removed if `value` is undefined. */
-export function setConditionField(goal: SimpleGoal, key: Key, value: unknown): SimpleGoal {
+export function setConditionField(goal: SingleConditionGoal, key: Key, value: unknown): SingleConditionGoal {
   const changed: { [name: string]: unknown } = { ...goal, [key]: value };
   if (value === undefined) delete changed[key];
-  return changed as unknown as SimpleGoal;
+  return changed as unknown as SingleConditionGoal;
 }

@@ -11,25 +11,25 @@ import type { Goal } from '../../../scenario/types';
 import { listMetricNames } from '../../../session/runMetrics';
 import { evaluateGoal } from '../../../session/goals';
 import { EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
-import { LASTING_STATE_NAMES } from '../../../session/lastingStates';
+import { CLUSTER_STATE_CONDITION_NAMES } from '../../../session/lastingStates';
 import type { Session } from '../../../session/types';
 import { workloadKinds } from '../../../workloads/registry';
 import type { App } from '../../state/context/app';
 import { AppContext } from '../../state/context/app';
-import { pageTexts } from '../../../i18n/en/page';
+import { initialPageTexts } from '../../../i18n/en/page';
 import { initTranslations } from '../../../i18n/translations';
 import { createRunStores } from '../../state/stores/stores';
 import {
-  createCondition,
+  createGoalCondition,
   getConditionTypeKey,
-  getConditionType,
-  getConditionTypes,
+  getGoalConditionType,
+  getGoalConditionTypes,
   setConditionField,
 } from './conditionTypes';
 import type { GoalForm as Form } from './GoalForm';
-import type { SimpleGoal } from './goalTree';
+import type { SingleConditionGoal } from './goalTree';
 import { replaceSubgoal, appendSubgoal, insertSubgoalAfter } from './goalTree';
-import { createGoalSearch } from './goalSearch';
+import { createIncrementalGoalCheck } from './goalSearch';
 
 const LABEL = 'It is solved when';
 const START = { event: 0, us: 0 };
@@ -38,7 +38,7 @@ let GoalForm: typeof Form;
 let plain: Session;
 const workloads: Session[] = [];
 beforeAll(async () => {
-  initTranslations(pageTexts, narrationTexts);
+  initTranslations(initialPageTexts, narrationTexts);
   ({ GoalForm } = await import('./GoalForm'));
   plain = await createTestSession({ seed: '3' });
   for (const kind of workloadKinds) workloads.push(await createTestSession({ workload: { kind } }));
@@ -66,18 +66,18 @@ function getFieldValues(markup: string): readonly string[] {
 describe('condition types', () => {
   it('include every event, state and metric, each labeled and valid in a lesson', () => {
     for (const run of [plain, ...workloads]) {
-      const choices = getConditionTypes(run);
+      const choices = getGoalConditionTypes(run);
       expect(choices.map(({ name }) => name)).toEqual([
         ...EVENT_CONDITION_NAMES,
-        ...LASTING_STATE_NAMES,
+        ...CLUSTER_STATE_CONDITION_NAMES,
         ...listMetricNames(run),
       ]);
       const options = [...render(run, null).matchAll(/<option value="(\w+ \w+)"[^>]*>([^<]*)</g)];
       expect(options.map(([, key]) => key)).toEqual(choices.map(getConditionTypeKey));
       for (const [, key, label] of options) expect(label, key).toMatch(/^[A-Za-z][^.{}]*[a-z)]$/);
       for (const choice of choices) {
-        const goal = createCondition(choice, null, run);
-        expect(getConditionType(goal)).toEqual(choice);
+        const goal = createGoalCondition(choice, null, run);
+        expect(getGoalConditionType(goal)).toEqual(choice);
         const scenes = [{ title: 'x', scenario: 'y', task: { text: 'x', goal } }];
         expect(
           parseLessonSchema({ v: 1, title: 'x', scenes }, 'link').ok,
@@ -134,16 +134,16 @@ describe('a goal', () => {
   });
 
   it('keeps its other fields when one changes, and is restored when it changes back', () => {
-    const goal: SimpleGoal = { when: 'seated', node: ['n1', 'n2'], nth: 2, afterMs: 30 };
+    const goal: SingleConditionGoal = { when: 'seated', node: ['n1', 'n2'], nth: 2, afterMs: 30 };
     expect(setConditionField(setConditionField(goal, 'nth', 5), 'nth', 2)).toEqual(goal);
     expect(setConditionField(goal, 'node', undefined)).toEqual({
       when: 'seated',
       nth: 2,
       afterMs: 30,
     });
-    const lasting = createCondition({ of: 'state', name: 'led' }, goal, plain);
+    const lasting = createGoalCondition({ of: 'state', name: 'led' }, goal, plain);
     expect(lasting).toEqual({ when: 'led', node: ['n1', 'n2'], forMs: 1000 });
-    expect(createCondition({ of: 'event', name: 'crashes' }, goal, plain)).toEqual({
+    expect(createGoalCondition({ of: 'event', name: 'crashes' }, goal, plain)).toEqual({
       ...goal,
       when: 'crashes',
     });
@@ -182,7 +182,7 @@ it('an incremental search gives the same result as evaluating the whole run', ()
   ];
   for (const goal of goals) {
     for (const events of [1, 7, 100_000]) {
-      const search = createGoalSearch(goal, START);
+      const search = createIncrementalGoalCheck(goal, START);
       let found = search.advance(plain, events);
       for (let attempt = 0; found === null && attempt < 10_000; attempt++)
         found = search.advance(plain, events);

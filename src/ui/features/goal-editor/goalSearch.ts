@@ -3,11 +3,11 @@
  * runs.
  */
 import type { Goal } from '../../../scenario/types';
-import { evaluateWatcher, watchGoal } from '../../../session/goals';
+import { evaluateGoalWatcher, createGoalWatcher } from '../../../session/goals';
 import type { GoalResult } from '../../../session/goals';
 import type { Playhead, RunView } from '../../../session/types';
 
-export interface GoalSearch {
+export interface IncrementalGoalCheck {
   /**
    * Scans `events` more events. Returns null if there are more to scan. Later calls continue as the
    * run grows.
@@ -19,8 +19,8 @@ export interface GoalSearch {
  * Starts checking whether the run meets a goal from the given position. The check becomes invalid
  * when the run is forked.
  */
-export function createGoalSearch(goal: Goal, from: Playhead): GoalSearch {
-  const watch = watchGoal(goal, from);
+export function createIncrementalGoalCheck(goal: Goal, from: Playhead): IncrementalGoalCheck {
+  const watch = createGoalWatcher(goal, from);
   let scanned = from.event;
   return {
     advance(run, events) {
@@ -33,12 +33,12 @@ export function createGoalSearch(goal: Goal, from: Playhead): GoalSearch {
         const to = { event: Math.min(trace.countAt(us), frontier.event), us };
         scanned = to.event;
         if (to.event < frontier.event) {
-          const partial = evaluateWatcher(watch, run, to);
+          const partial = evaluateGoalWatcher(watch, run, to);
           return partial.at === null ? null : partial;
         }
       }
       scanned = frontier.event;
-      return evaluateWatcher(watch, run, frontier);
+      return evaluateGoalWatcher(watch, run, frontier);
     },
   };
 }

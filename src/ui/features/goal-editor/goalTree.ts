@@ -2,7 +2,7 @@
 import type { EventCondition, MetricGoal, Goal, StateCondition } from '../../../scenario/types';
 
 /** A single condition with no operator. */
-export type SimpleGoal = EventCondition | StateCondition | MetricGoal;
+export type SingleConditionGoal = EventCondition | StateCondition | MetricGoal;
 
 /** The operators that combine goal conditions (and, or, then), in display order. */
 export const GOAL_OPERATORS = ['all', 'any', 'then'] as const;

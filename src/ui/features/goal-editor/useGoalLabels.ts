@@ -1,19 +1,19 @@
 /** Labels for the condition types of the open run. */
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { conditionTexts } from '../../../i18n/en/conditions';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { conditionEditorTexts } from '../../../i18n/en/conditions';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 import { useApp } from '../../state/context/app';
-import type { ConditionType } from './conditionTypes';
+import type { GoalConditionType } from './conditionTypes';
 
 export interface GoalLabels {
   /**
    * Returns the label for a condition type. With `hasNode`, the label is worded to follow a node's
    * name.
    */
-  choice(choice: ConditionType, hasNode: boolean): string;
+  choice(choice: GoalConditionType, hasNode: boolean): string;
   /** The label shown when no specific node is chosen. */
-  anyone(choice: ConditionType): string;
+  anyone(choice: GoalConditionType): string;
 }
 
 export function useGoalLabels(): GoalLabels {
@@ -29,15 +29,15 @@ export function useGoalLabels(): GoalLabels {
           return t(`goal.${of}.${name}${hasNode ? '' : '.all'}`, { type });
         }
         const key = `goal.figure.${name}`;
-        if (key in conditionTexts) return t(key);
+        if (key in conditionEditorTexts) return t(key);
         const workloadKey = `${algorithm.workload?.id}.amount.${name}`;
         return workloadKey in algorithm.presentation.texts.en
-          ? t(workloadKey, { ns: getAlgorithmNamespace(algorithm) })
+          ? t(workloadKey, { ns: getAlgorithmI18nNamespace(algorithm) })
           : t('goal.stranger', { what: name });
       },
       anyone: ({ of, name }) => {
         const key = `goal.who.${of}.${name}`;
-        return t(key in conditionTexts ? key : 'goal.who.any');
+        return t(key in conditionEditorTexts ? key : 'goal.who.any');
       },
     }),
     [t, algorithm],

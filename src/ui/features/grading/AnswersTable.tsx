@@ -4,13 +4,13 @@ import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
-  formatAnswersCsv,
-  formatAnswersFile,
-  prefixAnswerLinks,
+  formatGradedAnswersCsv,
+  formatGradedAnswersCsvFile,
+  makeAnswerLinksAbsolute,
 } from '../../../lessons/answersCsv';
 import type { GradedAnswer } from '../../../lessons/grading';
 import { truncateWithEllipsis } from '../../../scenario/validationProblems';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
@@ -27,10 +27,10 @@ async function openAnswer({ runAccess }: App, { link }: GradedAnswer, by: string
   await runAccess.openLink(link, 'push');
   if (pageStore.getState().loadError !== null) return;
   const way = { key: 'answers.back', go: () => pageStore.setState({ dialog: 'answers' }) };
-  notify({ key: 'notice.answer', values: { by }, tone: 'watch', way });
+  showNotice({ key: 'notice.answer', values: { by }, tone: 'watch', way });
 }
 
-export function AnswersTable({
+export function GradedAnswersTable({
   checked: { answers },
 }: {
   readonly checked: GradingResult;
@@ -133,7 +133,7 @@ function ExportButtons({ answers }: { readonly answers: readonly GradedAnswer[] 
   const { t } = useTranslation();
   const field = useRef<HTMLTextAreaElement>(null);
   const [state, setState] = useState<'fresh' | 'copied' | 'refused'>('fresh');
-  const rows = prefixAnswerLinks(answers, getUrlWithFragment(''));
+  const rows = makeAnswerLinksAbsolute(answers, getUrlWithFragment(''));
   const copy = async (): Promise<void> =>
     setState((await copyFieldToClipboard(field.current)) ? 'copied' : 'refused');
   return (
@@ -153,7 +153,7 @@ function ExportButtons({ answers }: { readonly answers: readonly GradedAnswer[] 
         icon={Download}
         iconSize={18}
         onPress={() =>
-          void tryExport(() => downloadText('answers.csv', formatAnswersFile(rows), 'text/csv'))
+          void tryExport(() => downloadText('answers.csv', formatGradedAnswersCsvFile(rows), 'text/csv'))
         }
       >
         {t('answers.save')}
@@ -165,7 +165,7 @@ function ExportButtons({ answers }: { readonly answers: readonly GradedAnswer[] 
         tabIndex={state === 'refused' ? 0 : -1}
         aria-hidden={state !== 'refused'}
         readOnly
-        value={formatAnswersCsv(rows)}
+        value={formatGradedAnswersCsv(rows)}
       />
       {state === 'refused' && <p role="alert">{t('answer.byHand')}</p>}
     </div>

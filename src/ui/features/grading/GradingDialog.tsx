@@ -8,34 +8,34 @@ import type { DragEvent, ReactNode } from 'react';
 import { useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { CatalogLesson } from '../../../lessons';
+import type { LessonCatalogEntry } from '../../../lessons';
 import { findLessonByTitle } from '../../../lessons/formerTitles';
-import { findAnsweredLessonTitle } from '../../../lessons/grading';
+import { findLessonTitleInAnswers } from '../../../lessons/grading';
 import { MAX_ANSWERS_FILE_BYTES } from '../../../lessons/limits';
 import { decodeAnswersFile } from '../../../lessons/submissions/encoding';
 import type { Problem } from '../../../scenario/types';
 import { useApp } from '../../state/context/app';
 import { Button } from '../../components/Button';
-import { answerTexts } from '../../../i18n/en/answers';
-import { addPageTexts } from '../../../i18n/translations';
+import { answerGradingTexts } from '../../../i18n/en/answers';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { useLessonCatalog } from '../lesson/openLessons';
-import { AnswersTable } from './AnswersTable';
-import type { AnswersState, GradingResult, GradableLesson } from './answersStore';
+import { GradedAnswersTable } from './AnswersTable';
+import type { GradingState, GradingResult, GradableLesson } from './answersStore';
 import {
-  answersStore,
+  gradingStore,
   gradePastedAnswers,
   stopGrading,
-  setAnswersLesson,
-  setAnswersText,
+  setLessonToGrade,
+  setPastedAnswersText,
 } from './answersStore';
 import './answers.css';
 
-addPageTexts(answerTexts);
+registerUiTranslations(answerGradingTexts);
 
 const formatProblems = (problems: readonly Problem[] = []): string =>
   problems.map(({ problem, hint }) => `${problem} ${hint}`).join(' ');
 
-const hasTask = ({ scenes }: CatalogLesson): boolean =>
+const hasTask = ({ scenes }: LessonCatalogEntry): boolean =>
   scenes.some(({ task }) => task !== undefined);
 
 /**
@@ -45,7 +45,7 @@ const hasTask = ({ scenes }: CatalogLesson): boolean =>
 function useGradableLessons(): readonly GradableLesson[] {
   const { stores } = useApp();
   const standing = useStore(stores.lesson, (state) => state.active);
-  const chosen = useStore(answersStore, (state) => state.lesson);
+  const chosen = useStore(gradingStore, (state) => state.lesson);
   const catalog = useLessonCatalog();
   const open = standing && {
     id: standing.id,
@@ -61,16 +61,16 @@ export function GradingDialog(): ReactNode {
   const { t } = useTranslation();
   const id = useId();
   const lessons = useGradableLessons();
-  const { text, lesson: known, isPicked, progress, checked } = useStore(answersStore);
+  const { text, lesson: known, isPicked, progress, checked } = useStore(gradingStore);
   const shown = lessons.find((one) => one.id === known?.id) ?? lessons[0];
   const [isFailed, setFailed] = useState(false);
   const [fileNote, setFileNote] = useState('');
   const picker = useRef<HTMLInputElement>(null);
   const startGrading = (): void => {
-    const title = isPicked ? null : findAnsweredLessonTitle(answersStore.getState().text);
+    const title = isPicked ? null : findLessonTitleInAnswers(gradingStore.getState().text);
     const lesson = findLessonByTitle(lessons, title) ?? shown;
     if (lesson === undefined) return;
-    setAnswersLesson(lesson, isPicked);
+    setLessonToGrade(lesson, isPicked);
     setFailed(false);
     lesson.load().then(gradePastedAnswers, () => setFailed(true));
   };
@@ -86,7 +86,7 @@ export function GradingDialog(): ReactNode {
     const decoded = decodeAnswersFile(new Uint8Array(bytes));
     if (!decoded.ok) return showFileError(formatProblems(decoded.problems));
     setFileNote(formatProblems(decoded.notes));
-    setAnswersText(decoded.value);
+    setPastedAnswersText(decoded.value);
     startGrading();
   };
   const dropFile = (event: DragEvent): void => {
@@ -106,7 +106,7 @@ export function GradingDialog(): ReactNode {
         className="field"
         value={shown?.id ?? ''}
         onChange={({ target }) =>
-          setAnswersLesson(lessons.find((one) => one.id === target.value) ?? null, true)
+          setLessonToGrade(lessons.find((one) => one.id === target.value) ?? null, true)
         }
       >
         {lessons.map((one) => (
@@ -125,7 +125,7 @@ export function GradingDialog(): ReactNode {
         value={text}
         onChange={(event) => {
           setFileNote('');
-          setAnswersText(event.target.value);
+          setPastedAnswersText(event.target.value);
         }}
       />
       <div className="answers__ways">
@@ -167,7 +167,7 @@ export function GradingDialog(): ReactNode {
       </div>
       {fileNote !== '' && <p role="alert">{fileNote}</p>}
       {isFailed && <p role="alert">{t('answers.failed')}</p>}
-      {checked !== null && checked.answers.length > 0 && <AnswersTable checked={checked} />}
+      {checked !== null && checked.answers.length > 0 && <GradedAnswersTable checked={checked} />}
       {checked !== null && checked.skippedLines.length > 0 && (
         <details>
           <summary>{t('answers.skipped')}</summary>
@@ -181,7 +181,7 @@ export function GradingDialog(): ReactNode {
 /** Progress is shown outside the live region, because it changes many times per second. */
 function formatProgress(
   t: TFunction,
-  { done, all }: NonNullable<AnswersState['progress']>,
+  { done, all }: NonNullable<GradingState['progress']>,
 ): string {
   return all === null ? t('answers.reading') : t('answers.progress', { done, all });
 }

@@ -2,36 +2,36 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { LoadedLesson } from '../../../lessons';
 import { readLesson } from '../../../lessons';
-import type { ClassSubmissions } from '../../../lessons/testing/sampleAnswers';
+import type { SampleClassSubmissions } from '../../../lessons/testing/sampleAnswers';
 import {
   GRADING_TEST_LESSON,
-  createClassSubmissions,
+  createSampleClassSubmissions,
 } from '../../../lessons/testing/sampleAnswers';
 import {
-  answersStore,
+  gradingStore,
   gradePastedAnswers,
   stopGrading,
-  setAnswersLesson,
-  setAnswersText,
+  setLessonToGrade,
+  setPastedAnswersText,
 } from './answersStore';
 
 let lesson: LoadedLesson;
-let submissions: ClassSubmissions;
+let submissions: SampleClassSubmissions;
 
 beforeEach(async () => {
   const read = await readLesson(GRADING_TEST_LESSON, 'link');
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   lesson = read.value;
-  submissions = await createClassSubmissions();
-  setAnswersText(submissions.text);
+  submissions = await createSampleClassSubmissions();
+  setPastedAnswersText(submissions.text);
 });
 
 it('keeps the partial results when stopped', async () => {
   const checking = gradePastedAnswers(lesson);
-  expect(answersStore.getState().progress).not.toBeNull();
+  expect(gradingStore.getState().progress).not.toBeNull();
   stopGrading();
   await checking;
-  const { checked, progress } = answersStore.getState();
+  const { checked, progress } = gradingStore.getState();
   expect(progress).toBeNull();
   expect(checked?.isStopped).toBe(true);
   expect(checked?.answers.length).toBeLessThan(submissions.expected.length);
@@ -39,17 +39,17 @@ it('keeps the partial results when stopped', async () => {
 
 it('discards the results for a text that was replaced', async () => {
   const checking = gradePastedAnswers(lesson);
-  setAnswersText('Nothing');
+  setPastedAnswersText('Nothing');
   await checking;
-  expect(answersStore.getState()).toMatchObject({ text: 'Nothing', checked: null, progress: null });
+  expect(gradingStore.getState()).toMatchObject({ text: 'Nothing', checked: null, progress: null });
 });
 
 it('clears the lesson when the text changes, unless the user chose it', () => {
   const choice = { id: 'a', title: 'A', load: () => Promise.resolve(lesson) };
-  setAnswersLesson(choice, false);
-  setAnswersText('x');
-  expect(answersStore.getState().lesson).toBeNull();
-  setAnswersLesson(choice, true);
-  setAnswersText('y');
-  expect(answersStore.getState().lesson).toBe(choice);
+  setLessonToGrade(choice, false);
+  setPastedAnswersText('x');
+  expect(gradingStore.getState().lesson).toBeNull();
+  setLessonToGrade(choice, true);
+  setPastedAnswersText('y');
+  expect(gradingStore.getState().lesson).toBe(choice);
 });

@@ -23,7 +23,7 @@ export interface GradableLesson {
   readonly load: () => Promise<LoadedLesson>;
 }
 
-export interface AnswersState {
+export interface GradingState {
   readonly text: string;
   /** The lesson that the answers belong to, or null if it is not known yet. */
   readonly lesson: GradableLesson | null;
@@ -34,7 +34,7 @@ export interface AnswersState {
   readonly checked: GradingResult | null;
 }
 
-export const answersStore = createStore<AnswersState>(() => ({
+export const gradingStore = createStore<GradingState>(() => ({
   text: '',
   lesson: null,
   isPicked: false,
@@ -46,17 +46,17 @@ export const answersStore = createStore<AnswersState>(() => ({
 let generation = 0;
 
 /** Cancels any grading and clears its results, because the text or lesson has changed. */
-function reset(change: Partial<AnswersState>): void {
+function reset(change: Partial<GradingState>): void {
   generation++;
-  answersStore.setState({ ...change, progress: null, checked: null });
+  gradingStore.setState({ ...change, progress: null, checked: null });
 }
 
 /**
  * Sets the pasted text to grade. Also clears the lesson to grade against, unless the user chose it
  * explicitly.
  */
-export function setAnswersText(text: string): void {
-  const { isPicked, lesson } = answersStore.getState();
+export function setPastedAnswersText(text: string): void {
+  const { isPicked, lesson } = gradingStore.getState();
   reset({ text, lesson: isPicked ? lesson : null });
 }
 
@@ -64,30 +64,30 @@ export function setAnswersText(text: string): void {
  * Sets the lesson to grade against. `isPicked` is true if the user chose it, and false if it was
  * inferred from the answers.
  */
-export function setAnswersLesson(lesson: GradableLesson | null, isPicked: boolean): void {
+export function setLessonToGrade(lesson: GradableLesson | null, isPicked: boolean): void {
   reset({ lesson, isPicked });
 }
 
 /** Grades the text in time slices, so that the page stays responsive. */
 export async function gradePastedAnswers(lesson: LoadedLesson): Promise<void> {
   const ownGeneration = ++generation;
-  const grading = startGrading(lesson, answersStore.getState().text);
-  answersStore.setState({ progress: { done: 0, all: null }, checked: null });
+  const grading = startGrading(lesson, gradingStore.getState().text);
+  gradingStore.setState({ progress: { done: 0, all: null }, checked: null });
   const isDone = await runInTimeSlices(
     () => grading.advance(),
     () => {
-      if (ownGeneration !== generation || answersStore.getState().progress === null) return false;
-      answersStore.setState({ progress: { done: grading.answers.length, all: grading.found } });
+      if (ownGeneration !== generation || gradingStore.getState().progress === null) return false;
+      gradingStore.setState({ progress: { done: grading.answers.length, all: grading.found } });
       return true;
     },
   );
   if (ownGeneration !== generation) return;
-  const { answers, skippedLines, isCut } = grading;
-  const checked = { answers: [...answers], skippedLines, isCut, isStopped: !isDone };
-  answersStore.setState({ progress: null, checked });
+  const { answers, skippedLines, isTruncated } = grading;
+  const checked = { answers: [...answers], skippedLines, isCut: isTruncated, isStopped: !isDone };
+  gradingStore.setState({ progress: null, checked });
 }
 
 /** Stops grading and keeps the results so far. */
 export function stopGrading(): void {
-  answersStore.setState({ progress: null });
+  gradingStore.setState({ progress: null });
 }

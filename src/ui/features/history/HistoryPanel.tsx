@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import {
   getManualCommands,
   sortCommandsByTime,
-  moveCommandTo,
+  rescheduleCommand,
 } from '../../../session/manualCommands';
 import type { Command } from '../../../scenario/types';
 import type { CommandRecord } from '../../../session/types';
@@ -17,14 +17,14 @@ import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { formatTime } from '../../../i18n/format';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { AddCommandForm } from './AddCommandForm';
-import { HistoryRow } from './HistoryRow';
+import { CommandHistoryRow } from './HistoryRow';
 import './history.css';
 
-addPageTexts(actionHistoryTexts);
+registerUiTranslations(actionHistoryTexts);
 
-export function HistoryPanelHeader(): ReactNode {
+export function CommandHistoryPanelHeader(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   return (
@@ -47,7 +47,7 @@ function getCommandId(command: Command): number {
   return id;
 }
 
-export function HistoryPanel(): ReactNode {
+export function CommandHistoryPanel(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls } = useApp();
   const [status, setStatus] = useState('');
@@ -63,7 +63,7 @@ export function HistoryPanel(): ReactNode {
     setStatus(what);
   };
   const move = ({ command }: CommandRecord, us: number): void => {
-    const next = moveCommandTo(command, us / 1000);
+    const next = rescheduleCommand(command, us / 1000);
     commandIds.set(next, getCommandId(command));
     setMoved(getCommandId(command));
     amend(commands.with(commands.indexOf(command), next), t('done.moved', { time: time(us) }));
@@ -101,7 +101,7 @@ export function HistoryPanel(): ReactNode {
       {all.length > 0 && (
         <ol className="done__list" aria-label={t('done.list')}>
           {all.map((record) => (
-            <HistoryRow
+            <CommandHistoryRow
               key={getCommandId(record.command)}
               record={record}
               isManual={manual.includes(record)}

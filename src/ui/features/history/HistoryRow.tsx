@@ -5,7 +5,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Micros } from '../../../engine/protocol';
 import { describeEvent } from '../../../narration/stepSentence';
-import { describeSkipReason } from '../../../session/summary';
+import { describeCommandSkipReason } from '../../../session/summary';
 import type { CommandRecord } from '../../../session/types';
 import { useApp } from '../../state/context/app';
 import { Button } from '../../components/Button';
@@ -27,7 +27,7 @@ interface Props {
   readonly onRemove: () => void;
 }
 
-export function HistoryRow(props: Props): ReactNode {
+export function CommandHistoryRow(props: Props): ReactNode {
   const { record, isManual, isCurrent, onRemove } = props;
   const { t, i18n } = useTranslation();
   const { controls } = useApp();
@@ -134,7 +134,7 @@ function CommandOutcomeText({ record }: Pick<Props, 'record'>): ReactNode {
   return (
     <p className="done__came done__came--missed">
       <Ban size={16} aria-hidden />
-      <span>{t('done.missed', { why: describeSkipReason(outcome) })}</span>
+      <span>{t('done.missed', { why: describeCommandSkipReason(outcome) })}</span>
     </p>
   );
 }

@@ -5,8 +5,8 @@ import { beforeAll, expect, it } from 'vitest';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import type { CommandAction, Scenario } from '../../../scenario/types';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
-import { pageTexts } from '../../../i18n/en/page';
-import { addPageTexts, initTranslations } from '../../../i18n/translations';
+import { initialPageTexts } from '../../../i18n/en/page';
+import { registerUiTranslations, initTranslations } from '../../../i18n/translations';
 import { formatCommand } from './formatCommand';
 import { parseCommandTime } from './parseCommandTime';
 
@@ -39,8 +39,8 @@ it('parses times in common formats and rejects times outside the run', () => {
 
 let t: TFunction;
 beforeAll(() => {
-  initTranslations(pageTexts, narrationTexts);
-  addPageTexts(actionHistoryTexts);
+  initTranslations(initialPageTexts, narrationTexts);
+  registerUiTranslations(actionHistoryTexts);
   t = i18next.t;
 });
 

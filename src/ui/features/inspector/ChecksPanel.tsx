@@ -14,26 +14,26 @@ import { useApp, useSessionTick } from '../../state/context/app';
 import { formatTime } from '../../../i18n/format';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { usePhraseFormatter } from '../../lib/phrases';
-import type { CheckGroup, CheckSection } from './checkGroups';
-import { buildCheckSections } from './checkGroups';
+import type { PropertyResultGroup, PropertyResultSection } from './checkGroups';
+import { buildPropertyResultSections } from './checkGroups';
 import './checks.css';
 
 const VIOLATION_ICONS = { lesson: GraduationCap, bug: CircleAlert, stalled: Hourglass } as const;
 
-function hasViolations({ verdict }: CheckSection): boolean {
+function hasViolations({ verdict }: PropertyResultSection): boolean {
   return verdict !== 'holds';
 }
 
-function renderSection(section: CheckSection): ReactNode {
+function renderSection(section: PropertyResultSection): ReactNode {
   return <Section key={`${section.category} ${section.verdict}`} section={section} />;
 }
 
-export function ChecksPanel(): ReactNode {
+export function PropertyChecksPanel(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
   useSessionTick();
   const { algorithm } = session;
-  const sections = buildCheckSections(
+  const sections = buildPropertyResultSections(
     session.findings(),
     getLoadedProperties(algorithm.id, algorithm.workload?.id),
   );
@@ -84,7 +84,7 @@ function Deviations(): ReactNode {
   );
 }
 
-function Section({ section }: { readonly section: CheckSection }): ReactNode {
+function Section({ section }: { readonly section: PropertyResultSection }): ReactNode {
   const { t } = useTranslation();
   const { category, verdict, count, groups } = section;
   const Icon = verdict === 'holds' ? null : VIOLATION_ICONS[verdict];
@@ -106,7 +106,7 @@ function Section({ section }: { readonly section: CheckSection }): ReactNode {
   );
 }
 
-function Group({ group }: { readonly group: CheckGroup }): ReactNode {
+function Group({ group }: { readonly group: PropertyResultGroup }): ReactNode {
   const { t } = useTranslation();
   const { assumes, assumed, findings: results } = group;
   return (

@@ -5,11 +5,11 @@ import { useStore } from 'zustand';
 import type { Step } from '../../../engine/protocol';
 import { useApp } from '../../state/context/app';
 import { formatTime } from '../../../i18n/format';
-import type { Cause } from './eventCauses';
+import type { EventCauseInfo } from './eventCauses';
 import { findEventCause } from './eventCauses';
 import { useDisplayNames } from './useDisplayNames';
 
-const CAUSE_TEXT_KEYS: { readonly [by in Cause['by']]: string } = {
+const CAUSE_TEXT_KEYS: { readonly [by in EventCauseInfo['by']]: string } = {
   message: 'why.by.message',
   timer: 'why.by.timer',
   write: 'why.by.write',

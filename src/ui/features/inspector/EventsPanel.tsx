@@ -5,11 +5,11 @@ import { useTranslation } from 'react-i18next';
 import type { Algorithm } from '../../../engine/protocol';
 import { useApp } from '../../state/context/app';
 import { ActionButton } from '../actions/ActionButton';
-import type { EventFilter, KindFilter } from './eventList';
+import type { EventFilter, EventKindFilter } from './eventList';
 import { EventListBox } from './EventListBox';
 import './events.css';
 
-const KINDS: readonly KindFilter[] = ['all', 'messages', 'timers', 'commands'];
+const KINDS: readonly EventKindFilter[] = ['all', 'messages', 'timers', 'commands'];
 const TYPE_PREFIX = 'type ';
 
 /**
@@ -39,7 +39,7 @@ export function EventsPanel(): ReactNode {
     const words = text.toLowerCase().split(/\s+/).filter(Boolean);
     const ofType = kind.startsWith(TYPE_PREFIX);
     return {
-      kind: ofType ? 'messages' : (kind as KindFilter),
+      kind: ofType ? 'messages' : (kind as EventKindFilter),
       type: ofType ? kind.slice(TYPE_PREFIX.length) : '',
       actor,
       words,

@@ -11,27 +11,27 @@ import { useApp } from '../../state/context/app';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
 import { Button } from '../../components/Button';
 import { TabList, TabPanel, Tabs } from '../../components/Tabs';
-import { addPageTexts } from '../../../i18n/translations';
-import { panelTexts } from '../../../i18n/en/panels';
+import { registerUiTranslations } from '../../../i18n/translations';
+import { detailsPanelTexts } from '../../../i18n/en/panels';
 import { pendingEventTexts } from '../../../i18n/en/pendingEvents';
-import { ChecksPanel } from './ChecksPanel';
+import { PropertyChecksPanel } from './ChecksPanel';
 import { EventsPanel } from './EventsPanel';
-import { NodePanel } from './NodePanel';
+import { NodeDetailsPanel } from './NodePanel';
 import { OverviewPanel } from './OverviewPanel';
-import { HistoryPanelHeader, HistoryPanel } from '../history/HistoryPanel';
+import { CommandHistoryPanelHeader, CommandHistoryPanel } from '../history/HistoryPanel';
 import { ManualSchedulingHeader, ManualSchedulingPanel } from './ManualSchedulingPanel';
-import { WhyPanel } from './WhyPanel';
+import { RuleExplanationPanel } from './WhyPanel';
 import './panels.css';
 
-addPageTexts(panelTexts);
-addPageTexts(pendingEventTexts);
+registerUiTranslations(detailsPanelTexts);
+registerUiTranslations(pendingEventTexts);
 
 const TABS: readonly { readonly id: PanelId; readonly Content: () => ReactNode }[] = [
   { id: 'overview', Content: OverviewPanel },
-  { id: 'why', Content: WhyPanel },
-  { id: 'node', Content: NodePanel },
+  { id: 'why', Content: RuleExplanationPanel },
+  { id: 'node', Content: NodeDetailsPanel },
   { id: 'events', Content: EventsPanel },
-  { id: 'checks', Content: ChecksPanel },
+  { id: 'checks', Content: PropertyChecksPanel },
 ];
 
 /** Panels that replace the tabs and have their own header. */
@@ -39,7 +39,7 @@ const MODES: {
   readonly [id: string]: { readonly Head: () => ReactNode; readonly Content: () => ReactNode };
 } = {
   choosing: { Head: ManualSchedulingHeader, Content: ManualSchedulingPanel },
-  done: { Head: HistoryPanelHeader, Content: HistoryPanel },
+  done: { Head: CommandHistoryPanelHeader, Content: CommandHistoryPanel },
 };
 
 /** Heights of the bottom sheet on narrow screens. One button cycles through them. */

@@ -14,7 +14,7 @@ import { formatMessageLabel } from '../../../narration/messageName';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { Button } from '../../components/Button';
 import { formatTime, formatNumber } from '../../../i18n/format';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 import { chooseNextEvent } from '../../state/actions/chooseNextEvent';
 import type { RunStores } from '../../state/stores/stores';
 import './manualScheduling.css';
@@ -199,7 +199,7 @@ function PendingLabel({ pending }: { readonly pending: PendingEvent }): ReactNod
   const { t } = useTranslation();
   const { session } = useApp();
   const { presentation } = session.algorithm;
-  const ns = getAlgorithmNamespace(session.algorithm);
+  const ns = getAlgorithmI18nNamespace(session.algorithm);
   if (pending.what === 'message') {
     const { from, to, message } = pending.flight;
     return (

@@ -4,7 +4,7 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { NodeView, Decoration, Deadline, Micros, WorldView } from '../../../engine/protocol';
+import type { NodeView, NodeDecoration, Deadline, Micros, WorldView } from '../../../engine/protocol';
 import { getRemainingUs } from '../../../narration/remainingTime';
 import type { RunView } from '../../../session/types';
 import { useApp } from '../../state/context/app';
@@ -36,7 +36,7 @@ function getRemainingTime(
 }
 
 function getRowsForLease(
-  lease: Extract<Decoration, { kind: 'lease' }>,
+  lease: Extract<NodeDecoration, { kind: 'lease' }>,
   world: WorldView,
   us: Micros,
 ): LeaseRow[] {

@@ -26,7 +26,7 @@ import {
 } from './variableDiff';
 import './nodePanel.css';
 
-export function NodePanel(): ReactNode {
+export function NodeDetailsPanel(): ReactNode {
   const { t } = useTranslation();
   const { session, frames, stores } = useApp();
   const { world, algorithm } = session;

@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
 import type { VariableDiff } from './variableDiff';
 import { NO_VALUE_TEXT } from './formatStateValue';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 
 export function NodeVariables({ all }: { readonly all: readonly VariableDiff[] }): ReactNode {
   const { t } = useTranslation();
@@ -79,7 +79,7 @@ function VariableRow({ variable }: { readonly variable: VariableDiff }): ReactNo
       </tr>
       {open && (
         <tr className="variables__help">
-          <td colSpan={2}>{t(help, { ns: getAlgorithmNamespace(session.algorithm) })}</td>
+          <td colSpan={2}>{t(help, { ns: getAlgorithmI18nNamespace(session.algorithm) })}</td>
         </tr>
       )}
     </>

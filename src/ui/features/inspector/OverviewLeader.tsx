@@ -2,8 +2,8 @@
 import { CircleDashed, Crown, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
-import { getCaptionAttemptLabelKey } from '../../../narration/attemptPhrase';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
+import { getCaptionTermLabelKey } from '../../../narration/attemptPhrase';
 import { formatNameList } from '../../../narration/phraseFormat';
 import { useApp, useSessionTick } from '../../state/context/app';
 import type { Claim } from './leaderStatus';
@@ -16,10 +16,10 @@ export function OverviewLeader(): ReactNode {
   const { session } = useApp();
   useSessionTick();
   const { leaders, stale, unconfirmed } = getLeaderStatus(session);
-  const attemptKey = getCaptionAttemptLabelKey(session);
+  const attemptKey = getCaptionTermLabelKey(session);
   const formatClaim = ({ node, attempt }: Claim): string => {
     if (attemptKey === null || attempt === null) return node;
-    const word = t(attemptKey, { ns: getAlgorithmNamespace(session.algorithm) });
+    const word = t(attemptKey, { ns: getAlgorithmI18nNamespace(session.algorithm) });
     return t('overview.claim', { node, word, attempt });
   };
   const describe = (claims: readonly Claim[]) => ({

@@ -9,7 +9,7 @@ import { useStore } from 'zustand';
 import type { NodeId, NodeView } from '../../../engine/protocol';
 import { toggleNodeSelection } from '../../state/actions/shortcutHandlers';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 import { createAlgorithmTranslator } from '../stage/stageLabels';
 import { getLeaderStatus } from './leaderStatus';
 import type { NodeTable } from './nodeTables';
@@ -56,7 +56,7 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
     [t, session],
   );
   const { roles, kinds } = session.algorithm.presentation;
-  const ns = getAlgorithmNamespace(session.algorithm);
+  const ns = getAlgorithmI18nNamespace(session.algorithm);
   const kindKey = props.isOnlyKind ? undefined : kinds?.[kind]?.word;
   const kindName = kindKey === undefined ? null : capitalize(translate(kindKey));
   const headings = [

@@ -12,19 +12,19 @@ import { useApp } from '../../state/context/app';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/format';
 import { GlossaryText } from '../glossary/GlossaryText';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 import { usePhraseFormatter } from '../../lib/phrases';
 import { EventCause } from './EventCause';
 import { PseudocodeRule } from './PseudocodeRule';
 import type { RuleSelection } from './appliedRules';
-import { getSelectedRuleIndex, getAppliedRuleIds, findNarratedRuleIndex } from './appliedRules';
+import { getSelectedRuleIndex, getAppliedRuleIds, findCaptionRuleIndex } from './appliedRules';
 import { useCaptionStep } from './useStep';
 import './why.css';
 
 /** The maximum number of events to step through when looking for the next applied rule. */
 const MAX_EVENTS_TO_SEARCH = 64;
 
-export function WhyPanel(): ReactNode {
+export function RuleExplanationPanel(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const { presentation, guards, rules } = session.algorithm;
@@ -35,7 +35,7 @@ export function WhyPanel(): ReactNode {
   const place = getSelectedRuleIndex(
     chosen,
     event,
-    findNarratedRuleIndex(applied, step, presentation),
+    findCaptionRuleIndex(applied, step, presentation),
   );
   const groups = useMemo(() => [...new Set(rules.map(({ group }) => group))], [rules]);
   return (
@@ -147,7 +147,7 @@ function AlgorithmAssumptions(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const { presentation } = session.algorithm;
-  const ns = getAlgorithmNamespace(session.algorithm);
+  const ns = getAlgorithmI18nNamespace(session.algorithm);
   const lists = [
     { title: t('why.assumes'), keys: presentation.about.assumes },
     { title: t('why.differs'), keys: presentation.about.differs },

@@ -11,7 +11,7 @@ export function getAppliedRuleIds(step: Step | null): readonly string[] {
 /**
  * Returns the index of the rule that produced the step's caption, or of the last rule if none did.
  */
-export function findNarratedRuleIndex(
+export function findCaptionRuleIndex(
   rules: readonly string[],
   step: Step | null,
   presentation: Presentation,

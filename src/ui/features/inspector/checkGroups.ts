@@ -4,30 +4,30 @@
  */
 import type { PropertyCategory } from '../../../properties/category';
 import { PROPERTY_CATEGORIES, getPropertyCategory } from '../../../properties/category';
-import type { PropertyResult, Property, Verdict } from '../../../properties/types';
+import type { PropertyResult, Property, PropertyVerdict } from '../../../properties/types';
 
 /** The possible outcomes of a property check, in display order. */
-const VERDICTS: readonly Verdict[] = ['bug', 'stalled', 'lesson', 'holds'];
+const VERDICTS: readonly PropertyVerdict[] = ['bug', 'stalled', 'lesson', 'holds'];
 
-export interface CheckGroup {
+export interface PropertyResultGroup {
   readonly assumes: string;
   /** False if the run did not meet the assumptions, so nothing is guaranteed. */
   readonly assumed: boolean;
   readonly findings: readonly PropertyResult[];
 }
 
-export interface CheckSection {
+export interface PropertyResultSection {
   readonly category: PropertyCategory;
-  readonly verdict: Verdict;
+  readonly verdict: PropertyVerdict;
   readonly count: number;
-  readonly groups: readonly CheckGroup[];
+  readonly groups: readonly PropertyResultGroup[];
 }
 
 /**
  * Groups property results by category, omitting empty categories. A self-check of the simulator is
  * included only if it failed.
  */
-export function groupResultsByCategory(
+export function groupPropertyResultsByCategory(
   findings: readonly PropertyResult[],
   properties: readonly Property[],
 ): readonly {
@@ -47,7 +47,7 @@ export function groupResultsByCategory(
   })).filter((group) => group.findings.length > 0);
 }
 
-function groupByAssumptions(findings: readonly PropertyResult[]): readonly CheckGroup[] {
+function groupByAssumptions(findings: readonly PropertyResult[]): readonly PropertyResultGroup[] {
   return [true, false].flatMap((assumed) => {
     const matching = findings.filter((result) => result.assumed === assumed);
     return [...new Set(matching.map(({ assumes }) => assumes))].map((assumes) => ({
@@ -59,11 +59,11 @@ function groupByAssumptions(findings: readonly PropertyResult[]): readonly Check
 }
 
 /** Returns the non-empty sections of the Checks panel, most serious first. */
-export function buildCheckSections(
+export function buildPropertyResultSections(
   findings: readonly PropertyResult[],
   properties: readonly Property[],
-): readonly CheckSection[] {
-  const byCategory = groupResultsByCategory(findings, properties);
+): readonly PropertyResultSection[] {
+  const byCategory = groupPropertyResultsByCategory(findings, properties);
   return VERDICTS.flatMap((verdict) =>
     byCategory.flatMap(({ category, findings: all }) => {
       const own = all.filter((result) => result.verdict === verdict);

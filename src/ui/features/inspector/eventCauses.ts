@@ -2,7 +2,7 @@
  * Finds what caused an event (a message, timer, disk write or command) and the earlier event that
  * initiated it.
  */
-import type { Effect, EventRecord, NodeId, Step, Micros } from '../../../engine/protocol';
+import type { StepEffect, EventRecord, NodeId, Step, Micros } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 
 const MAX_LOOKBACK_EVENTS = 4000;
@@ -10,7 +10,7 @@ const MAX_LOOKBACK_EVENTS = 4000;
 const MAX_LOOKBACK_STEPS = 64;
 
 /** The earlier event that sent the message, set the timer or started the disk write. */
-export interface CauseOrigin {
+export interface CausingEvent {
   readonly event: number;
   readonly us: Micros;
 }
@@ -19,18 +19,18 @@ export interface CauseOrigin {
  * The trigger of an event. `origin` is the earlier event responsible, or null if that is too far
  * back or outside the run.
  */
-export type Cause =
-  | { readonly by: 'message'; readonly from: NodeId; readonly origin: CauseOrigin | null }
-  | { readonly by: 'timer'; readonly timer: string; readonly origin: CauseOrigin | null }
-  | { readonly by: 'write'; readonly origin: CauseOrigin | null }
-  | { readonly by: 'hand' | 'script'; readonly origin: CauseOrigin | null }
+export type EventCauseInfo =
+  | { readonly by: 'message'; readonly from: NodeId; readonly origin: CausingEvent | null }
+  | { readonly by: 'timer'; readonly timer: string; readonly origin: CausingEvent | null }
+  | { readonly by: 'write'; readonly origin: CausingEvent | null }
+  | { readonly by: 'hand' | 'script'; readonly origin: CausingEvent | null }
   | { readonly by: 'run'; readonly origin: null };
 
 /**
  * Returns null if the cause is unknown. `findOrigin` enables the costly search for where a timer or
  * write began.
  */
-export function findEventCause(run: RunView, step: Step, findOrigin: boolean): Cause | null {
+export function findEventCause(run: RunView, step: Step, findOrigin: boolean): EventCauseInfo | null {
   const { event } = step;
   if (event.message !== null) {
     const { from, sentBy, sentUs } = run.trace.sent(event.message);
@@ -59,13 +59,13 @@ export function findEventCause(run: RunView, step: Step, findOrigin: boolean): C
   }
 }
 
-function isDiskWrite(effect: Effect): boolean {
+function isDiskWrite(effect: StepEffect): boolean {
   return effect.do === 'persist' && effect.writeUs > 0;
 }
 
-function getTimerCause(run: RunView, event: EventRecord, findOrigin: boolean): Cause {
+function getTimerCause(run: RunView, event: EventRecord, findOrigin: boolean): EventCauseInfo {
   const { name, key } = event.timer ?? { name: '', key: '' };
-  const set = (effect: Effect): boolean =>
+  const set = (effect: StepEffect): boolean =>
     effect.do === 'setTimer' && effect.name === name && effect.key === key;
   return {
     by: 'timer',
@@ -78,8 +78,8 @@ function getTimerCause(run: RunView, event: EventRecord, findOrigin: boolean): C
 function findLastEventWithEffect(
   run: RunView,
   { number, actor }: EventRecord,
-  matches: (effect: Effect) => boolean,
-): CauseOrigin | null {
+  matches: (effect: StepEffect) => boolean,
+): CausingEvent | null {
   const { trace } = run;
   const index = actor === null ? -1 : run.world.ids.indexOf(actor);
   let inspected = 0;
@@ -94,7 +94,7 @@ function findLastEventWithEffect(
 }
 
 /** A restart or request is triggered by a command with the same timestamp. */
-function findTriggeringCommand(run: RunView, { number, us }: EventRecord): Cause | null {
+function findTriggeringCommand(run: RunView, { number, us }: EventRecord): EventCauseInfo | null {
   const { trace } = run;
   for (let event = number - 1; event >= 0 && trace.timeUs(event) === us; event--) {
     if (trace.kind(event) !== 'command') continue;
@@ -106,8 +106,8 @@ function findTriggeringCommand(run: RunView, { number, us }: EventRecord): Cause
 function getCommandCause(
   run: RunView,
   event: EventRecord,
-  origin: CauseOrigin | null,
-): Cause | null {
+  origin: CausingEvent | null,
+): EventCauseInfo | null {
   const record = event.command === null ? undefined : run.commands[event.command];
   if (record === undefined) return null;
   return { by: record.origin === 'hand' ? 'hand' : 'script', origin };

@@ -5,7 +5,7 @@
 import type { TFunction } from 'i18next';
 import type { RunView } from '../../../session/types';
 import type { EventMatcher } from './eventList';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 
 export class EventLabels implements EventMatcher {
   private readonly cache = new Map<string, string>();
@@ -69,7 +69,7 @@ export class EventLabels implements EventMatcher {
   private timerName(name: string): string {
     const { algorithm } = this.run;
     const wait = algorithm.presentation.waits[name];
-    return wait === undefined ? name : this.t(wait.word, { ns: getAlgorithmNamespace(algorithm) });
+    return wait === undefined ? name : this.t(wait.word, { ns: getAlgorithmI18nNamespace(algorithm) });
   }
 
   private command(index: number): string {

@@ -1,9 +1,9 @@
 /** Tests that the event list filters correctly, incrementally and with bounded memory. */
 import { describe, expect, it } from 'vitest';
-import type { EventKind, SendRecord } from '../../../engine/protocol';
+import type { EventKind, SentMessageRecord } from '../../../engine/protocol';
 import type { TraceView } from '../../../session/types';
 import type { EventFilter, EventMatcher } from './eventList';
-import { EventList } from './eventList';
+import { FilteredEventList } from './eventList';
 
 interface Line {
   readonly kind: EventKind;
@@ -23,7 +23,7 @@ function fakeTrace(lines: readonly Line[] | number): TraceView {
     kind: (event: number) => lineOf(event).kind,
     actorOf: (event: number) => lineOf(event).actor,
     messageOf: (event: number) => (lineOf(event).type === undefined ? -1 : event),
-    sent: (event: number) => ({ type: lineOf(event).type ?? '' }) as SendRecord,
+    sent: (event: number) => ({ type: lineOf(event).type ?? '' }) as SentMessageRecord,
   };
   return trace as unknown as TraceView;
 }
@@ -46,7 +46,7 @@ function filterEvents(
   filter: Partial<EventFilter>,
   lines: readonly Line[] = LINES,
 ): readonly number[] {
-  const list = new EventList(fakeTrace(lines), { ...ALL, ...filter }, MATCHER);
+  const list = new FilteredEventList(fakeTrace(lines), { ...ALL, ...filter }, MATCHER);
   list.scan(() => true);
   return Array.from({ length: list.count }, (_, line) => list.at(line));
 }
@@ -70,7 +70,7 @@ describe('event filtering', () => {
 
   it('picks up events as the run grows', () => {
     const lines = [...LINES];
-    const list = new EventList(fakeTrace(lines), { ...ALL, kind: 'timers' }, MATCHER);
+    const list = new FilteredEventList(fakeTrace(lines), { ...ALL, kind: 'timers' }, MATCHER);
     list.scan(() => true);
     expect(list.lineOf(5)).toBe(0);
     lines.push({ kind: 'timer', actor: 1 });
@@ -79,7 +79,7 @@ describe('event filtering', () => {
   });
 
   it('finds the last row at or before a position', () => {
-    const list = new EventList(fakeTrace(LINES), { ...ALL, kind: 'messages' }, MATCHER);
+    const list = new FilteredEventList(fakeTrace(LINES), { ...ALL, kind: 'messages' }, MATCHER);
     list.scan(() => true);
     expect([0, 1, 2, 3, 4, 5].map((handled) => list.lineOf(handled))).toEqual([-1, -1, 0, 1, 1, 2]);
   });
@@ -89,7 +89,7 @@ describe('a million events', () => {
   const MANY = 1_000_000;
 
   it('are available immediately without a filter', () => {
-    const list = new EventList(fakeTrace(MANY), ALL, MATCHER);
+    const list = new FilteredEventList(fakeTrace(MANY), ALL, MATCHER);
     expect([list.scan(() => false), list.count, list.at(999_999), list.lineOf(MANY)]).toEqual([
       true,
       MANY,
@@ -99,7 +99,7 @@ describe('a million events', () => {
   });
 
   it('are scanned in slices, and every row can be looked up', () => {
-    const list = new EventList(fakeTrace(MANY), { ...ALL, actor: 3 }, MATCHER);
+    const list = new FilteredEventList(fakeTrace(MANY), { ...ALL, actor: 3 }, MATCHER);
     let slices = 0;
     const slice = (): boolean => {
       let checks = 0;

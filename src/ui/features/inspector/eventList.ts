@@ -6,10 +6,10 @@
 import type { EventKind } from '../../../engine/protocol';
 import type { TraceView } from '../../../session/types';
 
-export type KindFilter = 'all' | 'messages' | 'timers' | 'commands';
+export type EventKindFilter = 'all' | 'messages' | 'timers' | 'commands';
 
 export interface EventFilter {
-  readonly kind: KindFilter;
+  readonly kind: EventKindFilter;
   /** The message type to show, as named on the wire. Empty for any type. */
   readonly type: string;
   /** Index of the node to show, or -1 for all. */
@@ -18,7 +18,7 @@ export interface EventFilter {
   readonly words: readonly string[];
 }
 
-const EVENT_KINDS_BY_FILTER: Readonly<Record<KindFilter, readonly EventKind[] | null>> = {
+const EVENT_KINDS_BY_FILTER: Readonly<Record<EventKindFilter, readonly EventKind[] | null>> = {
   all: null,
   messages: ['deliver', 'drop', 'arrive'],
   timers: ['timer', 'written'],
@@ -38,7 +38,7 @@ export interface EventMatcher {
   concerns(event: number, actor: number): boolean;
 }
 
-export class EventList {
+export class FilteredEventList {
   /** Number of events scanned so far. */
   private scanned = 0;
   /** The number of rows before each block. The last entry is the total. */

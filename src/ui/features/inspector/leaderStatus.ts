@@ -1,6 +1,6 @@
 /** Determines who leads at the playhead, and which other nodes believe that they do. */
 import type { Attempt, NodeId } from '../../../engine/protocol';
-import { getAttemptLabelKey } from '../../../narration/attemptPhrase';
+import { getTermLabelKey } from '../../../narration/attemptPhrase';
 import { isSplitBrain } from '../../../narration/leaderConflict';
 import { getRunHistory } from '../../../narration/runHistory';
 import type { RunView } from '../../../session/types';
@@ -27,7 +27,7 @@ export function getLeaderStatus(run: RunView): LeaderStatus {
   const others = getRunHistory(run)
     .believers.after(run.playhead.event)
     .filter(({ node }) => leaders.every((leader) => leader.node !== node));
-  const isNumbered = getAttemptLabelKey(run) !== null;
+  const isNumbered = getTermLabelKey(run) !== null;
   const isStale = ({ attempt }: Claim): boolean =>
     isNumbered && attempt !== null && leaders.some((leader) => leader.attempt > attempt);
   return {

@@ -1,6 +1,6 @@
 /** Tests the Overview's leader status and node tables against real runs. */
 import { describe, expect, it } from 'vitest';
-import { loadVariants, runDocument } from '../../../session/testing/runDocument';
+import { loadAllAlgorithmVariants, runScenarioDocument } from '../../../session/testing/runDocument';
 import { getLeaderStatus } from './leaderStatus';
 import { buildNodeTables } from './nodeTables';
 
@@ -13,7 +13,7 @@ const PARTITIONED = {
 
 describe('the leader status', () => {
   it('names the isolated Raft leader as stale, but only after its successor is elected', async () => {
-    const session = await runDocument({ algorithm: 'raft', ...PARTITIONED });
+    const session = await runScenarioDocument({ algorithm: 'raft', ...PARTITIONED });
     const { leaders, stale, unconfirmed } = getLeaderStatus(session);
     expect(leaders).toHaveLength(1);
     expect(leaders[0]?.node).not.toBe('n5');
@@ -24,7 +24,7 @@ describe('the leader status', () => {
 
   it('lists both leaders of a split brain in Bully', async () => {
     const { leaders, stale } = getLeaderStatus(
-      await runDocument({ algorithm: 'bully', ...PARTITIONED }),
+      await runScenarioDocument({ algorithm: 'bully', ...PARTITIONED }),
     );
     expect(leaders.map(({ node }) => node).toSorted()).toEqual(['n4', 'n5']);
     expect(stale).toEqual([]);
@@ -34,7 +34,7 @@ describe('the leader status', () => {
 describe('the node tables', async () => {
   it('keep only the persistent state of a crashed node', async () => {
     const commands = [{ atMs: 1000, do: 'crash', node: 'leader' }];
-    const session = await runDocument({ algorithm: 'raft', nodes: 3, commands, untilMs: 1001 });
+    const session = await runScenarioDocument({ algorithm: 'raft', nodes: 3, commands, untilMs: 1001 });
     const leader = session.reigns[0]?.leader;
     const [table] = buildNodeTables(session);
     expect(table).toMatchObject({ badgeKey: 'badge.term', variables: ['votedFor'] });
@@ -42,8 +42,8 @@ describe('the node tables', async () => {
     expect(table?.rows.find(({ node }) => node.up)?.cells).toEqual(['1', leader, leader]);
   });
 
-  it.each(await loadVariants())('show every node and key variable of $name', async ({ base }) => {
-    const session = await runDocument({ ...base, nodes: 3, untilMs: 500 });
+  it.each(await loadAllAlgorithmVariants())('show every node and key variable of $name', async ({ base }) => {
+    const session = await runScenarioDocument({ ...base, nodes: 3, untilMs: 500 });
     const tables = buildNodeTables(session);
     const ids = tables.flatMap(({ rows }) => rows.map(({ node }) => node.id));
     expect(ids.toSorted()).toEqual(session.world.ids.toSorted());
@@ -54,7 +54,7 @@ describe('the node tables', async () => {
   });
 
   it("show the first simple variables of a workload's nodes", async () => {
-    const session = await runDocument({
+    const session = await runScenarioDocument({
       algorithm: 'raft',
       nodes: 3,
       workload: { kind: 'payments' },

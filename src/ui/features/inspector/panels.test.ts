@@ -11,9 +11,9 @@ import { createSession } from '../../../session/createSession';
 import { predictTimerRules } from '../../../session/timerDryRun';
 import type { Session } from '../../../session/types';
 import { findEventCause } from './eventCauses';
-import { buildCheckSections } from './checkGroups';
+import { buildPropertyResultSections } from './checkGroups';
 import { predictNextEvent } from './predictNextEvent';
-import { getSelectedRuleIndex, getAppliedRuleIds, findNarratedRuleIndex } from './appliedRules';
+import { getSelectedRuleIndex, getAppliedRuleIds, findCaptionRuleIndex } from './appliedRules';
 import {
   getStateBeforeStep,
   getChangedVariables,
@@ -97,7 +97,7 @@ describe('applied rules', () => {
     );
     const rules = getAppliedRuleIds(step);
     expect(rules).toEqual(['T1', 'RV4']);
-    expect(findNarratedRuleIndex(rules, step, run.algorithm.presentation)).toBe(1);
+    expect(findCaptionRuleIndex(rules, step, run.algorithm.presentation)).toBe(1);
     expect(getAppliedRuleIds(null)).toEqual([]);
   });
 
@@ -198,7 +198,7 @@ describe('check ordering', () => {
   });
 
   async function summarize(results: readonly PropertyResult[]): Promise<readonly string[]> {
-    return buildCheckSections(results, await loadProperties('raft')).map(
+    return buildPropertyResultSections(results, await loadProperties('raft')).map(
       ({ category, verdict, groups }) => {
         const ids = groups.map((group) => group.findings.map(({ id }) => id).join(' '));
         return `${category} ${verdict}: ${ids.join(' | ')}`;

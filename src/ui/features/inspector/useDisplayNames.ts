@@ -4,7 +4,7 @@ import type { AnyMessage } from '../../../engine/protocol';
 import { getMessageAppearance } from '../../../scene/messageAppearance';
 import { formatMessageLabel } from '../../../narration/messageName';
 import { useApp } from '../../state/context/app';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 
 export interface DisplayNames {
   message(message: AnyMessage | null): string;
@@ -15,7 +15,7 @@ export function useDisplayNames(): DisplayNames {
   const { t } = useTranslation();
   const { session } = useApp();
   const { presentation } = session.algorithm;
-  const ns = getAlgorithmNamespace(session.algorithm);
+  const ns = getAlgorithmI18nNamespace(session.algorithm);
   return {
     message: (message) =>
       message === null ? '' : formatMessageLabel(getMessageAppearance(session, message)),

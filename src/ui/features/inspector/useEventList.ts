@@ -8,11 +8,11 @@ import { useStore } from 'zustand';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { EventLabels } from './eventLabels';
 import type { EventFilter } from './eventList';
-import { EventList } from './eventList';
+import { FilteredEventList } from './eventList';
 import { useTimeSlicedScan } from './useTimeSlicedScan';
 
 export interface FilteredEvents {
-  readonly list: EventList;
+  readonly list: FilteredEventList;
   readonly words: EventLabels;
   /** True once the whole run has been scanned. */
   readonly done: boolean;
@@ -29,7 +29,7 @@ export function useEventList(filter: EventFilter): FilteredEvents {
     void opened;
     void revision;
     const labels = new EventLabels(session, t);
-    return { words: labels, list: new EventList(trace, filter, labels) };
+    return { words: labels, list: new FilteredEventList(trace, filter, labels) };
   }, [session, trace, filter, t, opened, revision]);
   return { ...filtered, done: useTimeSlicedScan(filtered.list) };
 }

@@ -12,7 +12,7 @@ export function useCaptionStep(): Step | null {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const pace = useStore(stores.player, (state) => state.pace);
-  const keyEvent = playing ? (getCurrentCaption(session, playing, pace)?.beat ?? null) : null;
+  const keyEvent = playing ? (getCurrentCaption(session, playing, pace)?.keyEvent ?? null) : null;
   return useStepBefore(keyEvent?.until ?? session.playhead.event);
 }
 

@@ -6,7 +6,7 @@
 import type { PointerEvent, RefObject } from 'react';
 import { useRef, useState } from 'react';
 import { useApp } from '../../state/context/app';
-import { getLocalPoint } from '../../lib/cssZoom';
+import { getPointerPositionInElement } from '../../lib/cssZoom';
 import type { RunStores } from '../../state/stores/stores';
 import {
   getScrubSensitivity,
@@ -63,7 +63,7 @@ export function useScrubbing(
   const handlePointerDown = (event: PointerEvent): void => {
     const bar = root.current;
     if (bar === null || event.button !== 0) return;
-    const { x, y } = getLocalPoint(bar, event);
+    const { x, y } = getPointerPositionInElement(bar, event);
     const height = y / bar.offsetHeight;
     const moment = findKeyEventAt(marks, x, height);
     const loopMarker = height >= MARK_ROW_TO ? findLoopMarkerAt(stores, x, widthPx / spanUs) : null;
@@ -83,7 +83,7 @@ export function useScrubbing(
     const gesture = scrub.current;
     const bar = root.current;
     if (gesture === null || bar === null || event.pointerId !== gesture.pointer) return;
-    const { x, y } = getLocalPoint(bar, event);
+    const { x, y } = getPointerPositionInElement(bar, event);
     const share = getScrubSensitivity(-y);
     gesture.atPx =
       share === 1 && now.sensitivity === 1 ? x : gesture.atPx + (x - gesture.lastX) * share;

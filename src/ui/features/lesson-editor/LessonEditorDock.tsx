@@ -10,20 +10,20 @@ import { getActionShortcut } from '../../state/actions/pageActions';
 import { useApp } from '../../state/context/app';
 import { Button } from '../../components/Button';
 import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
-import { addPageTexts } from '../../../i18n/translations';
-import { addCurrentScene } from './addScenes';
+import { registerUiTranslations } from '../../../i18n/translations';
+import { addCurrentRunToLesson } from './addScenes';
 import { draftStore } from './draftStore';
 import { sanitizeLine } from './draft';
 import { LessonExportPanel } from './LessonExportPanel';
 import { SceneList } from './SceneList';
-import { playDraft, useHideEditorWhilePresenting } from './playDraft';
+import { playDraftLesson, useHideEditorWhilePresenting } from './playDraft';
 import './lessonEditor.css';
 
-export { YourLessons } from './YourLessons';
-export { addCurrentScene, addLibraryScenario, addScene } from './addScenes';
+export { DraftLessonsSection } from './YourLessons';
+export { addCurrentRunToLesson, addLibraryScenarioToLesson, addSceneToLesson } from './addScenes';
 export { toggleLessonEditor } from './toggleLessonEditor';
 
-addPageTexts(lessonEditorTexts);
+registerUiTranslations(lessonEditorTexts);
 
 export function LessonEditorDock(): ReactNode {
   const { t } = useTranslation();
@@ -146,7 +146,7 @@ function EditorFooter({ onExport }: { readonly onExport: () => void }): ReactNod
         icon={Plus}
         iconSize={18}
         shortcut={getActionShortcut('addToLesson')}
-        onPress={() => void addCurrentScene(app)}
+        onPress={() => void addCurrentRunToLesson(app)}
       >
         {t('writing.add')}
       </Button>
@@ -156,7 +156,7 @@ function EditorFooter({ onExport }: { readonly onExport: () => void }): ReactNod
         icon={Play}
         iconSize={18}
         disabledReason={isEmpty ? t('writing.empty') : null}
-        onPress={() => void playDraft(app)}
+        onPress={() => void playDraftLesson(app)}
       >
         {t('writing.try')}
       </Button>

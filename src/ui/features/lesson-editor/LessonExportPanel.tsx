@@ -15,7 +15,7 @@ import { draftStore } from './draftStore';
 import { buildLessonDocument, omitTeacherNotes } from './buildLesson';
 import { LessonLinkSection } from './LessonLinkSection';
 import { openLessonFileInEditor } from './openLessonFile';
-import { DraftList } from './YourLessons';
+import { DraftLessonList } from './YourLessons';
 
 /** Converts a lesson title to a file name that is valid on every operating system. */
 function toFileName(title: string): string {
@@ -96,7 +96,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
       </div>
       <section className="writing__others">
         <h2>{t('writing.others')}</h2>
-        <DraftList onOpened={onBack} />
+        <DraftLessonList onOpened={onBack} />
         <div className="writing__row">
           <Button
             className="button--outlined"

@@ -6,32 +6,32 @@ import { Check, ChevronDown, ChevronRight, Minus, Plus, Trash2 } from 'lucide-re
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { AnswerOption, Question } from '../../../lessons';
+import type { AnswerOption, LessonQuestion } from '../../../lessons';
 import { MAX_ANSWER_OPTIONS } from '../../../lessons/limits';
-import { MAX_ABOUT_CODE_POINTS } from '../../../scenario/limits';
+import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
-import { removeExercise } from './draftEdits';
+import { removeSceneExercise } from './draftEdits';
 import { getNewLeaderCondition } from './suggestExercises';
-import { changeScene, draftStore } from './draftStore';
+import { updateDraftScene, draftStore } from './draftStore';
 import { LessonTextField } from './LessonTextField';
 import { PlaceholderPreview } from './PlaceholderPreview';
 import { SceneGoalField } from './SceneGoalField';
 import type { ScenePreviewResult } from './useScenePreview';
-import { isPreviewReady, useCorrectOptions } from './useScenePreview';
+import { isPreviewReady, useAnswerOptionCorrectness } from './useScenePreview';
 
 interface Props {
   readonly scene: string;
-  readonly ask: Question;
+  readonly ask: LessonQuestion;
   readonly preview: ScenePreviewResult | null;
 }
 
 export function QuestionForm({ scene, ask, preview }: Props): ReactNode {
   const { t } = useTranslation();
   const { text, options } = ask;
-  const right = useCorrectOptions(preview, ask);
+  const right = useAnswerOptionCorrectness(preview, ask);
   const count = right?.filter(Boolean).length ?? 1;
-  const change = (next: Partial<Question>, isTyped = false): void =>
-    changeScene(scene, { ask: { ...ask, ...next } }, isTyped ? 'ask' : undefined);
+  const change = (next: Partial<LessonQuestion>, isTyped = false): void =>
+    updateDraftScene(scene, { ask: { ...ask, ...next } }, isTyped ? 'ask' : undefined);
   const changeOption = (at: number, next: Partial<AnswerOption>, isTyped = true): void =>
     change(
       { options: options.map((one, index) => (index === at ? { ...one, ...next } : one)) },
@@ -46,7 +46,7 @@ export function QuestionForm({ scene, ask, preview }: Props): ReactNode {
       <LessonTextField
         label={t('writing.question')}
         value={text}
-        maxLength={MAX_ABOUT_CODE_POINTS}
+        maxLength={MAX_DESCRIPTION_CODE_POINTS}
         onType={(newText) => change({ text: newText }, true)}
       />
       <ol className="writing__answers">
@@ -89,7 +89,7 @@ export function QuestionForm({ scene, ask, preview }: Props): ReactNode {
           label={t('writing.removeQuestion')}
           icon={Trash2}
           iconSize={16}
-          onPress={() => draftStore.change(removeExercise(scene, 'ask'))}
+          onPress={() => draftStore.change(removeSceneExercise(scene, 'ask'))}
         >
           {t('writing.removeQuestion')}
         </Button>
@@ -140,7 +140,7 @@ function AnswerSection({
           label={t('writing.answer', { number })}
           placeholder={t('writing.answer', { number })}
           value={option.text}
-          maxLength={MAX_ABOUT_CODE_POINTS}
+          maxLength={MAX_DESCRIPTION_CODE_POINTS}
           onType={(text) => onChange({ text }, true)}
         />
         <Button
@@ -163,7 +163,7 @@ function AnswerSection({
           <LessonTextField
             label={t('writing.because')}
             value={option.because}
-            maxLength={MAX_ABOUT_CODE_POINTS}
+            maxLength={MAX_DESCRIPTION_CODE_POINTS}
             onType={(because) => onChange({ because }, true)}
           />
           <PlaceholderPreview text={option.because} preview={preview} />

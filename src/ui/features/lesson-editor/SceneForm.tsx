@@ -2,18 +2,18 @@
 import { Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { MAX_ABOUT_CODE_POINTS, MAX_NOTES_CODE_POINTS } from '../../../scenario/limits';
+import { MAX_DESCRIPTION_CODE_POINTS, MAX_NOTES_CODE_POINTS } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { QuestionForm } from './QuestionForm';
 import { ExerciseSuggestions } from './ExerciseSuggestions';
-import { changeScene, draftStore } from './draftStore';
+import { updateDraftScene, draftStore } from './draftStore';
 import type { DraftScene } from './draft';
 import { LessonTextField } from './LessonTextField';
 import { PlaceholderPreview } from './PlaceholderPreview';
 import { buildLessonDocument, omitTeacherNotes } from './buildLesson';
 import { LessonLinkSection } from './LessonLinkSection';
 import { SceneRangeSection } from './SceneRangeSection';
-import { TaskForm } from './TaskForm';
+import { LessonTaskForm } from './TaskForm';
 import { ShowSceneButton } from './ShowSceneButton';
 import { useScenePreview } from './useScenePreview';
 
@@ -31,7 +31,7 @@ function removeScene(key: string): void {
   if (next instanceof HTMLElement) requestAnimationFrame(() => next.focus());
 }
 
-export function SceneForm({ scene }: { readonly scene: DraftScene }): ReactNode {
+export function LessonSceneForm({ scene }: { readonly scene: DraftScene }): ReactNode {
   const { t } = useTranslation();
   const { key, say = '', notes = '', ask, task } = scene;
   const preview = useScenePreview(scene);
@@ -41,18 +41,18 @@ export function SceneForm({ scene }: { readonly scene: DraftScene }): ReactNode 
       <LessonTextField
         label={t('writing.say')}
         value={say}
-        maxLength={MAX_ABOUT_CODE_POINTS}
-        onType={(text) => changeScene(key, { say: text }, 'say')}
+        maxLength={MAX_DESCRIPTION_CODE_POINTS}
+        onType={(text) => updateDraftScene(key, { say: text }, 'say')}
       />
       <PlaceholderPreview text={say} preview={preview} />
       <LessonTextField
         label={t('writing.notes')}
         value={notes}
         maxLength={MAX_NOTES_CODE_POINTS}
-        onType={(text) => changeScene(key, { notes: text }, 'notes')}
+        onType={(text) => updateDraftScene(key, { notes: text }, 'notes')}
       />
       {ask !== undefined && <QuestionForm scene={key} ask={ask} preview={preview} />}
-      {task !== undefined && <TaskForm scene={key} task={task} preview={preview} />}
+      {task !== undefined && <LessonTaskForm scene={key} task={task} preview={preview} />}
       {ask === undefined && task === undefined && (
         <ExerciseSuggestions scene={key} preview={preview} />
       )}

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { MAX_ABOUT_CODE_POINTS } from '../../../scenario/limits';
+import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { pageStore } from '../../state/stores/pageStore';
 import { Button } from '../../components/Button';
 import { LessonTextField } from './LessonTextField';
@@ -61,7 +61,7 @@ export function SceneList(): ReactNode {
         <LessonTextField
           label={t('writing.end')}
           value={end}
-          maxLength={MAX_ABOUT_CODE_POINTS}
+          maxLength={MAX_DESCRIPTION_CODE_POINTS}
           onType={(text) =>
             draftStore.change((now) => ({ ...now, end: text }), 'end of the lesson')
           }

@@ -8,7 +8,7 @@ import { draftStore } from './draftStore';
 import type { DraftScene } from './draft';
 import { sanitizeLine } from './draft';
 import { renameScene } from './draftEdits';
-import { SceneForm } from './SceneForm';
+import { LessonSceneForm } from './SceneForm';
 import type { SceneReorder } from './useSceneReorder';
 
 interface Props {
@@ -76,7 +76,7 @@ export function SceneListItem({ scene, number, isOpen, reorder, drop }: Props): 
           <CollapsedScene scene={scene} name={name} />
         )}
       </div>
-      {isOpen && <SceneForm scene={scene} />}
+      {isOpen && <LessonSceneForm scene={scene} />}
     </li>
   );
 }

@@ -3,12 +3,12 @@ import { Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Task } from '../../../lessons';
-import { MAX_ABOUT_CODE_POINTS } from '../../../scenario/limits';
+import type { LessonTask } from '../../../lessons';
+import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { evaluateGoal } from '../../../session/goals';
 import { Button } from '../../components/Button';
-import { removeExercise } from './draftEdits';
-import { changeScene, draftStore } from './draftStore';
+import { removeSceneExercise } from './draftEdits';
+import { updateDraftScene, draftStore } from './draftStore';
 import { LessonTextField } from './LessonTextField';
 import { SceneGoalField } from './SceneGoalField';
 import type { ScenePreviewResult } from './useScenePreview';
@@ -18,25 +18,25 @@ const CHANGE_LIMIT_OPTIONS = [1, 2, 3, 4, 5, 10] as const;
 
 interface Props {
   readonly scene: string;
-  readonly task: Task;
+  readonly task: LessonTask;
   readonly preview: ScenePreviewResult | null;
 }
 
-export function TaskForm({ scene, task, preview }: Props): ReactNode {
+export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
   const { t } = useTranslation();
   const { text, goal, atMost, hint = '', done = '' } = task;
   const isSolved = useMemo(() => {
     if (!isPreviewReady(preview)) return false;
     return evaluateGoal(preview.run, goal, preview.from, preview.until ?? preview.run.frontier).met;
   }, [preview, goal]);
-  const change = (next: Partial<Task>, isTyped = false): void =>
-    changeScene(scene, { task: { ...task, ...next } }, isTyped ? 'task' : undefined);
+  const change = (next: Partial<LessonTask>, isTyped = false): void =>
+    updateDraftScene(scene, { task: { ...task, ...next } }, isTyped ? 'task' : undefined);
   return (
     <section className="writing__ask">
       <LessonTextField
         label={t('writing.taskText')}
         value={text}
-        maxLength={MAX_ABOUT_CODE_POINTS}
+        maxLength={MAX_DESCRIPTION_CODE_POINTS}
         onType={(newText) => change({ text: newText }, true)}
       />
       <SceneGoalField
@@ -59,7 +59,7 @@ export function TaskForm({ scene, task, preview }: Props): ReactNode {
           onChange={({ target }) => {
             const { atMost: _, ...rest } = task;
             const limit = Number(target.value);
-            changeScene(scene, { task: limit === 0 ? rest : { ...rest, atMost: limit } });
+            updateDraftScene(scene, { task: limit === 0 ? rest : { ...rest, atMost: limit } });
           }}
         >
           <option value="">{t('writing.anyNumber')}</option>
@@ -75,13 +75,13 @@ export function TaskForm({ scene, task, preview }: Props): ReactNode {
       <LessonTextField
         label={t('writing.hint')}
         value={hint}
-        maxLength={MAX_ABOUT_CODE_POINTS}
+        maxLength={MAX_DESCRIPTION_CODE_POINTS}
         onType={(newText) => change({ hint: newText }, true)}
       />
       <LessonTextField
         label={t('writing.because')}
         value={done}
-        maxLength={MAX_ABOUT_CODE_POINTS}
+        maxLength={MAX_DESCRIPTION_CODE_POINTS}
         onType={(newText) => change({ done: newText }, true)}
       />
       <Button
@@ -89,7 +89,7 @@ export function TaskForm({ scene, task, preview }: Props): ReactNode {
         label={t('writing.removeTask')}
         icon={Trash2}
         iconSize={16}
-        onPress={() => draftStore.change(removeExercise(scene, 'task'))}
+        onPress={() => draftStore.change(removeSceneExercise(scene, 'task'))}
       >
         {t('writing.removeTask')}
       </Button>

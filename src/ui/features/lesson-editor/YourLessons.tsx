@@ -20,7 +20,7 @@ function useStoredDrafts(): ReturnType<typeof listStoredDrafts> {
   return useMemo(() => listStoredDrafts(browserDraftStorage), [revision]);
 }
 
-export function DraftList({ onOpened }: { readonly onOpened: () => void }): ReactNode {
+export function DraftLessonList({ onOpened }: { readonly onOpened: () => void }): ReactNode {
   const { t } = useTranslation();
   const { covers, damaged } = useStoredDrafts();
   const open = useStore(draftStore.store, (state) => state.id);
@@ -72,7 +72,7 @@ export function DraftList({ onOpened }: { readonly onOpened: () => void }): Reac
 }
 
 /** The draft list as shown in the library, with a button to start a new lesson. */
-export function YourLessons(): ReactNode {
+export function DraftLessonsSection(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const id = useId();
@@ -83,7 +83,7 @@ export function YourLessons(): ReactNode {
   return (
     <section aria-labelledby={id}>
       <h3 id={id}>{t('writing.others')}</h3>
-      <DraftList onOpened={open} />
+      <DraftLessonList onOpened={open} />
       <Button
         className="button--outlined"
         label={t('writing.new')}

@@ -1,6 +1,6 @@
 /** Adds scenes to the draft lesson from the stage, the library or another lesson. */
-import type { Scene } from '../../../lessons';
-import { notify } from '../../state/stores/noticeStore';
+import type { LessonScene } from '../../../lessons';
+import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { leaveLesson } from '../lesson/lessonController';
@@ -8,34 +8,34 @@ import { loadSceneSession } from './scenePreview';
 import {
   captureComparedScenarios,
   shouldCaptureEntireRun,
-  playheadToMoment,
-  captureScenario,
+  playheadToSceneBoundary,
+  captureSceneScenario,
   getUnmodifiedLessonScene,
-  captureSceneView,
+  captureSceneViewSettings,
 } from './captureScene';
 import type { DraftScene } from './draft';
 import { generateRandomId } from '../../lib/randomId';
 import { linkScenarioToScene } from './sceneOnStage';
 import { draftStore, getLessonDisplayTitle } from './draftStore';
-import { chooseSceneRange, chooseSceneRangeFromStart } from './sceneRange';
+import { chooseSceneTimeRange, chooseSceneTimeRangeFromStart } from './sceneRange';
 import { suggestSceneTitle } from './suggestSceneTitle';
 
-async function captureCurrentScene(app: App): Promise<Scene> {
+async function captureCurrentScene(app: App): Promise<LessonScene> {
   const other = getUnmodifiedLessonScene(app);
   if (other !== null) return omitSectionTitle(other);
   const taken = draftStore.store.getState().draft.scenes.map(({ title }) => title);
   const [title, show, isEntireRun] = [
     suggestSceneTitle(app, taken),
-    captureSceneView(app),
+    captureSceneViewSettings(app),
     shouldCaptureEntireRun(app),
   ];
   const { scenario: given, playhead, commands } = app.session;
-  const from = playheadToMoment(playhead);
+  const from = playheadToSceneBoundary(playhead);
   const beside = captureComparedScenarios();
-  const scenario = await captureScenario(app);
+  const scenario = await captureSceneScenario(app);
   const range = isEntireRun
-    ? await chooseSceneRange(scenario, { scenario: given, commands })
-    : await chooseSceneRangeFromStart({ scenario, ...(from && { from }) });
+    ? await chooseSceneTimeRange(scenario, { scenario: given, commands })
+    : await chooseSceneTimeRangeFromStart({ scenario, ...(from && { from }) });
   const { about } = given;
   return {
     title,
@@ -67,17 +67,17 @@ export interface LibraryScenarioRef {
  * Adds a library scenario without opening it. The scene runs from just before the first fault to
  * the scenario's highlight.
  */
-export function addLibraryScenario({ id, title, watch }: LibraryScenarioRef): Promise<void> {
+export function addLibraryScenarioToLesson({ id, title, watch }: LibraryScenarioRef): Promise<void> {
   return enqueue(async () => {
     const run = await loadSceneSession(id);
     if (!run.ok) throw new Error(run.problems[0]?.problem);
-    const range = await chooseSceneRange(id, run.value);
+    const range = await chooseSceneTimeRange(id, run.value);
     appendScene({ title, scenario: id, notes: watch, ...range, key: generateRandomId() });
   });
 }
 
 /** Adds a scene from another lesson, including its text and exercise. */
-export function addScene(scene: Scene): Promise<void> {
+export function addSceneToLesson(scene: LessonScene): Promise<void> {
   return enqueue(async () => appendScene({ ...omitSectionTitle(scene), key: generateRandomId() }));
 }
 
@@ -85,7 +85,7 @@ export function addScene(scene: Scene): Promise<void> {
  * Drops `part`, because that section title would otherwise apply to all following scenes of this
  * lesson.
  */
-function omitSectionTitle({ part: _, ...scene }: Scene): Scene {
+function omitSectionTitle({ part: _, ...scene }: LessonScene): LessonScene {
   return scene;
 }
 
@@ -109,9 +109,9 @@ async function captureAndAppend(app: App): Promise<void> {
   const { title, scenes } = draftStore.store.getState().draft;
   const values = { title: getLessonDisplayTitle(title), count: scenes.length };
   const way = { key: 'writing.show', go: () => leaveLesson(app) };
-  notify({ key: 'writing.added', values, tone: 'info', way });
+  showNotice({ key: 'writing.added', values, tone: 'info', way });
 }
 
 /** Adds the run on the stage to the draft lesson. */
-export const addCurrentScene = (app: App): Promise<void> =>
+export const addCurrentRunToLesson = (app: App): Promise<void> =>
   enqueue(() => captureAndAppend(comparisonStore.getState().now?.combinedApp ?? app));

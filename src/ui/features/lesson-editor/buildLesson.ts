@@ -4,10 +4,10 @@ import type { Lesson, LoadedLesson } from '../../../lessons';
 import { readLesson, getAvailablePlaceholders } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
 import { loadSceneSession } from './scenePreview';
-import type { Draft } from './draft';
+import type { LessonDraft } from './draft';
 import { draftToLesson } from './draft';
 
-export async function buildLessonDocument(draft: Draft): Promise<Lesson> {
+export async function buildLessonDocument(draft: LessonDraft): Promise<Lesson> {
   const slots = new Map<string, readonly string[]>();
   for (const { key, scenario } of draft.scenes) {
     const run = await loadSceneSession(scenario);
@@ -20,7 +20,7 @@ export async function buildLessonDocument(draft: Draft): Promise<Lesson> {
 }
 
 /** Builds the lesson document, validates it and loads its scenarios. */
-export async function buildPlayableLesson(draft: Draft): Promise<Result<LoadedLesson>> {
+export async function buildPlayableLesson(draft: LessonDraft): Promise<Result<LoadedLesson>> {
   return readLesson(await buildLessonDocument(draft), 'link');
 }
 

@@ -2,27 +2,27 @@
  * Captures the stage as a lesson scene: the run with the user's commands, the current time and the
  * view settings.
  */
-import type { SceneBoundary, Scene, SceneView } from '../../../lessons';
+import type { SceneBoundary, LessonScene, SceneViewSettings } from '../../../lessons';
 import { convertUserCommandsToScript } from '../../../lessons';
 import { findEquivalentLibraryEntry } from '../../../scenario/scenarioLibrary';
-import type { LinkedRun, Scenario } from '../../../scenario/types';
-import { withVersions } from '../../../scenario/versions';
+import type { RunInShareLink, Scenario } from '../../../scenario/types';
+import { addVersionsToScenario } from '../../../scenario/versions';
 import type { Playhead } from '../../../session/types';
 import type { App } from '../../state/context/app';
 import { comparisonStore } from '../../state/context/comparisonStore';
 
 /** Strips the scenario's descriptive fields and folds the user's commands into its script. */
-function toSceneScenario({ scenario, made }: LinkedRun): Scenario {
+function toSceneScenario({ scenario, made }: RunInShareLink): Scenario {
   const { name: _name, about: _about, watch: _watch, notes: _notes, ...rest } = scenario;
   const { view: _view, point: _point, ...run } = rest;
-  return withVersions(convertUserCommandsToScript(run), made);
+  return addVersionsToScenario(convertUserCommandsToScript(run), made);
 }
 
 /**
  * Returns the library ID if the run on the stage is an unmodified library scenario, otherwise the
  * full scenario.
  */
-export async function captureScenario({ runAccess }: App): Promise<Scene['scenario']> {
+export async function captureSceneScenario({ runAccess }: App): Promise<LessonScene['scenario']> {
   const content = runAccess.content(false);
   return (await findEquivalentLibraryEntry(content.scenario))?.id ?? toSceneScenario(content);
 }
@@ -31,9 +31,9 @@ export const captureComparedScenarios = (): readonly Scenario[] | undefined =>
   comparisonStore.getState().now?.runs(false).map(toSceneScenario);
 
 /** Returns the current view settings that a scene can store. */
-export function captureSceneView({ runAccess }: App): SceneView | null {
+export function captureSceneViewSettings({ runAccess }: App): SceneViewSettings | null {
   const { select, messages, pace } = runAccess.content(false).scenario.view ?? {};
-  const view: SceneView = {
+  const view: SceneViewSettings = {
     ...(select !== undefined && { select }),
     ...(messages !== undefined && { messages }),
     ...(typeof pace === 'number' && { pace }),
@@ -45,7 +45,7 @@ export function captureSceneView({ runAccess }: App): SceneView | null {
  * Converts the playhead to a scene's start or end time. Returns null at the start of the run,
  * before any event.
  */
-export function playheadToMoment({ event, us }: Playhead): SceneBoundary | null {
+export function playheadToSceneBoundary({ event, us }: Playhead): SceneBoundary | null {
   return event === 0 && us === 0 ? null : { atMs: us / 1000 };
 }
 
@@ -67,7 +67,7 @@ export function shouldCaptureEntireRun({ session, stores }: App): boolean {
  * Returns the lesson scene on the stage if it is still in its opening state, so that it can be
  * copied as is.
  */
-export function getUnmodifiedLessonScene({ session, stores }: App): Scene | null {
+export function getUnmodifiedLessonScene({ session, stores }: App): LessonScene | null {
   const { run = null, phase } = stores.lesson.getState().active ?? {};
   const from = run?.from;
   if (run === null || !from || phase !== 'stands') return null;

@@ -3,12 +3,12 @@
  * be undone, and never overwrites another tab's changes. Independent of React and the simulation.
  */
 import { createStore } from 'zustand/vanilla';
-import type { Draft } from './draft';
+import type { LessonDraft } from './draft';
 import { generateRandomId } from '../../lib/randomId';
-import { EMPTY_DRAFT } from './draft';
+import { EMPTY_LESSON_DRAFT } from './draft';
 import type { DraftStorage, StoredDraft } from './draftStorage';
 import {
-  incrementVersion,
+  incrementVersionVector,
   compareWithStoredVersion,
   listStoredDrafts,
   saveDraft,
@@ -19,8 +19,8 @@ import {
 export interface DraftStoreState extends StoredDraft {
   /** Key of the expanded scene, or null if all scenes are collapsed. */
   readonly open: string | null;
-  readonly past: readonly Draft[];
-  readonly future: readonly Draft[];
+  readonly past: readonly LessonDraft[];
+  readonly future: readonly LessonDraft[];
   /** False if the browser refused to store the draft. */
   readonly isSaved: boolean;
   /** A pending notice about another tab's changes to this draft, or null. */
@@ -44,14 +44,14 @@ export interface DraftStoreDependencies {
   /** Returns the title for a conflicting copy of a lesson. */
   readonly formatCopyTitle: (title: string) => string;
   /** Called when a draft that could not be stored is replaced, and would otherwise be lost. */
-  readonly onUnsavedDraft: (draft: Draft) => void;
+  readonly onUnsavedDraft: (draft: LessonDraft) => void;
 }
 
 export type DraftStore = ReturnType<typeof createDraftStore>;
 
 const createEmptyDraft = (): StoredDraft => ({
   id: generateRandomId(),
-  draft: EMPTY_DRAFT,
+  draft: EMPTY_LESSON_DRAFT,
   seen: {},
   hasFile: false,
 });
@@ -80,14 +80,14 @@ export function createDraftStore({
    * Saves this tab's draft. If another tab has changed it in the meantime, saves it as a separate
    * lesson.
    */
-  const persist = (draft: Draft, change: Partial<DraftStoreState>): void => {
+  const persist = (draft: LessonDraft, change: Partial<DraftStoreState>): void => {
     const { id, seen, revision } = get();
     const storedVersion = compareWithStoredVersion(storage, { id, seen });
     const hasConflict = storedVersion === 'newer' || storedVersion === 'apart';
     const local: StoredDraft = {
       id: hasConflict ? generateRandomId() : id,
       draft: hasConflict ? { ...draft, title: formatCopyTitle(draft.title) } : draft,
-      seen: incrementVersion(tab, seen),
+      seen: incrementVersionVector(tab, seen),
       hasFile: get().hasFile && draft === get().draft,
     };
     const isSaved = saveDraft(storage, local, now());
@@ -96,7 +96,7 @@ export function createDraftStore({
   };
 
   /** Consecutive quick changes to the same `field` are undone together. */
-  const change = (edit: (draft: Draft) => Draft, field = ''): void => {
+  const change = (edit: (draft: LessonDraft) => LessonDraft, field = ''): void => {
     const { draft, past } = get();
     const next = edit(draft);
     if (next === draft) return;
@@ -157,9 +157,9 @@ export function createDraftStore({
       return stored !== null;
     },
     /** Starts a new lesson with `draft` as its content. */
-    begin(draft: Draft = EMPTY_DRAFT): void {
+    begin(draft: LessonDraft = EMPTY_LESSON_DRAFT): void {
       switchDraft(createEmptyDraft());
-      if (draft !== EMPTY_DRAFT) change(() => draft);
+      if (draft !== EMPTY_LESSON_DRAFT) change(() => draft);
     },
     /** Resumes the draft with this ID, or else the latest draft if it is recent. */
     resume(id: string | null): void {

@@ -3,7 +3,7 @@
  * exactly one correct answer, and that suggested tasks exist.
  */
 import { describe, expect, it } from 'vitest';
-import type { Scene } from '../../../lessons';
+import type { LessonScene } from '../../../lessons';
 import { evaluateAnswerOptions, readLesson, getAvailablePlaceholders } from '../../../lessons';
 import { RandomStream } from '../../../lib/random';
 import { createTestTranslator } from '../../../narration/testing/testTranslator';
@@ -11,18 +11,18 @@ import { findLibraryEntry } from '../../../scenario/scenarioLibrary';
 import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
 import { computeScenePreview, loadSceneSession } from './scenePreview';
 import type { ScenePreview } from './scenePreview';
-import type { Draft, DraftScene } from './draft';
+import type { LessonDraft, DraftScene } from './draft';
 import {
   lessonToDraft,
-  serializeDraft,
-  EMPTY_DRAFT,
+  serializeLessonDraft,
+  EMPTY_LESSON_DRAFT,
   draftToLesson,
-  parseDraft,
+  parseLessonDraft,
   sanitizeText,
   sanitizeLine,
 } from './draft';
-import { addExercise, moveScene, removeExercise, renameScene, editScene } from './draftEdits';
-import { chooseSceneRange } from './sceneRange';
+import { addSceneExercise, moveScene, removeSceneExercise, renameScene, editScene } from './draftEdits';
+import { chooseSceneTimeRange } from './sceneRange';
 import type { TranslateFn } from './suggestExercises';
 import { suggestQuestions, suggestTasks } from './suggestExercises';
 
@@ -75,11 +75,11 @@ describe('a draft lesson', () => {
     });
     for (let round = 0; round < 60; round++) {
       const keys = Array.from({ length: random.between(1, 5) }, (_, at) => `k${at}`);
-      let draft: Draft = { title: line(), about: text(2000), end: text(2000), scenes: [] };
+      let draft: LessonDraft = { title: line(), about: text(2000), end: text(2000), scenes: [] };
       draft = { ...draft, scenes: keys.map(scene) };
       draft = renameScene(one(keys), line())(moveScene(one(keys), random.between(-2, 2))(draft));
       draft = editScene(one(keys), { say: text(2000), ask: undefined })(draft);
-      expect(parseDraft(serializeDraft(draft)), 'it is kept as it is').toEqual(draft);
+      expect(parseLessonDraft(serializeLessonDraft(draft)), 'it is kept as it is').toEqual(draft);
       const lesson = draftToLesson(draft, new Map(keys.map((key) => [key, slots])), NAMES);
       const read = await readLesson(lesson, 'link');
       expect(read.ok ? [] : read.problems).toEqual([]);
@@ -101,8 +101,8 @@ describe('a draft lesson', () => {
   });
 
   it('can be stored before it has a scene', () => {
-    const begun: Draft = { ...EMPTY_DRAFT, title: 'Week 3', end: 'Read chapter 4.' };
-    expect(parseDraft(serializeDraft(begun))).toEqual(begun);
+    const begun: LessonDraft = { ...EMPTY_LESSON_DRAFT, title: 'Week 3', end: 'Read chapter 4.' };
+    expect(parseLessonDraft(serializeLessonDraft(begun))).toEqual(begun);
   });
 });
 
@@ -110,7 +110,7 @@ const translate: TranslateFn = (key, values = {}) =>
   createTestTranslator(lessonEditorTexts)(key, values);
 
 async function computePreview(
-  scene: Pick<Scene, 'scenario' | 'from' | 'until'>,
+  scene: Pick<LessonScene, 'scenario' | 'from' | 'until'>,
 ): Promise<ScenePreview> {
   const preview = await computeScenePreview(scene);
   if (!('run' in preview)) throw new Error(preview[0]?.problem);
@@ -135,7 +135,7 @@ describe('a library scenario', () => {
       if (!entry.ok) throw new Error(id);
       const run = await loadSceneSession(id);
       if (!run.ok) throw new Error(id);
-      const range = { scenario: id, ...(await chooseSceneRange(id, run.value)) };
+      const range = { scenario: id, ...(await chooseSceneTimeRange(id, run.value)) };
       const preview = await computePreview(range);
       expect(preview.until, 'it ends').not.toBeNull();
       const answers = new Map<string, readonly string[]>();
@@ -184,14 +184,14 @@ it.each([[{ until: { atMs: 900 } }], [{}]])(
   'restores the end of the scene (%j) when a question or task is removed, also after a reload',
   (end) => {
     const scene = { key: 'k', title: 'Scene', scenario: 'raft/old-leader', ...end };
-    const draft: Draft = { title: 'Lesson', scenes: [scene] };
+    const draft: LessonDraft = { title: 'Lesson', scenes: [scene] };
     const option = { text: 'Yes', right: { when: 'seated' }, because: '' } as const;
     const ask = { text: 'Who?', options: [option, option] };
-    const asked = addExercise('k', { ask, until: { when: 'seated' } })(draft);
+    const asked = addSceneExercise('k', { ask, until: { when: 'seated' } })(draft);
     expect(draftToLesson(asked, new Map(), NAMES).scenes[0]).not.toHaveProperty('previousEnd');
-    expect(removeExercise('k', 'ask')(parseDraft(serializeDraft(asked))!)).toEqual(draft);
+    expect(removeSceneExercise('k', 'ask')(parseLessonDraft(serializeLessonDraft(asked))!)).toEqual(draft);
     const task = { text: 'Crash it.', goal: { when: 'crashes' } } as const;
-    const withTask = addExercise('k', { task, until: undefined })(draft);
-    expect(removeExercise('k', 'task')(withTask)).toEqual(draft);
+    const withTask = addSceneExercise('k', { task, until: undefined })(draft);
+    expect(removeSceneExercise('k', 'task')(withTask)).toEqual(draft);
   },
 );

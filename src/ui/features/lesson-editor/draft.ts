@@ -3,15 +3,15 @@
  * `draftToLesson` omits the unfinished parts on export.
  */
 import { generateRandomId } from '../../lib/randomId';
-import type { Lesson, SceneBoundary, Question, Scene, Task } from '../../../lessons';
+import type { Lesson, SceneBoundary, LessonQuestion, LessonScene, LessonTask } from '../../../lessons';
 import { parseLessonSchema, escapeUnknownPlaceholders } from '../../../lessons';
 import {
-  MAX_ABOUT_CODE_POINTS,
+  MAX_DESCRIPTION_CODE_POINTS,
   MAX_LABEL_CODE_POINTS,
   MAX_NOTES_CODE_POINTS,
 } from '../../../scenario/limits';
 
-export interface DraftScene extends Scene {
+export interface DraftScene extends LessonScene {
   /** Stable identity of the scene across edits. */
   readonly key: string;
   /**
@@ -21,14 +21,14 @@ export interface DraftScene extends Scene {
   readonly previousEnd?: SceneBoundary | null;
 }
 
-export interface Draft extends Omit<Lesson, 'v' | 'scenes'> {
+export interface LessonDraft extends Omit<Lesson, 'v' | 'scenes'> {
   readonly scenes: readonly DraftScene[];
 }
 
-export const EMPTY_DRAFT: Draft = { title: '', scenes: [] };
+export const EMPTY_LESSON_DRAFT: LessonDraft = { title: '', scenes: [] };
 
 /** Converts a lesson to an editable draft. Pass `keys` to reuse the scenes' previous keys. */
-export function lessonToDraft({ v: _v, ...lesson }: Lesson, keys: readonly string[] = []): Draft {
+export function lessonToDraft({ v: _v, ...lesson }: Lesson, keys: readonly string[] = []): LessonDraft {
   const fits = new Set(keys).size === lesson.scenes.length;
   const scenes = lesson.scenes.map((scene, at) => ({
     ...scene,
@@ -38,7 +38,7 @@ export function lessonToDraft({ v: _v, ...lesson }: Lesson, keys: readonly strin
 }
 
 /** Fallback titles for an untitled lesson or scene. */
-export interface DefaultTitles {
+export interface DefaultLessonTitles {
   readonly lesson: string;
   readonly scene: (number: number) => string;
 }
@@ -64,14 +64,14 @@ const sanitizeLabel = (text: string): string =>
 type TextTransform = (text: string) => string;
 
 /** Returns null unless the question has a text and at least two non-empty answers. */
-function finalizeQuestion({ text, options }: Question, say: TextTransform): Question | null {
+function finalizeQuestion({ text, options }: LessonQuestion, say: TextTransform): LessonQuestion | null {
   const nonEmpty = options
     .map((option) => ({ ...option, text: say(option.text), because: say(option.because) }))
     .filter((option) => option.text !== '');
   return say(text) === '' || nonEmpty.length < 2 ? null : { text: say(text), options: nonEmpty };
 }
 
-function finalizeTask({ text, hint, done, ...task }: Task, say: TextTransform): Task | null {
+function finalizeTask({ text, hint, done, ...task }: LessonTask, say: TextTransform): LessonTask | null {
   if (say(text) === '') return null;
   return { ...task, text: say(text), ...nonEmpty({ hint, done }, say) };
 }
@@ -98,7 +98,7 @@ function makeUniqueTitle(wanted: string, others: readonly string[]): string {
 }
 
 /** Returns the scene titles for export, with no empty or duplicate titles. */
-function getUniqueSceneTitles({ scenes }: Draft, names: DefaultTitles): readonly string[] {
+function getUniqueSceneTitles({ scenes }: LessonDraft, names: DefaultLessonTitles): readonly string[] {
   const titles: string[] = [];
   for (const [at, { title }] of scenes.entries()) {
     titles.push(makeUniqueTitle(sanitizeLabel(title) || names.scene(at + 1), titles));
@@ -111,16 +111,16 @@ function getUniqueSceneTitles({ scenes }: Draft, names: DefaultTitles): readonly
  * other name in double braces is treated as plain text.
  */
 export function draftToLesson(
-  draft: Draft,
+  draft: LessonDraft,
   slots: ReadonlyMap<string, readonly string[]>,
-  names: DefaultTitles,
+  names: DefaultLessonTitles,
 ): Lesson {
   const titles = getUniqueSceneTitles(draft, names);
   const scenes = draft.scenes.map(
-    ({ key, previousEnd: _, say, notes, ask, task, part, ...scene }, at): Scene => {
+    ({ key, previousEnd: _, say, notes, ask, task, part, ...scene }, at): LessonScene => {
       const known = slots.get(key) ?? [];
       const prose: TextTransform = (text) =>
-        escapeUnknownPlaceholders(trimAndSanitize(text, MAX_ABOUT_CODE_POINTS), known);
+        escapeUnknownPlaceholders(trimAndSanitize(text, MAX_DESCRIPTION_CODE_POINTS), known);
       const question = ask && finalizeQuestion(ask, prose);
       const finalTask = task && finalizeTask(task, prose);
       const withValidReferences = question && {
@@ -144,7 +144,7 @@ export function draftToLesson(
     },
   );
   const plain: TextTransform = (text) =>
-    escapeUnknownPlaceholders(trimAndSanitize(text, MAX_ABOUT_CODE_POINTS), []);
+    escapeUnknownPlaceholders(trimAndSanitize(text, MAX_DESCRIPTION_CODE_POINTS), []);
   const { about, end } = draft;
   return {
     v: 1,
@@ -158,11 +158,11 @@ export function draftToLesson(
 /**
  * Parses a draft with no scenes, which is not yet a valid lesson. Returns null if it is corrupt.
  */
-function parseEmptyDraft(lesson: unknown): Draft | null {
+function parseEmptyDraft(lesson: unknown): LessonDraft | null {
   const { title, about, end } = (lesson ?? {}) as { readonly [key: string]: unknown };
   if (typeof title !== 'string') return null;
   return {
-    ...EMPTY_DRAFT,
+    ...EMPTY_LESSON_DRAFT,
     title,
     ...(typeof about === 'string' && { about }),
     ...(typeof end === 'string' && { end }),
@@ -170,7 +170,7 @@ function parseEmptyDraft(lesson: unknown): Draft | null {
 }
 
 /** Parses a stored draft. Returns null if the text is not a valid draft. */
-export function parseDraft(text: string): Draft | null {
+export function parseLessonDraft(text: string): LessonDraft | null {
   let found: unknown;
   try {
     found = JSON.parse(text);
@@ -204,7 +204,7 @@ function addPreviousEnd(scene: DraftScene, until: unknown): DraftScene {
 }
 
 /** Serializes a draft lesson to the text that `parseLessonDraft` reads. */
-export function serializeDraft({ scenes, ...draft }: Draft): string {
+export function serializeLessonDraft({ scenes, ...draft }: LessonDraft): string {
   const keys = scenes.map(({ key }) => key);
   const lesson = {
     v: 1,

@@ -2,7 +2,7 @@
  * Immutable edits to a draft lesson. Each returns a new draft, or the same draft if nothing
  * changes.
  */
-import type { Draft, DraftScene } from './draft';
+import type { LessonDraft, DraftScene } from './draft';
 
 /** A partial update to a scene. An undefined value removes the field. */
 export type SceneChange = {
@@ -17,7 +17,7 @@ function applySceneChange(scene: DraftScene, change: SceneChange): DraftScene {
 }
 
 function updateScene(key: string, getChange: (scene: DraftScene) => SceneChange) {
-  return (draft: Draft): Draft => ({
+  return (draft: LessonDraft): LessonDraft => ({
     ...draft,
     scenes: draft.scenes.map((scene) =>
       scene.key === key ? applySceneChange(scene, getChange(scene)) : scene,
@@ -28,13 +28,13 @@ function updateScene(key: string, getChange: (scene: DraftScene) => SceneChange)
 export const editScene = (key: string, change: SceneChange) => updateScene(key, () => change);
 
 /** Adds a question or a task. If that moves the end of the scene, the previous end is remembered. */
-export const addExercise = (key: string, change: SceneChange) =>
+export const addSceneExercise = (key: string, change: SceneChange) =>
   updateScene(key, ({ until }) => {
     const movesEnd = 'until' in change && JSON.stringify(change.until) !== JSON.stringify(until);
     return movesEnd ? { ...change, previousEnd: until ?? null } : change;
   });
 
-export const removeExercise = (key: string, kind: 'ask' | 'task') =>
+export const removeSceneExercise = (key: string, kind: 'ask' | 'task') =>
   updateScene(key, ({ previousEnd }) => ({
     [kind]: undefined,
     ...(previousEnd !== undefined && { until: previousEnd ?? undefined, previousEnd: undefined }),
@@ -42,7 +42,7 @@ export const removeExercise = (key: string, kind: 'ask' | 'task') =>
 
 /** Renames a scene and updates the answers that refer to it. */
 export function renameScene(key: string, title: string) {
-  return (draft: Draft): Draft => {
+  return (draft: LessonDraft): LessonDraft => {
     const old = draft.scenes.find((scene) => scene.key === key)?.title;
     const scenes = draft.scenes.map((scene): DraftScene => {
       const own = scene.key === key ? { ...scene, title } : scene;
@@ -57,7 +57,7 @@ export function renameScene(key: string, title: string) {
 
 /** Moves a scene `by` positions in the list. */
 export function moveScene(key: string, by: number) {
-  return (draft: Draft): Draft => {
+  return (draft: LessonDraft): LessonDraft => {
     const at = draft.scenes.findIndex((scene) => scene.key === key);
     const scene = draft.scenes[at];
     const to = Math.max(0, Math.min(draft.scenes.length - 1, at + by));

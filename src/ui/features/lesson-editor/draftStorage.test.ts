@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../lib/random';
 import type { DraftStore } from './createDraftStore';
 import { createDraftStore } from './createDraftStore';
-import type { Draft, DraftScene } from './draft';
+import type { LessonDraft, DraftScene } from './draft';
 import type { DraftStorage } from './draftStorage';
 import { listStoredDrafts, loadDraft } from './draftStorage';
 
@@ -34,7 +34,7 @@ function createFakeStorage(): FakeStorage {
 
 let tabs = 0;
 /** Drafts that were offered back because they could not be stored. */
-const unsavedDrafts: Draft[] = [];
+const unsavedDrafts: LessonDraft[] = [];
 const openTab = (storage: DraftStorage, now = (): number => 0): DraftStore =>
   createDraftStore({
     storage,

@@ -3,8 +3,8 @@
  * a version vector that counts the changes from each tab. This lets a tab detect concurrent edits,
  * in which case both versions are kept.
  */
-import type { Draft } from './draft';
-import { serializeDraft, parseDraft } from './draft';
+import type { LessonDraft } from './draft';
+import { serializeLessonDraft, parseLessonDraft } from './draft';
 
 /** The key-value storage that drafts need. Failures are reported through return values. */
 export interface DraftStorage {
@@ -21,7 +21,7 @@ export type VersionVector = { readonly [tab: string]: number };
 
 export interface StoredDraft {
   readonly id: string;
-  readonly draft: Draft;
+  readonly draft: LessonDraft;
   readonly seen: VersionVector;
   /** This version was opened from a file or saved as one, so it survives if the browser clears its storage. */
   readonly hasFile: boolean;
@@ -51,11 +51,11 @@ export function storageKeyToDraftId(name: string): string | null {
 }
 
 /** True if `seen` includes every change in `other`. */
-export function includesVersion(seen: VersionVector, other: VersionVector): boolean {
+export function includesVersionVector(seen: VersionVector, other: VersionVector): boolean {
   return Object.entries(other).every(([tab, count]) => (seen[tab] ?? 0) >= count);
 }
 
-export function incrementVersion(
+export function incrementVersionVector(
   tab: string,
   { [tab]: count = 0, ...others }: VersionVector,
 ): VersionVector {
@@ -108,7 +108,7 @@ export function loadDraft(storage: DraftStorage, id: string): StoredDraft | null
   const text = storage.get(toStorageKey(id));
   const summary = text === null ? null : parseSummary(id, text);
   if (text === null || summary === null) return null;
-  const draft = parseDraft(text.slice(text.indexOf('\n') + 1));
+  const draft = parseLessonDraft(text.slice(text.indexOf('\n') + 1));
   return draft && { id, draft, seen: summary.seen, hasFile: summary.hasFile };
 }
 
@@ -127,7 +127,7 @@ export function saveDraft(
     seen,
     hasFile,
   });
-  return storage.set(toStorageKey(id), `${summary}\n${serializeDraft(draft)}`);
+  return storage.set(toStorageKey(id), `${summary}\n${serializeLessonDraft(draft)}`);
 }
 
 export function deleteDraft(storage: DraftStorage, id: string): void {
@@ -149,7 +149,7 @@ export function compareWithStoredVersion(
   if (text === null) return 'gone';
   // Treat an unreadable entry as a conflict, so that it is never overwritten.
   if (stored === null) return 'apart';
-  const [has, lacks] = [includesVersion(seen, stored.seen), !includesVersion(stored.seen, seen)];
+  const [has, lacks] = [includesVersionVector(seen, stored.seen), !includesVersionVector(stored.seen, seen)];
   if (has) return lacks ? 'older' : 'same';
   return lacks ? 'apart' : 'newer';
 }

@@ -1,10 +1,10 @@
 /** The page's draft store instance, backed by browser storage and synchronized with other tabs. */
 import i18next from 'i18next';
-import type { Scene } from '../../../lessons';
-import { notify } from '../../state/stores/noticeStore';
+import type { LessonScene } from '../../../lessons';
+import { showNotice } from '../../state/stores/noticeStore';
 import { createDraftStore } from './createDraftStore';
 import { browserDraftStorage, saveOpenDraftId, loadOpenDraftId } from './browserDraftStorage';
-import type { Draft } from './draft';
+import type { LessonDraft } from './draft';
 import { generateRandomId } from '../../lib/randomId';
 import { storageKeyToDraftId } from './draftStorage';
 import type { SceneChange } from './draftEdits';
@@ -27,11 +27,11 @@ export const getLessonDisplayTitle = (title: string): string =>
  */
 export function offerToRestoreDraft(
   key: string,
-  draft: Draft,
+  draft: LessonDraft,
   tone: 'info' | 'alert' = 'info',
 ): void {
   const way = { key: 'writing.bringBack', go: () => draftStore.begin(draft) };
-  notify({ key, values: { title: getLessonDisplayTitle(draft.title) }, tone, way });
+  showNotice({ key, values: { title: getLessonDisplayTitle(draft.title) }, tone, way });
 }
 
 draftStore.resume(loadOpenDraftId());
@@ -60,7 +60,7 @@ window.addEventListener('beforeunload', (event) => {
 });
 
 /** Updates one scene. Pass `field` for typed input, so that keystrokes merge into one undo step. */
-export function changeScene(key: string, change: SceneChange, field?: keyof Scene): void {
+export function updateDraftScene(key: string, change: SceneChange, field?: keyof LessonScene): void {
   draftStore.change(editScene(key, change), field === undefined ? '' : `${key} ${field}`);
 }
 

@@ -1,5 +1,5 @@
 /** Opens the lesson editor, which loads on first use. */
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
@@ -10,8 +10,8 @@ export const loadLessonEditor = () => import('./LessonEditorDock');
 export function runLessonEditorAction(app: App, action: 'turn' | 'add'): void {
   if (pageStore.getState().dialog !== null) closeDialogAndFocusCaption();
   loadLessonEditor()
-    .then(({ addCurrentScene, toggleLessonEditor }) =>
-      action === 'add' ? addCurrentScene(app) : toggleLessonEditor(app),
+    .then(({ addCurrentRunToLesson, toggleLessonEditor }) =>
+      action === 'add' ? addCurrentRunToLesson(app) : toggleLessonEditor(app),
     )
-    .catch(() => notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null }));
+    .catch(() => showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null }));
 }

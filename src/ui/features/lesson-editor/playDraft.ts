@@ -19,7 +19,7 @@ async function playFrom(app: App, at: number): Promise<void> {
 }
 
 /** Starts at the expanded scene, or at the first scene if none is expanded. */
-export function playDraft(app: App): Promise<void> {
+export function playDraftLesson(app: App): Promise<void> {
   const { draft, open } = draftStore.store.getState();
   return playFrom(
     app,

@@ -1,12 +1,12 @@
 /** Opens draft scenes on the stage, and sets their start and end from the playhead. */
 import type { SceneBoundary } from '../../../lessons';
-import { loadComparisonRuns } from '../../../lessons';
+import { loadSceneComparisonClusters } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import type { App } from '../../state/context/app';
 import { computeScenePreview } from './scenePreview';
-import { captureComparedScenarios, playheadToMoment, captureScenario } from './captureScene';
+import { captureComparedScenarios, playheadToSceneBoundary, captureSceneScenario } from './captureScene';
 import type { DraftScene } from './draft';
-import { changeScene } from './draftStore';
+import { updateDraftScene } from './draftStore';
 
 /** Maps a scenario to the scene that was captured from it or opened as it. */
 const sceneKeyByScenario = new WeakMap<Scenario, string>();
@@ -28,7 +28,7 @@ export async function openSceneOnStage(app: App, { key, ...scene }: DraftScene):
   const shown = { ...scenario, ...(scene.show && { view: scene.show }) };
   linkScenarioToScene(shown, key);
   const first = { scenario, algorithm: preview.run.algorithm };
-  const others = await loadComparisonRuns(scene.beside ?? [], first, 'beside', 'file');
+  const others = await loadSceneComparisonClusters(scene.beside ?? [], first, 'beside', 'file');
   await app.runAccess.openAtPosition(shown, from, 'push', others.ok ? others.value : []);
 }
 
@@ -41,10 +41,10 @@ export async function moveSceneBoundary(
   key: string,
   edge: 'from' | 'until',
 ): Promise<void> {
-  const place: SceneBoundary = playheadToMoment(app.session.playhead) ?? { atMs: 0 };
-  const scenario = await captureScenario(app);
+  const place: SceneBoundary = playheadToSceneBoundary(app.session.playhead) ?? { atMs: 0 };
+  const scenario = await captureSceneScenario(app);
   const isStart = edge === 'from' && 'atMs' in place && place.atMs === 0;
-  changeScene(key, {
+  updateDraftScene(key, {
     scenario,
     beside: captureComparedScenarios(),
     [edge]: isStart ? undefined : place,

@@ -2,7 +2,7 @@
  * Simulates a scene in a separate session to find where it starts and ends and what happens in
  * between. All of the editor's suggestions are based on this preview.
  */
-import type { Scene } from '../../../lessons';
+import type { LessonScene } from '../../../lessons';
 import { loadSceneScenario, startSceneDryRun } from '../../../lessons';
 import type { UnreachedSceneBoundary } from '../../../lessons';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
@@ -40,7 +40,7 @@ function hasLeader({ facts, frontier, commands }: Session, from: Playhead | null
 }
 
 /** The fields of a scene that determine its run. */
-export type SceneRange = Pick<Scene, 'scenario' | 'from' | 'until'>;
+export type SceneScenarioAndRange = Pick<LessonScene, 'scenario' | 'from' | 'until'>;
 
 /**
  * Computes a run up to `us` without moving its playhead. Stops early when `isWanted` returns false.
@@ -54,7 +54,7 @@ export async function computeRunUntil(
 }
 
 /** Creates an unstarted session for a scene's scenario. */
-export async function loadSceneSession(given: Scene['scenario']): Promise<Result<Session>> {
+export async function loadSceneSession(given: LessonScene['scenario']): Promise<Result<Session>> {
   const read = await loadSceneScenario(given, 'file');
   if (!read.ok) return read;
   const { scenario, algorithm } = read.value;
@@ -64,14 +64,14 @@ export async function loadSceneSession(given: Scene['scenario']): Promise<Result
 
 /** Returns the scene's preview, or the validation errors if its scenario cannot be run. */
 export async function computeScenePreview(
-  range: SceneRange,
+  range: SceneScenarioAndRange,
 ): Promise<ScenePreview | readonly Problem[]> {
   const { scenario: given, from, until } = range;
   const loaded = await loadSceneSession(given);
   if (!loaded.ok) return loaded.problems;
   const run = loaded.value;
   const { scenario, algorithm } = run;
-  const scene: Scene = {
+  const scene: LessonScene = {
     title: '',
     scenario: given,
     ...(from && { from }),

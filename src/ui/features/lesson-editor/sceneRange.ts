@@ -2,11 +2,11 @@
  * Chooses a scene's time range: from just before the first command to the scenario's highlight, or
  * else until the run settles.
  */
-import type { SceneBoundary, Scene } from '../../../lessons';
+import type { SceneBoundary, LessonScene } from '../../../lessons';
 import type { Fact } from '../../../engine/protocol';
-import { findFirstMatch } from '../../../session/eventConditions';
+import { findFirstMatchingEvent } from '../../../session/eventConditions';
 import type { RunView } from '../../../session/types';
-import type { ScenePreview, SceneRange } from './scenePreview';
+import type { ScenePreview, SceneScenarioAndRange } from './scenePreview';
 import { computeScenePreview } from './scenePreview';
 
 /** An event within this time of the previous event is treated as related to it. */
@@ -33,13 +33,13 @@ function chooseStart({ commands }: Pick<RunView, 'commands'>): SceneBoundary | n
 }
 
 /** Chooses the range for a run that is captured in full. `run` must not have started. */
-export async function chooseSceneRange(
-  scenario: Scene['scenario'],
+export async function chooseSceneTimeRange(
+  scenario: LessonScene['scenario'],
   run: Pick<RunView, 'commands' | 'scenario'>,
-): Promise<Pick<Scene, 'from' | 'until'>> {
+): Promise<Pick<LessonScene, 'from' | 'until'>> {
   const from = chooseStart(run);
   const { point } = run.scenario;
-  if (point === undefined) return chooseSceneRangeFromStart({ scenario, ...(from && { from }) });
+  if (point === undefined) return chooseSceneTimeRangeFromStart({ scenario, ...(from && { from }) });
   const { say: _say, ...condition } = point;
   if (from === null) return { until: condition };
   if (condition.nth === undefined) return { from, until: condition };
@@ -52,10 +52,10 @@ export async function chooseSceneRange(
 }
 
 /** Keeps the given start and picks a suitable end. */
-export async function chooseSceneRangeFromStart({
+export async function chooseSceneTimeRangeFromStart({
   scenario,
   from,
-}: SceneRange): Promise<Pick<Scene, 'from' | 'until'>> {
+}: SceneScenarioAndRange): Promise<Pick<LessonScene, 'from' | 'until'>> {
   const preview = await computeScenePreview({ scenario, ...(from && { from }) });
   const until = 'run' in preview ? chooseEnd(preview) : null;
   return { ...(from && { from }), ...(until && { until }) };
@@ -69,7 +69,7 @@ function chooseEnd({ scenario, run, from }: ScenePreview): SceneBoundary | null 
   const { point, untilMs } = scenario;
   if (point !== undefined) {
     const { say: _say, ...condition } = point;
-    const met = findFirstMatch(run, [condition], from.event, run.trace.length);
+    const met = findFirstMatchingEvent(run, [condition], from.event, run.trace.length);
     if (met !== null) {
       // An "nth occurrence" condition would match a different event when counted from a later scene
       // start, so an absolute time is used in that case.

@@ -2,10 +2,10 @@
  * Generates common questions and tasks for a scene's run. Each answer carries a condition, so the
  * simulation decides which one is correct.
  */
-import type { SceneBoundary, AnswerOption, Question, Task } from '../../../lessons';
+import type { SceneBoundary, AnswerOption, LessonQuestion, LessonTask } from '../../../lessons';
 import type { NodeId } from '../../../engine/protocol';
 import type { EventCondition, Goal } from '../../../scenario/types';
-import { findFirstMatch as firstMet } from '../../../session/eventConditions';
+import { findFirstMatchingEvent as firstMet } from '../../../session/eventConditions';
 import { listMetricNames } from '../../../session/runMetrics';
 import { evaluateGoal } from '../../../session/goals';
 import type { ScenePreview } from './scenePreview';
@@ -18,7 +18,7 @@ export type TranslateFn = (
 
 export interface SuggestedQuestion {
   readonly id: string;
-  readonly ask: Question;
+  readonly ask: LessonQuestion;
   /** The scene's new end when this question is added. If omitted, the end is unchanged. */
   readonly until?: SceneBoundary;
 }
@@ -230,7 +230,7 @@ export function suggestQuestions(
 
 export interface SuggestedTask {
   readonly id: string;
-  readonly task: Task;
+  readonly task: LessonTask;
 }
 
 const TASKS: readonly { readonly id: string; readonly goal: Goal; readonly atMost?: number }[] = [

@@ -1,6 +1,6 @@
 /** Opens and closes the lesson editor panel. */
 import { markSuggestionDone } from '../../state/stores/suggestionStore';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
 import { leaveLesson } from '../lesson/lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
@@ -27,5 +27,5 @@ function offerCopy({ id, loaded }: ActiveLesson): void {
   if (id === getDraftProgressId()) return;
   const { title } = loaded.lesson;
   const way = { key: 'writing.copyIt', go: () => draftStore.begin(lessonToDraft(loaded.lesson)) };
-  notify({ key: 'writing.left', values: { title }, tone: 'info', way });
+  showNotice({ key: 'writing.left', values: { title }, tone: 'info', way });
 }

@@ -2,7 +2,7 @@
  * Hooks that simulate the scene being edited, again whenever its scenario or time range changes.
  */
 import { useEffect, useMemo, useState } from 'react';
-import type { Question, Scene } from '../../../lessons';
+import type { LessonQuestion, LessonScene } from '../../../lessons';
 import { evaluateAnswerOptions } from '../../../lessons';
 import type { Problem } from '../../../scenario/types';
 import type { ScenePreview } from './scenePreview';
@@ -11,7 +11,7 @@ import { computeScenePreview } from './scenePreview';
 export type ScenePreviewResult = ScenePreview | readonly Problem[];
 
 /** Returns null until the first preview has been computed. */
-export function useScenePreview({ scenario, from, until }: Scene): ScenePreviewResult | null {
+export function useScenePreview({ scenario, from, until }: LessonScene): ScenePreviewResult | null {
   const [preview, setPreview] = useState<ScenePreviewResult | null>(null);
   useEffect(() => {
     let isWanted = true;
@@ -28,9 +28,9 @@ export const isPreviewReady = (preview: ScenePreviewResult | null): preview is S
   preview !== null && 'run' in preview;
 
 /** Returns whether each option is correct in the simulated run, or null if that is not known. */
-export function useCorrectOptions(
+export function useAnswerOptionCorrectness(
   preview: ScenePreviewResult | null,
-  ask: Question,
+  ask: LessonQuestion,
 ): readonly boolean[] | null {
   const conditions = JSON.stringify(ask.options.map(({ right }) => right));
   return useMemo(() => {

@@ -13,8 +13,8 @@ import { useApp, useSessionTick } from '../../state/context/app';
 import { useLessonLayout } from '../../state/context/lessonLayout';
 import { ActionButton } from '../actions/ActionButton';
 import { Button } from '../../components/Button';
-import { lessonTexts } from '../../../i18n/en/lesson';
-import { addPageTexts } from '../../../i18n/translations';
+import { lessonPlayerTexts } from '../../../i18n/en/lesson';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { PresentedLesson } from './PresentedLesson';
 import {
   answerQuestion,
@@ -23,7 +23,7 @@ import {
   closeLessonIfRunReplaced,
   goToScene,
 } from './lessonController';
-import { LessonEnd } from './LessonEnd';
+import { LessonEndScreen } from './LessonEnd';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { getSectionTitleAt, getLessonSections } from './lessonSections';
 import { LessonText } from './LessonText';
@@ -37,9 +37,9 @@ import './focusedLayout.css';
 export { openLessonFromUrl } from './openLessonFromUrl';
 export { resumeLatestLesson, openCatalogLesson, openLessonText } from './openLessons';
 
-addPageTexts(lessonTexts);
+registerUiTranslations(lessonPlayerTexts);
 
-export function LessonDock(): ReactNode {
+export function LessonPlayerPanel(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const standing = useStore(stores.lesson, (state) => state.active);
@@ -79,7 +79,7 @@ function LessonView({ standing }: { readonly standing: ActiveLesson }): ReactNod
     >
       <LessonHeader standing={standing} />
       {scene === undefined ? (
-        <LessonEnd standing={standing} />
+        <LessonEndScreen standing={standing} />
       ) : (
         <>
           <div key={at} className="lesson__body" data-scrolls>

@@ -14,7 +14,7 @@ import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { LessonText } from './LessonText';
 import { markLessonStarted, openCatalogLesson, useLessonCatalog } from './openLessons';
 
-export function LessonEnd({ standing }: { readonly standing: ActiveLesson }): ReactNode {
+export function LessonEndScreen({ standing }: { readonly standing: ActiveLesson }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { id, at } = standing;

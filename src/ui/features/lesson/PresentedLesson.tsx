@@ -5,7 +5,7 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Question, SceneDryRun } from '../../../lessons';
+import type { LessonQuestion, SceneDryRun } from '../../../lessons';
 import { useApp, useSessionTick } from '../../state/context/app';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { getSectionTitleAt } from './lessonSections';
@@ -102,7 +102,7 @@ function SceneText({ standing }: Props): ReactNode {
 
 interface PresentedQuestionProps {
   readonly run: SceneDryRun;
-  readonly ask: Question;
+  readonly ask: LessonQuestion;
   readonly revealed: boolean;
 }
 

@@ -5,7 +5,7 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { AnswerOption, Question, SceneDryRun } from '../../../lessons';
+import type { AnswerOption, LessonQuestion, SceneDryRun } from '../../../lessons';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { Button } from '../../components/Button';
 import { answerQuestion, setAnswerRevealed, goToScene } from './lessonController';
@@ -18,7 +18,7 @@ import { Verdict } from './Verdict';
 interface Props {
   readonly standing: ActiveLesson;
   readonly run: SceneDryRun;
-  readonly ask: Question;
+  readonly ask: LessonQuestion;
 }
 
 export function SceneQuestion({ standing, run, ask }: Props): ReactNode {
@@ -58,7 +58,7 @@ export function SceneQuestion({ standing, run, ask }: Props): ReactNode {
   );
 }
 
-function Options({ run, options }: Pick<Props, 'run'> & Pick<Question, 'options'>): ReactNode {
+function Options({ run, options }: Pick<Props, 'run'> & Pick<LessonQuestion, 'options'>): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   return (

@@ -5,12 +5,12 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { SceneDryRun, Task } from '../../../lessons';
+import type { SceneDryRun, LessonTask } from '../../../lessons';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { Button } from '../../components/Button';
 import { isAtRunEnd } from '../../state/player/runEnd';
-import { getTaskEndMessageKey, getTaskState } from './lessonController';
+import { getTaskEndMessageKey, getLessonTaskState } from './lessonController';
 import { TaskSubmission } from './TaskSubmission';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isBuiltInLesson } from '../../state/stores/lessonProgress';
@@ -20,7 +20,7 @@ import { Verdict } from './Verdict';
 interface Props {
   readonly standing: ActiveLesson;
   readonly run: SceneDryRun;
-  readonly task: Task;
+  readonly task: LessonTask;
 }
 
 export function SceneTask({ standing, run, task }: Props): ReactNode {
@@ -29,7 +29,7 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
   const [isHinted, setHinted] = useState(false);
   const [isSubmitting, setSubmitting] = useState(false);
   useSessionTick();
-  const { acts: count = 0, met = false } = getTaskState(app) ?? {};
+  const { acts: count = 0, met = false } = getLessonTaskState(app) ?? {};
   const { phase, solved, loaded } = standing;
   const { hint, atMost: most } = task;
   const isDone = phase === 'seen';

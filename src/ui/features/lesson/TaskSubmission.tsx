@@ -6,22 +6,22 @@ import { Check, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { LinkContent, Result } from '../../../scenario/types';
+import type { ShareLinkContent, Result } from '../../../scenario/types';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
 import { loadLinkCodec } from '../../state/persistence/createRunAccess';
 import { Button } from '../../components/Button';
-import { answerTexts } from '../../../i18n/en/answers';
-import { addPageTexts } from '../../../i18n/translations';
+import { answerGradingTexts } from '../../../i18n/en/answers';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
 import { isTaskSolvedByRun } from './lessonController';
 
-addPageTexts(answerTexts);
+registerUiTranslations(answerGradingTexts);
 
 /** The longest name that a share link accepts. */
 const NAME_CHARACTERS_MAX = 80;
 
-type Encode = (content: LinkContent) => Result<string>;
+type Encode = (content: ShareLinkContent) => Result<string>;
 
 /**
  * Preloads the link encoder, and returns null until it is ready. Some browsers only allow copying
@@ -32,7 +32,7 @@ function useEncoder(): Encode | null {
   useEffect(() => {
     let isMounted = true;
     loadLinkCodec().then(
-      ({ encodeLink }) => isMounted && setEncode(() => encodeLink),
+      ({ encodeShareLink }) => isMounted && setEncode(() => encodeShareLink),
       // If the link encoder fails to load, the button stays disabled, and the next scene retries.
       () => null,
     );

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { isLessonText } from '../../state/persistence/uploads';
-import { getTaskEndMessageKey, buildSceneScenario } from './lessonController';
+import { getTaskEndMessageKey, buildLessonSceneScenario } from './lessonController';
 import { createLessonStore, shouldPlayAfterCommand } from '../../state/stores/lessonStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { getSectionTitleAt, getLessonSections } from './lessonSections';
@@ -87,12 +87,12 @@ describe("a scene's scenario", () => {
   it("ends with the scene, drops descriptive fields and uses the scene's view", () => {
     const plain = { v: 2, algorithm: 'raft', nodes: 3 } as const;
     const scenario = { ...plain, name: 'Told elsewhere', about: 'So is this.', untilMs: 9000 };
-    expect(buildSceneScenario(scenario, { select: 'n3' }, { event: 7, us: 350_500 })).toEqual({
+    expect(buildLessonSceneScenario(scenario, { select: 'n3' }, { event: 7, us: 350_500 })).toEqual({
       ...plain,
       untilMs: 350.5,
       view: { select: 'n3' },
     });
-    expect(buildSceneScenario(scenario, {}, null).untilMs).toBe(9000);
+    expect(buildLessonSceneScenario(scenario, {}, null).untilMs).toBe(9000);
   });
 });
 

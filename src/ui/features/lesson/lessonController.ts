@@ -2,18 +2,18 @@
  * Plays a lesson on the stage: opens each scene's run at its start, stops it at its end, and
  * restores the previous run afterward. Independent of React. Its state lives in the lesson store.
  */
-import type { LoadedLesson, SceneDryRun, TaskState } from '../../../lessons';
+import type { LoadedLesson, SceneDryRun, LessonTaskProgress } from '../../../lessons';
 import {
   fillPlaceholders,
   findSceneEnd,
   startSceneDryRun,
   seekToPosition,
-  evaluateTask,
+  evaluateLessonTask,
 } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
-import type { Playhead, RunEnd } from '../../../session/types';
+import type { Playhead, RunEndInfo } from '../../../session/types';
 import { markSuggestionDone } from '../../state/stores/suggestionStore';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { comparisonStore } from '../../state/context/comparisonStore';
@@ -155,7 +155,7 @@ function loadSceneRun(
   entry: 'push' | 'keep',
 ): Promise<boolean> {
   const { scene, scenario, beside } = standing.run.scene;
-  const onStage = buildSceneScenario(scenario, scene.show, end);
+  const onStage = buildLessonSceneScenario(scenario, scene.show, end);
   stores.lesson.setState({ active: { ...standing, onStage } });
   stores.view.setState({ messages: 'focus' });
   return runAccess.openAtPosition(onStage, place, entry, beside);
@@ -165,7 +165,7 @@ function loadSceneRun(
  * Strips the scenario's descriptive fields, applies the scene's view settings and ends the run at
  * `end`.
  */
-export function buildSceneScenario(
+export function buildLessonSceneScenario(
   scenario: Scenario,
   { select, messages, pace }: NonNullable<LoadedLesson['lesson']['scenes'][number]['show']> = {},
   end: Playhead | null,
@@ -200,7 +200,7 @@ export async function answerQuestion(app: App, chosen: number): Promise<void> {
  * Unlocks a question's outcome for an audience without choosing an answer. Returns false if there
  * is no open question or no run.
  */
-export async function playWithoutAnswer(app: App): Promise<boolean> {
+export async function playSceneWithoutAnswering(app: App): Promise<boolean> {
   const { active } = app.stores.lesson.getState();
   if (active === null || !isAwaitingAnswer(active)) return false;
   const { run } = active;
@@ -214,19 +214,19 @@ export function setAnswerRevealed({ stores }: App, revealed: boolean): void {
 }
 
 /** Evaluates the scene's task at the playhead. Returns null if the scene has no task. */
-export function getTaskState({ session, stores }: App): TaskState | null {
+export function getLessonTaskState({ session, stores }: App): LessonTaskProgress | null {
   const { active } = stores.lesson.getState();
   const { run = null } = active ?? {};
   const task = run?.scene.scene.task;
   if (run === null || run.from === null || task === undefined) return null;
-  return evaluateTask(session, task, run.from, isAtRunEnd(session));
+  return evaluateLessonTask(session, task, run.from, isAtRunEnd(session));
 }
 
 /**
  * Picks the message for a run that ended with the goal unmet. The task is only reported as failed
  * if nothing more can be done. `mayAct` is true if the task allows another change.
  */
-export function getTaskEndMessageKey(ended: RunEnd | null, mayAct: boolean): string {
+export function getTaskEndMessageKey(ended: RunEndInfo | null, mayAct: boolean): string {
   const isIdle = ended?.reason === 'quiet' || ended?.reason === 'held';
   return isIdle && mayAct ? 'lesson.still' : 'lesson.over';
 }
@@ -236,7 +236,7 @@ export function isTaskSolvedByRun({ session, stores }: App): boolean {
   const { run = null } = stores.lesson.getState().active ?? {};
   const task = run?.scene.scene.task;
   if (run === null || run.from === null || task === undefined) return false;
-  return evaluateTask(session, task, run.from, session.ended !== null, session.frontier).solved;
+  return evaluateLessonTask(session, task, run.from, session.ended !== null, session.frontier).solved;
 }
 
 /** Marks the scene as finished when the run reaches its end or the task is solved. */
@@ -283,7 +283,7 @@ function updateTaskProgress(
   const { session, stores } = app;
   const { phase } = standing;
   if (phase !== 'stands' && phase !== 'plays') return;
-  const state = getTaskState(app);
+  const state = getLessonTaskState(app);
   if (state?.solved === true) {
     const place = state.at ?? session.playhead;
     const { done } = run.scene.scene.task ?? {};
@@ -311,7 +311,7 @@ export function closeLessonIfRunReplaced(app: App): void {
   stores.lesson.setState({ active: null, before: null });
   const { loaded, id, at, tried } = active;
   const way = { key: 'lesson.return', go: () => openLesson(app, loaded, id, at, tried) };
-  notify({ key: 'lesson.madeRoom', values: {}, tone: 'info', way });
+  showNotice({ key: 'lesson.madeRoom', values: {}, tone: 'info', way });
 }
 
 /**

@@ -1,20 +1,20 @@
 /** Opens lessons. The lesson player loads on first use. */
-import type { CatalogLesson } from '../../../lessons';
-import { notify } from '../../state/stores/noticeStore';
+import type { LessonCatalogEntry } from '../../../lessons';
+import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
 import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
 
 export const loadLessonPlayer = () => import('./LessonDock');
 
 const notifyLoadFailed = (): void =>
-  notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+  showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
 
 function trackOpening(app: App, pending: Promise<void>): void {
   reservePanelWhileLoading(app.stores.lesson, pending).catch(notifyLoadFailed);
 }
 
 /** Resumes the most recent lesson, or opens the first one. */
-export function launchLessons(app: App): void {
+export function launchLatestOrFirstLesson(app: App): void {
   trackOpening(
     app,
     loadLessonPlayer().then(({ resumeLatestLesson }) => resumeLatestLesson(app)),
@@ -22,7 +22,7 @@ export function launchLessons(app: App): void {
 }
 
 /** Opens a built-in lesson at scene `at`, or else at its saved position. */
-export function launchLesson(app: App, lesson: CatalogLesson, at?: number): void {
+export function launchLesson(app: App, lesson: LessonCatalogEntry, at?: number): void {
   trackOpening(
     app,
     loadLessonPlayer().then(({ openCatalogLesson }) => openCatalogLesson(app, lesson, at)),

@@ -1,5 +1,5 @@
 /** Groups a lesson's scenes into sections, and tracks the progress through each. */
-import type { Scene } from '../../../lessons';
+import type { LessonScene } from '../../../lessons';
 
 export interface LessonSectionProgress {
   /** Empty for the scenes before the first named section. */
@@ -14,7 +14,7 @@ export interface LessonSectionProgress {
  * scene.
  */
 export function getLessonSections(
-  scenes: readonly Pick<Scene, 'part'>[],
+  scenes: readonly Pick<LessonScene, 'part'>[],
   at: number,
 ): readonly LessonSectionProgress[] {
   const sections: LessonSectionProgress[] = [];
@@ -29,6 +29,6 @@ export function getLessonSections(
   return sections;
 }
 
-export function getSectionTitleAt(scenes: readonly Pick<Scene, 'part'>[], at: number): string {
+export function getSectionTitleAt(scenes: readonly Pick<LessonScene, 'part'>[], at: number): string {
   return scenes.slice(0, at + 1).findLast(({ part }) => part !== undefined)?.part ?? '';
 }

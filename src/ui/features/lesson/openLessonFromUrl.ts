@@ -8,7 +8,7 @@ import { failWithProblem } from '../../../scenario/validationProblems';
 import type { Result } from '../../../scenario/types';
 import type { App } from '../../state/context/app';
 import { fetchHostedFile } from '../offline/fetchHostedFile';
-import { isMissing } from '../offline/hostedFiles';
+import { isNotFoundResponse } from '../offline/hostedFiles';
 import { openParsedLesson } from './openLessons';
 
 const ERROR_PATH = 'address';
@@ -38,7 +38,7 @@ async function fetchHostedLesson(path: string): Promise<Result<LoadedLesson>> {
     const problem = `The lesson ${path} could not be loaded.`;
     return failWithProblem(ERROR_PATH, problem, 'Check your connection and try again.');
   }
-  if (!response.ok && !isMissing(response)) {
+  if (!response.ok && !isNotFoundResponse(response)) {
     const problem = `The lesson ${path} could not be loaded: the server returned HTTP ${response.status}.`;
     return failWithProblem(
       ERROR_PATH,

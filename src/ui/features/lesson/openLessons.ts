@@ -1,9 +1,9 @@
 /** Opens lessons from saved progress, the built-in catalog or a file. */
 import { useEffect, useState } from 'react';
-import type { LoadedLesson, CatalogLesson } from '../../../lessons';
+import type { LoadedLesson, LessonCatalogEntry } from '../../../lessons';
 import { readLessonText, loadLessonCatalog } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import type { LoadError } from '../../state/stores/pageStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
@@ -15,10 +15,10 @@ import {
   findUnfinishedLesson,
 } from '../../state/stores/lessonProgress';
 
-let catalogPromise: Promise<readonly CatalogLesson[]> | null = null;
+let catalogPromise: Promise<readonly LessonCatalogEntry[]> | null = null;
 
 /** Loads the built-in lessons once, and retries after a failure. */
-function loadCatalog(): Promise<readonly CatalogLesson[]> {
+function loadCatalog(): Promise<readonly LessonCatalogEntry[]> {
   catalogPromise ??= loadLessonCatalog();
   catalogPromise.catch(() => {
     catalogPromise = null;
@@ -27,8 +27,8 @@ function loadCatalog(): Promise<readonly CatalogLesson[]> {
 }
 
 /** Returns the built-in lessons, or null while they load. */
-export function useLessonCatalog(): readonly CatalogLesson[] | 'failed' | null {
-  const [all, setAll] = useState<readonly CatalogLesson[] | 'failed' | null>(null);
+export function useLessonCatalog(): readonly LessonCatalogEntry[] | 'failed' | null {
+  const [all, setAll] = useState<readonly LessonCatalogEntry[] | 'failed' | null>(null);
   useEffect(() => {
     let isMounted = true;
     loadCatalog().then(
@@ -50,7 +50,7 @@ function resumeLesson(app: App, loaded: LoadedLesson, id: string): void {
 }
 
 /** Records a lesson as the one to resume, unless it was already started. */
-export async function markLessonStarted({ id, load }: CatalogLesson): Promise<void> {
+export async function markLessonStarted({ id, load }: LessonCatalogEntry): Promise<void> {
   if (lessonProgressStore.getState().places.some((place) => place.id === id)) return;
   const loaded = await load().catch(() => null);
   // Skip a lesson that fails to load. The error is reported if the user opens it.
@@ -60,7 +60,7 @@ export async function markLessonStarted({ id, load }: CatalogLesson): Promise<vo
 /** Opens a built-in lesson at scene `at`, or else at its saved position. */
 export async function openCatalogLesson(
   app: App,
-  { id, load }: CatalogLesson,
+  { id, load }: LessonCatalogEntry,
   at?: number,
 ): Promise<void> {
   try {
@@ -68,7 +68,7 @@ export async function openCatalogLesson(
     if (at === undefined) resumeLesson(app, loaded, id);
     else openLesson(app, loaded, id, at);
   } catch {
-    notify({ key: 'lesson.loadFailed', values: {}, tone: 'alert', way: null });
+    showNotice({ key: 'lesson.loadFailed', values: {}, tone: 'alert', way: null });
   }
 }
 
@@ -81,7 +81,7 @@ export async function resumeLatestLesson(app: App): Promise<void> {
   const all = await loadCatalog().catch(() => []);
   const lesson = all.find(({ id }) => id === latest?.id) ?? all[0];
   if (lesson !== undefined) await openCatalogLesson(app, lesson);
-  else notify({ key: 'lesson.loadFailed', values: {}, tone: 'alert', way: null });
+  else showNotice({ key: 'lesson.loadFailed', values: {}, tone: 'alert', way: null });
 }
 
 /** Parses and opens the contents of a lesson file. */

@@ -30,7 +30,7 @@ export function AboutScenarioDialog(): ReactNode {
                   label={t('about.beat', { beat })}
                   onPress={() => {
                     closeDialogAndFocusCaption();
-                    controls.toBeat(beat);
+                    controls.seekToKeyEvent(beat);
                   }}
                 >
                   {t('about.beat', { beat })}

@@ -3,7 +3,7 @@ import { Check, Plus } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { Button } from '../../components/Button';
 import { loadLessonEditor } from '../lesson-editor/openEditor';
 import type { ScenarioItem, SceneItem } from './libraryItems';
@@ -18,12 +18,12 @@ export function AddToLessonButton({ item, onAdded }: Props): ReactNode {
   const [isAdded, setAdded] = useState(false);
   const handlePress = async (): Promise<void> => {
     try {
-      const { addLibraryScenario, addScene } = await loadLessonEditor();
-      await (item.kind === 'scene' ? addScene(item.scene) : addLibraryScenario(item.example));
+      const { addLibraryScenarioToLesson, addSceneToLesson } = await loadLessonEditor();
+      await (item.kind === 'scene' ? addSceneToLesson(item.scene) : addLibraryScenarioToLesson(item.example));
       setAdded(true);
       onAdded();
     } catch {
-      notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+      showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
     }
   };
   return (

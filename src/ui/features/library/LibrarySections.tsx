@@ -9,7 +9,7 @@ import { LibraryCards } from './LibraryCards';
 import type { LibraryItem } from './libraryItems';
 import { OWNER_NAMES } from './libraryItems';
 
-const YourLessons = createLazyComponent(async () => (await loadLessonEditor()).YourLessons);
+const YourLessons = createLazyComponent(async () => (await loadLessonEditor()).DraftLessonsSection);
 
 type CardsProps = Parameters<typeof LibraryCards>[0];
 

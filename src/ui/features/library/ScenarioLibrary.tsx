@@ -5,8 +5,8 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { glossaryTexts } from '../../../i18n/en/glossary';
 import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
-import { addPageTexts } from '../../../i18n/translations';
-import type { CatalogLesson } from '../../../lessons';
+import { registerUiTranslations } from '../../../i18n/translations';
+import type { LessonCatalogEntry } from '../../../lessons';
 import { DIFFICULTY_LEVELS } from '../../../scenario/classifyScenario';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/app';
@@ -20,10 +20,10 @@ import { LibrarySections } from './LibrarySections';
 import { createLibrarySearch } from './search';
 import './library.css';
 
-addPageTexts(glossaryTexts);
+registerUiTranslations(glossaryTexts);
 
 const MAX_SEARCH_RESULTS = 30;
-const NO_LESSONS: readonly CatalogLesson[] = [];
+const NO_LESSONS: readonly LessonCatalogEntry[] = [];
 const SECTIONS = ['lessons', 'scenarios', 'drafts'] as const;
 
 type LibrarySection = (typeof SECTIONS)[number];
@@ -57,7 +57,7 @@ export function ScenarioLibrary({ section }: Pick<BrowserProps, 'section'>): Rea
 
 interface BrowserProps {
   readonly examples: readonly ExampleScenario[];
-  readonly lessons: readonly CatalogLesson[];
+  readonly lessons: readonly LessonCatalogEntry[];
   /** The section to open at. */
   readonly section: LibrarySection;
 }

@@ -1,7 +1,7 @@
 /** Loads the built-in scenarios and their descriptions for the library and the command palette. */
 import { useEffect, useState } from 'react';
 import { algorithmRegistry } from '../../../algorithms/registry';
-import type { LibraryEntry } from '../../../scenario/scenarioLibrary';
+import type { ScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
 import {
   getAlgorithmLibraryEntries,
   loadWorkloadCatalogs,
@@ -11,7 +11,7 @@ import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 
-export interface ExampleScenario extends LibraryEntry {
+export interface ExampleScenario extends ScenarioLibraryEntry {
   /** The algorithm or workload that the scenario demonstrates. */
   readonly owner: { readonly id: string; readonly name: string };
 }

@@ -2,8 +2,8 @@
 import type { TFunction } from 'i18next';
 import { algorithmRegistry } from '../../../algorithms/registry';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
-import type { CatalogLesson, Scene } from '../../../lessons';
-import { getOwn } from '../../../lib/getOwn';
+import type { LessonCatalogEntry, LessonScene } from '../../../lessons';
+import { getOwnProperty } from '../../../lib/getOwn';
 import { getLibraryListing } from '../../../scenario/libraryListings';
 import { workloadRegistry } from '../../../workloads/registry';
 import type { ExampleScenario } from './exampleScenarios';
@@ -18,7 +18,7 @@ interface ItemBase extends SearchableItem {
 
 export interface LessonItem extends ItemBase {
   readonly kind: 'lesson';
-  readonly lesson: CatalogLesson;
+  readonly lesson: LessonCatalogEntry;
 }
 
 export interface ScenarioItem extends ItemBase {
@@ -30,8 +30,8 @@ export interface ScenarioItem extends ItemBase {
 /** A scene of a built-in lesson, which an author can copy into a draft. */
 export interface SceneItem extends ItemBase {
   readonly kind: 'scene';
-  readonly lesson: CatalogLesson;
-  readonly scene: Scene;
+  readonly lesson: LessonCatalogEntry;
+  readonly scene: LessonScene;
 }
 
 export interface TermItem extends ItemBase {
@@ -54,7 +54,7 @@ const getSearchNames = (owner: string): readonly string[] => [
 
 function getVariantSearchNames({ algorithm, variant }: ExampleScenario): readonly string[] {
   if (variant === null) return [];
-  return getOwn(getLibraryListing(algorithm).variantNames ?? {}, variant) ?? [];
+  return getOwnProperty(getLibraryListing(algorithm).variantNames ?? {}, variant) ?? [];
 }
 
 function createScenarioItem(example: ExampleScenario, t: TFunction): ScenarioItem {
@@ -84,13 +84,13 @@ function createScenarioItem(example: ExampleScenario, t: TFunction): ScenarioIte
   };
 }
 
-const getSceneTexts = ({ say = '', ask, task }: Scene): readonly string[] => [
+const getSceneTexts = ({ say = '', ask, task }: LessonScene): readonly string[] => [
   say,
   ask?.text ?? '',
   task?.text ?? '',
 ];
 
-function createLessonItem(lesson: CatalogLesson, t: TFunction): LessonItem {
+function createLessonItem(lesson: LessonCatalogEntry, t: TFunction): LessonItem {
   const { id, algorithm, title, about, scenes } = lesson;
   const owners = algorithm === null ? [] : [algorithm];
   return {
@@ -129,7 +129,7 @@ function createTermItem(id: string, t: TFunction): TermItem {
 /** Returns the lessons, the essential scenarios, the other scenarios and the glossary terms, in that order. */
 export function buildLibraryItems(
   examples: readonly ExampleScenario[],
-  lessons: readonly CatalogLesson[],
+  lessons: readonly LessonCatalogEntry[],
   t: TFunction,
 ): readonly LibraryItem[] {
   const scenarios = examples.map((example) => createScenarioItem(example, t));
@@ -142,7 +142,7 @@ export function buildLibraryItems(
 }
 
 /** Scenes without an exercise are skipped, because they depend on their neighbors. */
-export function buildSceneItems(lesson: CatalogLesson, t: TFunction): readonly SceneItem[] {
+export function buildSceneItems(lesson: LessonCatalogEntry, t: TFunction): readonly SceneItem[] {
   let part = '';
   return lesson.scenes.flatMap((scene, at): readonly SceneItem[] => {
     const { title, scenario, ask, task } = scene;

@@ -2,7 +2,7 @@
 import { createInstance } from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { glossaryTexts } from '../../../i18n/en/glossary';
-import { libraryTexts } from '../../../i18n/en/library';
+import { scenarioLibraryTexts } from '../../../i18n/en/library';
 import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
 import { loadLessonCatalog } from '../../../lessons';
 import { loadExampleScenarios } from './exampleScenarios';
@@ -76,7 +76,7 @@ let search: (query: string, openAlgorithm?: string) => readonly string[];
 
 beforeAll(async () => {
   const i18n = createInstance();
-  const translation = { ...libraryTexts, ...glossaryTexts };
+  const translation = { ...scenarioLibraryTexts, ...glossaryTexts };
   await i18n.init({ lng: 'en', resources: { en: { translation } }, keySeparator: false });
   const items = buildLibraryItems(await loadExampleScenarios(), await loadLessonCatalog(), i18n.t);
   const find = createLibrarySearch(items, vocabulary);

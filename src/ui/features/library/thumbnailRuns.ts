@@ -1,7 +1,7 @@
 /** Simulates a library item up to the moment that its thumbnail shows, in slices that keep the page responsive. */
-import type { CatalogLesson, Scene } from '../../../lessons';
+import type { LessonCatalogEntry, LessonScene } from '../../../lessons';
 import { loadSceneScenario, seekToPosition, startSceneDryRun } from '../../../lessons';
-import { getOwn } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwn';
 import { loadProperties } from '../../../properties/registry';
 import type { Result } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
@@ -59,7 +59,7 @@ async function runToHighlight(example: ExampleScenario, isNeeded: () => boolean)
 }
 
 /** Stops at the end of the scene or, if the scene waits for the learner to act, at its start. */
-async function runScene(scene: Scene, isNeeded: () => boolean) {
+async function runScene(scene: LessonScene, isNeeded: () => boolean) {
   const { scenario, algorithm } = unwrap(await loadSceneScenario(scene.scenario, 'link'));
   await loadProperties(algorithm.id, algorithm.workload?.id);
   const session = createSession(scenario, algorithm);
@@ -71,8 +71,8 @@ async function runScene(scene: Scene, isNeeded: () => boolean) {
   return session;
 }
 
-function getCoverScene({ id, scenes }: CatalogLesson): Scene {
-  return scenes.find(({ title }) => title === getOwn(COVER_SCENES, id)) ?? scenes[0]!;
+function getCoverScene({ id, scenes }: LessonCatalogEntry): LessonScene {
+  return scenes.find(({ title }) => title === getOwnProperty(COVER_SCENES, id)) ?? scenes[0]!;
 }
 
 /** Resolves to null if `isNeeded` returns false before the moment is reached. */

@@ -1,10 +1,10 @@
 /** Reduces the cluster view to what is legible in a thumbnail: no text, dots for messages, and a tight crop. */
-import { buildScene } from '../../../scene/buildScene';
-import type { Box, NodeMark, Scene, SceneViewOptions } from '../../../scene/types';
+import { buildStageScene } from '../../../scene/buildScene';
+import type { Box, NodeDrawingData, StageScene, SceneViewOptions } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 
 export interface ThumbnailScene {
-  readonly scene: Scene;
+  readonly scene: StageScene;
   readonly crop: Box;
 }
 
@@ -31,14 +31,14 @@ const CROP_MARGIN = 1.6;
 const MESSAGE_DOT_SIZE = 14;
 
 /** Nodes grow into the space that their labels would take. */
-function getEnlargedRadius(nodes: readonly NodeMark[]): number {
+function getEnlargedRadius(nodes: readonly NodeDrawingData[]): number {
   const distances = nodes.flatMap((a, at) =>
     nodes.slice(at + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y)),
   );
   return Math.min(MAX_NODE_RADIUS, Math.min(...distances) * NODE_RADIUS_RATIO);
 }
 
-function getCrop(nodes: readonly NodeMark[], circle: Scene['table']): Box {
+function getCrop(nodes: readonly NodeDrawingData[], circle: StageScene['table']): Box {
   const margin = Math.max(...nodes.map(({ radius }) => radius)) * CROP_MARGIN;
   const [xs, ys] = [nodes.map(({ x }) => x), nodes.map(({ y }) => y)];
   // With few nodes, the cluster's circle extends beyond them.
@@ -49,7 +49,7 @@ function getCrop(nodes: readonly NodeMark[], circle: Scene['table']): Box {
 }
 
 export function buildThumbnailScene(run: RunView): ThumbnailScene {
-  const scene = buildScene(run, VIEW);
+  const scene = buildStageScene(run, VIEW);
   // Larger nodes would cover the arrowheads of a ring.
   const minRadius = scene.ring.length > 0 ? 0 : getEnlargedRadius(scene.nodes);
   const nodes = scene.nodes.map((node) => ({

@@ -11,7 +11,7 @@ import {
   lazyLoadStore,
   resetFailedLazyComponents,
 } from '../../components/lazyComponent';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import type { PageMenuId } from './PageMenu';
 
 export const loadPageMenu = () => import('./PageMenu');
@@ -55,7 +55,7 @@ export function MenuButton({ menu, ...button }: MenuButtonProps): ReactNode {
 /** Reports that the menu failed to load or render, and closes it so that the next press tries again. */
 function MenuFailure({ onClose }: { readonly onClose: () => void }): ReactNode {
   useEffect(() => {
-    notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
     resetFailedLazyComponents();
     onClose();
   }, [onClose]);

@@ -2,7 +2,7 @@
 import type { ReactNode, RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
 import { menuTexts } from '../../../i18n/en/menus';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { MenuPopover } from '../../components/Menu';
 import { MoreItems } from './MoreItems';
 import type { RunAction } from './pageMenuItems';
@@ -10,7 +10,7 @@ import { RunActionContext } from './pageMenuItems';
 import { SpeedItems } from './SpeedItems';
 import { ToolsItems } from './ToolsItems';
 
-addPageTexts(menuTexts);
+registerUiTranslations(menuTexts);
 
 const MENUS = {
   tools: { labelKey: 'tools.group', Items: ToolsItems },

@@ -8,9 +8,9 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { noticeStore } from '../../state/stores/noticeStore';
 import { TEXT_TRUNCATED_NOTICE } from './lengthLimit';
-import { EXPORT_FAILED } from '../../state/actions/tryExport';
+import { EXPORT_FAILED_NOTICE_KEY } from '../../state/actions/tryExport';
 
-const KEYS = [TEXT_TRUNCATED_NOTICE, EXPORT_FAILED, 'export.longDiagram'];
+const KEYS = [TEXT_TRUNCATED_NOTICE, EXPORT_FAILED_NOTICE_KEY, 'export.longDiagram'];
 
 export function ExportNotices(): ReactNode {
   const { t } = useTranslation();

@@ -17,7 +17,7 @@ const INFO_MS = 12_000;
 /** On narrower pages a notice covers the leader bar, so only alerts persist. */
 const NARROW_PAGE_PX = 1024;
 
-export function Notices(): ReactNode {
+export function ToastNotices(): ReactNode {
   const { t } = useTranslation();
   const notices = useStore(noticeStore, (state) => state.notices);
   return (

@@ -4,10 +4,10 @@
  */
 import { useEffect } from 'react';
 import { getKeyEvents } from '../../../narration/keyEventList';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { useApp, useSessionTick } from '../../state/context/app';
 
-export function WatchHintNotifier(): null {
+export function ScenarioHintNotifier(): null {
   const { session } = useApp();
   useSessionTick();
   const { event } = session.playhead;
@@ -15,7 +15,7 @@ export function WatchHintNotifier(): null {
   const hint = session.scenario.watch?.findLast((one) => one.beat <= keyEventCount)?.say ?? null;
   useEffect(() => {
     if (hint === null) return;
-    notify({ key: 'notice.watch', values: { watch: hint }, tone: 'watch', way: null });
+    showNotice({ key: 'notice.watch', values: { watch: hint }, tone: 'watch', way: null });
   }, [hint]);
   return null;
 }

@@ -1,10 +1,10 @@
 /** Shows a notice when the playhead first passes an event at which the model differs from the real system. */
 import type { Session } from '../../../session/types';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import type { FrameLoop } from '../../lib/frameLoop';
 import type { RunStores } from '../../state/stores/stores';
 
-export function watchDeviations(frames: FrameLoop, session: Session, stores: RunStores): void {
+export function watchModelDeviations(frames: FrameLoop, session: Session, stores: RunStores): void {
   const shown = new Set<string>();
   stores.player.subscribe((now, before) => {
     if (now.opened !== before.opened) shown.clear();
@@ -15,7 +15,7 @@ export function watchDeviations(frames: FrameLoop, session: Session, stores: Run
     for (const { key, text, event, isRoutine } of session.deviations) {
       if (isRoutine || event >= session.playhead.event || shown.has(key)) continue;
       shown.add(key);
-      notify({ key: 'notice.deviation', values: { text }, tone: 'watch', way: null });
+      showNotice({ key: 'notice.deviation', values: { text }, tone: 'watch', way: null });
     }
   });
 }

@@ -1,5 +1,5 @@
 /** Warns when input exceeds a field's `maxLength`, because browsers truncate it silently. */
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 
 export const TEXT_TRUNCATED_NOTICE = 'notice.textCut';
 const EXCERPT_LENGTH = 40;
@@ -12,7 +12,7 @@ function reportOverflow(field: EventTarget | null, inserted: string): void {
   const lost = inserted.replaceAll('\r\n', '\n').slice(Math.max(0, remaining));
   if (lost === '') return;
   const excerpt = lost.length > EXCERPT_LENGTH ? `${lost.slice(0, EXCERPT_LENGTH)}…` : lost;
-  notify({
+  showNotice({
     key: TEXT_TRUNCATED_NOTICE,
     values: { limit: maxLength, count: lost.length, excerpt },
     tone: 'alert',
@@ -20,7 +20,7 @@ function reportOverflow(field: EventTarget | null, inserted: string): void {
   });
 }
 
-export function watchLengthLimits(): void {
+export function warnOnInputTruncation(): void {
   // Also listen for `paste`, because not all browsers include pasted text in `beforeinput`. If both
   // events report the truncation, the second notice replaces the first.
   window.addEventListener('paste', ({ target, clipboardData }) =>

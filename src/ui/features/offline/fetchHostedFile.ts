@@ -1,10 +1,10 @@
 /** Loads a file from the app's host, so that it is also available offline. */
 import { fetchWithCache } from './hostedFiles';
-import { getAppFolder, getServiceWorkers } from './support';
+import { getAppFolderUrl, getServiceWorkerContainer } from './support';
 
 export function fetchHostedFile(url: URL): Promise<Response> {
   const request = new Request(url, { mode: 'same-origin' });
   // The service worker caches these requests, but it does not control the page yet on the first visit.
-  const isUncontrolled = getServiceWorkers()?.controller === null;
-  return isUncontrolled ? fetchWithCache(request, getAppFolder()) : fetch(request);
+  const isUncontrolled = getServiceWorkerContainer()?.controller === null;
+  return isUncontrolled ? fetchWithCache(request, getAppFolderUrl()) : fetch(request);
 }

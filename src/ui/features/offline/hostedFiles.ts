@@ -2,19 +2,19 @@
 import { getCacheName } from './cacheNames';
 
 /** The name of the cache for the app in `folder`. */
-export const getHostedFilesCache = (folder: string): string => getCacheName(folder, 'lessons');
+export const getHostedFilesCacheName = (folder: string): string => getCacheName(folder, 'lessons');
 
 /** True if the host says that the file does not exist. Any other error may be temporary. */
-export const isMissing = ({ status }: Response): boolean => status === 404 || status === 410;
+export const isNotFoundResponse = ({ status }: Response): boolean => status === 404 || status === 410;
 
 /** Fetches a file and caches it. Falls back to the cached copy while the host is unreachable or failing. */
 export async function fetchWithCache(request: Request, folder: string): Promise<Response> {
   // Storage can be blocked or full. The file is then only unavailable offline.
-  const cache = await caches.open(getHostedFilesCache(folder)).catch(() => null);
+  const cache = await caches.open(getHostedFilesCacheName(folder)).catch(() => null);
   const cached = await cache?.match(request, { ignoreVary: true });
   try {
     const response = await fetch(request);
-    if (isMissing(response)) {
+    if (isNotFoundResponse(response)) {
       await cache?.delete(request, { ignoreVary: true });
       return response;
     }

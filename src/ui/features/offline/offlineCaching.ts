@@ -2,17 +2,17 @@
  * Registers the service worker that caches the app for offline use, and asks the user before
  * switching to a newer version.
  */
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { offlineTexts } from '../../../i18n/en/offline';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { getTrustedScriptUrl } from '../../lib/workers/trustedScripts';
-import { isMissing } from './hostedFiles';
+import { isNotFoundResponse } from './hostedFiles';
 import { getCacheName } from './cacheNames';
-import { getAppFolder, getServiceWorkers } from './support';
+import { getAppFolderUrl, getServiceWorkerContainer } from './support';
 import type { ServiceWorkerReply, ServiceWorkerRequest } from './worker';
 
-addPageTexts(offlineTexts);
+registerUiTranslations(offlineTexts);
 
 /** Asks the host directly: the service worker handles only GET requests. Null if the host is unreachable. */
 const probe = (path: string): Promise<Response | null> =>
@@ -23,7 +23,7 @@ const probe = (path: string): Promise<Response | null> =>
  * having moved.
  */
 const isMovedOrMissing = (response: Response | null): boolean =>
-  response !== null && (response.type === 'opaqueredirect' || isMissing(response));
+  response !== null && (response.type === 'opaqueredirect' || isNotFoundResponse(response));
 
 /** True if the host no longer serves the app here. An outage does not count. */
 async function isAppGoneFromHost(): Promise<boolean> {
@@ -38,18 +38,18 @@ async function isAppGoneFromHost(): Promise<boolean> {
 
 /** Deletes the offline copy, which would otherwise hide what the host serves at this URL now. */
 async function deleteOfflineCopy(serviceWorker: ServiceWorkerContainer): Promise<void> {
-  const folder = getAppFolder();
+  const folder = getAppFolderUrl();
   const registration = await serviceWorker.getRegistration();
   const wasCached = registration?.scope === folder && (await registration.unregister());
   const names = (await caches.keys()).filter((name) => name.startsWith(getCacheName(folder, '')));
   await Promise.all(names.map((name) => caches.delete(name)));
   if (!wasCached || pageStore.getState().present) return;
   const way = { key: 'offline.reload', go: () => window.location.reload() };
-  notify({ key: 'offline.gone', values: {}, tone: 'info', way });
+  showNotice({ key: 'offline.gone', values: {}, tone: 'info', way });
 }
 
 export async function enableOfflineCaching(): Promise<void> {
-  const serviceWorker = getServiceWorkers();
+  const serviceWorker = getServiceWorkerContainer();
   if (serviceWorker === null) return;
   if (await isAppGoneFromHost()) return deleteOfflineCopy(serviceWorker);
   let registration: ServiceWorkerRegistration | undefined;
@@ -61,7 +61,7 @@ export async function enableOfflineCaching(): Promise<void> {
     // Do not interrupt a presentation. The update is offered again on the next page load.
     else if (!pageStore.getState().present) {
       const way = { key: 'offline.take', go: () => postToWorker('take') };
-      notify({ key: 'offline.newer', values: {}, tone: 'info', way });
+      showNotice({ key: 'offline.newer', values: {}, tone: 'info', way });
     }
   });
   const script = getTrustedScriptUrl('offline');

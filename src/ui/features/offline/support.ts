@@ -2,13 +2,13 @@
 import { isSingleFileBuild, isLocalhost } from '../../lib/hosting';
 
 /** The URL of the folder that contains the app, which is the service worker's scope. */
-export const getAppFolder = (): string => new URL('./', window.location.href).href;
+export const getAppFolderUrl = (): string => new URL('./', window.location.href).href;
 
 /**
  * Returns the browser's service worker container, or null if this page should not or cannot be
  * cached for offline use.
  */
-export function getServiceWorkers(): ServiceWorkerContainer | null {
+export function getServiceWorkerContainer(): ServiceWorkerContainer | null {
   // Only the hosted build has `sw.js`. On localhost a cached copy would hide whatever is served on that port next.
   if (!import.meta.env.PROD || isSingleFileBuild || isLocalhost()) return null;
   try {

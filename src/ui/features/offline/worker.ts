@@ -4,7 +4,7 @@
  * is downloaded but not served until the user accepts it.
  */
 
-import { fetchWithCache, getHostedFilesCache } from './hostedFiles';
+import { fetchWithCache, getHostedFilesCacheName } from './hostedFiles';
 import { getCacheName } from './cacheNames';
 
 /** Injected by the build. */
@@ -52,7 +52,7 @@ const { scope } = worker.registration;
 const PAGE_URL = `${scope}index.html`;
 /** One cache records the active version. The other holds hosted lesson files. */
 const ACTIVE_VERSION_CACHE = getCacheName(scope, 'choice');
-const HOSTED_FILES_CACHE = getHostedFilesCache(scope);
+const HOSTED_FILES_CACHE = getHostedFilesCacheName(scope);
 
 /** Returns the name of the version to serve, or null before the first installation. */
 async function getActiveVersion(): Promise<string | null> {

@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { getKeyEvents } from '../../../narration/keyEventList';
-import type { DeadEnd } from '../../../narration/deadEnd';
+import type { StuckClusterDiagnosis } from '../../../narration/deadEnd';
 import { getCurrentNetworkRules } from '../../../scene/networkRules';
 import type { RunView } from '../../../session/types';
 import { markSuggestionDone, suggestionStore } from '../../state/stores/suggestionStore';
@@ -19,10 +19,10 @@ import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { lessonProgressStore, findUnfinishedLesson } from '../../state/stores/lessonProgress';
 import type { OnboardingPrompt } from './onboardingPrompts';
 import { getCurrentOnboardingPrompt } from './onboardingPrompts';
-import { launchLessons } from '../lesson/lessonLauncher';
+import { launchLatestOrFirstLesson } from '../lesson/lessonLauncher';
 import { Button } from '../../components/Button';
 
-export function NextStepPrompt({ end }: { readonly end: DeadEnd | null }): ReactNode {
+export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | null }): ReactNode {
   const app = useApp();
   const { session, stores } = app;
   const { t } = useTranslation();
@@ -79,7 +79,7 @@ export function NextStepPrompt({ end }: { readonly end: DeadEnd | null }): React
   );
 }
 
-function applyRemedy({ controls, session }: App, { remedy, node }: DeadEnd): void {
+function applyRemedy({ controls, session }: App, { remedy, node }: StuckClusterDiagnosis): void {
   switch (remedy) {
     case 'restart':
     case 'resume':
@@ -122,7 +122,7 @@ function acceptInvitation(app: App, prompt: OnboardingPrompt): void {
   switch (prompt.id) {
     case 'lesson':
       // This prompt stays until the lesson is finished.
-      launchLessons(app);
+      launchLatestOrFirstLesson(app);
       return;
     case 'why': {
       markSuggestionDone('why');

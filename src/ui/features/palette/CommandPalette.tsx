@@ -7,7 +7,7 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
 import { formatShortcut } from '../../lib/shortcuts';
-import type { CatalogLesson } from '../../../lessons';
+import type { LessonCatalogEntry } from '../../../lessons';
 import type { ExampleScenario } from '../library/exampleScenarios';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { launchLesson } from '../lesson/lessonLauncher';
@@ -15,7 +15,7 @@ import { useLessonCatalog } from '../lesson/openLessons';
 import { openExampleScenario, useExampleScenarios } from '../library/exampleScenarios';
 import { runMenuChoice } from '../../state/actions/runMenuChoice';
 import { createFuzzySearch } from '../../lib/fuzzySearch';
-import { SEARCH_KEYWORDS } from './searchKeywords';
+import { PALETTE_SEARCH_KEYWORDS } from './searchKeywords';
 import { pageActionList, formatShortcutSequence } from '../../state/actions/pageActions';
 import { buildPaletteActionEntries, parsePaletteQuery } from '../../state/actions/paletteEntries';
 import { useActionLabels } from '../actions/useActionLabels';
@@ -54,7 +54,7 @@ function useLessonItems(): readonly PaletteItem[] {
   const catalog = useLessonCatalog();
   return useMemo(
     () =>
-      (Array.isArray(catalog) ? (catalog as readonly CatalogLesson[]) : []).map(
+      (Array.isArray(catalog) ? (catalog as readonly LessonCatalogEntry[]) : []).map(
         (lesson): PaletteItem => ({
           id: `lesson ${lesson.id}`,
           title: t('palette.lesson', { title: lesson.title }),
@@ -99,7 +99,7 @@ function useMatchingItems(query: string): readonly PaletteItem[] {
         title: t(`key.${action.id}`),
         choice: '',
         keys: formatShortcut(action).shown,
-        keywords: SEARCH_KEYWORDS[action.id],
+        keywords: PALETTE_SEARCH_KEYWORDS[action.id],
         go: () => action.go(app, ''),
       }));
     const { positions } = app.stores.view.getState();
@@ -115,7 +115,7 @@ function useMatchingItems(query: string): readonly PaletteItem[] {
           title: only === '' ? title : t('palette.choice', { line: title }),
           choice: only,
           keys: formatShortcutSequence(action),
-          keywords: SEARCH_KEYWORDS[action.id],
+          keywords: PALETTE_SEARCH_KEYWORDS[action.id],
           go: () => runMenuChoice(app, choice, true),
         };
       },

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { createFuzzySearch } from '../../lib/fuzzySearch';
-import { parseTypedAmounts } from '../../state/actions/nodeActions';
+import { parsePaletteQueryAmounts } from '../../state/actions/nodeActions';
 
 const LINES = [
   'Crash n3',
@@ -39,10 +39,10 @@ describe('search', () => {
 
 describe('numbers in a query', () => {
   it('are parsed as percentages or durations, depending on the unit', () => {
-    expect(parseTypedAmounts('loss 35%')).toEqual({ percent: 35, ms: 35 });
-    expect(parseTypedAmounts('loss 35 %')).toEqual({ percent: 35, ms: 35 });
-    expect(parseTypedAmounts('delay 12.5 ms')).toEqual({ percent: null, ms: 12.5 });
-    expect(parseTypedAmounts('jump 2 s')).toEqual({ percent: null, ms: 2000 });
-    expect(parseTypedAmounts('pause n3')).toEqual({ percent: null, ms: null });
+    expect(parsePaletteQueryAmounts('loss 35%')).toEqual({ percent: 35, ms: 35 });
+    expect(parsePaletteQueryAmounts('loss 35 %')).toEqual({ percent: 35, ms: 35 });
+    expect(parsePaletteQueryAmounts('delay 12.5 ms')).toEqual({ percent: null, ms: 12.5 });
+    expect(parsePaletteQueryAmounts('jump 2 s')).toEqual({ percent: null, ms: 2000 });
+    expect(parsePaletteQueryAmounts('pause n3')).toEqual({ percent: null, ms: null });
   });
 });

@@ -1,5 +1,5 @@
 /** Synonyms that find a command in the palette, by action ID. Words in the label need no entry. */
-export const SEARCH_KEYWORDS: { readonly [id: string]: string } = {
+export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   crash: 'kill fail',
   pause: 'freeze suspend',
   cutOff: 'cut off partition disconnect',

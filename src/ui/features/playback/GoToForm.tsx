@@ -10,7 +10,7 @@ import { parseTimeInput } from '../../lib/timeInput';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
 import { parseEventNumber, getMaxSeekableEvent } from './parseEventNumber';
 
-export function GoToForm({ onDone }: { readonly onDone: () => void }): ReactNode {
+export function GoToEventOrTimeForm({ onDone }: { readonly onDone: () => void }): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls, stores } = useApp();
   const id = useId();

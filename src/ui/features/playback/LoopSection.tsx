@@ -6,9 +6,9 @@ import { useApp } from '../../state/context/app';
 import { ActionButton } from '../actions/ActionButton';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/format';
-import { clearLoop } from '../../state/stores/timeStore';
+import { clearPlaybackLoop } from '../../state/stores/timeStore';
 
-export function LoopSection(): ReactNode {
+export function PlaybackLoopSection(): ReactNode {
   const { t, i18n } = useTranslation();
   const { frames, stores } = useApp();
   const loop = useStore(stores.time, (state) => state.loop);
@@ -30,7 +30,7 @@ export function LoopSection(): ReactNode {
           <Button
             label={t('loop.clear')}
             onPress={() => {
-              clearLoop(stores.time);
+              clearPlaybackLoop(stores.time);
               frames.invalidate();
             }}
           >

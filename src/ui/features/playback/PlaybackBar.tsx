@@ -8,9 +8,9 @@ import { Suspense, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { formatClock, formatNumber } from '../../../i18n/format';
+import { formatClockTime, formatNumber } from '../../../i18n/format';
 import { ActionButton } from '../actions/ActionButton';
 import { ErrorBoundary, useThrowToBoundary } from '../../components/ErrorBoundary';
 import { createLazyComponent } from '../../components/lazyComponent';
@@ -56,7 +56,7 @@ function PlaybackDialogHost(): ReactNode {
 function DialogLoadFailure(): ReactNode {
   const { stores } = useApp();
   useEffect(() => {
-    notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
     stores.time.setState({ sheet: null });
   }, [stores]);
   return null;
@@ -78,7 +78,7 @@ export function PlaybackClock(): ReactNode {
       () => {
         const { us, event } = session.playhead;
         if (us !== lastUs && time.current !== null) {
-          time.current.textContent = formatClock(us, language);
+          time.current.textContent = formatClockTime(us, language);
           lastUs = us;
         }
         if (event !== lastEvent && count.current !== null) {

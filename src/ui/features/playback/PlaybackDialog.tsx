@@ -9,25 +9,25 @@ import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
 import { ActionButton } from '../actions/ActionButton';
 import { Button } from '../../components/Button';
-import { timeTexts } from '../../../i18n/en/time';
-import { addPageTexts } from '../../../i18n/translations';
-import type { TimeDialogId } from '../../state/stores/timeStore';
-import { GoToForm } from './GoToForm';
-import { LoopSection } from './LoopSection';
+import { timeNavigationTexts } from '../../../i18n/en/time';
+import { registerUiTranslations } from '../../../i18n/translations';
+import type { PlaybackDialogId } from '../../state/stores/timeStore';
+import { GoToEventOrTimeForm } from './GoToForm';
+import { PlaybackLoopSection } from './LoopSection';
 import { BreakpointsSection } from './BreakpointsSection';
 import { LeaderBarLegend } from './LeaderBarLegend';
 import { watchBreakpoints } from './watchBreakpoints';
 import './playbackDialog.css';
 
-addPageTexts(timeTexts);
+registerUiTranslations(timeNavigationTexts);
 
-const TITLES: Readonly<Record<TimeDialogId, string>> = {
+const TITLES: Readonly<Record<PlaybackDialogId, string>> = {
   go: 'go.title',
   stops: 'stops.title',
   key: 'stripKey.title',
 };
 
-export function PlaybackDialog({ open }: { readonly open: TimeDialogId }): ReactNode {
+export function PlaybackDialog({ open }: { readonly open: PlaybackDialogId }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const dialog = useRef<HTMLDivElement>(null);
@@ -53,11 +53,11 @@ export function PlaybackDialog({ open }: { readonly open: TimeDialogId }): React
         </h2>
         <Button label={t('notice.close')} icon={X} iconSize={18} onPress={close} />
       </div>
-      {open === 'go' && <GoToForm onDone={close} />}
+      {open === 'go' && <GoToEventOrTimeForm onDone={close} />}
       {open === 'stops' && (
         <>
           <BreakpointsSection />
-          <LoopSection />
+          <PlaybackLoopSection />
         </>
       )}
       {open === 'key' && (
@@ -73,7 +73,7 @@ export function PlaybackDialog({ open }: { readonly open: TimeDialogId }): React
 /** Moves focus into the dialog when it opens, and restores it when the dialog closes. */
 function useDialogFocus(
   dialog: { readonly current: HTMLElement | null },
-  open: TimeDialogId,
+  open: PlaybackDialogId,
 ): void {
   const opener = useRef<Element | null>(null);
   useEffect(() => {

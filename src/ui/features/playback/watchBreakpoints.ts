@@ -1,11 +1,11 @@
 /** Pauses playback at enabled breakpoints and reports which one was hit. */
-import type { EventCondition, ConditionMatch } from '../../../session/eventConditions';
+import type { EventCondition, EventConditionMatch } from '../../../session/eventConditions';
 import { isConditionApplicable, getConditionNodes } from '../../../session/eventConditions';
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
 import type { Session } from '../../../session/types';
 import type { Breakpoint } from '../../state/stores/breakpointStore';
 import type { App } from '../../state/context/app';
-import { createBreakpointGate } from '../../state/player/breakpointGate';
+import { createBreakpointChecker } from '../../state/player/breakpointGate';
 
 const BUILT_IN_BREAKPOINTS: readonly Breakpoint[] = EVENT_CONDITION_NAMES.filter(
   (when) => EVENT_CONDITIONS[when].isPredefined,
@@ -58,7 +58,7 @@ export function watchBreakpoints({ session, controls, stores }: App): void {
     }
     return cache.stops;
   };
-  const onMet = ({ condition }: ConditionMatch): void => {
+  const onMet = ({ condition }: EventConditionMatch): void => {
     stores.time.setState({
       stopped: {
         ...getBreakpointLabel(condition),
@@ -68,7 +68,7 @@ export function watchBreakpoints({ session, controls, stores }: App): void {
     });
     controls.pause();
   };
-  const gate = createBreakpointGate({ session, getBreakpoints: stops, onHit: onMet });
+  const gate = createBreakpointChecker({ session, getBreakpoints: stops, onHit: onMet });
   const updateGate = (): void => {
     const isOn = stores.stops.getState().list.some(({ on }) => on);
     if (isOn !== (stores.time.getState().gate !== null)) {

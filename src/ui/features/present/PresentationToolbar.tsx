@@ -13,8 +13,8 @@ import type { App } from '../../state/context/app';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { ActionButton } from '../actions/ActionButton';
 import { Button } from '../../components/Button';
-import { presentationTexts } from '../../../i18n/en/presentation';
-import { addPageTexts } from '../../../i18n/translations';
+import { presentationModeTexts } from '../../../i18n/en/presentation';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { formatShortcut } from '../../lib/shortcuts';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { isAtRunEnd } from '../../state/player/runEnd';
@@ -24,12 +24,12 @@ import { listenForClickerKeys } from './clickerKeys';
 import { runClickerAction } from './runClickerAction';
 import { savePresentationOnPageHide } from './restoreAfterReload';
 import { openPresenterWindow } from './presenterWindow';
-import { DETAIL_VIEWS, getOpenDetailView, toggleDetailView } from './detailViews';
+import { PRESENTATION_PANELS, getOpenPresentationPanel, togglePresentationPanel } from './detailViews';
 import { rewindPresentation, advancePresentation } from './presentationNavigation';
 import {
-  PRESENTER_ACTIONS,
+  PRESENTER_FAULT_ACTIONS,
   getPresenterActionBlockReason,
-  runPresenterAction,
+  runPresenterFaultAction,
 } from './presenterActions';
 import { presentationStore } from './presentationStore';
 import {
@@ -42,7 +42,7 @@ import './presentationMode.css';
 
 export { restorePresentation } from './restoreAfterReload';
 
-addPageTexts(presentationTexts);
+registerUiTranslations(presentationModeTexts);
 
 /** The pointer and toolbar are hidden after this much wall-clock time without movement. */
 const POINTER_IDLE_MS = 3000;
@@ -213,7 +213,7 @@ function FaultButtons(): ReactNode {
   useSessionTick();
   return (
     <span className="present-bar__group">
-      {PRESENTER_ACTIONS.map((action) => {
+      {PRESENTER_FAULT_ACTIONS.map((action) => {
         const why = getPresenterActionBlockReason(app, action);
         return (
           <Button
@@ -221,7 +221,7 @@ function FaultButtons(): ReactNode {
             label={t(`present.${action.id}`)}
             icon={action.icon}
             disabledReason={why === null ? null : t(why)}
-            onPress={() => runPresenterAction(app, action.id)}
+            onPress={() => runPresenterFaultAction(app, action.id)}
           />
         );
       })}
@@ -232,16 +232,16 @@ function FaultButtons(): ReactNode {
 function DetailViewButtons(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
-  const now = useStore(stores.view, () => getOpenDetailView(stores));
+  const now = useStore(stores.view, () => getOpenPresentationPanel(stores));
   return (
     <span className="present-bar__group">
-      {DETAIL_VIEWS.map(({ id, icon, label }) => (
+      {PRESENTATION_PANELS.map(({ id, icon, label }) => (
         <Button
           key={id}
           label={t(label)}
           icon={icon}
           pressed={now === id}
-          onPress={() => toggleDetailView(stores, id)}
+          onPress={() => togglePresentationPanel(stores, id)}
         />
       ))}
     </span>

@@ -8,18 +8,18 @@ import { StrictMode, useEffect, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../components/Button';
-import { presentationTexts } from '../../../i18n/en/presentation';
+import { presentationModeTexts } from '../../../i18n/en/presentation';
 import { formatPresenterClock } from './formatPresenterClock';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { splitBoldText } from '../lesson/splitBoldText';
 import { listenForClickerKeys } from './clickerKeys';
-import { DETAIL_VIEWS } from './detailViews';
-import { PRESENTER_ACTIONS } from './presenterActions';
+import { PRESENTATION_PANELS } from './detailViews';
+import { PRESENTER_FAULT_ACTIONS } from './presenterActions';
 import type { PresenterNotes, PresenterRequest } from './presenterChannel';
 import { NOTES_URL_PARAM, openPresenterChannel, postPresenterMessage } from './presenterChannel';
 import './presenterNotes.css';
 
-addPageTexts(presentationTexts);
+registerUiTranslations(presentationModeTexts);
 
 type SendRequest = (order: PresenterRequest) => void;
 
@@ -274,7 +274,7 @@ function PresenterControls({ notes, send }: ControlsProps): ReactNode {
           pressed={dark}
           onPress={click('dark')}
         />
-        {DETAIL_VIEWS.map(({ id, icon, label }) => (
+        {PRESENTATION_PANELS.map(({ id, icon, label }) => (
           <Button
             key={id}
             label={t('notes.look', { what: t(label) })}
@@ -284,7 +284,7 @@ function PresenterControls({ notes, send }: ControlsProps): ReactNode {
           />
         ))}
         <div className="notes__acts" role="group" aria-label={t('notes.acts')}>
-          {PRESENTER_ACTIONS.map(({ id, icon }) => {
+          {PRESENTER_FAULT_ACTIONS.map(({ id, icon }) => {
             const why = blocked[id];
             return (
               <Button

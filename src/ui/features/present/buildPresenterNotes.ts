@@ -1,8 +1,8 @@
 /** Builds the data for the presenter's window from the current lesson or run. */
 import type { App } from '../../state/context/app';
-import { getOpenDetailView } from './detailViews';
+import { getOpenPresentationPanel } from './detailViews';
 import { getCurrentPresentationStep } from './presentationNavigation';
-import { PRESENTER_ACTIONS, getPresenterActionBlockReason } from './presenterActions';
+import { PRESENTER_FAULT_ACTIONS, getPresenterActionBlockReason } from './presenterActions';
 import { presentationStore } from './presentationStore';
 import type { PresenterNotes } from './presenterChannel';
 
@@ -10,14 +10,14 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
   const { session, stores } = app;
   const { active } = stores.lesson.getState();
   const blocked = Object.fromEntries(
-    PRESENTER_ACTIONS.map((action) => [action.id, getPresenterActionBlockReason(app, action)]),
+    PRESENTER_FAULT_ACTIONS.map((action) => [action.id, getPresenterActionBlockReason(app, action)]),
   );
   const common = {
     startedMs,
     next: getCurrentPresentationStep(app) ?? 'beat',
     playing: stores.player.getState().playing,
     dark: presentationStore.getState().dark,
-    look: getOpenDetailView(stores),
+    look: getOpenPresentationPanel(stores),
     blocked: blocked as PresenterNotes['blocked'],
   } as const;
   if (active === null) {

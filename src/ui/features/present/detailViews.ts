@@ -6,10 +6,10 @@ import type { LucideIcon } from 'lucide-react';
 import { ChartGantt, PanelRight } from 'lucide-react';
 import type { RunStores } from '../../state/stores/stores';
 
-export type DetailViewId = 'why' | 'timeline';
+export type PresentationPanelId = 'why' | 'timeline';
 
-export const DETAIL_VIEWS: readonly {
-  readonly id: DetailViewId;
+export const PRESENTATION_PANELS: readonly {
+  readonly id: PresentationPanelId;
   readonly icon: LucideIcon;
   readonly label: string;
 }[] = [
@@ -17,13 +17,13 @@ export const DETAIL_VIEWS: readonly {
   { id: 'timeline', icon: ChartGantt, label: 'timeline.tab' },
 ];
 
-export function getOpenDetailView({ view }: Pick<RunStores, 'view'>): DetailViewId | null {
+export function getOpenPresentationPanel({ view }: Pick<RunStores, 'view'>): PresentationPanelId | null {
   const { panel, timeline } = view.getState();
   return panel !== null ? 'why' : timeline ? 'timeline' : null;
 }
 
-export function toggleDetailView(stores: Pick<RunStores, 'view'>, detailView: DetailViewId): void {
-  const next = getOpenDetailView(stores) === detailView ? null : detailView;
+export function togglePresentationPanel(stores: Pick<RunStores, 'view'>, detailView: PresentationPanelId): void {
+  const next = getOpenPresentationPanel(stores) === detailView ? null : detailView;
   stores.view.setState({
     panel: next === 'why' ? 'why' : null,
     timeline: next === 'timeline',

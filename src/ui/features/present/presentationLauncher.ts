@@ -1,5 +1,5 @@
 /** Entry points for presentation mode and the presenter's notes, which load on first use. */
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
 import { readPresentationState } from '../../lib/storage';
 import type { RunStores } from '../../state/stores/stores';
@@ -12,7 +12,7 @@ function withPresentationModule(
   callback: (module: PresentationModule) => void | Promise<void>,
 ): Promise<void> {
   const notifyLoadFailed = (): void =>
-    notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
   return loadPresentationMode().then(callback).catch(notifyLoadFailed);
 }
 

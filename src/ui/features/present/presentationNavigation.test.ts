@@ -10,9 +10,9 @@ import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorit
 import { createFrameLoop } from '../../lib/frameLoop';
 import { openLesson } from '../lesson/lessonController';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
-import { createRunAccess } from '../../state/persistence/createRunAccess';
-import { createControls } from '../../state/player/controls';
-import { createPlayer } from '../../state/player/player';
+import { createRunOpenSaveApi } from '../../state/persistence/createRunAccess';
+import { createRunControls } from '../../state/player/controls';
+import { createPlaybackDriver } from '../../state/player/player';
 import { createRunStores } from '../../state/stores/stores';
 import {
   rewindPresentation,
@@ -33,7 +33,7 @@ async function createTestApp(): Promise<App> {
     hidden: () => false,
     onVisibility: () => noop,
   });
-  const player = createPlayer({ session, stores, frames, onSettled: noop });
+  const player = createPlaybackDriver({ session, stores, frames, onSettled: noop });
   const address = {
     edited: noop,
     settled: noop,
@@ -41,7 +41,7 @@ async function createTestApp(): Promise<App> {
     opened: noop,
     cancel: noop,
   };
-  const controls = createControls({
+  const controls = createRunControls({
     session,
     stores,
     frames,
@@ -50,7 +50,7 @@ async function createTestApp(): Promise<App> {
     edit: async () => undefined,
     drawSeed: () => '1',
   });
-  const runAccess = createRunAccess({
+  const runAccess = createRunOpenSaveApi({
     session,
     stores,
     restoreAddress: noop,

@@ -12,9 +12,9 @@ import { prefersReducedMotion } from '../../state/persistence/theme';
 import {
   updateLessonProgress,
   setAnswerRevealed,
-  playWithoutAnswer,
+  playSceneWithoutAnswering,
   seekAndPause,
-  getTaskState,
+  getLessonTaskState,
   goToScene,
   goToSceneEnd,
 } from '../lesson/lessonController';
@@ -108,7 +108,7 @@ function clearBlackScreen(): boolean {
  */
 async function playToNextKeyEvent(app: App, standing: ActiveLesson): Promise<void> {
   const { session, stores, controls, frames } = app;
-  if (isAwaitingAnswer(standing) && !(await playWithoutAnswer(app))) return;
+  if (isAwaitingAnswer(standing) && !(await playSceneWithoutAnswering(app))) return;
   if (prefersReducedMotion()) {
     skipAhead(app, standing);
     return;
@@ -147,7 +147,7 @@ function skipAhead(app: App, { loaded, at }: ActiveLesson): void {
     !hasTask ||
     isAtRunEnd(session) ||
     session.playhead.us >= endUs ||
-    getTaskState(app)?.solved === true;
+    getLessonTaskState(app)?.solved === true;
   do {
     const keyEvent = findNextKeyEvent(session, endUs);
     if (keyEvent === null || (!hasTask && isLastKeyEvent(app, keyEvent))) session.seekUs(endUs);

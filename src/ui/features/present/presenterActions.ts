@@ -11,10 +11,10 @@ import type { App } from '../../state/context/app';
 import { canHealNetwork, getQuickAction, findCurrentLeader } from '../../state/player/quickActions';
 import { isAwaitingAnswer } from '../../state/stores/lessonStore';
 
-export type PresenterActionId = 'crash' | 'cut' | 'heal';
+export type PresenterFaultActionId = 'crash' | 'cut' | 'heal';
 
-export interface PresenterAction {
-  readonly id: PresenterActionId;
+export interface PresenterFaultAction {
+  readonly id: PresenterFaultActionId;
   readonly icon: LucideIcon;
   /** The keyboard shortcut for this action. */
   readonly key: string;
@@ -26,7 +26,7 @@ export interface PresenterAction {
 
 const crash = getQuickAction('crash');
 
-export const PRESENTER_ACTIONS: readonly PresenterAction[] = [
+export const PRESENTER_FAULT_ACTIONS: readonly PresenterFaultAction[] = [
   {
     id: 'crash',
     icon: PowerOff,
@@ -68,7 +68,7 @@ export function createLeaderMinorityPartition({ world }: RunView): CommandAction
  */
 export function getPresenterActionBlockReason(
   app: App,
-  { getCommand, unavailableKey }: PresenterAction,
+  { getCommand, unavailableKey }: PresenterFaultAction,
 ): string | null {
   const { active } = app.stores.lesson.getState();
   if (active !== null && isAwaitingAnswer(active)) return 'present.asked';
@@ -79,8 +79,8 @@ export function getPresenterActionBlockReason(
   );
 }
 
-export function runPresenterAction(app: App, id: PresenterActionId): void {
-  const action = PRESENTER_ACTIONS.find((one) => one.id === id);
+export function runPresenterFaultAction(app: App, id: PresenterFaultActionId): void {
+  const action = PRESENTER_FAULT_ACTIONS.find((one) => one.id === id);
   if (action === undefined || getPresenterActionBlockReason(app, action) !== null) return;
   const deed = action.getCommand(app.session);
   if (deed === null) return;

@@ -3,9 +3,9 @@
  * presenter's window sends requests.
  */
 import type { ClickerAction } from './clickerKeys';
-import type { DetailViewId } from './detailViews';
+import type { PresentationPanelId } from './detailViews';
 import type { PresentationStep } from './presentationSteps';
-import type { PresenterActionId } from './presenterActions';
+import type { PresenterFaultActionId } from './presenterActions';
 
 /** The content of the presenter's window. Placeholders in the texts are already filled in. */
 export interface PresenterNotes {
@@ -23,11 +23,11 @@ export interface PresenterNotes {
   readonly next: PresentationStep | 'beat';
   readonly playing: boolean;
   readonly dark: boolean;
-  readonly look: DetailViewId | null;
+  readonly look: PresentationPanelId | null;
   /**
    * For each action, the i18n key of the reason that it is unavailable, or null if it is available.
    */
-  readonly blocked: { readonly [act in PresenterActionId]: string | null };
+  readonly blocked: { readonly [act in PresenterFaultActionId]: string | null };
 }
 
 export interface PresenterNotesOption {
@@ -40,8 +40,8 @@ export type PresenterRequest =
   | { readonly do: 'hello' }
   | { readonly do: 'click'; readonly click: ClickerAction }
   | { readonly do: 'scene'; readonly at: number }
-  | { readonly do: 'act'; readonly act: PresenterActionId }
-  | { readonly do: 'look'; readonly look: DetailViewId };
+  | { readonly do: 'act'; readonly act: PresenterFaultActionId }
+  | { readonly do: 'look'; readonly look: PresentationPanelId };
 
 /** `gone` means that the audience window was closed or is reloading. */
 export type PresenterMessage =

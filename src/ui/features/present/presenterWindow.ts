@@ -3,14 +3,14 @@
  * date and executes its requests. Either window can be closed or reloaded, and reconnects by the
  * channel's name.
  */
-import { notify } from '../../state/stores/noticeStore';
+import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { generateRandomId } from '../../lib/randomId';
-import { toggleDetailView } from './detailViews';
+import { togglePresentationPanel } from './detailViews';
 import { presentScene } from './presentationNavigation';
 import { runClickerAction } from './runClickerAction';
-import { runPresenterAction } from './presenterActions';
+import { runPresenterFaultAction } from './presenterActions';
 import { presentationStore } from './presentationStore';
 import { openPopupWindow } from './fullscreen';
 import { buildPresenterNotes } from './buildPresenterNotes';
@@ -39,7 +39,7 @@ export function openPresenterWindow(app: App): void {
     `${origin}${pathname}?${NOTES_URL_PARAM}=${id}`,
     `conclave-notes-${id}`,
   );
-  if (opened === null) notify({ key: 'present.blocked', values: {}, tone: 'alert', way: null });
+  if (opened === null) showNotice({ key: 'present.blocked', values: {}, tone: 'alert', way: null });
   else opened.focus();
 }
 
@@ -84,6 +84,6 @@ export function startBroadcastingNotes(
 function handleRequest(app: App, request: Exclude<PresenterRequest, { do: 'hello' }>): void {
   if (request.do === 'click') runClickerAction(app, request.click);
   else if (request.do === 'scene') presentScene(app, request.at);
-  else if (request.do === 'act') runPresenterAction(app, request.act);
-  else toggleDetailView(app.stores, request.look);
+  else if (request.do === 'act') runPresenterFaultAction(app, request.act);
+  else togglePresentationPanel(app.stores, request.look);
 }

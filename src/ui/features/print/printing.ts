@@ -5,11 +5,11 @@
 import i18next from 'i18next';
 import type { App } from '../../state/context/app';
 import { printTexts } from '../../../i18n/en/print';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { getUrlWithFragment } from '../../lib/clipboard';
 import './print.css';
 
-addPageTexts(printTexts);
+registerUiTranslations(printTexts);
 
 /**
  * Longer URLs are useless on paper and are shortened. In a PDF the link still points to the full

@@ -1,14 +1,14 @@
 /** The dialog for the node count and the seed. Both apply at once. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { NodesPicker, SeedField } from './RunPickers';
+import { NodeCountPicker, SeedField } from './RunPickers';
 
 export function NodesAndSeedDialog(): ReactNode {
   const { t } = useTranslation();
   return (
     <div className="setup">
       <div className="nodes-and-seed">
-        <NodesPicker />
+        <NodeCountPicker />
         <SeedField />
       </div>
       <p className="setup__intro">{t('cluster.help')}</p>

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
 
-export function PlainLabelsSwitch(): ReactNode {
+export function PlainMessageLabelsSwitch(): ReactNode {
   const { t } = useTranslation();
   const isOn = useStore(pageStore, ({ plainLabels }) => plainLabels);
   return (

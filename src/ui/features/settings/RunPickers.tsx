@@ -43,7 +43,7 @@ export function AlgorithmPicker(): ReactNode {
  * Picks the number of candidates, from 1 to 25 or the scenario's own count. Service and workload
  * nodes also count toward the node limit.
  */
-export function NodesPicker(): ReactNode {
+export function NodeCountPicker(): ReactNode {
   const { t } = useTranslation();
   const { session, controls, stores } = useApp();
   useStore(stores.player, (state) => state.opened);

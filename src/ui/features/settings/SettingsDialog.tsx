@@ -11,12 +11,12 @@ import { ActionButton } from '../actions/ActionButton';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/format';
-import { notifyOfLeaving } from '../../state/player/editNotices';
+import { notifyScenarioTitleRemoved } from '../../state/player/editNotices';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
 import { paramValuesToDrafts } from './paramForm';
 import { getParamLabel } from './paramLabel';
-import type { SettingsPlan } from './paramPlan';
-import { PlainLabelsSwitch } from './PlainLabelsSwitch';
+import type { SettingsChangePlan } from './paramPlan';
+import { PlainMessageLabelsSwitch } from './PlainLabelsSwitch';
 import type { ParamsSectionProps } from './SettingsSections';
 import {
   ClockDriftFields,
@@ -25,7 +25,7 @@ import {
   ParamsSection,
   InitialTimersField,
 } from './SettingsSections';
-import type { SetupFields } from './setupForm';
+import type { RunSetupFormFields } from './setupForm';
 import type { SettingsFormModel, SettingsOptions } from './useSettingsForm';
 import { useSettingsForm, useSettingsOptions } from './useSettingsForm';
 import { WorkloadSection } from './WorkloadSection';
@@ -47,7 +47,7 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
   const { baseAlgorithm } = offered;
   const { state, presentation, setup, plan, isDefault } = form;
   const { fields } = state;
-  const change = (part: Partial<SetupFields>): void =>
+  const change = (part: Partial<RunSetupFormFields>): void =>
     form.change({ fields: { ...fields, ...part } });
   const params: ParamsSectionProps = {
     presentation,
@@ -90,7 +90,7 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
         <DiskLatencyField fields={fields} change={change} />
         <ClockDriftFields fields={fields} change={change} />
       </section>
-      <PlainLabelsSwitch />
+      <PlainMessageLabelsSwitch />
     </FormWithApplyButtons>
   );
 }
@@ -110,7 +110,7 @@ function describeFirstError({ plan, presentation, chosen }: SettingsFormModel): 
 
 interface FormWithApplyButtonsProps {
   readonly firstError: string | null;
-  readonly plan: SettingsPlan;
+  readonly plan: SettingsChangePlan;
   readonly refused: string | null;
   readonly children: ReactNode;
 }
@@ -134,7 +134,7 @@ function FormWithApplyButtons({
   const applyAndRestart = (): void => {
     if (reason !== null || anew === null) return;
     closeDialogAndFocusCaption();
-    notifyOfLeaving(session.scenario);
+    notifyScenarioTitleRemoved(session.scenario);
     void runAccess.openScenario(anew, 'firstReign');
   };
   const applyAtPlayhead = (): void => {

@@ -13,7 +13,7 @@ import { ParamField } from './ParamField';
 import type { ParamDraft, ParamDrafts } from './paramForm';
 import { isSameParamValue, paramDraftToValue, paramValueToDraft } from './paramForm';
 import { useParamFormatter } from './useParamFormatter';
-import type { SetupFields } from './setupForm';
+import type { RunSetupFormFields } from './setupForm';
 
 export interface ParamsSectionProps {
   readonly presentation: VariantFormSpec;
@@ -113,8 +113,8 @@ function ParamList({
 }
 
 interface SectionProps {
-  readonly fields: SetupFields;
-  readonly change: (change: Partial<SetupFields>) => void;
+  readonly fields: RunSetupFormFields;
+  readonly change: (change: Partial<RunSetupFormFields>) => void;
 }
 
 /** Chooses whether messages sent to a crashed node are lost or kept. */

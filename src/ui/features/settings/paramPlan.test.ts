@@ -12,7 +12,7 @@ import type { Scenario } from '../../../scenario/types';
 import { getVariantFormSpec } from '../../../scenario/variants';
 import { getCurrentParams } from '../../../session/currentParams';
 import { createSession } from '../../../session/createSession';
-import type { SettingsPlan } from './paramPlan';
+import type { SettingsChangePlan } from './paramPlan';
 import { planSettingsChange } from './paramPlan';
 
 const RAFT: Scenario = {
@@ -28,7 +28,7 @@ async function plan(
   scenario: Scenario,
   change: { readonly [name: string]: Json },
   variant?: string,
-): Promise<SettingsPlan> {
+): Promise<SettingsChangePlan> {
   const algorithm = (await loadAlgorithm(scenario.algorithm))!;
   const session = createSession(scenario, algorithm, undefined, () => []);
   const before = getCurrentParams(session);
@@ -106,7 +106,7 @@ async function planWith(
   kind: string | null,
   change: { readonly [name: string]: Json },
   more: Partial<Scenario> = {},
-): Promise<SettingsPlan> {
+): Promise<SettingsChangePlan> {
   const scenario: Scenario = { ...RAFT, ...more };
   const algorithm = (await loadAlgorithm('raft'))!;
   const on = (await loadAlgorithmWithWorkload('raft', scenario.workload?.kind))!;

@@ -3,11 +3,11 @@
  * or restart with a new scenario) and validates the result.
  */
 import type { Algorithm, NodeId, ParamSpec } from '../../../engine/protocol';
-import { getAuxiliaryNodeIds } from '../../../scenario/buildRunSpec';
+import { getNonCandidateNodeIds } from '../../../scenario/buildRunSpec';
 import { getCandidateIds } from '../../../scenario/nodeList';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Scenario, WorkloadConfig } from '../../../scenario/types';
-import { fillWorkloadDefaults, withWorkload } from '../../../workloads/withWorkload';
+import { fillWorkloadDefaults, addWorkloadToAlgorithm } from '../../../workloads/withWorkload';
 import type { Workload } from '../../../workloads/types';
 import type { RunSetup } from '../../state/player/editScenario';
 import { editScenario } from '../../state/player/editScenario';
@@ -34,7 +34,7 @@ export interface RequestedSettings {
 
 type Problems = ReadonlyMap<string, Problem>;
 
-export interface SettingsPlan {
+export interface SettingsChangePlan {
   /** The changes to apply at the playhead, or null if any change requires a restart. */
   readonly live: ParamValues | null;
   /** The updated scenario to restart with. Null if nothing changed or validation failed. */
@@ -113,7 +113,7 @@ function buildScenario(
   };
   const ids = new Set([
     ...getCandidateIds(configured.nodes),
-    ...getAuxiliaryNodeIds(configured, fullAlgorithm),
+    ...getNonCandidateNodeIds(configured, fullAlgorithm),
   ]);
   const next = omitUnknownNodes(configured, ids);
   const checked = validateScenario(next, fullAlgorithm, 'link');
@@ -125,7 +125,7 @@ function buildScenario(
 
 function groupProblemsByParam(
   problems: readonly Problem[],
-): Pick<SettingsPlan, 'problems' | 'above'> {
+): Pick<SettingsChangePlan, 'problems' | 'above'> {
   const [below, above] = [new Map<string, Problem>(), new Map<string, Problem>()];
   for (const problem of problems) {
     const ofWorkload = getParamNameFromPath(problem.path, 'workload');
@@ -142,7 +142,7 @@ export function planSettingsChange(
   scenario: Scenario,
   baseAlgorithm: Algorithm,
   requested: RequestedSettings,
-): SettingsPlan {
+): SettingsChangePlan {
   const { before, after, specs, variant, setup, workload } = requested;
   const live = new Set(specs.filter((spec) => spec.live === true).map(({ name }) => name));
   const isSameVariant = variant === (before['variant'] ?? null);
@@ -151,7 +151,7 @@ export function planSettingsChange(
   const changes = isSameVariant ? getChangedParams(specs, before, after) : after;
   const names = Object.keys(changes);
   const fullAlgorithm =
-    workload === null ? baseAlgorithm : withWorkload(baseAlgorithm, workload.of);
+    workload === null ? baseAlgorithm : addWorkloadToAlgorithm(baseAlgorithm, workload.of);
   const { next, unscripted } = buildScenario(scenario, baseAlgorithm, fullAlgorithm, requested);
   const checked = validateScenario(next, fullAlgorithm, 'link');
   const isNoop = isRestUnchanged && names.length === 0;

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../scenario/types';
 import { editScenario } from '../../state/player/editScenario';
-import { scenarioToSetupFields, parseSetupFields } from './setupForm';
+import { scenarioToRunSetupFields, parseRunSetupFields } from './setupForm';
 
 const ids = ['n1', 'n2'];
 const plain: Scenario = { v: 2, algorithm: 'raft', nodes: 2, seed: '7' };
@@ -19,7 +19,7 @@ const customized: Scenario = {
 
 describe('the settings form', () => {
   it("shows the scenario's values", () => {
-    expect(scenarioToSetupFields(customized, ids)).toEqual({
+    expect(scenarioToRunSetupFields(customized, ids)).toEqual({
       crashedInbox: 'kept',
       writeFrom: '1',
       writeTo: '4',
@@ -30,7 +30,7 @@ describe('the settings form', () => {
 
   it('returns the same scenario when nothing is changed', () => {
     for (const scenario of [plain, customized]) {
-      const setup = parseSetupFields(scenarioToSetupFields(scenario, ids), scenario.clocks);
+      const setup = parseRunSetupFields(scenarioToRunSetupFields(scenario, ids), scenario.clocks);
       if ('refused' in setup) throw new Error(setup.refused);
       expect(editScenario(scenario, { setup })).toEqual(scenario);
     }
@@ -38,13 +38,13 @@ describe('the settings form', () => {
 
   it('writes the changed values', () => {
     const fields = {
-      ...scenarioToSetupFields(plain, ids),
+      ...scenarioToRunSetupFields(plain, ids),
       crashedInbox: 'kept' as const,
       writeFrom: '2',
       writeTo: '2',
       clocks: { n1: '10', n2: '0' },
     };
-    const setup = parseSetupFields(fields, undefined);
+    const setup = parseRunSetupFields(fields, undefined);
     if ('refused' in setup) throw new Error(setup.refused);
     expect(editScenario(plain, { setup })).toEqual({
       ...plain,
@@ -55,11 +55,11 @@ describe('the settings form', () => {
   });
 
   it('rejects clock drift above 50 percent and an inverted write latency range', () => {
-    const fields = scenarioToSetupFields(plain, ids);
-    expect(parseSetupFields({ ...fields, clocks: { n1: '51' } }, undefined)).toHaveProperty(
+    const fields = scenarioToRunSetupFields(plain, ids);
+    expect(parseRunSetupFields({ ...fields, clocks: { n1: '51' } }, undefined)).toHaveProperty(
       'refused',
     );
-    expect(parseSetupFields({ ...fields, writeFrom: '3', writeTo: '2' }, undefined)).toHaveProperty(
+    expect(parseRunSetupFields({ ...fields, writeFrom: '3', writeTo: '2' }, undefined)).toHaveProperty(
       'refused',
     );
   });

@@ -2,10 +2,10 @@
 import type { NodeId } from '../../../engine/protocol';
 import type { NumberOrRange, Scenario } from '../../../scenario/types';
 import type { RunSetup } from '../../state/player/editScenario';
-import { getOwn } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwn';
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
 
-export interface SetupFields {
+export interface RunSetupFormFields {
   readonly crashedInbox: 'lost' | 'kept';
   readonly writeFrom: string;
   readonly writeTo: string;
@@ -18,7 +18,7 @@ const MAX_WRITE_MS = 14_400_000;
 const MAX_DRIFT_PERCENT = 50;
 const PPM_PER_PERCENT = 10_000;
 
-export function scenarioToSetupFields(scenario: Scenario, ids: readonly NodeId[]): SetupFields {
+export function scenarioToRunSetupFields(scenario: Scenario, ids: readonly NodeId[]): RunSetupFormFields {
   const write: NumberOrRange = scenario.disk?.writeMs ?? 0;
   const [from, to] = typeof write === 'number' ? [write, write] : write;
   return {
@@ -27,7 +27,7 @@ export function scenarioToSetupFields(scenario: Scenario, ids: readonly NodeId[]
     writeTo: String(to),
     timers: scenario.initial?.timers ?? 'fresh',
     clocks: Object.fromEntries(
-      ids.map((id) => [id, String((getOwn(scenario.clocks, id)?.ppm ?? 0) / PPM_PER_PERCENT)]),
+      ids.map((id) => [id, String((getOwnProperty(scenario.clocks, id)?.ppm ?? 0) / PPM_PER_PERCENT)]),
     ),
   };
 }
@@ -44,8 +44,8 @@ function parseNumberInRange(
 }
 
 /** Returns the settings, or the i18n key of a validation error. */
-export function parseSetupFields(
-  fields: SetupFields,
+export function parseRunSetupFields(
+  fields: RunSetupFormFields,
   before: Scenario['clocks'],
 ): RunSetup | { readonly refused: string } {
   const from = parseNumberInRange(fields.writeFrom, 0, MAX_WRITE_MS, 3);
@@ -55,7 +55,7 @@ export function parseSetupFields(
   for (const [node, text] of Object.entries(fields.clocks)) {
     const percent = parseNumberInRange(text, -MAX_DRIFT_PERCENT, MAX_DRIFT_PERCENT, 4);
     if (percent === null) return { refused: 'setup.refused.clock' };
-    const offsetMs = getOwn(before, node)?.offsetMs;
+    const offsetMs = getOwnProperty(before, node)?.offsetMs;
     const ppm = Math.round(percent * PPM_PER_PERCENT);
     if (ppm === 0 && offsetMs === undefined) continue;
     clocks[node] = { ...(ppm !== 0 && { ppm }), ...(offsetMs !== undefined && { offsetMs }) };

@@ -9,7 +9,7 @@ import type { VariantFormSpec } from '../../../scenario/variants';
 import { getVariantFormSpec } from '../../../scenario/variants';
 import { getCurrentParams } from '../../../session/currentParams';
 import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
-import type { WorkloadEntry } from '../../../workloads/registry';
+import type { WorkloadRegistryEntry } from '../../../workloads/registry';
 import { workloadRegistry } from '../../../workloads/registry';
 import type { Workload } from '../../../workloads/types';
 import { useApp } from '../../state/context/app';
@@ -20,12 +20,12 @@ import {
   isSameParamValue,
   paramDraftsToValues,
 } from './paramForm';
-import type { SettingsPlan, RequestedWorkload } from './paramPlan';
+import type { SettingsChangePlan, RequestedWorkload } from './paramPlan';
 import { planSettingsChange } from './paramPlan';
-import type { SetupFields } from './setupForm';
-import { scenarioToSetupFields, parseSetupFields } from './setupForm';
+import type { RunSetupFormFields } from './setupForm';
+import { scenarioToRunSetupFields, parseRunSetupFields } from './setupForm';
 
-export type WorkloadOption = Pick<WorkloadEntry, 'name'> & { readonly of: Workload };
+export type WorkloadOption = Pick<WorkloadRegistryEntry, 'name'> & { readonly of: Workload };
 
 /** The current algorithm without its workload, and all available workloads. */
 export interface SettingsOptions {
@@ -67,7 +67,7 @@ export interface SettingsFormState {
   readonly workload: string | null;
   /** Field contents for every workload, including the unselected ones. */
   readonly workloadDrafts: { readonly [kind: string]: ParamDrafts };
-  readonly fields: SetupFields;
+  readonly fields: RunSetupFormFields;
 }
 
 /**
@@ -89,7 +89,7 @@ function useInitialFormState({ baseAlgorithm, workloads: all }: SettingsOptions)
           return [of.id, paramValuesToDrafts(of.params, fillWorkloadDefaults(of, given))];
         }),
       ),
-      fields: scenarioToSetupFields(scenario, session.world.ids),
+      fields: scenarioToRunSetupFields(scenario, session.world.ids),
     };
     return { values, state };
   })[0];
@@ -102,8 +102,8 @@ export interface SettingsFormModel {
   readonly presentation: VariantFormSpec;
   readonly isDefault: boolean;
   readonly chosen: RequestedWorkload | null;
-  readonly setup: ReturnType<typeof parseSetupFields>;
-  readonly plan: SettingsPlan;
+  readonly setup: ReturnType<typeof parseRunSetupFields>;
+  readonly plan: SettingsChangePlan;
 }
 
 export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
@@ -114,7 +114,7 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
   const [state, setState] = useState<SettingsFormState>(before.state);
   const { variant, drafts, fields, workloadDrafts } = state;
   const face = useMemo(() => getVariantFormSpec(baseAlgorithm, variant), [baseAlgorithm, variant]);
-  const setup = parseSetupFields(fields, scenario.clocks);
+  const setup = parseRunSetupFields(fields, scenario.clocks);
   const isSetupChanged = JSON.stringify(fields) !== JSON.stringify(before.state.fields);
   const values = paramDraftsToValues(face.params, drafts);
   const of = options.workloads.find((one) => one.of.id === state.workload)?.of;

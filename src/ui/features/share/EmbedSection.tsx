@@ -20,11 +20,11 @@ import { useApp } from '../../state/context/app';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { Button } from '../../components/Button';
 import { embedTexts } from '../../../i18n/en/embed';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { buildEmbedCode } from './embedCode';
 import './embedSection.css';
 
-addPageTexts(embedTexts);
+registerUiTranslations(embedTexts);
 
 /** The start and end times as typed, in ms. */
 interface TimeRangeInput {

@@ -21,7 +21,7 @@ function getHeldNodes({ commands, playhead }: RunView): readonly NodeId[] | null
   return named ? (last.outcome?.targets ?? null) : null;
 }
 
-export function HoldBanner(): ReactNode {
+export function HeldEventsBanner(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const isChoicePanelOpen = useStore(stores.view, ({ panel }) => panel === 'choosing');

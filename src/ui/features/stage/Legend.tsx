@@ -7,7 +7,7 @@ import type { ReactNode, RefObject } from 'react';
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { legendTexts } from '../../../i18n/en/legend';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { LegendIcon, getLegendIconWidth } from '../../../render/LegendIcon';
 import { estimateTextWidth } from '../../../scene/fontMetrics';
 import type { LegendEntry } from '../../../scene/legend';
@@ -15,7 +15,7 @@ import { buildLegend, getLegendEntries } from '../../../scene/legend';
 import type { LegendSpace } from '../../../scene/legendLayout';
 import { layoutLegendEntries } from '../../../scene/legendLayout';
 import { formatLegendEntry } from '../../../scene/legendText';
-import type { Scene, SceneViewOptions } from '../../../scene/types';
+import type { StageScene, SceneViewOptions } from '../../../scene/types';
 import { Button } from '../../components/Button';
 import { getTextScale } from '../../lib/pageWidth';
 import { useApp } from '../../state/context/app';
@@ -25,10 +25,10 @@ import { openFullLegend } from './fullLegendStore';
 import { useLegendEntries } from './legendEntries';
 import { useWorkloadMetrics } from './useWorkloadMetrics';
 
-addPageTexts(legendTexts);
+registerUiTranslations(legendTexts);
 
 interface LegendProps {
-  readonly scene: Scene;
+  readonly scene: StageScene;
   /** Translates the algorithm's own texts. */
   readonly words: SceneViewOptions['words'];
 }

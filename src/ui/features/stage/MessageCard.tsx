@@ -7,8 +7,8 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
-import { createMessageAnchor } from '../../../scene/popoverPlacement';
-import type { Point, Scene } from '../../../scene/types';
+import { createMessagePopoverAnchor } from '../../../scene/popoverPlacement';
+import type { Point, StageScene } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 import { selectMessage } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/app';
@@ -23,7 +23,7 @@ function formatFieldValue(value: unknown, none: string): string {
 }
 
 /** The anchor for a message that has no mark: halfway between its sender and receiver. */
-function getMidpoint(scene: Scene, from: NodeId, to: NodeId): Point {
+function getMidpoint(scene: StageScene, from: NodeId, to: NodeId): Point {
   const [a, b] = [from, to].map((id) => scene.nodes.find((node) => node.id === id));
   return a === undefined || b === undefined
     ? scene.table
@@ -51,7 +51,7 @@ function useHasPainted(): boolean {
 export interface MessageCardProps {
   readonly run: RunView;
   readonly sent: number;
-  readonly scene: () => Scene | null;
+  readonly scene: () => StageScene | null;
   /** Available width: the stage minus any open panel. */
   readonly width: number;
 }
@@ -84,7 +84,7 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
     getAnchor: (now) => {
       const { from, to } = run.trace.sent(sent);
       const mark = now.messages.find((one) => one.sent === sent);
-      return createMessageAnchor(now, mark ?? getMidpoint(now, from, to), from, to);
+      return createMessagePopoverAnchor(now, mark ?? getMidpoint(now, from, to), from, to);
     },
   });
   if (sent >= run.trace.sends) return null;

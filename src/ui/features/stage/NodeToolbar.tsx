@@ -7,9 +7,9 @@ import { Ellipsis } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
-import { createNodeAnchor, placePopover } from '../../../scene/popoverPlacement';
+import { createNodePopoverAnchor, placePopover } from '../../../scene/popoverPlacement';
 import type { PopoverPosition } from '../../../scene/popoverPlacement';
-import type { Scene } from '../../../scene/types';
+import type { StageScene } from '../../../scene/types';
 import { getActionShortcut, formatShortcutSequence } from '../../state/actions/pageActions';
 import { Toolbar } from '../../components/Toolbar';
 import { useApp, useSessionTick } from '../../state/context/app';
@@ -17,7 +17,7 @@ import { QUICK_ACTIONS } from '../../state/player/quickActions';
 
 export interface NodeToolbarProps {
   readonly node: NodeId;
-  readonly scene: () => Scene | null;
+  readonly scene: () => StageScene | null;
   /** Available width: the stage minus any open panel. */
   readonly width: number;
   /** Focuses the first button. Set when the toolbar was opened by keyboard. */
@@ -42,9 +42,9 @@ const BELOW_PX = 48;
 const NARROW_PX = 560;
 
 /** Chooses the layout and position that cover the least of the scene. */
-function positionToolbar(bar: HTMLElement, scene: Scene, id: NodeId, width: number): void {
+function positionToolbar(bar: HTMLElement, scene: StageScene, id: NodeId, width: number): void {
   if (!scene.nodes.some((one) => one.id === id)) return;
-  const anchor = createNodeAnchor(scene, id);
+  const anchor = createNodePopoverAnchor(scene, id);
   const narrow = width < NARROW_PX;
   const bounds = {
     width,

@@ -14,10 +14,10 @@ import { useApp } from '../../state/context/app';
 import { ActionButton } from '../actions/ActionButton';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { lazyLoadStore, createLazyComponent } from '../../components/lazyComponent';
-import { HoldBanner } from './HoldBanner';
+import { HeldEventsBanner } from './HoldBanner';
 import { MessageCard } from './MessageCard';
 import { NodeToolbar } from './NodeToolbar';
-import { findNodeElement, findNodeId } from './stageListeners';
+import { findNodeElement, findNodeIdOfEventTarget } from './stageListeners';
 import { useStageGestures } from './useStageGestures';
 import type { StageHandles } from './useStage';
 import { useStage } from './useStage';
@@ -35,9 +35,9 @@ const ActMenu = createLazyComponent(async () => (await loadActionMenu()).ActionM
 /**
  * Keeps exactly one node in the tab order: the focused node, else the selected one, else the first.
  */
-function useRovingTabIndex({ renderer, told }: StageHandles, selected: NodeId | null): void {
+function useRovingTabIndex({ renderer, sceneStore }: StageHandles, selected: NodeId | null): void {
   const app = useApp();
-  const ids = useStore(told, ({ scene }) => scene?.nodes.map((node) => node.id).join(' ') ?? '');
+  const ids = useStore(sceneStore, ({ scene }) => scene?.nodes.map((node) => node.id).join(' ') ?? '');
   const last = useRef<NodeId | null>(null);
   useEffect(() => {
     const all = ids === '' ? [] : ids.split(' ');
@@ -51,7 +51,7 @@ function useRovingTabIndex({ renderer, told }: StageHandles, selected: NodeId | 
     const first = selected !== null && all.includes(selected) ? selected : keep;
     if (first !== undefined) set(first);
     const onFocus = (event: FocusEvent): void => {
-      const id = findNodeId(event.target);
+      const id = findNodeIdOfEventTarget(event.target);
       // In a comparison, another stage may have a node with the same ID.
       if (id === null || renderer.current?.nodeElement(id) !== findNodeElement(event.target))
         return;
@@ -100,11 +100,11 @@ function MoveNodeHint({ node }: { readonly node: NodeId }): ReactNode {
   return <p className="knife-line">{t('stage.moving', { node })}</p>;
 }
 
-function ToolHints({ told }: Pick<StageHandles, 'told'>): ReactNode {
+function ToolHints({ sceneStore }: Pick<StageHandles, 'sceneStore'>): ReactNode {
   const { stores } = useApp();
   const { tool, moving } = useStore(stores.tool);
   const selection = useStore(stores.selection);
-  const stroke = useStore(told, (state) => state.scene?.stroke ?? null);
+  const stroke = useStore(sceneStore, (state) => state.scene?.stroke ?? null);
   return (
     <>
       {(tool === 'knife' || stroke !== null) && (
@@ -138,10 +138,10 @@ function ResetZoomButton(): ReactNode {
  */
 function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   const { session, stores } = useApp();
-  const { told, scene, toolbar, openToolbar, renderer } = stage;
+  const { sceneStore, scene, toolbar, openToolbar, renderer } = stage;
   const { node: selected, message } = useStore(stores.selection);
-  const width = useStore(told, (state) => state.width);
-  const unit = useStore(told, (state) => state.unit);
+  const width = useStore(sceneStore, (state) => state.width);
+  const unit = useStore(sceneStore, (state) => state.unit);
 
   const subject = useStore(stores.acts, (acts) => acts.subject);
   useStore(lazyLoadStore);
@@ -179,7 +179,7 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
       data-large={unit !== 1}
       style={{ '--unit': unit } as CSSProperties}
     >
-      <ToolHints told={told} />
+      <ToolHints sceneStore={sceneStore} />
       <ResetZoomButton />
       <SectionBoundary name="overlay" onClose={dismissOverlays}>
         {toolbar !== null && (
@@ -203,18 +203,18 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
         {message !== null && (
           <MessageCard key={message} run={session} sent={message} scene={scene} width={width} />
         )}
-        <HoldBanner />
+        <HeldEventsBanner />
       </SectionBoundary>
     </div>
   );
 }
 
-export function Stage(): ReactNode {
+export function ClusterStage(): ReactNode {
   const { stores } = useApp();
   const svg = useRef<SVGSVGElement>(null);
   const { t } = useTranslation();
   const stage = useStage(svg);
-  const { told } = stage;
+  const { sceneStore } = stage;
   const isPartitionTool = useStore(stores.tool, (store) => store.tool === 'knife');
   const selected = useStore(stores.selection, (store) => store.node);
   useRovingTabIndex(stage, selected);
@@ -231,7 +231,7 @@ export function Stage(): ReactNode {
         />
         <Overlays stage={stage} />
       </div>
-      <StageLegend told={told} words={stage.words} />
+      <StageLegend sceneStore={sceneStore} words={stage.words} />
     </div>
   );
 }

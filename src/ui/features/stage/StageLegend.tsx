@@ -7,11 +7,11 @@ import { Legend } from './Legend';
 import type { StageHandles } from './useStage';
 
 /** Rerenders a few times per second at most. */
-export function StageLegend({ told, words }: Pick<StageHandles, 'told' | 'words'>): ReactNode {
+export function StageLegend({ sceneStore, words }: Pick<StageHandles, 'sceneStore' | 'words'>): ReactNode {
   const { session, stores } = useApp();
   useStore(stores.player, (state) => state.opened);
   // Ignore a scene left over from the previous algorithm, whose marks have no labels in this one.
-  const scene = useStore(told, (now) => (now.algorithm === session.algorithm ? now.scene : null));
+  const scene = useStore(sceneStore, (now) => (now.algorithm === session.algorithm ? now.scene : null));
   return (
     <SectionBoundary name="words">
       {scene === null ? <div className="legend" /> : <Legend scene={scene} words={words} />}

@@ -17,12 +17,12 @@ import { formatMessageLabel } from '../../../narration/messageName';
 import type { InFlightMessage, RunView } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { formatTime } from '../../../i18n/format';
-import { textAlternativeTexts } from '../../../i18n/en/textAlternative';
-import { addPageTexts } from '../../../i18n/translations';
+import { screenReaderTexts } from '../../../i18n/en/textAlternative';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { getNodeSummaries } from './nodeSummaries';
 import { createAlgorithmTranslator, describeNode } from './stageLabels';
 
-addPageTexts(textAlternativeTexts);
+registerUiTranslations(screenReaderTexts);
 
 /** Maximum lines per list. The rest are summarized as a count. */
 const MAX_LINES = 40;

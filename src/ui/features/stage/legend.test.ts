@@ -3,14 +3,14 @@
  */
 import { describe, expect, it } from 'vitest';
 import { buildLegend } from '../../../scene/legend';
-import { buildScene } from '../../../scene/buildScene';
+import { buildStageScene } from '../../../scene/buildScene';
 import { getNodeLabelBoxes } from '../../../scene/boundingBoxes';
 import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
 import type { Algorithm } from '../../../engine/protocol';
 import type { LegendKey } from '../../../scene/legendKey';
 import { formatLegendEntry } from '../../../scene/legendText';
 import { fillTemplate } from '../../../narration/testing/testTranslator';
-import type { Scene, SceneViewOptions } from '../../../scene/types';
+import type { StageScene, SceneViewOptions } from '../../../scene/types';
 import type { Command } from '../../../scenario/types';
 import { legendTexts } from '../../../i18n/en/legend';
 import { isFullTestRun } from '../../../lib/testing/testDepth';
@@ -22,7 +22,7 @@ const PAUSE: Command = { atMs: 2000, do: 'pause', node: 'any' };
 
 const texts: { readonly [key: string]: string } = legendTexts;
 
-function getEntryLabel(key: LegendKey, scene: Scene, algorithm: Algorithm): string {
+function getEntryLabel(key: LegendKey, scene: StageScene, algorithm: Algorithm): string {
   const page: SceneViewOptions['words'] = (id, values = {}) =>
     fillTemplate(texts[`${id}_${algorithm.leadershipRule}`] ?? texts[id] ?? '', values);
   return formatLegendEntry(
@@ -35,7 +35,7 @@ function getEntryLabel(key: LegendKey, scene: Scene, algorithm: Algorithm): stri
 }
 
 /** Returns the legend key of every mark in the scene. */
-function getDrawnMarks(scene: Scene): Set<string> {
+function getDrawnMarks(scene: StageScene): Set<string> {
   const marks = new Set<string>();
   for (const node of scene.nodes) {
     if (!node.up) marks.add('crashed');
@@ -63,9 +63,9 @@ function getDrawnMarks(scene: Scene): Set<string> {
   }
   for (const { kind } of scene.breaks) marks.add(kind === 'loss' ? 'lost' : 'broken');
   if (scene.tear) marks.add('tear');
-  for (const { state, torn } of scene.links) {
+  for (const { state, crossesPartition } of scene.links) {
     if (state === 'oneWay') marks.add('oneWay');
-    if (state === 'cut' && !torn) marks.add('cut');
+    if (state === 'cut' && !crossesPartition) marks.add('cut');
   }
   return marks;
 }
@@ -84,7 +84,7 @@ describe.each(['raft', 'bully', 'ring'])('the legend of %s', (algorithm) => {
     const session = await createTestSession({ algorithm, nodes, seed: '3', commands });
     for (let us = 1_990_000; us < 2_600_000; us += isFullTestRun ? 7000 : 21_000) {
       session.seekUs(us);
-      const scene = buildScene(session, createTestViewOptions());
+      const scene = buildStageScene(session, createTestViewOptions());
       const marks = getDrawnMarks(scene);
       for (const mark of marks) expect(buildLegend(scene).legend).toContain(mark);
       for (const key of buildLegend(scene).legend)

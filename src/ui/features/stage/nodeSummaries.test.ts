@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { TFunction } from 'i18next';
-import { buildScene } from '../../../scene/buildScene';
+import { buildStageScene } from '../../../scene/buildScene';
 import {
   CRASH_AND_PARTITION_SCENARIO,
   createTestSession,
@@ -30,7 +30,7 @@ for (const algorithm of ['raft', 'bully']) {
         const fromWorld = getNodeSummaries(session).map((node) =>
           describeNode(t, view.words, node),
         );
-        const fromScene = buildScene(session, view).nodes.map((node) =>
+        const fromScene = buildStageScene(session, view).nodes.map((node) =>
           describeNode(t, view.words, nodeMarkToSummary(node)),
         );
         expect(fromWorld, `event ${event}`).toEqual(fromScene);

@@ -4,7 +4,7 @@
  */
 import type { NodeView } from '../../../engine/protocol';
 import { isDiskWiped } from '../../../scene/nodeMarks';
-import type { NodeMark } from '../../../scene/types';
+import type { NodeDrawingData } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 import type { NodeSummary } from './stageLabels';
 
@@ -49,7 +49,7 @@ function summarizeNode(run: RunView, node: NodeView): NodeSummary {
   };
 }
 
-function getClockDrift({ up, clock }: NodeView): NodeMark['clock'] {
+function getClockDrift({ up, clock }: NodeView): NodeDrawingData['clock'] {
   if (!up || clock.ppm === 0) return null;
   return clock.ppm > 0 ? 'fast' : 'slow';
 }

@@ -3,10 +3,10 @@
  * presses and strokes.
  */
 import { describe, expect, it } from 'vitest';
-import { buildScene } from '../../../scene/buildScene';
-import type { MessageMark } from '../../../scene/types';
+import { buildStageScene } from '../../../scene/buildScene';
+import type { MessageDrawingData } from '../../../scene/types';
 import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
-import type { PointerDownOptions, HitTarget } from './pointerStateMachine';
+import type { PointerDownOptions, StageHitTarget } from './pointerStateMachine';
 import type { TouchPair } from '../../state/actions/zoomGestures';
 import { PointerStateMachine } from './pointerStateMachine';
 
@@ -16,7 +16,7 @@ const PARTITION_TOOL: PointerDownOptions = { partitionTool: true, touch: false }
 
 const BACKGROUND = { x: 10, y: 10 };
 
-function describeTarget(what: HitTarget): string {
+function describeTarget(what: StageHitTarget): string {
   if (what.of === 'node') return what.node;
   if (what.of === 'message') return `message ${what.sent}`;
   return what.of === 'link' ? `link ${what.a} ${what.b}` : 'ground';
@@ -25,7 +25,7 @@ function describeTarget(what: HitTarget): string {
 async function setUp(pans = false) {
   const session = await createTestSession();
   session.seekUs(900_000);
-  const scene = buildScene(session, createTestViewOptions());
+  const scene = buildStageScene(session, createTestViewOptions());
   const calls: string[] = [];
   const pointer = new PointerStateMachine({
     scene: () => scene,
@@ -87,8 +87,8 @@ describe('one pointer', () => {
     const away = Math.hypot(far.x - node.x, far.y - node.y);
     const share = (node.radius + 3) / away;
     const at = { x: node.x + (far.x - node.x) * share, y: node.y + (far.y - node.y) * share };
-    const message = { ...at, sent: 7, w: 20, h: 20 } as MessageMark;
-    (scene.messages as MessageMark[]).push(message);
+    const message = { ...at, sent: 7, w: 20, h: 20 } as MessageDrawingData;
+    (scene.messages as MessageDrawingData[]).push(message);
     for (const by of [FINGER, MOUSE]) {
       pointer.down(1, at, by);
       pointer.up(1, at);

@@ -13,7 +13,7 @@ import {
   isPointOnNode,
 } from '../../../scene/hitTest';
 import { distance } from '../../../scene/geometry';
-import type { Point, Scene } from '../../../scene/types';
+import type { Point, StageScene } from '../../../scene/types';
 import type { TouchPair } from '../../state/actions/zoomGestures';
 
 /**
@@ -26,7 +26,7 @@ export const TOUCH_DRAG_THRESHOLD_PX = 10;
 const STROKE_STEP_PX = 4;
 
 /** The topmost clickable item at a point. */
-export type HitTarget =
+export type StageHitTarget =
   | { readonly of: 'node'; readonly node: NodeId }
   | { readonly of: 'message'; readonly sent: number }
   | { readonly of: 'link'; readonly a: NodeId; readonly b: NodeId }
@@ -34,11 +34,11 @@ export type HitTarget =
 
 /** The callbacks through which the state machine reports gestures. */
 export interface StageGestureHandlers {
-  readonly scene: () => Scene | null;
+  readonly scene: () => StageScene | null;
   /** A click or a tap. */
-  readonly press: (target: HitTarget, at: Point, touch: boolean) => void;
+  readonly press: (target: StageHitTarget, at: Point, touch: boolean) => void;
   /** A long press or right click, which opens the target's action menu. */
-  readonly menu: (target: HitTarget, at: Point) => void;
+  readonly menu: (target: StageHitTarget, at: Point) => void;
   readonly moveNode: (node: NodeId, to: Point) => void;
   /** Ends a node drag. If `stays` is false, the node returns to where it started. */
   readonly dropNode: (stays: boolean) => void;
@@ -67,7 +67,7 @@ type State =
   | {
       readonly at: 'pressed';
       readonly start: Point;
-      readonly on: HitTarget;
+      readonly on: StageHitTarget;
       readonly touch: boolean;
     }
   | { readonly at: 'dragging'; readonly node: NodeId; readonly off: Point }
@@ -84,7 +84,7 @@ type State =
 const TOUCH_REACH_FRACTION = 0.75;
 
 /** Returns the nearest node if it is within touch reach. */
-function findTouchedNode(scene: Scene, point: Point): NodeId | null {
+function findTouchedNode(scene: StageScene, point: Point): NodeId | null {
   const node = scene.nodes.find(({ id }) => id === findNodeAtPoint(scene, point));
   if (node === undefined) return null;
   const free = getExclusiveHitRadius(scene, node.id);
@@ -96,7 +96,7 @@ function findTouchedNode(scene: Scene, point: Point): NodeId | null {
  * Hit priority is node disc, message, the area around a node, then link. For touch, a nearby node
  * takes priority over messages.
  */
-export function hitTestStage(scene: Scene | null, point: Point, touch = false): HitTarget {
+export function hitTestStage(scene: StageScene | null, point: Point, touch = false): StageHitTarget {
   if (scene === null) return { of: 'ground' };
   const near = touch ? findTouchedNode(scene, point) : null;
   if (near !== null) return { of: 'node', node: near };
@@ -194,7 +194,7 @@ export class PointerStateMachine {
    * Returns what a click here would hit. Used for the cursor, and for labeling the hovered node in
    * a large cluster.
    */
-  hitTest(point: Point): HitTarget {
+  hitTest(point: Point): StageHitTarget {
     return hitTestStage(this.handlers.scene(), point);
   }
 

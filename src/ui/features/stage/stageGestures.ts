@@ -3,16 +3,16 @@
  * nodes and partitioning the network.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getCommandForStroke, previewPartitionStroke } from '../../../scene/partitionTool';
+import { getPartitionCommandForStroke, previewPartitionStroke } from '../../../scene/partitionTool';
 import { toRelativeStagePosition } from '../../../scene/nodeLayout';
-import type { Point, Scene, SceneViewOptions } from '../../../scene/types';
+import type { Point, StageScene, SceneViewOptions } from '../../../scene/types';
 import { toUnzoomedPoint } from '../../../scene/stageZoom';
 import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
 import { selectMessage, selectNode } from '../../state/stores/selectionStore';
-import { selectTool } from '../../state/stores/toolStore';
+import { selectPointerTool } from '../../state/stores/toolStore';
 import { setNodePosition } from '../../state/stores/viewStore';
 import type { App } from '../../state/context/app';
-import type { StageGestureHandlers, HitTarget } from './pointerStateMachine';
+import type { StageGestureHandlers, StageHitTarget } from './pointerStateMachine';
 import { PointerStateMachine } from './pointerStateMachine';
 import { NODE_EDGE_MARGIN_PX } from '../../state/actions/keyboardMove';
 import {
@@ -26,32 +26,32 @@ import {
 const MAX_NODES_FOR_DIRECT_TAP = 15;
 
 /** The node whose toolbar is open, and whether it was opened by keyboard. */
-export interface OpenToolbar {
+export interface OpenNodeToolbarState {
   readonly node: NodeId;
   readonly byKey: boolean;
 }
 
 export interface StageGestureContext {
   readonly size: () => Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight'>;
-  readonly scene: () => Scene | null;
-  readonly openToolbar: (open: OpenToolbar | null) => void;
+  readonly scene: () => StageScene | null;
+  readonly openToolbar: (open: OpenNodeToolbarState | null) => void;
   readonly stroke: (points: readonly Point[] | null) => void;
 }
 
 /** Cuts the links that the stroke crosses and turns the Partition tool off. */
 function finishStroke(
   { session, controls, stores }: App,
-  scene: Scene | null,
+  scene: StageScene | null,
   points: readonly Point[],
 ): void {
   if (scene === null) return;
   const positions = new Map<NodeId, Point>(scene.nodes.map((node) => [node.id, node]));
-  const command = getCommandForStroke(
+  const command = getPartitionCommandForStroke(
     session.world,
     previewPartitionStroke(session.world, positions, points),
   );
   if (command === null) return;
-  selectTool(stores.tool, 'hand');
+  selectPointerTool(stores.tool, 'hand');
   controls.act(command);
 }
 
@@ -60,7 +60,7 @@ function finishStroke(
  * set.
  */
 function createOpenHandler(app: App, { openToolbar }: StageGestureContext) {
-  return (target: HitTarget, at: Point, fullMenu: boolean): void => {
+  return (target: StageHitTarget, at: Point, fullMenu: boolean): void => {
     openToolbar(null);
     closeActionMenu(app.stores.acts);
     switch (target.of) {
@@ -127,7 +127,7 @@ function createViewHandlers(
   };
 }
 
-export function createStagePointer(app: App, context: StageGestureContext): PointerStateMachine {
+export function createStagePointerStateMachine(app: App, context: StageGestureContext): PointerStateMachine {
   const open = createOpenHandler(app, context);
   return new PointerStateMachine({
     scene: context.scene,

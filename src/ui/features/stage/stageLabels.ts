@@ -4,8 +4,8 @@
  */
 import type { TFunction } from 'i18next';
 import type { Algorithm } from '../../../engine/protocol';
-import type { NodeMark, SceneViewOptions } from '../../../scene/types';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import type { NodeDrawingData, SceneViewOptions } from '../../../scene/types';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 
 type Values = { readonly [name: string]: string | number };
 
@@ -16,7 +16,7 @@ export function createAlgorithmTranslator(
 ): SceneViewOptions['words'] {
   const cache = new Map<string, string>();
   return (key: string, values?: Values) => {
-    const ns = getAlgorithmNamespace(algorithm());
+    const ns = getAlgorithmI18nNamespace(algorithm());
     if (values !== undefined) return t(key, { ns, ...values });
     const id = `${ns} ${key}`;
     let words = cache.get(id);
@@ -30,7 +30,7 @@ export function createAlgorithmTranslator(
 
 /** The data needed to describe a node, taken from either the world or a scene's node mark. */
 export type NodeSummary = Pick<
-  NodeMark,
+  NodeDrawingData,
   | 'id'
   | 'up'
   | 'wiped'
@@ -51,7 +51,7 @@ export type NodeSummary = Pick<
   readonly votes: { readonly have: number; readonly need: number; readonly word: string } | null;
 };
 
-export function nodeMarkToSummary(node: NodeMark): NodeSummary {
+export function nodeMarkToSummary(node: NodeDrawingData): NodeSummary {
   const { ring } = node;
   const votes =
     ring?.kind === 'voters' ? { have: ring.have, need: ring.need, word: ring.word } : null;

@@ -6,12 +6,12 @@ import type { NodeId } from '../../../engine/protocol';
 import type { Point } from '../../../scene/types';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
 import { getNodesToPartition, selectNode } from '../../state/stores/selectionStore';
-import { selectTool } from '../../state/stores/toolStore';
+import { selectPointerTool } from '../../state/stores/toolStore';
 import type { App } from '../../state/context/app';
 import type { RunStores } from '../../state/stores/stores';
-import { handleMoveKey } from '../../state/actions/keyboardMove';
+import { handleNodeMoveKey } from '../../state/actions/keyboardMove';
 import type { PointerStateMachine } from './pointerStateMachine';
-import { createStagePointer } from './stageGestures';
+import { createStagePointerStateMachine } from './stageGestures';
 import type { StageHandles } from './useStage';
 import { handleWheelZoom } from '../../state/actions/zoomGestures';
 
@@ -31,7 +31,7 @@ export function findNodeElement(target: EventTarget | null): Element | null {
 }
 
 /** Returns the ID of the node that contains `target`. */
-export function findNodeId(target: EventTarget | null): NodeId | null {
+export function findNodeIdOfEventTarget(target: EventTarget | null): NodeId | null {
   return findNodeElement(target)?.getAttribute('data-node') ?? null;
 }
 
@@ -46,7 +46,7 @@ function toScenePoint(event: MouseEvent, svg: SVGSVGElement): Point {
  * the toolbar.
  */
 function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
-  const node = findNodeId(event.target);
+  const node = findNodeIdOfEventTarget(event.target);
   if (node === null || event.ctrlKey || event.metaKey || event.altKey) return;
   const { key, shiftKey } = event;
   const step = ARROWS[key];
@@ -55,7 +55,7 @@ function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
     if (step === undefined && key !== 'Enter' && key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
-    handleMoveKey(app, node, key, shiftKey);
+    handleNodeMoveKey(app, node, key, shiftKey);
     return;
   }
   if (shiftKey) return;
@@ -123,7 +123,7 @@ function listenToPointers(
 
 /** Returns a function that removes the listeners. */
 export function addStageListeners(app: App, svg: SVGSVGElement, stage: StageHandles): () => void {
-  const pointer = createStagePointer(app, stage.gestures);
+  const pointer = createStagePointerStateMachine(app, stage.gestures);
   const stop = new AbortController();
   const { signal } = stop;
   listenToPointers(app.stores, svg, stage, pointer, signal);
@@ -132,7 +132,7 @@ export function addStageListeners(app: App, svg: SVGSVGElement, stage: StageHand
     'contextmenu',
     (event) => {
       event.preventDefault();
-      const node = findNodeId(event.target);
+      const node = findNodeIdOfEventTarget(event.target);
       // The context menu key reports no mouse button. A long press fires this event while the
       // pointer is still down.
       if (event.button !== 2 && !pointer.busy && node !== null) {
@@ -159,7 +159,7 @@ export function addStageListeners(app: App, svg: SVGSVGElement, stage: StageHand
     'keydown',
     (event) => {
       if (event.key !== 'Escape' || !pointer.abort()) return;
-      selectTool(app.stores.tool, 'hand');
+      selectPointerTool(app.stores.tool, 'hand');
       event.preventDefault();
       event.stopPropagation();
     },

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { FakeSvgElement } from '../../../render/testing/fakeSvg';
 import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
-import { GLIDE_MS, StageRenderer } from './stageRenderer';
+import { NODE_MOVE_ANIMATION_MS, StageRenderer } from './stageRenderer';
 
 async function createRenderer(reducedMotion: boolean) {
   const session = await createTestSession({
@@ -37,15 +37,15 @@ describe('StageRenderer', () => {
     session.seekUs(200_000);
     expect(renderer.paint(session, view, 1000)).toBe(true);
     expect(getPosition('n3')).toEqual(home);
-    renderer.paint(session, view, 1000 + GLIDE_MS / 2);
+    renderer.paint(session, view, 1000 + NODE_MOVE_ANIMATION_MS / 2);
     const half = getPosition('n3');
-    expect(renderer.paint(session, view, 1000 + GLIDE_MS)).toBe(false);
+    expect(renderer.paint(session, view, 1000 + NODE_MOVE_ANIMATION_MS)).toBe(false);
     const moved = getPosition('n3');
     expect(moved).not.toEqual(home);
     expect(half.x).toBeCloseTo((home.x + moved.x) / 2);
     session.seekUs(600_000);
     expect(renderer.paint(session, view, 3000)).toBe(true);
-    renderer.paint(session, view, 3000 + GLIDE_MS);
+    renderer.paint(session, view, 3000 + NODE_MOVE_ANIMATION_MS);
     expect(getPosition('n3')).toEqual(home);
   });
 

@@ -5,20 +5,20 @@
 import type { NodeId } from '../../../engine/protocol';
 import type { SvgElementFactory } from '../../../render/svgElements';
 import { SceneSvgPainter, createSvgElementFactory } from '../../../render/sceneSvgPainter';
-import { buildScene, createSceneCache, getTargetNodeLayout } from '../../../scene/buildScene';
+import { buildStageScene, createSceneCache, getTargetNodeLayout } from '../../../scene/buildScene';
 import { interpolateNodePositions } from '../../../scene/nodeLayout';
 import type { NodeLayout } from '../../../scene/nodeLayout';
-import type { NodeMark, Point, Scene, SceneViewOptions } from '../../../scene/types';
+import type { NodeDrawingData, Point, StageScene, SceneViewOptions } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 
 /** Wall-clock duration of the animation that moves nodes to new positions. */
-export const GLIDE_MS = 400;
+export const NODE_MOVE_ANIMATION_MS = 400;
 
 /**
  * The scene's view settings without the node movement animation (`glide`), which the renderer
  * manages itself.
  */
-export type StageRendererView = Omit<SceneViewOptions, 'glide'>;
+export type StageRendererOptions = Omit<SceneViewOptions, 'glide'>;
 
 function easeInOutCubic(fraction: number): number {
   return fraction < 0.5
@@ -38,7 +38,7 @@ export class StageRenderer {
   private readonly painter: SceneSvgPainter;
   private readonly memory = createSceneCache();
   /** The last painted scene, or null before the first frame. */
-  scene: Scene | null = null;
+  scene: StageScene | null = null;
   private plan: NodeLayout | null = null;
   private groups = '';
   private nodes = '';
@@ -46,7 +46,7 @@ export class StageRenderer {
 
   constructor(
     svg: SVGElement,
-    describe: (node: NodeMark) => string,
+    describe: (node: NodeDrawingData) => string,
     private readonly prefersReducedMotion: () => boolean,
     make: SvgElementFactory = createSvgElementFactory(svg.ownerDocument),
   ) {
@@ -54,10 +54,10 @@ export class StageRenderer {
   }
 
   /** Paints one frame. Returns true while nodes are still animating to new positions. */
-  paint(run: RunView, view: StageRendererView, wallMs: number): boolean {
+  paint(run: RunView, view: StageRendererOptions, wallMs: number): boolean {
     if (view.width <= 0 || view.height <= 0) return false;
     const glide = this.glideAt(run, { ...view, glide: null }, wallMs);
-    this.scene = buildScene(run, { ...view, glide }, this.memory);
+    this.scene = buildStageScene(run, { ...view, glide }, this.memory);
     this.painter.paint(this.scene);
     return this.glide !== null;
   }
@@ -84,7 +84,7 @@ export class StageRenderer {
       this.nodes = nodes;
     }
     if (this.glide === null) return null;
-    const fraction = (wallMs - this.glide.startMs) / GLIDE_MS;
+    const fraction = (wallMs - this.glide.startMs) / NODE_MOVE_ANIMATION_MS;
     if (fraction >= 1) {
       this.glide = null;
       return null;
@@ -95,7 +95,7 @@ export class StageRenderer {
   /** Returns the node positions at `wallMs`, including any movement animation in progress. */
   private getCurrentPositions(plan: NodeLayout, wallMs: number): ReadonlyMap<NodeId, Point> {
     if (this.glide === null) return plan.positions;
-    const progress = easeInOutCubic(Math.min(1, (wallMs - this.glide.startMs) / GLIDE_MS));
+    const progress = easeInOutCubic(Math.min(1, (wallMs - this.glide.startMs) / NODE_MOVE_ANIMATION_MS));
     return interpolateNodePositions(plan, { from: this.glide.from, progress });
   }
 }

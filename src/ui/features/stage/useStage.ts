@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
 import type { Algorithm, NodeId } from '../../../engine/protocol';
-import type { NodeMark, Point, Scene, SceneViewOptions } from '../../../scene/types';
+import type { NodeDrawingData, Point, StageScene, SceneViewOptions } from '../../../scene/types';
 import { closeActionMenu } from '../../state/stores/actionMenuStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
@@ -18,8 +18,8 @@ import { useThrowToBoundary } from '../../components/ErrorBoundary';
 import type { RunStores } from '../../state/stores/stores';
 import type { StageHandle } from '../../state/context/gestureState';
 import { StageRenderer } from './stageRenderer';
-import type { StageRendererView } from './stageRenderer';
-import type { StageGestureContext, OpenToolbar } from './stageGestures';
+import type { StageRendererOptions } from './stageRenderer';
+import type { StageGestureContext, OpenNodeToolbarState } from './stageGestures';
 import { getStageScale } from './stageScale';
 import { createAlgorithmTranslator, describeNode, nodeMarkToSummary } from './stageLabels';
 import { panNodeIntoView, clampZoomToStage } from '../../state/actions/zoomGestures';
@@ -33,8 +33,8 @@ const PUBLISH_INTERVAL_MS = 250;
 const STROKE_PUBLISH_INTERVAL_MS = 60;
 
 /** React's throttled snapshot of the stage. The scene can be up to 250 ms old. */
-export interface StageState {
-  readonly scene: Scene | null;
+export interface StageSnapshotState {
+  readonly scene: StageScene | null;
   /** The algorithm that produced `scene`. Briefly stale after the algorithm changes. */
   readonly algorithm: Algorithm | null;
   readonly width: number;
@@ -47,11 +47,11 @@ export interface StageHandles {
    * The store with the stage's latest scene. Read it with narrow selectors in small components, so
    * that playback rerenders as little as possible.
    */
-  readonly told: StoreApi<StageState>;
+  readonly sceneStore: StoreApi<StageSnapshotState>;
   /** Returns the last painted scene. */
-  readonly scene: () => Scene | null;
-  readonly toolbar: OpenToolbar | null;
-  readonly openToolbar: (open: OpenToolbar | null) => void;
+  readonly scene: () => StageScene | null;
+  readonly toolbar: OpenNodeToolbarState | null;
+  readonly openToolbar: (open: OpenNodeToolbarState | null) => void;
   /** Closes the toolbar and action menu before their anchor moves. */
   readonly closeOverlays: () => void;
   /** Sets the hovered node, whose label is then shown even in a large cluster. */
@@ -76,7 +76,7 @@ function getCurrentView(
   stores: RunStores,
   mutable: MutableStageState,
   words: SceneViewOptions['words'],
-): StageRendererView {
+): StageRendererOptions {
   const { messages, positions, zoom, named } = stores.view.getState();
   const { present, plainLabels } = pageStore.getState();
   const { node, partitionGroup, message, pointed } = stores.selection.getState();
@@ -108,7 +108,7 @@ function startPainting(
   renderer: StageRenderer,
   mutable: MutableStageState,
   words: SceneViewOptions['words'],
-  publish: (state: StageState) => void,
+  publish: (state: StageSnapshotState) => void,
   fail: (error: unknown) => void,
 ): () => void {
   const { session, frames, stores } = app;
@@ -123,7 +123,7 @@ function startPainting(
   const size = new ResizeObserver(measure);
   size.observe(svg);
   /** Returns true if the update was postponed and needs another frame. */
-  const publishThrottled = (scene: Scene, wallMs: number): boolean => {
+  const publishThrottled = (scene: StageScene, wallMs: number): boolean => {
     const rest = scene.stroke === null ? PUBLISH_INTERVAL_MS : STROKE_PUBLISH_INTERVAL_MS;
     if (wallMs - mutable.publishedMs < rest) return true;
     mutable.publishedMs = wallMs;
@@ -198,9 +198,9 @@ export function useStage(svg: RefObject<SVGSVGElement | null>): StageHandles {
     publishedMs: 0,
   }));
   const [sceneStore] = useState(() =>
-    createStore<StageState>(() => ({ scene: null, algorithm: null, width: 0, unit: 1 })),
+    createStore<StageSnapshotState>(() => ({ scene: null, algorithm: null, width: 0, unit: 1 })),
   );
-  const [toolbar, openToolbar] = useState<OpenToolbar | null>(null);
+  const [toolbar, openToolbar] = useState<OpenNodeToolbarState | null>(null);
   const [scene] = useState(() => () => renderer.current?.scene ?? null);
   const gestures = useMemo((): StageGestureContext => {
     const stroke = (points: readonly Point[] | null): void => {
@@ -214,7 +214,7 @@ export function useStage(svg: RefObject<SVGSVGElement | null>): StageHandles {
     const element = svg.current;
     if (element === null) return;
     const reducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)');
-    const describe = (node: NodeMark): string => describeNode(t, words, nodeMarkToSummary(node));
+    const describe = (node: NodeDrawingData): string => describeNode(t, words, nodeMarkToSummary(node));
     const instance = new StageRenderer(element, describe, () => reducedMotion.matches);
     renderer.current = instance;
     const { frames } = app;
@@ -244,7 +244,7 @@ export function useStage(svg: RefObject<SVGSVGElement | null>): StageHandles {
     app.frames.invalidate();
   });
   return {
-    told: sceneStore,
+    sceneStore,
     scene,
     toolbar,
     openToolbar,

@@ -12,7 +12,7 @@ import {
 } from '../../../render/timeline/timelineStyles';
 import { useApp } from '../../state/context/app';
 import { setMessageKindVisible } from '../../state/stores/timelineStore';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 
 const LANE_STYLES = ['leads', 'claims', 'stands', 'plain', 'down', 'paused'] as const;
 
@@ -75,7 +75,7 @@ function MessageKindRow({
   const { session, stores } = useApp();
   const shown = useStore(stores.timeline, (state) => !state.hidden.has(key));
   const word =
-    style.word === '' ? '' : t(style.word, { ns: getAlgorithmNamespace(session.algorithm) });
+    style.word === '' ? '' : t(style.word, { ns: getAlgorithmI18nNamespace(session.algorithm) });
   return (
     <label className="timeline__kind">
       <input

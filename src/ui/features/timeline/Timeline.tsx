@@ -9,18 +9,18 @@ import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
 import { getCssZoom } from '../../lib/cssZoom';
 import { getPageWidth } from '../../lib/pageWidth';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 import { timelineTexts } from '../../../i18n/en/timeline';
-import { TimelineDivider, clampTimelineHeight, getMaxTimelineHeight } from './TimelineDivider';
+import { TimelineResizeHandle, clampTimelineHeight, getMaxTimelineHeight } from './TimelineDivider';
 import { TimelineController } from './timelineController';
 import { TimelineStatusBar } from './TimelineStatusBar';
 import { TimelineToolbar } from './TimelineToolbar';
-import { TimelineList } from './TimelineList';
+import { TimelineEventList } from './TimelineList';
 import { TimelinePlot } from './TimelinePlot';
 import './timelineRangeBracket.css';
 import './timeline.css';
 
-addPageTexts(timelineTexts);
+registerUiTranslations(timelineTexts);
 
 /** On narrower pages the panel and the timeline cannot both be open. */
 const MIN_WIDTH_FOR_BOTH_PX = 640;
@@ -50,13 +50,13 @@ export function Timeline(): ReactNode {
       data-full={(maxHeight - height) * zoom < MIN_STAGE_HEIGHT_PX}
     >
       <h2 className="visually-hidden">{t('timeline.title')}</h2>
-      <TimelineDivider region={region} height={height} maxHeight={maxHeight} />
+      <TimelineResizeHandle region={region} height={height} maxHeight={maxHeight} />
       <TimelineToolbar driver={driver}>
         <TimelineStatusBar driver={driver} />
       </TimelineToolbar>
       <div className="timeline__body">
         <TimelinePlot driver={driver} />
-        {list && <TimelineList driver={driver} />}
+        {list && <TimelineEventList driver={driver} />}
       </div>
     </section>
   );

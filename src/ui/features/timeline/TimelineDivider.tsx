@@ -38,13 +38,13 @@ export function clampTimelineHeight(requested: number | null, maxHeight: number,
   return Math.round(Math.min(maxHeight, Math.max(MIN_TIMELINE_HEIGHT_PX, height)));
 }
 
-export interface TimelineDividerProps {
+export interface TimelineResizeHandleProps {
   readonly region: RefObject<HTMLElement | null>;
   readonly height: number;
   readonly maxHeight: number;
 }
 
-export function TimelineDivider({ region, height, maxHeight }: TimelineDividerProps): ReactNode {
+export function TimelineResizeHandle({ region, height, maxHeight }: TimelineResizeHandleProps): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const grab = useRef<{ readonly y: number; readonly height: number } | null>(null);

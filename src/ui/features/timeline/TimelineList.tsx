@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { formatTime } from '../../../i18n/format';
-import { selectTimelineEvent, getEventLane } from './timelineActions';
+import { selectTimelineEvent, getEventTimelineLane } from './timelineActions';
 import type { TimelineController } from './timelineController';
 import { describeTimelineEvent, useTimelineTextContext } from './timelineLabels';
 
@@ -42,7 +42,7 @@ function useVisibleEvents(
   }, [session, driver, fromUs, spanUs, hidden, tick]);
 }
 
-export function TimelineList({ driver }: { readonly driver: TimelineController }): ReactNode {
+export function TimelineEventList({ driver }: { readonly driver: TimelineController }): ReactNode {
   const { t, i18n } = useTranslation();
   const app = useApp();
   const { session } = app;
@@ -69,7 +69,7 @@ export function TimelineList({ driver }: { readonly driver: TimelineController }
                 className="timeline__event"
                 {...(event === chosen && { 'aria-current': 'true' as const })}
                 onClick={() =>
-                  selectTimelineEvent(app, driver, event, getEventLane(driver, event) ?? 0)
+                  selectTimelineEvent(app, driver, event, getEventTimelineLane(driver, event) ?? 0)
                 }
               >
                 <span className="mono">

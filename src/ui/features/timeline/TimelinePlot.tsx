@@ -7,17 +7,17 @@ import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { getCaptionAttemptLabelKey } from '../../../narration/attemptPhrase';
+import { getCaptionTermLabelKey } from '../../../narration/attemptPhrase';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { TimelineRangeBracket } from './TimelineRangeBracket';
 import { readThemeColors } from './themeColors';
 import type { TimelineController } from './timelineController';
 import { handleTimelineKeyDown } from './timelineKeys';
-import { TimelinePointer } from './timelinePointer';
+import { TimelinePointerInput } from './timelinePointer';
 import { formatZoomedAxisTick } from '../../../i18n/axis';
 import { describeEventWithTime, useTimelineTextContext } from './timelineLabels';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 
 interface PlotProps {
   readonly driver: TimelineController;
@@ -34,7 +34,7 @@ function useDriver(driver: TimelineController, bracket: HTMLElement | null) {
     let colors = readThemeColors();
     const cache = new Map<string, string>();
     const translate = (key: string): string => {
-      const ns = getAlgorithmNamespace(session.algorithm);
+      const ns = getAlgorithmI18nNamespace(session.algorithm);
       const id = `${ns} ${key}`;
       let words = cache.get(id);
       if (words === undefined) cache.set(id, (words = t(key, { ns })));
@@ -47,7 +47,7 @@ function useDriver(driver: TimelineController, bracket: HTMLElement | null) {
       words: {
         axis: (us, stepUs, lastUs) => formatZoomedAxisTick(us, stepUs, lastUs, i18n.language),
         attempt: (attempt) => {
-          const badge = getCaptionAttemptLabelKey(session);
+          const badge = getCaptionTermLabelKey(session);
           return badge === null ? '' : t('timeline.attempt', { word: translate(badge), attempt });
         },
       },
@@ -77,7 +77,7 @@ export function TimelinePlot({ driver }: PlotProps): ReactNode {
   const [leaderBar] = useState(() => document.querySelector<HTMLElement>('.strip'));
   const [bracket, setBracket] = useState<HTMLElement | null>(null);
   const canvas = useDriver(driver, bracket);
-  const [pointer] = useState(() => new TimelinePointer(app, driver));
+  const [pointer] = useState(() => new TimelinePointerInput(app, driver));
   const cursor = useStore(app.stores.timeline, (state) => state.cursor);
   useEffect(() => pointer.listen(plot.current), [pointer]);
   useEffect(() => {

@@ -12,14 +12,14 @@ import { Button } from '../../components/Button';
 import {
   selectTimelineEvent,
   selectTimelineMessage,
-  followMessage,
-  getEventLane,
+  playUntilMessageArrives,
+  getEventTimelineLane,
   clearTimelineSelection,
 } from './timelineActions';
 import type { TimelineController } from './timelineController';
 import type { TimelineTextContext } from './timelineLabels';
 import {
-  describeMessageFate,
+  describeMessageOutcome,
   formatMessageFields,
   getTimelineMessageLabel,
   describeEventWithTime,
@@ -74,7 +74,7 @@ function describeMessage(context: TimelineTextContext, sent: number): string {
     from,
     to,
   });
-  return [name, ...describeMessageFate(context, sent)].join(', ');
+  return [name, ...describeMessageOutcome(context, sent)].join(', ');
 }
 
 function StatusText({ children }: { readonly children: ReactNode }): ReactNode {
@@ -145,7 +145,7 @@ function SelectedMessageDetails({
   const app = useApp();
   const { sentBy, endedBy, name } = context.run.trace.sent(sent);
   const go = (event: number) => () => {
-    const lane = getEventLane(driver, event);
+    const lane = getEventTimelineLane(driver, event);
     selectTimelineEvent(app, driver, event, lane ?? 0);
     selectTimelineMessage(app, sent);
   };
@@ -170,7 +170,7 @@ function SelectedMessageDetails({
       <Button
         label={t('timeline.follow')}
         icon={Crosshair}
-        onPress={() => followMessage(app, sent)}
+        onPress={() => playUntilMessageArrives(app, sent)}
       >
         <span className="timeline__wide">{t('timeline.follow')}</span>
       </Button>

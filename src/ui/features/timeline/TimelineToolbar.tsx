@@ -7,7 +7,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { TimeWindowPreset } from '../../../scene/timeline/timeWindow';
-import { MIN_WINDOW_SPAN_US, MAX_WINDOW_SPAN_US } from '../../../scene/timeline/timeWindow';
+import { MIN_TIME_WINDOW_SPAN_US, MAX_TIME_WINDOW_SPAN_US } from '../../../scene/timeline/timeWindow';
 import { useApp } from '../../state/context/app';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/format';
@@ -90,7 +90,7 @@ function ZoomControls({ driver }: { readonly driver: TimelineController }): Reac
       <Button
         label={t('timeline.zoomOut')}
         icon={ZoomOut}
-        disabledReason={spanUs >= MAX_WINDOW_SPAN_US ? t('timeline.widest') : null}
+        disabledReason={spanUs >= MAX_TIME_WINDOW_SPAN_US ? t('timeline.widest') : null}
         onPress={() => driver.zoom(ZOOM_FACTOR, null)}
       />
       <span className="timeline__span" aria-hidden="true">
@@ -99,7 +99,7 @@ function ZoomControls({ driver }: { readonly driver: TimelineController }): Reac
       <Button
         label={t('timeline.zoomIn')}
         icon={ZoomIn}
-        disabledReason={spanUs <= MIN_WINDOW_SPAN_US ? t('timeline.nearest') : null}
+        disabledReason={spanUs <= MIN_TIME_WINDOW_SPAN_US ? t('timeline.nearest') : null}
         onPress={() => driver.zoom(1 / ZOOM_FACTOR, null)}
       />
     </span>

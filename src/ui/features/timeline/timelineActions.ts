@@ -41,7 +41,7 @@ export function clearTimelineSelection(app: App): boolean {
 }
 
 /** Plays from a message's send to its delivery or loss, and pauses there. */
-export function followMessage({ session, controls, stores }: App, sent: number): void {
+export function playUntilMessageArrives({ session, controls, stores }: App, sent: number): void {
   controls.seekEvent(session.trace.sent(sent).sentBy + 1);
   selectMessage(stores.selection, sent);
   controls.play();
@@ -49,7 +49,7 @@ export function followMessage({ session, controls, stores }: App, sent: number):
 }
 
 /** Returns the timeline lane of the node that an event involves, or null if it involves no node. */
-export function getEventLane(driver: TimelineController, event: number): number | null {
+export function getEventTimelineLane(driver: TimelineController, event: number): number | null {
   const { index } = driver;
   const { trace } = index.run;
   if (trace.kind(event) === 'command') return index.targetsOf(event)[0] ?? null;

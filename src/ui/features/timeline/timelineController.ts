@@ -17,14 +17,14 @@ import { NodeStatusHistory } from '../../../scene/timeline/nodeStatusHistory';
 import type { TimelineScene, TimelineView } from '../../../scene/timeline/types';
 import type { TimeWindowPreset, TimeWindow } from '../../../scene/timeline/timeWindow';
 import {
-  clampWindowSpan,
+  clampTimeWindowSpan,
   easePlayheadAnchor,
   panTimeWindow,
   getFlightSpanUs,
   getPresetTimeWindow,
   PLAYHEAD_ANCHOR_FRACTION,
   alignWindowToPlayhead,
-  getFractionOfWindow,
+  getFractionOfTimeWindow,
   scrollTimeIntoView,
   zoomTimeWindow,
 } from '../../../scene/timeline/timeWindow';
@@ -157,7 +157,7 @@ export class TimelineController {
    */
   zoom(factor: number, x: number | null): void {
     const { us } = this.app.session.playhead;
-    const share = getFractionOfWindow(this.window, us);
+    const share = getFractionOfTimeWindow(this.window, us);
     const middle = this.window.fromUs + this.window.spanUs / 2;
     const around = share >= 0 && share <= 1 ? us : middle;
     const at = x === null || this.picture === null ? around : xToTime(this.picture.plot, x);
@@ -173,9 +173,9 @@ export class TimelineController {
     const { fromUs, spanUs } = this.window;
     const toUs = fromUs + spanUs;
     if (part === 'whole') this.move({ fromUs: Math.max(0, fromUs + us), spanUs }, false);
-    else if (part === 'to') this.move({ fromUs, spanUs: clampWindowSpan(spanUs + us) }, false);
+    else if (part === 'to') this.move({ fromUs, spanUs: clampTimeWindowSpan(spanUs + us) }, false);
     else {
-      const span = Math.min(toUs, clampWindowSpan(spanUs - us));
+      const span = Math.min(toUs, clampTimeWindowSpan(spanUs - us));
       this.move({ fromUs: toUs - span, spanUs: span }, false);
     }
   }
@@ -197,7 +197,7 @@ export class TimelineController {
     // Auto-scrolling resumes from the playhead's current position, to avoid a jump.
     this.playheadFraction = Math.min(
       MAX_PLAYHEAD_FRACTION,
-      getFractionOfWindow(window, this.app.session.playhead.us),
+      getFractionOfTimeWindow(window, this.app.session.playhead.us),
     );
     this.stores.timeline.setState({ preset: null });
     this.app.frames.invalidate();
@@ -312,7 +312,7 @@ export class TimelineController {
     if (preset !== null && (this.wantsPreset || isRun)) {
       this.window = getPresetTimeWindow(preset, session, runSpanUs);
       this.followsPlayhead = true;
-      this.playheadFraction = Math.min(MAX_PLAYHEAD_FRACTION, getFractionOfWindow(this.window, us));
+      this.playheadFraction = Math.min(MAX_PLAYHEAD_FRACTION, getFractionOfTimeWindow(this.window, us));
       // Show the election even if the playhead is long past it.
       this.lastUs = us;
     }
@@ -332,7 +332,7 @@ export class TimelineController {
     const isElection = this.stores.timeline.getState().preset === 'election';
     const fitted = isElection ? getPresetTimeWindow('election', this.app.session, runSpanUs) : null;
     this.window =
-      fitted !== null && getFractionOfWindow(fitted, us) <= 1
+      fitted !== null && getFractionOfTimeWindow(fitted, us) <= 1
         ? scrollTimeIntoView(fitted, us)
         : scrolled;
   }
@@ -342,7 +342,7 @@ export class TimelineController {
     const { requestedTimelineWindow } = this.stores.time.getState();
     if (requestedTimelineWindow === null) return;
     this.move(
-      { ...requestedTimelineWindow, spanUs: clampWindowSpan(requestedTimelineWindow.spanUs) },
+      { ...requestedTimelineWindow, spanUs: clampTimeWindowSpan(requestedTimelineWindow.spanUs) },
       true,
     );
     this.lastUs = us;
@@ -350,7 +350,7 @@ export class TimelineController {
   }
 
   private scrollWithPlayhead(us: number, elapsedMs: number): void {
-    const share = getFractionOfWindow(this.window, us);
+    const share = getFractionOfTimeWindow(this.window, us);
     if (share < 0) this.window = scrollTimeIntoView(this.window, us);
     if (share <= PLAYHEAD_ANCHOR_FRACTION) return;
     if (this.stores.timeline.getState().preset === 'election') {

@@ -14,7 +14,7 @@ import {
   clearTimelineSelection,
 } from './timelineActions';
 import type { TimelineController } from './timelineController';
-import type { LaneEvent } from '../../state/stores/timelineStore';
+import type { TimelineLaneEvent } from '../../state/stores/timelineStore';
 
 /** The timeline's entries in the Shortcuts dialog. */
 export const TIMELINE_KEYS = [
@@ -41,23 +41,23 @@ const ZOOM_FACTOR = 1.6;
  * Before the first key press, the cursor is the event on the first lane that is nearest to the
  * playhead.
  */
-function getCursor(app: App, driver: TimelineController): LaneEvent | null {
+function getCursor(app: App, driver: TimelineController): TimelineLaneEvent | null {
   const { cursor } = app.stores.timeline.getState();
   if (cursor !== null) return cursor;
   const event = findNearestEventOnLane(driver, app.session.playhead.us, 0);
   return event === null ? null : { lane: 0, event };
 }
 
-function getNextCursor(app: App, driver: TimelineController, key: string): LaneEvent | null {
+function getNextCursor(app: App, driver: TimelineController, key: string): TimelineLaneEvent | null {
   const from = getCursor(app, driver);
   if (from === null || app.stores.timeline.getState().cursor === null) return from;
   const { trace, world } = app.session;
   const { lane, event } = from;
-  const along = (step: 1 | -1): LaneEvent => {
+  const along = (step: 1 | -1): TimelineLaneEvent => {
     const next = findAdjacentEventOnLane(driver, event, lane, step);
     return next === null ? from : { lane, event: next };
   };
-  const across = (step: 1 | -1): LaneEvent => {
+  const across = (step: 1 | -1): TimelineLaneEvent => {
     const other = lane + step;
     if (other < 0 || other >= world.ids.length) return from;
     const near = findNearestEventOnLane(driver, trace.timeUs(event), other);

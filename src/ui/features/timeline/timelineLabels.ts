@@ -4,13 +4,13 @@
  */
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
-import type { Phrase, Micros } from '../../../engine/protocol';
+import type { TranslatablePhrase, Micros } from '../../../engine/protocol';
 import { getKeyEvents } from '../../../narration/keyEventList';
 import type { RunView } from '../../../session/types';
 import type { MessageKindRegistry } from '../../../scene/timeline/messageKinds';
 import { useApp } from '../../state/context/app';
 import { formatTime, formatNumber } from '../../../i18n/format';
-import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
 import { usePhraseFormatter } from '../../lib/phrases';
 
 export interface TimelineTextContext {
@@ -19,7 +19,7 @@ export interface TimelineTextContext {
   readonly run: RunView;
   readonly kinds: MessageKindRegistry;
   /** Formats a narration phrase. */
-  readonly say: (phrase: Phrase) => string;
+  readonly say: (phrase: TranslatablePhrase) => string;
 }
 
 export function getTimelineMessageLabel({ kinds }: TimelineTextContext, sent: number): string {
@@ -43,7 +43,7 @@ export function describeTimelineEvent(context: TimelineTextContext, event: numbe
   if (timer !== null) {
     const wait = run.algorithm.presentation.waits[timer.name];
     const words =
-      wait === undefined ? timer.name : t(wait.word, { ns: getAlgorithmNamespace(run.algorithm) });
+      wait === undefined ? timer.name : t(wait.word, { ns: getAlgorithmI18nNamespace(run.algorithm) });
     return t('timeline.event.timer', { node: actor, timer: words });
   }
   if (command !== null) {
@@ -62,7 +62,7 @@ export function describeEventWithTime(context: TimelineTextContext, event: numbe
 }
 
 /** Describes when a message was sent and, if known, how it ended. */
-export function describeMessageFate(
+export function describeMessageOutcome(
   { t, language, run }: TimelineTextContext,
   sent: number,
 ): readonly string[] {

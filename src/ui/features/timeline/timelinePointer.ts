@@ -5,11 +5,11 @@
 import { MOUSE_HIT_TOLERANCE, TOUCH_HIT_TOLERANCE } from '../../../scene/timeline/timelineHitTest';
 import type { TimelineHit } from '../../../scene/timeline/timelineHitTest';
 import type { App } from '../../state/context/app';
-import { getLocalPoint } from '../../lib/cssZoom';
+import { getPointerPositionInElement } from '../../lib/cssZoom';
 import {
   selectTimelineEvent,
   selectTimelineMessage,
-  getEventLane,
+  getEventTimelineLane,
   clearTimelineSelection,
 } from './timelineActions';
 import type { TimelineController } from './timelineController';
@@ -24,7 +24,7 @@ interface ActivePointer {
   readonly fromY: number;
 }
 
-export class TimelinePointer {
+export class TimelinePointerInput {
   private readonly fingers = new Map<number, ActivePointer>();
   private dragged = false;
 
@@ -39,7 +39,7 @@ export class TimelinePointer {
    */
   listen(plot: HTMLElement | null): () => void {
     if (plot === null) return () => undefined;
-    const at = (event: MouseEvent) => getLocalPoint(plot, event);
+    const at = (event: MouseEvent) => getPointerPositionInElement(plot, event);
     const off = new AbortController();
     const { signal } = off;
     plot.addEventListener(
@@ -113,7 +113,7 @@ export class TimelinePointer {
     if (hit.on === 'message') return selectTimelineMessage(app, hit.sent);
     if (hit.on === 'event') return selectTimelineEvent(app, driver, hit.event, hit.lane);
     if (hit.event < app.session.trace.length) {
-      const lane = getEventLane(driver, hit.event);
+      const lane = getEventTimelineLane(driver, hit.event);
       if (lane !== null) selectTimelineEvent(app, driver, hit.event, lane);
     }
     app.controls.seekEvent(hit.until);

@@ -1,8 +1,8 @@
 /**
  * The web worker entry point. It runs each job sent by the worker pool and posts back the result.
  */
-import type { JobHandler } from '../../../lab/jobHandlers';
-import { LAB_JOB_HANDLERS } from '../../../lab/jobHandlers';
+import type { BatchJobHandler } from '../../../lab/jobHandlers';
+import { BATCH_JOB_HANDLERS } from '../../../lab/jobHandlers';
 
 export interface WorkerRequest {
   readonly kind: string;
@@ -12,7 +12,7 @@ export interface WorkerRequest {
 /** The job's result, or an error message. */
 export type WorkerResponse = { readonly answer: unknown } | { readonly failed: string };
 
-const JOBS: { readonly [kind: string]: JobHandler | undefined } = LAB_JOB_HANDLERS;
+const JOBS: { readonly [kind: string]: BatchJobHandler | undefined } = BATCH_JOB_HANDLERS;
 
 async function handleRequest({ kind, job }: WorkerRequest): Promise<WorkerResponse> {
   const perform = JOBS[kind];

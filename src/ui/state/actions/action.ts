@@ -18,7 +18,7 @@ export interface TranslatableText {
 /**
  * One option of an action. It runs a command, opens another menu or a dialog, or changes the view.
  */
-export type ActionChoice = {
+export type MenuActionChoice = {
   /** Unique within its action. */
   readonly id: string;
   /** The label, or null if this is the action's only choice. */
@@ -37,20 +37,20 @@ export type ViewCommand =
   | { readonly do: 'putBack'; readonly node: NodeId | null };
 
 /** Amounts typed in the command palette (`20 %`, `35 ms`), offered in addition to the defaults. */
-export interface TypedAmounts {
+export interface PaletteQueryAmounts {
   readonly percent: number | null;
   readonly ms: number | null;
 }
 
-export const NO_TYPED_AMOUNTS: TypedAmounts = { percent: null, ms: null };
+export const NO_PALETTE_QUERY_AMOUNTS: PaletteQueryAmounts = { percent: null, ms: null };
 
 /** The positions of nodes that the user has moved. */
-export type ManualPositions = ViewState['positions'];
+export type ManualNodePositions = ViewState['positions'];
 
 type TargetOfKind<K extends ActionTarget['of']> = Extract<ActionTarget, { of: K }>;
 
 /** An action on one kind of target: a node, a link, a message or the network. */
-export interface Action<K extends ActionTarget['of']> {
+export interface MenuAction<K extends ActionTarget['of']> {
   readonly id: string;
   readonly of: K;
   readonly labelKey: string;
@@ -60,16 +60,16 @@ export interface Action<K extends ActionTarget['of']> {
   choices(
     run: RunView,
     target: TargetOfKind<K>,
-    typed: TypedAmounts,
-    positions: ManualPositions,
-  ): readonly ActionChoice[];
+    typed: PaletteQueryAmounts,
+    positions: ManualNodePositions,
+  ): readonly MenuActionChoice[];
 }
 
 /** An action on any kind of target. */
-export type AnyAction = { [K in ActionTarget['of']]: Action<K> }[ActionTarget['of']];
+export type AnyMenuAction = { [K in ActionTarget['of']]: MenuAction<K> }[ActionTarget['of']];
 
 /** Returns the choice list of an action that has only one command. */
-export function createSingleChoice(deed: CommandAction): readonly ActionChoice[] {
+export function createSingleMenuChoice(deed: CommandAction): readonly MenuActionChoice[] {
   return [{ id: '', words: null, deed }];
 }
 
@@ -77,7 +77,7 @@ export function createSingleChoice(deed: CommandAction): readonly ActionChoice[]
  * Puts the typed amount before the defaults, without duplicates. Ignores an amount that is out of
  * range.
  */
-export function mergeTypedAmount(
+export function mergeQueryAmountWithDefaults(
   defaults: readonly number[],
   typed: number | null,
   [min, max]: readonly [number, number],

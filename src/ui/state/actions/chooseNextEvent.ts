@@ -3,13 +3,13 @@
  * happens next?" panel.
  */
 import type { PendingEvent, Micros } from '../../../engine/protocol';
-import type { ChosenEvent } from '../../../scenario/types';
+import type { HeldEventToRelease } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
-import { notify } from '../stores/noticeStore';
+import { showNotice } from '../stores/noticeStore';
 import type { App } from '../context/app';
 
 /** Converts a pending event to the fields that identify it in a `choose` command. */
-export function toChosenEvent({ trace }: Session, pending: PendingEvent): ChosenEvent {
+export function toChosenEvent({ trace }: Session, pending: PendingEvent): HeldEventToRelease {
   switch (pending.what) {
     case 'message': {
       const { name, sent } = pending.flight;
@@ -66,8 +66,8 @@ export function chooseNextEvent({ session, controls, stores }: App, pending: Pen
   controls.act({ do: 'choose', ...toChosenEvent(session, pending) }, () => {
     before = runToChosenEvent(session, pending);
   });
-  if (before === null) notify({ key: 'choosing.neverCame', values: {}, tone: 'info', way: null });
+  if (before === null) showNotice({ key: 'choosing.neverCame', values: {}, tone: 'info', way: null });
   else if (before > 0) {
-    notify({ key: 'choosing.wentFirst', values: { count: before }, tone: 'info', way: null });
+    showNotice({ key: 'choosing.wentFirst', values: { count: before }, tone: 'info', way: null });
   }
 }

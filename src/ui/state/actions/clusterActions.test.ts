@@ -8,7 +8,7 @@ import { loadScenarioDocument } from '../../../scenario/loadScenario';
 import { createTestSession } from '../../../scene/testing/fixtures';
 import type { Session } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
-import type { ActionChoice } from './action';
+import type { MenuActionChoice } from './action';
 import { CLUSTER_ACTIONS, getAvailableActions } from './clusterActions';
 import { buildPaletteActionEntries } from './paletteEntries';
 
@@ -31,7 +31,7 @@ function getTargets(session: Session): readonly ActionTarget[] {
   return [NODE, LINK, ALL, ...(flight ? [{ of: 'message', sent: flight.sent } as const] : [])];
 }
 
-const getAllChoices = (session: Session): readonly (ActionChoice & { act: string })[] =>
+const getAllChoices = (session: Session): readonly (MenuActionChoice & { act: string })[] =>
   getTargets(session).flatMap((subject) =>
     getAvailableActions(session, {}, subject, true, { percent: 33, ms: 7.5 }).flatMap(
       ({ act, choices }) => choices.map((choice) => ({ ...choice, act: act.id })),

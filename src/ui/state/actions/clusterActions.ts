@@ -8,9 +8,9 @@ import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
 import type { QuickAction } from '../player/quickActions';
 import { QUICK_ACTIONS } from '../player/quickActions';
-import type { Action, AnyAction, TypedAmounts, ActionChoice, ManualPositions } from './action';
-import { NO_TYPED_AMOUNTS, createSingleChoice } from './action';
-import { LINK_ACTIONS, NETWORK_ACTIONS } from './networkActions';
+import type { MenuAction, AnyMenuAction, PaletteQueryAmounts, MenuActionChoice, ManualNodePositions } from './action';
+import { NO_PALETTE_QUERY_AMOUNTS, createSingleMenuChoice } from './action';
+import { NETWORK_LINK_ACTIONS, NETWORK_ACTIONS } from './networkActions';
 import { MESSAGE_ACTIONS } from './messageActions';
 import { NODE_ACTIONS } from './nodeActions';
 
@@ -22,7 +22,7 @@ function getCommandTarget(
 }
 
 /** Adapts a one-click node action to the `MenuAction` interface. */
-function toAction(one: QuickAction): Action<'node'> {
+function toAction(one: QuickAction): MenuAction<'node'> {
   return {
     id: one.id,
     of: 'node',
@@ -31,17 +31,17 @@ function toAction(one: QuickAction): Action<'node'> {
     choices: (run, { node, role }) =>
       // A null node targets the leader.
       one.appliesTo(run, node)
-        ? createSingleChoice(one.createCommand(run, getCommandTarget(node, role)))
+        ? createSingleMenuChoice(one.createCommand(run, getCommandTarget(node, role)))
         : [],
   };
 }
 
 const QUICK_NODE_ACTIONS = QUICK_ACTIONS.map(toAction);
 
-export const CLUSTER_ACTIONS: readonly AnyAction[] = [
+export const CLUSTER_ACTIONS: readonly AnyMenuAction[] = [
   ...QUICK_NODE_ACTIONS,
   ...NODE_ACTIONS,
-  ...LINK_ACTIONS,
+  ...NETWORK_LINK_ACTIONS,
   ...MESSAGE_ACTIONS,
   ...NETWORK_ACTIONS,
 ];
@@ -49,14 +49,14 @@ export const CLUSTER_ACTIONS: readonly AnyAction[] = [
 const TOOLBAR_ACTION_IDS: ReadonlySet<string> = new Set(QUICK_NODE_ACTIONS.map(({ id }) => id));
 
 /** Only quick actions have an icon. Returns null for all others. */
-export function getActionIcon({ id }: AnyAction): LucideIcon | null {
+export function getActionIcon({ id }: AnyMenuAction): LucideIcon | null {
   return QUICK_ACTIONS.find((one) => one.id === id)?.icon ?? null;
 }
 
 /** An action with the choices that currently apply. */
 export interface AvailableAction {
-  readonly act: AnyAction;
-  readonly choices: readonly ActionChoice[];
+  readonly act: AnyMenuAction;
+  readonly choices: readonly MenuActionChoice[];
 }
 
 /**
@@ -65,10 +65,10 @@ export interface AvailableAction {
  */
 export function getAvailableActions(
   run: RunView,
-  positions: ManualPositions,
+  positions: ManualNodePositions,
   subject: ActionTarget,
   includeToolbar: boolean,
-  typed: TypedAmounts = NO_TYPED_AMOUNTS,
+  typed: PaletteQueryAmounts = NO_PALETTE_QUERY_AMOUNTS,
 ): readonly AvailableAction[] {
   if (subject.of === 'node' && !run.world.ids.includes(subject.node)) return [];
   return CLUSTER_ACTIONS.filter(

@@ -24,7 +24,7 @@ const ARROW_DIRECTIONS: { readonly [key: string]: readonly [number, number] } = 
 };
 
 /** Focuses the node's button. The move lasts as long as the button has focus. */
-export function startKeyboardMove(app: App, node: NodeId): void {
+export function startKeyboardNodeMove(app: App, node: NodeId): void {
   const { stores, gestures } = app;
   const button = gestures.port?.nodeElement(node) ?? null;
   if (button === null) return;
@@ -32,15 +32,15 @@ export function startKeyboardMove(app: App, node: NodeId): void {
   gestures.movedTo = null;
   setMovingNode(stores.tool, node);
   button.focus();
-  button.addEventListener('focusout', () => endKeyboardMove(app, true), { once: true });
+  button.addEventListener('focusout', () => endKeyboardNodeMove(app, true), { once: true });
 }
 
 /** Returns true if the key was handled as part of the current move. */
-export function handleMoveKey(app: App, node: NodeId, key: string, shift: boolean): boolean {
+export function handleNodeMoveKey(app: App, node: NodeId, key: string, shift: boolean): boolean {
   if (app.stores.tool.getState().moving !== node) return false;
   const direction = ARROW_DIRECTIONS[key];
   if (direction !== undefined) nudge(app, node, direction, shift ? LONG_STEP_PX : STEP_PX);
-  else if (key === 'Enter' || key === 'Escape') endKeyboardMove(app, key === 'Enter');
+  else if (key === 'Enter' || key === 'Escape') endKeyboardNodeMove(app, key === 'Enter');
   else return false;
   return true;
 }
@@ -61,7 +61,7 @@ function nudge(
 }
 
 /** Keeps the new position if `shouldCommit` is set, and restores the old one otherwise. */
-export function endKeyboardMove({ controls, stores, gestures }: App, shouldCommit: boolean): void {
+export function endKeyboardNodeMove({ controls, stores, gestures }: App, shouldCommit: boolean): void {
   const previous = gestures.positionsBeforeMove;
   gestures.positionsBeforeMove = null;
   setMovingNode(stores.tool, null);

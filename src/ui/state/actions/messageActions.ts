@@ -2,13 +2,13 @@
 import type { InFlightMessage } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { MessageSelector } from '../../../scenario/types';
-import type { Action, ActionChoice } from './action';
-import { mergeTypedAmount, createSingleChoice } from './action';
+import type { MenuAction, MenuActionChoice } from './action';
+import { mergeQueryAmountWithDefaults, createSingleMenuChoice } from './action';
 
 const MAX_MS = 14_400_000;
 
 /** Returns undefined once the message has been delivered or dropped. */
-export function findFlight(run: RunView, sent: number): InFlightMessage | undefined {
+export function findInFlightMessage(run: RunView, sent: number): InFlightMessage | undefined {
   return run.flights().find((flight) => flight.sent === sent);
 }
 
@@ -22,20 +22,20 @@ function identifyMessage(run: RunView, { name: message, sent }: InFlightMessage)
 
 /** Returns null if the message has ended or is already waiting in an inbox. */
 const findFlightInTransit = (run: RunView, sent: number): InFlightMessage | null => {
-  const flight = findFlight(run, sent);
+  const flight = findInFlightMessage(run, sent);
   return flight === undefined || flight.waiting ? null : flight;
 };
 
-export const MESSAGE_ACTIONS: readonly Action<'message'>[] = [
+export const MESSAGE_ACTIONS: readonly MenuAction<'message'>[] = [
   {
     id: 'drop',
     of: 'message',
     labelKey: 'act.drop',
     choices: (run, { sent }) => {
-      const flight = findFlight(run, sent);
+      const flight = findInFlightMessage(run, sent);
       return flight === undefined
         ? []
-        : createSingleChoice({ do: 'drop', ...identifyMessage(run, flight) });
+        : createSingleMenuChoice({ do: 'drop', ...identifyMessage(run, flight) });
     },
   },
   {
@@ -46,7 +46,7 @@ export const MESSAGE_ACTIONS: readonly Action<'message'>[] = [
       const flight = findFlightInTransit(run, sent);
       return flight === null
         ? []
-        : createSingleChoice({ do: 'duplicate', ...identifyMessage(run, flight) });
+        : createSingleMenuChoice({ do: 'duplicate', ...identifyMessage(run, flight) });
     },
   },
   {
@@ -57,7 +57,7 @@ export const MESSAGE_ACTIONS: readonly Action<'message'>[] = [
       const flight = findFlightInTransit(run, sent);
       return flight === null
         ? []
-        : createSingleChoice({ do: 'deliver', ...identifyMessage(run, flight) });
+        : createSingleMenuChoice({ do: 'deliver', ...identifyMessage(run, flight) });
     },
   },
   {
@@ -67,7 +67,7 @@ export const MESSAGE_ACTIONS: readonly Action<'message'>[] = [
     choices: (run, { sent }, { ms }) => {
       const flight = findFlightInTransit(run, sent);
       if (flight === null) return [];
-      return mergeTypedAmount([10, 50, 200], ms, [0.001, MAX_MS]).map((byMs): ActionChoice => ({
+      return mergeQueryAmountWithDefaults([10, 50, 200], ms, [0.001, MAX_MS]).map((byMs): MenuActionChoice => ({
         id: String(byMs),
         words: { key: 'act.delayOne.by', values: { ms: byMs } },
         deed: { do: 'delay', ...identifyMessage(run, flight), byMs },

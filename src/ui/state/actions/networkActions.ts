@@ -6,13 +6,13 @@ import {
   doesBlockApplyToLink,
   getCurrentNetworkRules,
 } from '../../../scene/networkRules';
-import type { CommandAction, LinkRules } from '../../../scenario/types';
+import type { CommandAction, NetworkLinkSettings } from '../../../scenario/types';
 import { getCurrentParams } from '../../../session/currentParams';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
 import { canHealNetwork } from '../player/quickActions';
-import type { Action, TypedAmounts, ActionChoice } from './action';
-import { mergeTypedAmount, createSingleChoice } from './action';
+import type { MenuAction, PaletteQueryAmounts, MenuActionChoice } from './action';
+import { mergeQueryAmountWithDefaults, createSingleMenuChoice } from './action';
 
 type LinkTarget = Extract<ActionTarget, { of: 'link' }>;
 /** Settings apply to one link or to all links. */
@@ -29,7 +29,7 @@ const getEndpoints = (
 ): { readonly from: NodeId; readonly to: NodeId } =>
   direction === 'back' ? { from: to, to: from } : { from, to };
 
-function createCutOrJoinAction(what: 'cut' | 'join'): Action<'link'> {
+function createCutOrJoinAction(what: 'cut' | 'join'): MenuAction<'link'> {
   return {
     id: what,
     of: 'link',
@@ -39,7 +39,7 @@ function createCutOrJoinAction(what: 'cut' | 'join'): Action<'link'> {
       const there = open(link.from, link.to) === (what === 'cut');
       const back = open(link.to, link.from) === (what === 'cut');
       const fits = { both: there || back, there, back };
-      return DIRECTIONS.filter((direction) => fits[direction]).map((direction): ActionChoice => {
+      return DIRECTIONS.filter((direction) => fits[direction]).map((direction): MenuActionChoice => {
         const { from, to } = getEndpoints(link, direction);
         return {
           id: direction,
@@ -74,7 +74,7 @@ function getDirectedLinks(
   ];
 }
 
-function createBlockAction<K extends 'link' | 'network'>(of: K): Action<K> {
+function createBlockAction<K extends 'link' | 'network'>(of: K): MenuAction<K> {
   return {
     id: of === 'link' ? 'block' : 'blockAll',
     of,
@@ -87,7 +87,7 @@ function createBlockAction<K extends 'link' | 'network'>(of: K): Action<K> {
         .filter(
           (type) => !pairs.every(([a, b]) => getBlockedMessageTypes(now, a, b).includes(type)),
         )
-        .map((type): ActionChoice => ({
+        .map((type): MenuActionChoice => ({
           id: type,
           words: { key: 'act.type', values: { type } },
           deed: { do: 'block', types: [type], ...(both !== null && { from: both, to: both }) },
@@ -100,7 +100,7 @@ function createBlockAction<K extends 'link' | 'network'>(of: K): Action<K> {
  * Creates the action that unblocks a message type. A block can only be removed as a whole, so a
  * link's menu lists every block that affects the link, even if it also covers other links.
  */
-function createUnblockAction<K extends 'link' | 'network'>(of: K): Action<K> {
+function createUnblockAction<K extends 'link' | 'network'>(of: K): MenuAction<K> {
   return {
     id: of === 'link' ? 'unblock' : 'unblockAll',
     of,
@@ -110,7 +110,7 @@ function createUnblockAction<K extends 'link' | 'network'>(of: K): Action<K> {
       return getCurrentNetworkRules(run)
         .blocked.filter((one) => pairs.some(([a, b]) => doesBlockApplyToLink(one, a, b)))
         .flatMap(({ types, from, to }, index) =>
-          types.map((type): ActionChoice => {
+          types.map((type): MenuActionChoice => {
             const names = (ids: readonly NodeId[] | null): string => ids?.join(', ') ?? '*';
             const everywhere = from === null && to === null;
             const key = everywhere ? 'act.type' : 'act.unblock.some';
@@ -132,7 +132,7 @@ function createUnblockAction<K extends 'link' | 'network'>(of: K): Action<K> {
 
 export function createLinkSettingsCommand(
   subject: LinkSettingsTarget,
-  rules: LinkRules,
+  rules: NetworkLinkSettings,
 ): CommandAction {
   if (subject.of === 'network') return { do: 'set', network: rules };
   return { do: 'set', link: { from: subject.from, to: subject.to, ...rules } };
@@ -141,17 +141,17 @@ export function createLinkSettingsCommand(
 interface LinkSetting {
   readonly id: 'loss' | 'duplicate' | 'delay' | 'order';
   readonly getOptions: (
-    now: LinkRules,
-    typed: TypedAmounts,
-  ) => readonly (Omit<ActionChoice, 'deed'> & {
-    readonly rules: LinkRules;
+    now: NetworkLinkSettings,
+    typed: PaletteQueryAmounts,
+  ) => readonly (Omit<MenuActionChoice, 'deed'> & {
+    readonly rules: NetworkLinkSettings;
   })[];
 }
 
 const createRateSetting = (id: 'loss' | 'duplicate', defaults: readonly number[]): LinkSetting => ({
   id,
   getOptions: (now, { percent }) =>
-    mergeTypedAmount(defaults, percent, [0, 100])
+    mergeQueryAmountWithDefaults(defaults, percent, [0, 100])
       .filter((value) => value / 100 !== now[id])
       .map((value) => ({
         id: String(value),
@@ -165,7 +165,7 @@ const LINK_SETTINGS: readonly LinkSetting[] = [
   {
     id: 'delay',
     getOptions: (_now, { ms }) => [
-      ...mergeTypedAmount([1, 50, 200], ms, [0.001, MAX_MS]).map((value) => ({
+      ...mergeQueryAmountWithDefaults([1, 50, 200], ms, [0.001, MAX_MS]).map((value) => ({
         id: String(value),
         words: { key: 'act.delay.fixed', values: { ms: value } },
         rules: { delayMs: value },
@@ -196,7 +196,7 @@ const LINK_SETTINGS: readonly LinkSetting[] = [
   },
 ];
 
-function createSettingAction<K extends 'link' | 'network'>(setting: LinkSetting, of: K): Action<K> {
+function createSettingAction<K extends 'link' | 'network'>(setting: LinkSetting, of: K): MenuAction<K> {
   return {
     id: of === 'link' ? setting.id : `${setting.id}All`,
     of,
@@ -209,7 +209,7 @@ function createSettingAction<K extends 'link' | 'network'>(setting: LinkSetting,
           : getCurrentNetworkRules(run).links.size === 0
             ? getEffectiveLinkRules(run, a, b)
             : {};
-      return setting.getOptions(now, typed).map(({ rules, ...choice }): ActionChoice => ({
+      return setting.getOptions(now, typed).map(({ rules, ...choice }): MenuActionChoice => ({
         ...choice,
         deed: createLinkSettingsCommand(subject, rules),
       }));
@@ -217,7 +217,7 @@ function createSettingAction<K extends 'link' | 'network'>(setting: LinkSetting,
   };
 }
 
-function createSettingsDialogAction<K extends 'link' | 'network'>(of: K): Action<K> {
+function createSettingsDialogAction<K extends 'link' | 'network'>(of: K): MenuAction<K> {
   return {
     id: of === 'link' ? 'rules' : 'rulesAll',
     of,
@@ -235,7 +235,7 @@ function scaleParam(value: Json, by: number): Json {
 }
 
 /** Offers to halve or double each time parameter that can change during a run. */
-const params: Action<'network'> = {
+const params: MenuAction<'network'> = {
   id: 'params',
   of: 'network',
   labelKey: 'act.params',
@@ -244,7 +244,7 @@ const params: Action<'network'> = {
     return run.algorithm.params
       .filter(({ live, unit }) => live === true && unit === 'ms')
       .flatMap((spec) =>
-        [0.5, 2].map((by): ActionChoice => {
+        [0.5, 2].map((by): MenuActionChoice => {
           const value = scaleParam(now[spec.name] ?? spec.default, by);
           return {
             id: `${spec.name} ${by}`,
@@ -262,15 +262,15 @@ const params: Action<'network'> = {
   },
 };
 
-const heal: Action<'network'> = {
+const heal: MenuAction<'network'> = {
   id: 'heal',
   of: 'network',
   labelKey: 'do.heal',
   byKeys: ['heal'],
-  choices: (run) => (canHealNetwork(run) ? createSingleChoice({ do: 'heal' }) : []),
+  choices: (run) => (canHealNetwork(run) ? createSingleMenuChoice({ do: 'heal' }) : []),
 };
 
-export const LINK_ACTIONS: readonly Action<'link'>[] = [
+export const NETWORK_LINK_ACTIONS: readonly MenuAction<'link'>[] = [
   createCutOrJoinAction('cut'),
   createCutOrJoinAction('join'),
   ...LINK_SETTINGS.map((setting) => createSettingAction(setting, 'link')),
@@ -279,23 +279,23 @@ export const LINK_ACTIONS: readonly Action<'link'>[] = [
   createSettingsDialogAction('link'),
 ];
 
-const hold: Action<'network'> = {
+const hold: MenuAction<'network'> = {
   id: 'hold',
   of: 'network',
   labelKey: 'act.hold',
   byKeys: ['hold'],
-  choices: ({ world }) => (world.holding.length === 3 ? [] : createSingleChoice({ do: 'hold' })),
+  choices: ({ world }) => (world.holding.length === 3 ? [] : createSingleMenuChoice({ do: 'hold' })),
 };
 
-const unhold: Action<'network'> = {
+const unhold: MenuAction<'network'> = {
   id: 'unhold',
   of: 'network',
   labelKey: 'act.unhold',
-  choices: ({ world }) => (world.holding.length > 0 ? createSingleChoice({ do: 'unhold' }) : []),
+  choices: ({ world }) => (world.holding.length > 0 ? createSingleMenuChoice({ do: 'unhold' }) : []),
 };
 
 /** Resets every node that the user has moved. */
-const resetAllPositions: Action<'network'> = {
+const resetAllPositions: MenuAction<'network'> = {
   id: 'putBackAll',
   of: 'network',
   labelKey: 'act.putBackAll',
@@ -306,14 +306,14 @@ const resetAllPositions: Action<'network'> = {
 };
 
 /** Opens the Export dialog. */
-const exportImage: Action<'network'> = {
+const exportImage: MenuAction<'network'> = {
   id: 'takeAlong',
   of: 'network',
   labelKey: 'act.takeAlong',
   choices: () => [{ id: '', words: null, sheet: 'export' }],
 };
 
-export const NETWORK_ACTIONS: readonly Action<'network'>[] = [
+export const NETWORK_ACTIONS: readonly MenuAction<'network'>[] = [
   heal,
   hold,
   unhold,

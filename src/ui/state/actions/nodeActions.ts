@@ -1,13 +1,13 @@
 /** Node actions other than the quick actions in the node toolbar. */
 import type { NodeView } from '../../../engine/protocol';
-import { usesConnections, readsWallClock } from '../../../scenario/algorithmTraits';
+import { usesNetworkConnections, readsWallClock } from '../../../scenario/algorithmTraits';
 import type { CommandAction } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
 import { acceptsClientRequests } from '../player/quickActions';
-import { getOwn } from '../../../lib/getOwn';
-import type { Action, TypedAmounts, ActionChoice } from './action';
-import { mergeTypedAmount, NO_TYPED_AMOUNTS, createSingleChoice } from './action';
+import { getOwnProperty } from '../../../lib/getOwn';
+import type { MenuAction, PaletteQueryAmounts, MenuActionChoice } from './action';
+import { mergeQueryAmountWithDefaults, NO_PALETTE_QUERY_AMOUNTS, createSingleMenuChoice } from './action';
 
 type NodeTarget = Extract<ActionTarget, { of: 'node' }>;
 
@@ -20,7 +20,7 @@ const MAX_MS = 14_400_000;
 const getCommandTarget = ({ node, role }: NodeTarget): string => role ?? node;
 const getNodeView = (run: RunView, { node }: NodeTarget): NodeView => run.world.node(node);
 
-const pauseThen: Action<'node'> = {
+const pauseThen: MenuAction<'node'> = {
   id: 'pauseThen',
   of: 'node',
   labelKey: 'act.pauseThen',
@@ -28,12 +28,12 @@ const pauseThen: Action<'node'> = {
     const { up, paused } = getNodeView(run, subject);
     if (!up || paused) return [];
     const node = getCommandTarget(subject);
-    const orders = (['timers', 'messages'] as const).map((first): ActionChoice => ({
+    const orders = (['timers', 'messages'] as const).map((first): MenuActionChoice => ({
       id: first,
       words: { key: `act.pauseThen.${first}` },
       deed: { do: 'pause', node, resumeFirst: first },
     }));
-    const spans = mergeTypedAmount([500], typed.ms, [0.001, MAX_MS]).map((forMs): ActionChoice => ({
+    const spans = mergeQueryAmountWithDefaults([500], typed.ms, [0.001, MAX_MS]).map((forMs): MenuActionChoice => ({
       id: `for${forMs}`,
       words: { key: 'act.pauseThen.for', values: { ms: forMs } },
       deed: { do: 'pause', node, forMs },
@@ -45,37 +45,37 @@ const pauseThen: Action<'node'> = {
 /**
  * Offered only if the algorithm uses connections. Otherwise a power loss is the same as a crash.
  */
-const powerLoss: Action<'node'> = {
+const powerLoss: MenuAction<'node'> = {
   id: 'power',
   of: 'node',
   labelKey: 'act.power',
   choices: (run, subject) =>
-    getNodeView(run, subject).up && usesConnections(run.algorithm)
-      ? createSingleChoice({ do: 'crash', node: getCommandTarget(subject), how: 'power' })
+    getNodeView(run, subject).up && usesNetworkConnections(run.algorithm)
+      ? createSingleMenuChoice({ do: 'crash', node: getCommandTarget(subject), how: 'power' })
       : [],
 };
 
-const wipe: Action<'node'> = {
+const wipe: MenuAction<'node'> = {
   id: 'wipe',
   of: 'node',
   labelKey: 'act.wipe',
-  choices: (_run, subject) => createSingleChoice({ do: 'wipe', node: getCommandTarget(subject) }),
+  choices: (_run, subject) => createSingleMenuChoice({ do: 'wipe', node: getCommandTarget(subject) }),
 };
 
 /** Slows down, stalls or repairs the node's disk. */
-const disk: Action<'node'> = {
+const disk: MenuAction<'node'> = {
   id: 'disk',
   of: 'node',
   labelKey: 'act.disk',
   choices: (run, subject, { ms }) => {
     const node = getCommandTarget(subject);
     const { diskStuck } = getNodeView(run, subject);
-    const slow = mergeTypedAmount([200], ms, [0.001, MAX_MS]).map((writeMs): ActionChoice => ({
+    const slow = mergeQueryAmountWithDefaults([200], ms, [0.001, MAX_MS]).map((writeMs): MenuActionChoice => ({
       id: `slow ${writeMs}`,
       words: { key: 'act.disk.slow', values: { ms: writeMs } },
       deed: { do: 'set', disk: { node, writeMs } },
     }));
-    const stuck: ActionChoice = {
+    const stuck: MenuActionChoice = {
       id: diskStuck ? 'works' : 'stuck',
       words: { key: diskStuck ? 'act.disk.works' : 'act.disk.stuck' },
       deed: { do: 'set', disk: { node, stuck: !diskStuck } },
@@ -88,13 +88,13 @@ function getClockDriftChoices(
   run: RunView,
   subject: NodeTarget,
   percent: number | null,
-): readonly ActionChoice[] {
+): readonly MenuActionChoice[] {
   const now = getNodeView(run, subject).clock?.ppm ?? 0;
-  const both = mergeTypedAmount([50, 10, 1], percent, [0.0001, MAX_DRIFT_PERCENT]);
+  const both = mergeQueryAmountWithDefaults([50, 10, 1], percent, [0.0001, MAX_DRIFT_PERCENT]);
   const all = [...both, 0, ...[...both].reverse().map((value) => -value)];
   return all
     .filter((value) => Math.round(value * PPM_PER_PERCENT) !== now)
-    .map((value): ActionChoice => {
+    .map((value): MenuActionChoice => {
       const direction = value === 0 ? 'right' : value > 0 ? 'fast' : 'slow';
       return {
         id: `rate ${value}`,
@@ -113,10 +113,10 @@ function getClockJumpChoices(
   run: RunView,
   subject: NodeTarget,
   ms: number | null,
-): readonly ActionChoice[] {
+): readonly MenuActionChoice[] {
   const idle = readsWallClock(run.algorithm, run.params) ? '' : '.idle';
-  const spans = mergeTypedAmount([50, 1000], ms, [0.001, MAX_MS]);
-  return [...spans, ...spans.map((value) => -value)].map((jumpMs): ActionChoice => ({
+  const spans = mergeQueryAmountWithDefaults([50, 1000], ms, [0.001, MAX_MS]);
+  return [...spans, ...spans.map((value) => -value)].map((jumpMs): MenuActionChoice => ({
     id: `jump ${jumpMs}`,
     words: {
       key: `act.clockJump.${jumpMs > 0 ? 'ahead' : 'back'}${idle}`,
@@ -126,7 +126,7 @@ function getClockJumpChoices(
   }));
 }
 
-const clock: Action<'node'> = {
+const clock: MenuAction<'node'> = {
   id: 'clock',
   of: 'node',
   labelKey: 'act.clock',
@@ -136,14 +136,14 @@ const clock: Action<'node'> = {
   ],
 };
 
-const fireTimer: Action<'node'> = {
+const fireTimer: MenuAction<'node'> = {
   id: 'fireTimer',
   of: 'node',
   labelKey: 'act.fireTimer',
   choices: (run, subject) => {
     const { up, paused, timers } = getNodeView(run, subject);
     if (!up || paused) return [];
-    return (timers ?? []).map(({ name, key, dueUs }): ActionChoice => {
+    return (timers ?? []).map(({ name, key, dueUs }): MenuActionChoice => {
       const word = run.algorithm.presentation.waits[name]?.word;
       const inMs = Math.max(0, Math.round((dueUs - run.playhead.us) / 100) / 10);
       return {
@@ -163,7 +163,7 @@ const fireTimer: Action<'node'> = {
   },
 };
 
-const request: Action<'node'> = {
+const request: MenuAction<'node'> = {
   id: 'requestOf',
   of: 'node',
   labelKey: 'act.requestOf',
@@ -187,7 +187,7 @@ const request: Action<'node'> = {
 };
 
 /** A one-way partition, which drops either all incoming or all outgoing messages. */
-const cutOneWay: Action<'node'> = {
+const cutOneWay: MenuAction<'node'> = {
   id: 'cutOneWay',
   of: 'node',
   labelKey: 'act.cutOneWay',
@@ -195,7 +195,7 @@ const cutOneWay: Action<'node'> = {
     const others = world.ids.filter((id) => id !== node);
     const into = others.filter((id) => world.linked(id, node));
     const out = others.filter((id) => world.linked(node, id));
-    const choices: ActionChoice[] = [];
+    const choices: MenuActionChoice[] = [];
     if (into.length > 0) {
       choices.push({
         id: 'deaf',
@@ -215,7 +215,7 @@ const cutOneWay: Action<'node'> = {
 };
 
 /** Algorithm-specific actions, such as transfer, resign or release. */
-const askNode: Action<'node'> = {
+const askNode: MenuAction<'node'> = {
   id: 'ask',
   of: 'node',
   labelKey: 'act.ask',
@@ -238,7 +238,7 @@ const askNode: Action<'node'> = {
 };
 
 /** Asks the leader to add or remove this node, or to make it a voter. */
-const membership: Action<'node'> = {
+const membership: MenuAction<'node'> = {
   id: 'membership',
   of: 'node',
   labelKey: 'act.membership',
@@ -250,7 +250,7 @@ const membership: Action<'node'> = {
       ),
 };
 
-function createNodeActionChoice(action: string, deed: CommandAction): ActionChoice {
+function createNodeActionChoice(action: string, deed: CommandAction): MenuActionChoice {
   return {
     id: action,
     words: { key: 'act.ask.one', values: { action: `@action.${action}` } },
@@ -258,7 +258,7 @@ function createNodeActionChoice(action: string, deed: CommandAction): ActionChoi
   };
 }
 
-const linkTo: Action<'node'> = {
+const linkTo: MenuAction<'node'> = {
   id: 'linkTo',
   of: 'node',
   labelKey: 'act.linkTo',
@@ -268,7 +268,7 @@ const linkTo: Action<'node'> = {
       ? []
       : world.ids
           .filter((id) => id !== node)
-          .map((other): ActionChoice => ({
+          .map((other): MenuActionChoice => ({
             id: other,
             words: { key: 'act.linkTo.node', values: { node: other } },
             opens: { of: 'link', from: node, to: other },
@@ -276,25 +276,25 @@ const linkTo: Action<'node'> = {
 };
 
 /** Holds this node's events until the user chooses them. */
-const holdHere: Action<'node'> = {
+const holdHere: MenuAction<'node'> = {
   id: 'holdHere',
   of: 'node',
   labelKey: 'act.holdHere',
   choices: ({ world }, subject) =>
     world.holding.length > 0
       ? []
-      : createSingleChoice({ do: 'hold', nodes: getCommandTarget(subject) }),
+      : createSingleMenuChoice({ do: 'hold', nodes: getCommandTarget(subject) }),
 };
 
-const unhold: Action<'node'> = {
+const unhold: MenuAction<'node'> = {
   id: 'unholdHere',
   of: 'node',
   labelKey: 'act.unhold',
-  choices: ({ world }) => (world.holding.length > 0 ? createSingleChoice({ do: 'unhold' }) : []),
+  choices: ({ world }) => (world.holding.length > 0 ? createSingleMenuChoice({ do: 'unhold' }) : []),
 };
 
 /** Lets the user move the node with the arrow keys. */
-const move: Action<'node'> = {
+const move: MenuAction<'node'> = {
   id: 'move',
   of: 'node',
   labelKey: 'act.move',
@@ -303,17 +303,17 @@ const move: Action<'node'> = {
     role !== undefined ? [] : [{ id: '', words: null, views: { do: 'move', node } }],
 };
 
-const resetPosition: Action<'node'> = {
+const resetPosition: MenuAction<'node'> = {
   id: 'putBack',
   of: 'node',
   labelKey: 'act.putBack',
   choices: (_run, { node, role }, _asked, positions) =>
-    role !== undefined || getOwn(positions, node) === undefined
+    role !== undefined || getOwnProperty(positions, node) === undefined
       ? []
       : [{ id: '', words: null, views: { do: 'putBack', node } }],
 };
 
-export const NODE_ACTIONS: readonly Action<'node'>[] = [
+export const NODE_ACTIONS: readonly MenuAction<'node'>[] = [
   linkTo,
   cutOneWay,
   fireTimer,
@@ -335,9 +335,9 @@ export const NODE_ACTIONS: readonly Action<'node'>[] = [
  * Finds a number in the text. It is a duration if followed by `ms` or `s`, and may otherwise be a
  * percentage or a duration.
  */
-export function parseTypedAmounts(text: string): TypedAmounts {
+export function parsePaletteQueryAmounts(text: string): PaletteQueryAmounts {
   const found = /(?:^|\s)(\d+(?:\.\d{1,3})?)\s*(ms|s|%)?(?=\s|$)/i.exec(text);
-  if (found === null) return NO_TYPED_AMOUNTS;
+  if (found === null) return NO_PALETTE_QUERY_AMOUNTS;
   const amount = Number(found[1]);
   const unit = found[2]?.toLowerCase();
   if (unit === 'ms' || unit === 's')

@@ -44,10 +44,10 @@ import { isAwaitingAnswer, isAtSceneEnd } from '../stores/lessonStore';
 import { isAtRunEnd } from '../player/runEnd';
 import { PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
 import { toggleZoom } from './zoomGestures';
-import { setLoopMarker, toggleTimeDialog } from '../stores/timeStore';
+import { setLoopMarker, togglePlaybackDialog } from '../stores/timeStore';
 import {
   partitionSelectedNodes,
-  forceTimeout,
+  forceNodeTimeout,
   healNetwork,
   handleEscape,
   startMovingTargetNode,
@@ -220,7 +220,7 @@ export const PAGE_ACTIONS = {
     group: 'time',
     words: 'Go to an event or time',
     keys: ['g'],
-    go: ({ stores }) => toggleTimeDialog(stores.time, 'go'),
+    go: ({ stores }) => togglePlaybackDialog(stores.time, 'go'),
   },
   loopFrom: {
     group: 'time',
@@ -241,7 +241,7 @@ export const PAGE_ACTIONS = {
     words: 'Breakpoints and loop',
     keys: ['b'],
     icon: OctagonPause,
-    go: ({ stores }) => toggleTimeDialog(stores.time, 'stops'),
+    go: ({ stores }) => togglePlaybackDialog(stores.time, 'stops'),
   },
   hold: {
     group: 'time',
@@ -293,7 +293,7 @@ export const PAGE_ACTIONS = {
     group: 'nodes',
     words: 'Force a timeout on the selected node or the leader',
     keys: ['t'],
-    go: forceTimeout,
+    go: forceNodeTimeout,
     unlisted: true,
   },
   acts: {

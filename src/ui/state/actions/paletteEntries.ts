@@ -6,14 +6,14 @@ import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
 import { findCurrentLeader } from '../player/quickActions';
-import type { AnyAction, ActionChoice, ManualPositions } from './action';
+import type { AnyMenuAction, MenuActionChoice, ManualNodePositions } from './action';
 import { getAvailableActions } from './clusterActions';
-import { parseTypedAmounts } from './nodeActions';
+import { parsePaletteQueryAmounts } from './nodeActions';
 
 export interface PaletteActionEntry {
-  readonly act: AnyAction;
+  readonly act: AnyMenuAction;
   readonly subject: ActionTarget;
-  readonly choice: ActionChoice;
+  readonly choice: MenuActionChoice;
 }
 
 /** In larger clusters, only the links of nodes named in the query are listed. */
@@ -51,12 +51,12 @@ function getRoleTargets(
 /** Extracts the parts of a query that affect which entries exist: node names and a number. */
 export function parsePaletteQuery(query: string, ids: readonly NodeId[]) {
   const words = query.toLowerCase().split(/[\s>–-]+/);
-  return { named: words.filter((word) => ids.includes(word)), asked: parseTypedAmounts(query) };
+  return { named: words.filter((word) => ids.includes(word)), asked: parsePaletteQueryAmounts(query) };
 }
 
 export function buildPaletteActionEntries(
   run: RunView,
-  positions: ManualPositions,
+  positions: ManualNodePositions,
   query: string,
 ): readonly PaletteActionEntry[] {
   const { ids } = run.world;

@@ -4,11 +4,11 @@ import { closeActionMenu, openActionMenu } from '../stores/actionMenuStore';
 import { pageStore } from '../stores/pageStore';
 import { selectNode } from '../stores/selectionStore';
 import type { App } from '../context/app';
-import { resetNodePosition, startKeyboardMove } from './keyboardMove';
+import { resetNodePosition, startKeyboardNodeMove } from './keyboardMove';
 import type { RunStores } from '../stores/stores';
-import type { ActionChoice } from './action';
+import type { MenuActionChoice } from './action';
 
-export function runMenuChoice(app: App, choice: ActionChoice, byKey: boolean): void {
+export function runMenuChoice(app: App, choice: MenuActionChoice, byKey: boolean): void {
   const { controls } = app;
   if ('deed' in choice) {
     closeActionMenu(app.stores.acts);
@@ -19,7 +19,7 @@ export function runMenuChoice(app: App, choice: ActionChoice, byKey: boolean): v
     if (choice.deed.do === 'hold') app.stores.view.setState({ panel: 'choosing' });
   } else if ('views' in choice) {
     closeActionMenu(app.stores.acts);
-    if (choice.views.do === 'move') startKeyboardMove(app, choice.views.node);
+    if (choice.views.do === 'move') startKeyboardNodeMove(app, choice.views.node);
     else resetNodePosition(app, choice.views.node);
   } else if ('sheet' in choice) {
     closeActionMenu(app.stores.acts);

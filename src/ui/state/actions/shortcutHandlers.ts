@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { closeActionMenu, openActionMenu } from '../stores/actionMenuStore';
-import { notify } from '../stores/noticeStore';
+import { showNotice } from '../stores/noticeStore';
 import { pageStore } from '../stores/pageStore';
 import {
   clearSelection,
@@ -12,13 +12,13 @@ import {
   selectMessage,
   selectNode,
 } from '../stores/selectionStore';
-import { selectTool } from '../stores/toolStore';
+import { selectPointerTool } from '../stores/toolStore';
 import type { App } from '../context/app';
 import type { QuickAction } from '../player/quickActions';
 import { canHealNetwork, getQuickAction, findCurrentLeader } from '../player/quickActions';
-import { startKeyboardMove } from './keyboardMove';
+import { startKeyboardNodeMove } from './keyboardMove';
 import type { RunStores } from '../stores/stores';
-import { clearLoop } from '../stores/timeStore';
+import { clearPlaybackLoop } from '../stores/timeStore';
 import { openNetworkSettings } from './runMenuChoice';
 
 /** Calls `act` with the nth candidate node (starting at 1), if it exists. */
@@ -47,7 +47,7 @@ export function toggleNodeFault(
 }
 
 function notifyNoLeader(): void {
-  notify({ key: 'notice.noLeader', values: {}, tone: 'info', way: null });
+  showNotice({ key: 'notice.noLeader', values: {}, tone: 'info', way: null });
 }
 
 /**
@@ -60,7 +60,7 @@ function getTargetNode({ session, stores }: App): NodeId | null {
   return node;
 }
 
-export function forceTimeout(app: App): void {
+export function forceNodeTimeout(app: App): void {
   const node = getTargetNode(app);
   const action = getQuickAction('timeout');
   if (node !== null && action.appliesTo(app.session, node)) app.controls.intervene(action, node);
@@ -80,7 +80,7 @@ export function openNodeMenu(app: App, act: string | null): void {
 /** Lets the arrow keys move the selected node or the leader until the user presses Enter or Esc. */
 export function startMovingTargetNode(app: App): void {
   const node = getTargetNode(app);
-  if (node !== null) startKeyboardMove(app, node);
+  if (node !== null) startKeyboardNodeMove(app, node);
 }
 
 export function showNetworkSettings(stores: RunStores): void {
@@ -94,7 +94,7 @@ export function selectNextMessage({ session, frames, stores }: App): void {
     .sort((a, b) => a.arrivesUs - b.arrivesUs || a.sent - b.sent);
   const at = flights.findIndex(({ sent }) => sent === stores.selection.getState().message);
   const next = flights[(at + 1) % flights.length];
-  if (next === undefined) notify({ key: 'message.none', values: {}, tone: 'info', way: null });
+  if (next === undefined) showNotice({ key: 'message.none', values: {}, tone: 'info', way: null });
   else {
     closeActionMenu(stores.acts);
     selectMessage(stores.selection, next.sent);
@@ -116,7 +116,7 @@ export function toggleEventHold({ session, controls, stores }: App): void {
 
 export function healNetwork({ session, controls }: App): void {
   if (canHealNetwork(session)) controls.act({ do: 'heal' });
-  else notify({ key: 'notice.nothingCut', values: {}, tone: 'info', way: null });
+  else showNotice({ key: 'notice.nothingCut', values: {}, tone: 'info', way: null });
 }
 
 /** Opens or closes the "Your actions" panel. */
@@ -127,7 +127,7 @@ export function toggleActionHistory({ stores }: App): void {
 }
 
 export function togglePartitionTool(stores: RunStores): void {
-  selectTool(stores.tool, stores.tool.getState().tool === 'knife' ? 'hand' : 'knife');
+  selectPointerTool(stores.tool, stores.tool.getState().tool === 'knife' ? 'hand' : 'knife');
 }
 
 /**
@@ -139,7 +139,7 @@ export function partitionSelectedNodes({ controls, stores }: App): void {
   if (stores.tool.getState().tool !== 'knife' || group.length === 0) return;
   controls.act({ do: 'partition', groups: [group, ['rest']] });
   stores.selection.setState({ partitionGroup: [] });
-  selectTool(stores.tool, 'hand');
+  selectPointerTool(stores.tool, 'hand');
 }
 
 /**
@@ -148,11 +148,11 @@ export function partitionSelectedNodes({ controls, stores }: App): void {
  */
 export function handleEscape({ frames, modes, stores }: App): void {
   const { node, message, partitionGroup } = stores.selection.getState();
-  if (stores.tool.getState().tool === 'knife') selectTool(stores.tool, 'hand');
+  if (stores.tool.getState().tool === 'knife') selectPointerTool(stores.tool, 'hand');
   else if (stores.acts.getState().subject !== null) closeActionMenu(stores.acts);
   else if (node !== null || message !== null || partitionGroup.length > 0)
     clearSelection(stores.selection);
-  else if (clearLoop(stores.time)) frames.invalidate();
+  else if (clearPlaybackLoop(stores.time)) frames.invalidate();
   else if (pageStore.getState().present && stores.view.getState().panel === null)
     modes.togglePresentation(stores);
   else stores.view.setState({ panel: null });

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../engine/protocol';
 import { distance } from '../../../scene/geometry';
 import { getExclusiveHitRadius, findNodeAtPoint } from '../../../scene/hitTest';
-import type { Point, Scene, StageZoom } from '../../../scene/types';
+import type { Point, StageScene, StageZoom } from '../../../scene/types';
 import { toUnzoomedPoint } from '../../../scene/stageZoom';
 import {
   clampZoom,
@@ -91,7 +91,7 @@ export function toggleZoom(app: App): void {
 }
 
 /** True if the nodes are too small to tap accurately, so that a tap should zoom in instead. */
-export function shouldZoomOnTap(app: App, scene: Scene, point: Point): boolean {
+export function shouldZoomOnTap(app: App, scene: StageScene, point: Point): boolean {
   if (getZoom(app) !== null) return false;
   return (
     scene.width < NARROW_PX ||
@@ -126,7 +126,7 @@ export function clampZoomToStage(app: App): void {
   if (port !== null && zoom !== null) setZoom(app, clampZoom(zoom, port.size()));
 }
 
-function findNearestNode(scene: Scene, point: Point): NodeId {
+function findNearestNode(scene: StageScene, point: Point): NodeId {
   const hit = findNodeAtPoint(scene, point);
   if (hit !== null) return hit;
   const sorted = [...scene.nodes].sort((a, b) => distance(a, point) - distance(b, point));

@@ -5,9 +5,9 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { Session } from '../../../session/types';
-import type { Controls } from '../player/controls';
+import type { RunControls } from '../player/controls';
 import type { FrameLoop } from '../../lib/frameLoop';
-import type { RunAccess } from './runAccess';
+import type { RunOpenSaveApi } from './runAccess';
 import type { GestureState } from './gestureState';
 import type { RunStores } from '../stores/stores';
 
@@ -15,7 +15,7 @@ import type { RunStores } from '../stores/stores';
  * Functions that enter and leave app modes such as lessons and presentations. The entry point
  * supplies them, so that the shared actions need not import the features that implement the modes.
  */
-export interface ModeHandlers {
+export interface AppModeHandlers {
   readonly resumeLesson: (app: App) => void;
   /** `turn` opens or closes the editor; `add` adds the current run to the draft as a scene. */
   readonly openLessonEditor: (app: App, how: 'turn' | 'add') => void;
@@ -29,12 +29,12 @@ export interface App {
   readonly stores: RunStores;
   /** State shared by the zoom and keyboard move gestures. */
   readonly gestures: GestureState;
-  readonly runAccess: RunAccess;
-  readonly modes: ModeHandlers;
+  readonly runAccess: RunOpenSaveApi;
+  readonly modes: AppModeHandlers;
   /** The available algorithms, in registry order. */
   readonly algorithms: readonly { readonly id: string; readonly name: string }[];
   readonly frames: FrameLoop;
-  readonly controls: Controls;
+  readonly controls: RunControls;
 }
 
 export const AppContext = createContext<App | null>(null);

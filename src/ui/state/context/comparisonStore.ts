@@ -3,7 +3,7 @@
  * lazily, so the rest of the page uses this store to route shortcuts and build share links.
  */
 import { createStore } from 'zustand/vanilla';
-import type { LinkedRun, Scenario } from '../../../scenario/types';
+import type { RunInShareLink, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { App } from './app';
 import type { ComparedRun } from '../stores/comparedRun';
@@ -28,7 +28,7 @@ export interface ActiveComparison {
   /** Returns the cluster that has a selection, or the app for all clusters if none does. */
   readonly getShortcutTarget: () => App;
   /** Returns the other runs in share link format. */
-  readonly runs: (withPosition: boolean) => readonly LinkedRun[];
+  readonly runs: (withPosition: boolean) => readonly RunInShareLink[];
   /**
    * Replaces the main run, restarts the others and seeks all of them to `position`. Returns false
    * if `others` are not the runs being compared. Lets a lesson step through a scene without

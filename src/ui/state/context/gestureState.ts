@@ -3,7 +3,7 @@
  * cluster view.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { Point, Scene } from '../../../scene/types';
+import type { Point, StageScene } from '../../../scene/types';
 import type { ViewState } from '../stores/viewStore';
 import type { FrameLoop } from '../../lib/frameLoop';
 
@@ -15,7 +15,7 @@ export interface StageHandle {
     readonly reserveRight: number;
   };
   /** The most recently drawn scene. */
-  readonly scene: () => Scene | null;
+  readonly scene: () => StageScene | null;
   /** Returns the SVG element that receives a node's keyboard events. */
   readonly nodeElement: (node: NodeId) => SVGElement | null;
   readonly frames: FrameLoop;

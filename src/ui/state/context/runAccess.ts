@@ -1,6 +1,6 @@
 /** The interface through which components open, share and save runs. */
 import type { Algorithm } from '../../../engine/protocol';
-import type { LinkContent, Result, Scenario } from '../../../scenario/types';
+import type { ShareLinkContent, Result, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { ComparedRun } from '../stores/comparedRun';
 
@@ -8,9 +8,9 @@ import type { ComparedRun } from '../stores/comparedRun';
  * How opening a run affects browser history: `push` adds an entry, `keep` reuses the current one,
  * and `again` restores a run after a reload.
  */
-export type HistoryMode = 'push' | 'keep' | 'again';
+export type BrowserHistoryMode = 'push' | 'keep' | 'again';
 
-export interface RunAccess {
+export interface RunOpenSaveApi {
   /** Opens and plays the default scenario. */
   openStart(): Promise<void>;
   /** Opens a built-in or form-generated scenario without validating it again. */
@@ -22,20 +22,20 @@ export interface RunAccess {
   openAtPosition(
     scenario: Scenario,
     position: Playhead,
-    historyMode: HistoryMode,
+    historyMode: BrowserHistoryMode,
     beside?: readonly ComparedRun[],
   ): Promise<boolean>;
   /** Loads the code that the scenario needs. On failure, shows a notification and returns null. */
   load(scenario: Scenario): Promise<Algorithm | null>;
   /** Opens a share link (`#s=...`), or shows the error page. */
-  openLink(fragment: string, historyMode: HistoryMode): Promise<void>;
+  openLink(fragment: string, historyMode: BrowserHistoryMode): Promise<void>;
   /** Opens a file that contains a scenario, or any text that contains a share link. */
   openFile(text: string): Promise<void>;
   /** Returns to the previous run after a link or file failed to open. */
   keepWork(): Promise<void>;
   hasWork(): boolean;
   /** Returns the run in share link format, including the playhead position by default. */
-  content(withPosition?: boolean): LinkContent;
+  content(withPosition?: boolean): ShareLinkContent;
   link(withPosition?: boolean): Promise<Result<string>>;
   /**
    * Returns the run's share link, or a reference to local storage if the run is too large. Set

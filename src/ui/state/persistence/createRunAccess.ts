@@ -3,39 +3,39 @@
  * them to the URL or a file. The current run is never lost when opening another one fails.
  */
 import type { Algorithm } from '../../../engine/protocol';
-import type { LinkContent, Problem, Result, Scenario } from '../../../scenario/types';
+import type { ShareLinkContent, Problem, Result, Scenario } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
 import { getParamWarnings } from '../../../scenario/paramWarnings';
-import { withVersions } from '../../../scenario/versions';
+import { addVersionsToScenario } from '../../../scenario/versions';
 import { closeActionMenu } from '../stores/actionMenuStore';
-import { clearRunNotices, notify } from '../stores/noticeStore';
+import { clearRunNotices, showNotice } from '../stores/noticeStore';
 import type { LoadError } from '../stores/pageStore';
 import { pageStore } from '../stores/pageStore';
 import { clearSelection } from '../stores/selectionStore';
-import { selectTool } from '../stores/toolStore';
+import { selectPointerTool } from '../stores/toolStore';
 import type { ComparedRun } from '../stores/comparedRun';
 import { comparisonStore } from '../context/comparisonStore';
 import { downloadText } from '../../lib/download';
 import { tryExport } from '../actions/tryExport';
 import { restoreOriginalEndTime } from '../stores/lessonStore';
 import { isSmallPage } from '../../lib/pageWidth';
-import type { HistoryMode, RunAccess } from '../context/runAccess';
+import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runAccess';
 import { DEFAULT_SCENARIO } from './defaultScenario';
 import type { RunStores } from '../stores/stores';
 import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
-import { getCurrentViewHints, applyViewHints } from '../stores/viewHints';
+import { getNonDefaultViewSettings, applyScenarioViewSettings } from '../stores/viewHints';
 
 /** The codec loads on first use, because it includes the scenario schema. */
 export const loadLinkCodec = () => import('./linkCodec');
 
-export interface RunAccessDependencies {
+export interface RunOpenSaveDependencies {
   readonly session: Session;
   readonly stores: RunStores;
   /** Loads an algorithm with its workload and properties. */
   readonly loadAlgorithm: (id: string, workload?: string) => Promise<Algorithm | null>;
   /** Called after the run has been replaced. `push` means that it needs a new history entry. */
-  readonly onOpened: (historyMode: HistoryMode) => void;
+  readonly onOpened: (historyMode: BrowserHistoryMode) => void;
   /** True once the user has a run open, so that there is work to preserve. */
   readonly isOpen: () => boolean;
   /** Restores the URL of the current run. */
@@ -55,7 +55,7 @@ const FIRST_LEADER_SEARCH_EVENTS = 40_000;
 /** A run that ends within this time after its first election is shown from the start. */
 const MIN_TIME_AFTER_ELECTION_US = 1_000_000;
 
-export function createRunAccess(ports: RunAccessDependencies): RunAccess {
+export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSaveApi {
   const { session, stores } = ports;
   /** Incremented each time a run is requested, so that only the latest request takes effect. */
   let latestRequestId = 0;
@@ -71,15 +71,15 @@ export function createRunAccess(ports: RunAccessDependencies): RunAccess {
     session.open(scenario, algorithm, at);
     currentFragment = '';
     clearRunUiState(stores);
-    selectTool(stores.tool, 'hand');
+    selectPointerTool(stores.tool, 'hand');
     pageStore.setState({ loadError: null });
     stores.view.setState({ positions: {} });
     for (const doubt of getParamWarnings(scenario, algorithm)) {
-      notify({ key: 'notice.doubt', values: { doubt }, tone: 'watch', way: null });
+      showNotice({ key: 'notice.doubt', values: { doubt }, tone: 'watch', way: null });
     }
-    applyViewHints(stores, scenario.view);
+    applyScenarioViewSettings(stores, scenario.view);
   };
-  const openScenario: RunAccess['openScenario'] = async (scenario, from) => {
+  const openScenario: RunOpenSaveApi['openScenario'] = async (scenario, from) => {
     const requestId = ++latestRequestId;
     const algorithm = await load(ports, scenario);
     if (algorithm === null || requestId !== latestRequestId) return;
@@ -89,7 +89,7 @@ export function createRunAccess(ports: RunAccessDependencies): RunAccess {
     ports.onOpened('push');
     if (from === 'start') showScenarioIntro(scenario);
   };
-  const openPlace: RunAccess['openAtPosition'] = async (
+  const openPlace: RunOpenSaveApi['openAtPosition'] = async (
     scenario,
     position,
     historyMode,
@@ -110,7 +110,7 @@ export function createRunAccess(ports: RunAccessDependencies): RunAccess {
   };
   const openLoaded = (
     loaded: LoadedScenario,
-    historyMode: HistoryMode,
+    historyMode: BrowserHistoryMode,
     notes?: readonly Problem[],
   ): void => {
     const { scenario, algorithm, at, answer, beside } = loaded;
@@ -120,16 +120,16 @@ export function createRunAccess(ports: RunAccessDependencies): RunAccess {
     // A link to a specific event opens paused.
     stores.player.setState({ playing: position === undefined && ports.mayPlay() });
     ports.onOpened(historyMode);
-    codec?.showOpenNotices(session, loaded, notes);
+    codec?.showRunOpenedNotices(session, loaded, notes);
     if (answer?.by !== undefined) {
-      notify({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
+      showNotice({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
     }
     if (historyMode !== 'again') showScenarioIntro(scenario);
     if (beside !== undefined) void ports.compare?.(beside, false);
   };
   const open = async (
     from: LoadError['from'],
-    historyMode: HistoryMode,
+    historyMode: BrowserHistoryMode,
     read: () => Promise<Result<LoadedScenario>>,
     fragment = '',
   ): Promise<void> => {
@@ -144,22 +144,22 @@ export function createRunAccess(ports: RunAccessDependencies): RunAccess {
       pageStore.setState({ loadError: { from, problems: result.problems }, dialog: null });
     }
   };
-  const runAccess: RunAccess = {
+  const runAccess: RunOpenSaveApi = {
     openStart: () => openScenario(DEFAULT_SCENARIO, 'firstReign'),
     openScenario,
     openAtPosition: openPlace,
     load: (scenario) => load(ports, scenario),
     openLink: (fragment, historyMode) =>
-      open('link', historyMode, async () => (await getCodec()).loadLink(fragment), fragment),
-    openFile: (text) => open('file', 'push', async () => (await getCodec()).loadText(text)),
+      open('link', historyMode, async () => (await getCodec()).loadRunFromLink(fragment), fragment),
+    openFile: (text) => open('file', 'push', async () => (await getCodec()).loadRunFromText(text)),
     hasWork: () => ports.isOpen() || readLocalStorage('work') !== null,
     keepWork: () => keepWork(ports, runAccess),
     content: (withPosition) => getLinkContent(stores, session, withPosition),
     link: async (withPosition) =>
-      (await getCodec()).encodeLink(getLinkContent(stores, session, withPosition)),
+      (await getCodec()).encodeShareLink(getLinkContent(stores, session, withPosition)),
     getUrlFragment: async (withPosition, isNew) => {
-      const { getFragmentForRun } = await getCodec();
-      currentFragment = getFragmentForRun(
+      const { getUrlFragmentForRun } = await getCodec();
+      currentFragment = getUrlFragmentForRun(
         getLinkContent(stores, session, withPosition),
         isNew ? '' : currentFragment,
       );
@@ -167,13 +167,13 @@ export function createRunAccess(ports: RunAccessDependencies): RunAccess {
       return currentFragment;
     },
     getUrlFragmentSync: () =>
-      codec && codec.getFragmentForRun(getLinkContent(stores, session), currentFragment),
+      codec && codec.getUrlFragmentForRun(getLinkContent(stores, session), currentFragment),
     saveFile: () =>
       void tryExport(() => {
         const { scenario, made } = getLinkContent(stores, session, false);
         downloadText(
           `${getRunFileName(session)}.json`,
-          JSON.stringify(withVersions(scenario, made), null, 2),
+          JSON.stringify(addVersionsToScenario(scenario, made), null, 2),
         );
       }),
   };
@@ -188,7 +188,7 @@ function clearRunUiState(stores: RunStores): void {
 }
 
 /** Returns to the current run, or to the last run saved in this browser. */
-async function keepWork(ports: RunAccessDependencies, runAccess: RunAccess): Promise<void> {
+async function keepWork(ports: RunOpenSaveDependencies, runAccess: RunOpenSaveApi): Promise<void> {
   if (ports.isOpen()) {
     pageStore.setState({ loadError: null });
     ports.restoreAddress();
@@ -199,9 +199,9 @@ async function keepWork(ports: RunAccessDependencies, runAccess: RunAccess): Pro
 }
 
 /** Returns the run in share link format, including its view hints. */
-function getLinkContent(stores: RunStores, session: Session, withPosition = true): LinkContent {
+function getLinkContent(stores: RunStores, session: Session, withPosition = true): ShareLinkContent {
   const { at, scenario, made } = session.toLink();
-  const view = getCurrentViewHints(stores);
+  const view = getNonDefaultViewSettings(stores);
   const beside = comparisonStore.getState().now?.runs(withPosition);
   return {
     scenario: {
@@ -215,22 +215,22 @@ function getLinkContent(stores: RunStores, session: Session, withPosition = true
 }
 
 async function load(
-  ports: RunAccessDependencies,
+  ports: RunOpenSaveDependencies,
   { algorithm: id, workload }: Scenario,
 ): Promise<Algorithm | null> {
   try {
     const algorithm = await ports.loadAlgorithm(id, workload?.kind);
     if (algorithm !== null) return algorithm;
-    notify({ key: 'notice.runFailed', values: { why: id }, tone: 'alert', way: null });
+    showNotice({ key: 'notice.runFailed', values: { why: id }, tone: 'alert', way: null });
   } catch {
-    notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
   }
   return null;
 }
 
 /** Reads a link or file, and then loads the remaining code that its algorithm needs. */
 async function readAndLoadAlgorithm(
-  ports: RunAccessDependencies,
+  ports: RunOpenSaveDependencies,
   read: () => Promise<Result<LoadedScenario>>,
 ): Promise<Result<LoadedScenario>> {
   const result = await read();
@@ -261,7 +261,7 @@ function showScenarioIntro({ about }: Scenario): void {
   const isShort = first.length <= maxLength;
   const watch = isShort ? first : `${first.slice(0, first.lastIndexOf(' ', maxLength))} …`;
   const way = { key: 'notice.more', go: () => pageStore.setState({ dialog: 'about' }) };
-  notify({ key: 'notice.watch', values: { watch }, tone: 'watch', way: isShort ? null : way });
+  showNotice({ key: 'notice.watch', values: { watch }, tone: 'watch', way: isShort ? null : way });
 }
 
 /**

@@ -8,11 +8,11 @@ import { findVersionWarning } from '../../../scenario/versionWarning';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
 import type { Problem } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
-import { VERSION_WARNING_KEY, notify } from '../stores/noticeStore';
+import { VERSION_WARNING_KEY, showNotice } from '../stores/noticeStore';
 import { linkNoticeTexts } from '../../../i18n/en/linkNotices';
-import { addPageTexts } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/translations';
 
-addPageTexts(linkNoticeTexts);
+registerUiTranslations(linkNoticeTexts);
 
 /** The maximum number of warnings shown. Any more are reported only as a count. */
 const MAX_WARNINGS_SHOWN = 3;
@@ -28,7 +28,7 @@ export function showDocumentWarnings(
     .map(({ path, problem, hint }) => `${path === '' ? '' : `${path}: `}${problem} ${hint}`);
   const count = warnings.length - lines.length;
   if (count > 0) lines.push(i18next.t('opened.more', { count }));
-  notify({ key: 'notice.doubt', values: { doubt: lines.join(' ') }, tone, way: null });
+  showNotice({ key: 'notice.doubt', values: { doubt: lines.join(' ') }, tone, way: null });
 }
 
 /**
@@ -46,7 +46,7 @@ function notifyIfReproduced(session: Session, { at, made }: LoadedScenario): voi
     : isOtherVersion
       ? 'opened.divergedElsewhere'
       : 'opened.diverged';
-  notify({ key, values: { event: at.event }, tone: same ? 'done' : 'alert', way: null });
+  showNotice({ key, values: { event: at.event }, tone: same ? 'done' : 'alert', way: null });
 }
 
 /** Warns if the scenario, or one that it is compared with, was saved by another version. */
@@ -56,10 +56,10 @@ function showVersionWarning(loaded: LoadedScenario): void {
   );
   if (warning === undefined) return;
   const { problem, hint } = warning;
-  notify({ key: VERSION_WARNING_KEY, values: { problem, hint }, tone: 'alert', way: null });
+  showNotice({ key: VERSION_WARNING_KEY, values: { problem, hint }, tone: 'alert', way: null });
 }
 
-export function showOpenNotices(
+export function showRunOpenedNotices(
   session: Session,
   loaded: LoadedScenario,
   warnings: readonly Problem[] = [],

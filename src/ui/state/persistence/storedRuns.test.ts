@@ -4,12 +4,12 @@
 import i18next from 'i18next';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { narrationTexts } from '../../../narration/narrationTexts';
-import type { LinkContent } from '../../../scenario/types';
+import type { ShareLinkContent } from '../../../scenario/types';
 import { noticeStore } from '../stores/noticeStore';
 import { linkNoticeTexts } from '../../../i18n/en/linkNotices';
 import { noticeTexts } from '../../../i18n/en/notices';
-import { addPageTexts, initTranslations } from '../../../i18n/translations';
-import { storeRun, loadStoredRun } from './storedRuns';
+import { registerUiTranslations, initTranslations } from '../../../i18n/translations';
+import { storeOversizedRun, loadStoredRun } from './storedRuns';
 import type * as Codec from './linkCodec';
 
 /** A fake `localStorage` that holds at most `capacity` characters per item. */
@@ -28,7 +28,7 @@ beforeAll(async () => {
   initTranslations(noticeTexts, narrationTexts);
   codec = await import('./linkCodec');
   // Another test may have reinitialized i18next after this module was loaded.
-  addPageTexts(linkNoticeTexts);
+  registerUiTranslations(linkNoticeTexts);
   vi.stubGlobal('window', { localStorage });
 });
 afterAll(() => void vi.unstubAllGlobals());
@@ -39,7 +39,7 @@ beforeEach(() => {
 });
 
 /** Creates a run with `count` commands at irregular times, so that it compresses poorly. */
-function createRun(count: number, seed = '7'): LinkContent {
+function createRun(count: number, seed = '7'): ShareLinkContent {
   const commands = Array.from({ length: count }, (_, at) => ({
     atMs: ((at * 7919) % 9973) + at / 1000,
     do: 'heal' as const,
@@ -51,30 +51,30 @@ const LONG = createRun(3000);
 
 describe('a run that is too large for a share link', () => {
   it('is stored and can be loaded from its URL', async () => {
-    const address = codec.getFragmentForRun(LONG, '#s=another');
+    const address = codec.getUrlFragmentForRun(LONG, '#s=another');
     expect(address).toMatch(/^#kept=[0-9a-z]+$/);
     expect(noticeStore.getState().notices).toMatchObject([{ key: 'opened.kept' }]);
-    const loaded = await codec.loadLink(address);
+    const loaded = await codec.loadRunFromLink(address);
     expect(loaded).toMatchObject({ ok: true, value: { scenario: LONG.scenario } });
   });
 
   it('keeps its URL when edited, and a different run gets a new URL', async () => {
-    const address = codec.getFragmentForRun(LONG, '');
+    const address = codec.getUrlFragmentForRun(LONG, '');
     noticeStore.setState({ notices: [] });
     const longer = createRun(3001);
-    expect(codec.getFragmentForRun(longer, address)).toBe(address);
+    expect(codec.getUrlFragmentForRun(longer, address)).toBe(address);
     expect(noticeStore.getState().notices).toEqual([]);
-    const other = codec.getFragmentForRun(createRun(3000, '8'), '');
+    const other = codec.getUrlFragmentForRun(createRun(3000, '8'), '');
     expect(other).not.toBe(address);
     expect(await loadStoredRun(address)).toMatchObject({ value: { scenario: longer.scenario } });
     expect(await loadStoredRun(other)).toMatchObject({ value: { scenario: { seed: '8' } } });
-    expect(codec.getFragmentForRun(createRun(1), address)).toMatch(/^#s=/);
+    expect(codec.getUrlFragmentForRun(createRun(1), address)).toMatch(/^#s=/);
   });
 
   it('evicts the oldest stored run when storage is full', async () => {
-    const first = storeRun(LONG, '').fragment;
+    const first = storeOversizedRun(LONG, '').fragment;
     capacity = 2.5 * (stored.get('conclave.kept') ?? '').length;
-    const [second, third] = [storeRun(LONG, '').fragment, storeRun(LONG, '').fragment];
+    const [second, third] = [storeOversizedRun(LONG, '').fragment, storeOversizedRun(LONG, '').fragment];
     expect(await loadStoredRun(first)).toMatchObject({
       ok: false,
       problems: [{ problem: expect.stringContaining('it is not stored on this device') as string }],
@@ -85,7 +85,7 @@ describe('a run that is too large for a share link', () => {
 
   it('stays within the storage budget', async () => {
     const long = createRun(9000);
-    const all = Array.from({ length: 11 }, () => storeRun(long, '').fragment);
+    const all = Array.from({ length: 11 }, () => storeOversizedRun(long, '').fragment);
     expect((stored.get('conclave.kept') ?? '').length).toBeLessThan(600_000);
     expect(await loadStoredRun(all[0] ?? '')).toMatchObject({ ok: false });
     expect(await loadStoredRun(all.at(-1) ?? '')).toMatchObject({ ok: true });
@@ -93,19 +93,19 @@ describe('a run that is too large for a share link', () => {
 
   it('gets a URL that opens no other run, and a warning, if storage is unavailable', async () => {
     capacity = 0;
-    const address = codec.getFragmentForRun(LONG, '#s=another');
+    const address = codec.getUrlFragmentForRun(LONG, '#s=another');
     expect(address).toMatch(/^#kept=/);
     expect(noticeStore.getState().notices).toMatchObject([{ key: 'opened.notKept' }]);
-    expect(await codec.loadLink(address)).toMatchObject({ ok: false });
+    expect(await codec.loadRunFromLink(address)).toMatchObject({ ok: false });
   });
 });
 
 it('shows the first three warnings for a file and counts the rest', async () => {
   const keys = Object.fromEntries(['one', 'two', 'three', 'four', 'five'].map((key) => [key, 1]));
   const file = { v: 2, algorithm: 'raft', nodes: 3, ...keys };
-  const loaded = await codec.loadText(JSON.stringify(file));
+  const loaded = await codec.loadRunFromText(JSON.stringify(file));
   if (!loaded.ok) throw new Error(loaded.problems[0]?.problem);
-  codec.showOpenNotices({} as never, loaded.value, loaded.notes);
+  codec.showRunOpenedNotices({} as never, loaded.value, loaded.notes);
   const [notice, ...others] = noticeStore.getState().notices;
   expect(others).toEqual([]);
   const message = i18next.t(notice!.key, notice!.values);

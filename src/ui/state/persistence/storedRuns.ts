@@ -2,15 +2,15 @@
  * Stores runs that are too large for a share link in local storage. The URL then refers to the
  * stored run by ID. Only the most recent runs are kept, as space allows.
  */
-import { packFragment, unpackFragment } from '../../../scenario/urlFragment';
-import type { LinkKind } from '../../../scenario/urlFragment';
+import { compressToUrlFragment, decompressUrlFragment } from '../../../scenario/urlFragment';
+import type { ShareLinkKind } from '../../../scenario/urlFragment';
 import { LOCAL_RUN_LINK_PREFIX } from '../../../scenario/shareLink';
-import { loadLinkContentJson, failWithMissingLocalRun } from '../../../scenario/loadScenario';
+import { loadLinkContentJson, failWithRunNotStoredLocally } from '../../../scenario/loadScenario';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
-import type { LinkContent, Result } from '../../../scenario/types';
+import type { ShareLinkContent, Result } from '../../../scenario/types';
 import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
 
-const PACKED: LinkKind = { prefix: '', of: 'scenario' };
+const PACKED: ShareLinkKind = { prefix: '', of: 'scenario' };
 /** The number of stored runs to keep, which is enough for the browser's Back button in practice. */
 const MAX_RUNS = 12;
 /** The storage budget for all runs, which leaves space for lessons. A single run may exceed it. */
@@ -51,15 +51,15 @@ function generateRunId(): string {
  * Stores a run, reusing the ID in `address` if it has one. Returns the run's URL fragment and
  * whether it could be stored.
  */
-export function storeRun(
-  content: LinkContent,
+export function storeOversizedRun(
+  content: ShareLinkContent,
   address: string,
 ): { readonly fragment: string; readonly isKept: boolean } {
   const name = isStoredRunFragment(address)
     ? address.slice(LOCAL_RUN_LINK_PREFIX.length)
     : generateRunId();
   const others = readStoredRuns().filter(([one]) => one !== name);
-  const run: StoredRun = [name, packFragment(PACKED, JSON.stringify(content))];
+  const run: StoredRun = [name, compressToUrlFragment(PACKED, JSON.stringify(content))];
   const fragment = LOCAL_RUN_LINK_PREFIX + name;
   for (let first = Math.max(0, others.length + 1 - MAX_RUNS); first <= others.length; first++) {
     const kept = JSON.stringify([...others.slice(first), run]);
@@ -72,7 +72,7 @@ export function storeRun(
 export async function loadStoredRun(fragment: string): Promise<Result<LoadedScenario>> {
   const name = fragment.slice(LOCAL_RUN_LINK_PREFIX.length);
   const run = readStoredRuns().find(([one]) => one === name);
-  if (run === undefined) return failWithMissingLocalRun();
-  const text = unpackFragment(PACKED, run[1], MAX_UNPACKED_BYTES);
+  if (run === undefined) return failWithRunNotStoredLocally();
+  const text = decompressUrlFragment(PACKED, run[1], MAX_UNPACKED_BYTES);
   return text.ok ? loadLinkContentJson(text.value) : text;
 }

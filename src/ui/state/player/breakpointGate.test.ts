@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadProperties } from '../../../properties/registry';
 import type { Scenario } from '../../../scenario/types';
-import type { EventCondition, ConditionMatch } from '../../../session/eventConditions';
+import type { EventCondition, EventConditionMatch } from '../../../session/eventConditions';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
-import { createBreakpointGate } from './breakpointGate';
+import { createBreakpointChecker } from './breakpointGate';
 
 const SCENARIO: Scenario = {
   v: 2,
@@ -21,8 +21,8 @@ const PROPERTY_VIOLATED: EventCondition = { when: 'broken' };
 async function setUp(stops: readonly EventCondition[], scenario = SCENARIO) {
   await loadProperties(scenario.algorithm);
   const session: Session = createSession(scenario, (await loadAlgorithm(scenario.algorithm))!);
-  const met: ConditionMatch[] = [];
-  const gate = createBreakpointGate({
+  const met: EventConditionMatch[] = [];
+  const gate = createBreakpointChecker({
     session,
     getBreakpoints: () => stops,
     onHit: (one) => void met.push(one),

@@ -4,27 +4,27 @@
  * breakpoints work at any speed.
  */
 import type { Micros } from '../../../engine/protocol';
-import type { EventCondition, ConditionMatch } from '../../../session/eventConditions';
-import { findFirstMatch } from '../../../session/eventConditions';
+import type { EventCondition, EventConditionMatch } from '../../../session/eventConditions';
+import { findFirstMatchingEvent } from '../../../session/eventConditions';
 import { EVENT_CONDITIONS } from '../../../session/eventConditionKinds';
 import type { Session } from '../../../session/types';
 
 /** Events are simulated in batches of this size when a condition is expensive to check. */
 const EXPENSIVE_CHECK_BATCH_SIZE = 16;
 
-export interface BreakpointGateOptions {
+export interface BreakpointCheckerOptions {
   readonly session: Session;
   /** Returns the enabled breakpoints that apply to this run. */
   readonly getBreakpoints: () => readonly EventCondition[];
   /** Called once the playhead is just after the matching event. */
-  readonly onHit: (met: ConditionMatch) => void;
+  readonly onHit: (met: EventConditionMatch) => void;
 }
 
-export function createBreakpointGate({
+export function createBreakpointChecker({
   session,
   getBreakpoints,
   onHit,
-}: BreakpointGateOptions): Pick<Session, 'advanceTo'> {
+}: BreakpointCheckerOptions): Pick<Session, 'advanceTo'> {
   return {
     advanceTo(us: Micros, eventsMax: number): boolean {
       const conditions = getBreakpoints();
@@ -35,7 +35,7 @@ export function createBreakpointGate({
       let checkedUpTo = session.playhead.event;
       for (let hasReachedTarget = false; ;) {
         const end = Math.min(last, session.trace.countAt(us));
-        const met = findFirstMatch(session, conditions, checkedUpTo, end);
+        const met = findFirstMatchingEvent(session, conditions, checkedUpTo, end);
         if (met !== null) {
           session.seekEvent(met.event + 1);
           onHit(met);

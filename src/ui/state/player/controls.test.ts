@@ -9,12 +9,12 @@ import { createFrameLoop } from '../../lib/frameLoop';
 import { getQuickAction } from './quickActions';
 import type { ActiveLesson } from '../stores/lessonStore';
 import { createRunStores } from '../stores/stores';
-import { createBreakpointGate } from './breakpointGate';
+import { createBreakpointChecker } from './breakpointGate';
 import { setLoopMarker } from '../stores/timeStore';
 import type { UrlSync } from './urlSync';
-import { createControls } from './controls';
+import { createRunControls } from './controls';
 import type { ScenarioEdit } from './editScenario';
-import { createPlayer } from './player';
+import { createPlaybackDriver } from './player';
 
 const START: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };
 
@@ -48,14 +48,14 @@ async function setUp(overrides: Partial<Scenario> = {}) {
     opened: record('opened'),
     cancel: record('cancel'),
   };
-  const player = createPlayer({
+  const player = createPlaybackDriver({
     session,
     stores,
     frames,
     onSettled: () => controls.changed('moved'),
   });
   const edits: ScenarioEdit[] = [];
-  const controls = createControls({
+  const controls = createRunControls({
     session,
     stores,
     frames,
@@ -347,7 +347,7 @@ describe('a breakpoint', () => {
   for (const pace of ['auto', 100_000] as const) {
     it(`pauses exactly at the matching event at speed ${pace}`, async () => {
       const { session, controls, paint, told: urlCalls } = await setUp();
-      const gate = createBreakpointGate({
+      const gate = createBreakpointChecker({
         session,
         getBreakpoints: () => [{ when: 'seated' }],
         onHit: () => controls.pause(),

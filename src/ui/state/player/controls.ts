@@ -5,8 +5,8 @@
 import type { NodeId, Micros } from '../../../engine/protocol';
 import type { Command, CommandAction, HeldEventKind } from '../../../scenario/types';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
-import type { ActionResult, Session } from '../../../session/types';
-import { notify } from '../stores/noticeStore';
+import type { UserActionResult, Session } from '../../../session/types';
+import { showNotice } from '../stores/noticeStore';
 import type { PlaybackSpeed } from '../stores/playerStore';
 import type { FrameLoop } from '../../lib/frameLoop';
 import type { QuickAction } from './quickActions';
@@ -15,11 +15,11 @@ import type { RunStores } from '../stores/stores';
 import type { UrlSync } from './urlSync';
 import { stepThroughImmediateEffects } from './immediateEffects';
 import type { ScenarioEdit } from './editScenario';
-import type { Player } from './player';
+import type { PlaybackDriver } from './player';
 import { createPlaybackControls } from './playbackControls';
 import { createUndoManager } from './undoManager';
 
-export interface Controls {
+export interface RunControls {
   play(): void;
   pause(): void;
   toggle(): void;
@@ -31,7 +31,7 @@ export interface Controls {
   beatForward(): void;
   beatBack(): void;
   /** Seeks to just after the key event with this number, starting at 1. Zero seeks to the start. */
-  toBeat(number: number): void;
+  seekToKeyEvent(number: number): void;
   /** Seeks to the moment when the next leader is established. */
   nextReign(): void;
   toStart(): void;
@@ -49,8 +49,8 @@ export interface Controls {
    * Runs a command at the playhead and then calls `then`. Without `then`, a paused run advances
    * past the command's immediate effects, and a lesson task resumes playback.
    */
-  act(command: CommandAction, then?: () => void): ActionResult | null;
-  intervene(what: QuickAction, node: NodeId | null): ActionResult | null;
+  act(command: CommandAction, then?: () => void): UserActionResult | null;
+  intervene(what: QuickAction, node: NodeId | null): UserActionResult | null;
   /** Replaces all of the user's commands in this run and keeps the playhead at the same time. */
   amend(userCommands: readonly Command[]): void;
   /** Holds all events, or only the given kinds, so that the user can choose what happens next. */
@@ -77,11 +77,11 @@ export interface Controls {
   changed(what: 'moved' | 'edited' | 'opened' | 'entered'): void;
 }
 
-export interface ControlsDependencies {
+export interface RunControlsDependencies {
   readonly session: Session;
   readonly stores: RunStores;
   readonly frames: FrameLoop;
-  readonly player: Player;
+  readonly player: PlaybackDriver;
   readonly address: UrlSync;
   /** Reopens the scenario with a change applied, loading any code that it needs. */
   readonly edit: (change: ScenarioEdit) => Promise<void>;
@@ -89,7 +89,7 @@ export interface ControlsDependencies {
   readonly drawSeed: () => string;
 }
 
-export function createControls(ports: ControlsDependencies): Controls {
+export function createRunControls(ports: RunControlsDependencies): RunControls {
   const time = createPlaybackControls(ports);
   const { session, stores, drawSeed } = ports;
   const notifyEdited = (): void => time.changed('edited');
@@ -100,14 +100,14 @@ export function createControls(ports: ControlsDependencies): Controls {
     onChange: notifyEdited,
   });
 
-  const notifyOfSideEffects = (acted: ActionResult): void => {
+  const notifyOfSideEffects = (acted: UserActionResult): void => {
     if (acted.dropped.length > 0) {
       const way = { key: 'notice.undo', go: () => controls.undo() };
-      notify({ key: 'notice.forked', values: { count: acted.dropped.length }, tone: 'info', way });
+      showNotice({ key: 'notice.forked', values: { count: acted.dropped.length }, tone: 'info', way });
     }
     const outcome = session.commands[acted.index]?.outcome;
     if (outcome?.effect === 'missed') {
-      notify({
+      showNotice({
         key: `missed.${outcome.why}`,
         values: { ns: NARRATION_NAMESPACE },
         tone: 'info',
@@ -115,7 +115,7 @@ export function createControls(ports: ControlsDependencies): Controls {
       });
     }
   };
-  const runCommand = (command: CommandAction, then?: () => void): ActionResult | null => {
+  const runCommand = (command: CommandAction, then?: () => void): UserActionResult | null => {
     const acted = session.act(command);
     undoManager.recordRunChange();
     if (then !== undefined) then();
@@ -128,7 +128,7 @@ export function createControls(ports: ControlsDependencies): Controls {
     return acted;
   };
   const edit = (change: ScenarioEdit): void => void ports.edit(change);
-  const controls: Controls = {
+  const controls: RunControls = {
     ...time,
     act: runCommand,
     intervene: (what, node) => runCommand(what.createCommand(session, node)),

@@ -1,9 +1,9 @@
 /** Notifies the user of side effects that an edit had on the scenario. */
-import { assumesFifo } from '../../../algorithms/registry';
+import { assumesFifoChannels } from '../../../algorithms/registry';
 import type { Scenario } from '../../../scenario/types';
 import type { Notice } from '../stores/noticeStore';
-import { notify } from '../stores/noticeStore';
-import { hasSameLayout, isNodeList } from './editScenario';
+import { showNotice } from '../stores/noticeStore';
+import { hasSameNodeNamesAndOrder, isNodeList } from './editScenario';
 
 function hasScript({ commands = [] }: Scenario): boolean {
   return commands.some(({ origin }) => origin !== 'hand');
@@ -32,29 +32,29 @@ function listLeftNotices({ name }: Scenario): Omit<Notice, 'id'>[] {
   return name === undefined ? [] : [createNotice('notice.leftScenario', { name })];
 }
 
-export function listEditNotices(before: Scenario, after: Scenario): readonly Omit<Notice, 'id'>[] {
+export function listScenarioEditNotices(before: Scenario, after: Scenario): readonly Omit<Notice, 'id'>[] {
   const isOtherAlgorithm = before.algorithm !== after.algorithm;
-  const lostLayout = !hasSameLayout(before.nodes, after.nodes);
+  const lostLayout = !hasSameNodeNamesAndOrder(before.nodes, after.nodes);
   const lostSetup = hasLostSetup(before, after);
   const gainedFifo = isOtherAlgorithm || before.network?.fifo !== true;
   const notices = listLeftNotices(before);
   if (lostLayout && lostSetup) notices.push(createNotice('notice.reset.both'));
   else if (lostLayout) notices.push(createNotice('notice.reset.layout'));
   else if (lostSetup) notices.push(createNotice('notice.reset.setup'));
-  if (assumesFifo(after.algorithm) && after.network?.fifo === true && gainedFifo) {
+  if (assumesFifoChannels(after.algorithm) && after.network?.fifo === true && gainedFifo) {
     notices.push(createNotice('notice.fifo'));
   }
   return notices;
 }
 
-export function notifyOfEdit(before: Scenario, after: Scenario): void {
-  for (const notice of listEditNotices(before, after)) notify(notice);
+export function notifyOfScenarioEdit(before: Scenario, after: Scenario): void {
+  for (const notice of listScenarioEditNotices(before, after)) showNotice(notice);
 }
 
 /**
  * Reports only that the scenario's title was removed. Used by the Settings dialog, which lists its
  * other changes itself.
  */
-export function notifyOfLeaving(scenario: Scenario): void {
-  for (const notice of listLeftNotices(scenario)) notify(notice);
+export function notifyScenarioTitleRemoved(scenario: Scenario): void {
+  for (const notice of listLeftNotices(scenario)) showNotice(notice);
 }

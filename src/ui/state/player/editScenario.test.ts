@@ -7,7 +7,7 @@ import { validateScenario } from '../../../scenario/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { runToEnd } from '../../../session/runToEnd';
 import { buildRunSummary } from '../../../session/summary';
-import { listEditNotices } from './editNotices';
+import { listScenarioEditNotices } from './editNotices';
 import type { ScenarioEdit } from './editScenario';
 import { editScenario } from './editScenario';
 
@@ -114,7 +114,7 @@ it('drops the initiators when the node count changes, and keeps the other parame
 });
 
 const listNoticeKeys = (before: Scenario, change: ScenarioEdit): readonly string[] =>
-  listEditNotices(before, editScenario(before, change)).map(({ key }) => key);
+  listScenarioEditNotices(before, editScenario(before, change)).map(({ key }) => key);
 
 async function countElectionMessages(scenario: Scenario): Promise<number | undefined> {
   const session = runToEnd({ ...scenario, untilMs: 900 }, (await loadAlgorithm('ring'))!, () => []);

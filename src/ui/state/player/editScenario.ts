@@ -2,7 +2,7 @@
  * Applies a change of seed, node count or algorithm to a scenario, and drops the settings that no
  * longer fit. The user's commands are always dropped, because they belong to the original run.
  */
-import { assumesFifo } from '../../../algorithms/registry';
+import { assumesFifoChannels } from '../../../algorithms/registry';
 import { getCandidateIds, getCandidatePriorities } from '../../../scenario/nodeList';
 import type { NetworkConfig, NumberOrRange, Scenario } from '../../../scenario/types';
 
@@ -60,7 +60,7 @@ function resize(nodes: Nodes, count: number): Nodes {
 }
 
 /** True if `after` has the names and the priority order of `before`, whatever its size. */
-export function hasSameLayout(before: Nodes, after: Nodes): boolean {
+export function hasSameNodeNamesAndOrder(before: Nodes, after: Nodes): boolean {
   if (before === after) return true;
   const hasDefaultNames = getCandidateIds(before).every((id, at) => id === `n${at + 1}`);
   return hasDefaultNames && (isSorted(before, 1) || isSorted(before, -1));
@@ -72,10 +72,10 @@ export function hasSameLayout(before: Nodes, after: Nodes): boolean {
  */
 function createNetwork({ algorithm, network }: Scenario, nextAlgorithm = algorithm): NetworkConfig {
   const { links: _links, ...rules } = network ?? {};
-  if (nextAlgorithm === algorithm) return assumesFifo(algorithm) ? { fifo: true, ...rules } : rules;
-  if (assumesFifo(nextAlgorithm)) return { ...rules, fifo: true };
+  if (nextAlgorithm === algorithm) return assumesFifoChannels(algorithm) ? { fifo: true, ...rules } : rules;
+  if (assumesFifoChannels(nextAlgorithm)) return { ...rules, fifo: true };
   const { fifo: _fifo, ...unordered } = rules;
-  return assumesFifo(algorithm) ? unordered : rules;
+  return assumesFifoChannels(algorithm) ? unordered : rules;
 }
 
 /** Parameters that list nodes become invalid when the nodes change. */

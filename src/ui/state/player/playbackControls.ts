@@ -6,10 +6,10 @@ import type { Micros } from '../../../engine/protocol';
 import { getKeyEvents } from '../../../narration/keyEventList';
 import { findNextNotableEvent, findPreviousNotableEvent } from '../../../narration/notableEvents';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
-import { notify } from '../stores/noticeStore';
+import { showNotice } from '../stores/noticeStore';
 import type { RunStores } from '../stores/stores';
-import { clearLoop, getLoopRange } from '../stores/timeStore';
-import type { Controls, ControlsDependencies } from './controls';
+import { clearPlaybackLoop, getPlaybackLoopRange } from '../stores/timeStore';
+import type { RunControls, RunControlsDependencies } from './controls';
 import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './playbackSpeed';
 import { isAtRunEnd } from './runEnd';
 
@@ -19,7 +19,7 @@ const SEARCH_US = 60_000_000;
 const CHUNK_US = 10_000;
 
 export type PlaybackControls = Omit<
-  Controls,
+  RunControls,
   | 'act'
   | 'intervene'
   | 'amend'
@@ -35,7 +35,7 @@ export type PlaybackControls = Omit<
 >;
 
 type PlaybackDependencies = Pick<
-  ControlsDependencies,
+  RunControlsDependencies,
   'session' | 'stores' | 'frames' | 'player' | 'address'
 >;
 
@@ -49,12 +49,12 @@ export function createPlaybackControls({
   address,
   stores,
 }: PlaybackDependencies): PlaybackControls {
-  const changed: Controls['changed'] = (what) => {
+  const changed: RunControls['changed'] = (what) => {
     const { tick, opened, playing } = stores.player.getState();
     const isNewRun = what === 'opened' || what === 'entered';
     stores.player.setState({ tick: tick + 1, opened: isNewRun ? opened + 1 : opened });
     // The loop belonged to the previous run.
-    if (isNewRun) clearLoop(stores.time);
+    if (isNewRun) clearPlaybackLoop(stores.time);
     if (what === 'opened') address.opened();
     if (what === 'edited') address.edited();
     if (playing) address.moving();
@@ -62,7 +62,7 @@ export function createPlaybackControls({
     frames.invalidate();
   };
   /** With a loop set, playback can continue from the end of the run. */
-  const canPlay = (): boolean => !isAtRunEnd(session) || getLoopRange(stores.time) !== null;
+  const canPlay = (): boolean => !isAtRunEnd(session) || getPlaybackLoopRange(stores.time) !== null;
   const setPlaying = (playing: boolean): void => {
     player.cancelSeek();
     if (playing) stores.time.setState({ stopped: null });
@@ -111,14 +111,14 @@ export function createPlaybackControls({
 }
 
 type SearchControls = Pick<
-  Controls,
-  'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'toBeat' | 'nextReign'
+  RunControls,
+  'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'seekToKeyEvent' | 'nextReign'
 >;
 
 /** The controls that search for their destination. Forward searches may simulate more events. */
 function createSearchControls(
   stores: RunStores,
-  session: ControlsDependencies['session'],
+  session: RunControlsDependencies['session'],
   pauseAndMove: PauseAndMove,
 ): SearchControls {
   /**
@@ -139,7 +139,7 @@ function createSearchControls(
       }
       if (at !== null) return session.seekEvent(at);
       if (session.frontier.us > frontier.us) session.forgetFrom(frontier);
-      notify({ key: notFoundKey, values: {}, tone: 'info', way: null });
+      showNotice({ key: notFoundKey, values: {}, tone: 'info', way: null });
     });
   const showsAllMessages = (): boolean => stores.view.getState().messages === 'all';
   /**
@@ -170,7 +170,7 @@ function createSearchControls(
       pauseAndMove(() => {
         session.seekEvent(getKeyEvents(session).previous(session.playhead.event)?.until ?? 0);
       }),
-    toBeat: (number) =>
+    seekToKeyEvent: (number) =>
       search(
         () => (number === 0 ? 0 : (getKeyEvents(session).all[number - 1]?.until ?? null)),
         'notice.noBeat',

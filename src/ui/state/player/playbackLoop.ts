@@ -5,7 +5,7 @@
 import type { Micros } from '../../../engine/protocol';
 import type { Session } from '../../../session/types';
 import type { RunStores } from '../stores/stores';
-import { getLoopRange } from '../stores/timeStore';
+import { getPlaybackLoopRange } from '../stores/timeStore';
 import { isAtRunEnd } from './runEnd';
 
 interface LoopControllerOptions {
@@ -31,9 +31,9 @@ export interface LoopController {
 export function createLoopController({ session, stores }: LoopControllerOptions): LoopController {
   let pausedMs = 0;
   return {
-    clamp: (us) => Math.min(us, getLoopRange(stores.time)?.toUs ?? Infinity),
+    clamp: (us) => Math.min(us, getPlaybackLoopRange(stores.time)?.toUs ?? Infinity),
     update(elapsedMs) {
-      const loop = getLoopRange(stores.time);
+      const loop = getPlaybackLoopRange(stores.time);
       if (loop === null) return 'goesOn';
       const { us } = session.playhead;
       const isOver = us >= loop.toUs || isAtRunEnd(session);
@@ -46,7 +46,7 @@ export function createLoopController({ session, stores }: LoopControllerOptions)
       return 'turned';
     },
     canWrapAround() {
-      const loop = getLoopRange(stores.time);
+      const loop = getPlaybackLoopRange(stores.time);
       return loop !== null && loop.fromUs < session.playhead.us;
     },
   };

@@ -4,14 +4,14 @@
  * frames. It does not draw.
  */
 import type { Micros } from '../../../engine/protocol';
-import { highlightHooks } from '../../../narration/keyEventList';
+import { scenarioHighlightHooks } from '../../../narration/keyEventList';
 import { getRunHistory } from '../../../narration/runHistory';
 import { advanceAutoPlayback } from '../../../narration/autoPlayback';
-import type { AutoSpeed } from '../../../narration/playbackSpeed';
-import { computeAutoSpeed, easeSpeed } from '../../../narration/playbackSpeed';
+import type { AutoPlaybackSpeed } from '../../../narration/playbackSpeed';
+import { computeAutoPlaybackSpeed, easePlaybackSpeed } from '../../../narration/playbackSpeed';
 import type { Session } from '../../../session/types';
 import type { FrameTiming, FrameLoop } from '../../lib/frameLoop';
-import { closeNotice, noticeStore, notify } from '../stores/noticeStore';
+import { closeNotice, noticeStore, showNotice } from '../stores/noticeStore';
 import type { RunStores } from '../stores/stores';
 import { createReadingPauseTimer } from './readingPause';
 import { isAtRunEnd } from './runEnd';
@@ -29,14 +29,14 @@ const SEEK_BUDGET_MS = 8;
 const MAX_SEEK_BATCHES_PER_FRAME = 16;
 
 /** The regular interval between panel updates during playback. */
-export const TICK_INTERVAL_MS = 250;
+export const PANEL_UPDATE_INTERVAL_MS = 250;
 /**
  * A shorter interval for when a role or belief has changed, so that the caption keeps up with the
  * cluster view.
  */
 const URGENT_TICK_INTERVAL_MS = 80;
 
-export interface Player {
+export interface PlaybackDriver {
   /**
    * Seeks on the next frame, and only the latest call counts. If the time has not been simulated
    * yet, the playhead waits until it has.
@@ -47,7 +47,7 @@ export interface Player {
   close(): void;
 }
 
-export interface PlayerDependencies {
+export interface PlaybackDriverDependencies {
   readonly session: Session;
   readonly stores: RunStores;
   readonly frames: FrameLoop;
@@ -56,14 +56,14 @@ export interface PlayerDependencies {
   /** Wall-clock time in ms. Used only to budget frames, and never affects the run. */
   readonly now?: () => number;
   /** Overrides how the Auto speed is computed, for when it depends on more than this run. */
-  readonly paceAt?: typeof computeAutoSpeed;
+  readonly paceAt?: typeof computeAutoPlaybackSpeed;
 }
 
-export function createPlayer(ports: PlayerDependencies): Player {
+export function createPlaybackDriver(ports: PlaybackDriverDependencies): PlaybackDriver {
   const { session, stores, frames, onSettled, now = () => performance.now(), paceAt } = ports;
   let goalUs: Micros | null = null;
   /** Simulated ms per real second, easing toward the target speed. */
-  let currentSpeed = computeAutoSpeed(session, session.playhead.us).msPerSecond;
+  let currentSpeed = computeAutoPlaybackSpeed(session, session.playhead.us).msPerSecond;
   /** The playhead's time, including the fraction of a microsecond that the playhead cannot hold. */
   let exactUs = session.playhead.us;
   const loop = createLoopController({ session, stores });
@@ -103,7 +103,7 @@ export function createPlayer(ports: PlayerDependencies): Player {
     return now.arrived;
   };
   const advanceAtFixedSpeed = (pace: number, seconds: number): boolean => {
-    currentSpeed = easeSpeed(currentSpeed, pace, seconds);
+    currentSpeed = easePlaybackSpeed(currentSpeed, pace, seconds);
     exactUs += currentSpeed * 1000 * seconds;
     return advanceTo(Math.floor(exactUs), MAX_EVENTS_PER_FRAME);
   };
@@ -113,7 +113,7 @@ export function createPlayer(ports: PlayerDependencies): Player {
    */
   const pauseAtHighlight = (from: number): boolean => {
     if (loop.canWrapAround() || stores.lesson.getState().active !== null) return false;
-    const event = highlightHooks.findReached?.(session, from, session.playhead.event) ?? null;
+    const event = scenarioHighlightHooks.findReached?.(session, from, session.playhead.event) ?? null;
     if (event === null) return false;
     session.seekEvent(event);
     exactUs = session.playhead.us;
@@ -166,14 +166,14 @@ export function createPlayer(ports: PlayerDependencies): Player {
 }
 
 /** Explains why playback stopped. The notice closes as soon as the playhead moves on. */
-function announceHighlightPause({ session, stores, onSettled }: PlayerDependencies): void {
+function announceHighlightPause({ session, stores, onSettled }: PlaybackDriverDependencies): void {
   const resume = (): void => {
     stores.player.setState({ playing: true });
     onSettled();
   };
   const { next: id } = noticeStore.getState();
   const way = { key: 'notice.continue', go: resume };
-  notify({ key: 'notice.pausedAtHighlight', values: {}, tone: 'info', way });
+  showNotice({ key: 'notice.pausedAtHighlight', values: {}, tone: 'info', way });
   const { event } = session.playhead;
   const unsubscribe = stores.player.subscribe(({ playing }) => {
     if (!playing && session.playhead.event === event) return;
@@ -184,7 +184,7 @@ function announceHighlightPause({ session, stores, onSettled }: PlayerDependenci
 
 /** Triggers periodic panel updates during playback or a long seek. */
 function tickWhilePlaying(
-  { session, frames, stores, paceAt = computeAutoSpeed }: PlayerDependencies,
+  { session, frames, stores, paceAt = computeAutoPlaybackSpeed }: PlaybackDriverDependencies,
   goalUs: () => Micros | null,
 ): () => void {
   let lastTickMs = -Infinity;
@@ -199,7 +199,7 @@ function tickWhilePlaying(
     const sinceMs = wallMs - lastTickMs;
     const hasNewFacts = (): boolean =>
       goal === null && getRunHistory(session).factsIn(Math.min(lastEvent, event), event).length > 0;
-    if (sinceMs >= TICK_INTERVAL_MS || (sinceMs >= URGENT_TICK_INTERVAL_MS && hasNewFacts())) {
+    if (sinceMs >= PANEL_UPDATE_INTERVAL_MS || (sinceMs >= URGENT_TICK_INTERVAL_MS && hasNewFacts())) {
       lastTickMs = wallMs;
       lastEvent = event;
       stores.player.setState({ tick: tick + 1, computing: getSeekPercent(session, goal) });
@@ -223,7 +223,7 @@ function getSeekPercent({ frontier }: Session, goalUs: Micros | null): number | 
 }
 
 /** Updates the store only when the displayed speed or its reason changes. */
-function updateAutoSpeed(stores: RunStores, { msPerSecond, why }: AutoSpeed): void {
+function updateAutoSpeed(stores: RunStores, { msPerSecond, why }: AutoPlaybackSpeed): void {
   const { auto } = stores.player.getState();
   const readable = roundSpeedForDisplay(msPerSecond);
   if (auto.msPerSecond !== readable || auto.why !== why) {

@@ -1,7 +1,7 @@
 /** Tests that undo and redo handle node moves and run changes in the order they happened. */
 import { describe, expect, it } from 'vitest';
 import type { NodePositions, UndoStep } from './positionHistory';
-import { PositionHistory } from './positionHistory';
+import { NodeMoveUndoHistory } from './positionHistory';
 
 const HERE = { event: 3, us: 1000 };
 const A: NodePositions = { n1: [0.1, 0.1] };
@@ -16,7 +16,7 @@ function describeStep(step: UndoStep | null, by: -1 | 1): string {
 
 describe('PositionHistory', () => {
   it('undoes moves and actions in reverse order, and redoes them', () => {
-    const history = new PositionHistory();
+    const history = new NodeMoveUndoHistory();
     history.recordMove(A, HERE);
     history.recordRunChange();
     history.recordMove(B, HERE);
@@ -37,7 +37,7 @@ describe('PositionHistory', () => {
   });
 
   it('clears the redo history after a new change', () => {
-    const history = new PositionHistory();
+    const history = new NodeMoveUndoHistory();
     history.recordRunChange();
     history.undo(true);
     history.stepRunHistory(-1);
@@ -50,7 +50,7 @@ describe('PositionHistory', () => {
   });
 
   it('reports a just-opened run correctly when an earlier run was opened at the same depth', () => {
-    const history = new PositionHistory();
+    const history = new NodeMoveUndoHistory();
     history.recordOpen({});
     expect(history.hasJustOpened).toBe(true);
     history.stepRunHistory(-1);
@@ -60,7 +60,7 @@ describe('PositionHistory', () => {
   });
 
   it("restores the previous run's positions when opening a run is undone", () => {
-    const history = new PositionHistory();
+    const history = new NodeMoveUndoHistory();
     history.recordMove(A, HERE);
     history.recordOpen({});
     expect(history.undo(true)).toEqual({ of: 'run' });

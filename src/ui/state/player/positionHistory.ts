@@ -8,30 +8,30 @@ import type { ViewState } from '../stores/viewStore';
 export type NodePositions = ViewState['positions'];
 
 /** One move: the positions before and after it, and the playhead at the time. */
-export interface PositionChange {
+export interface NodePositionChange {
   readonly before: NodePositions;
   readonly after: NodePositions;
   readonly at: Playhead;
 }
 
-interface Entry extends PositionChange {
+interface Entry extends NodePositionChange {
   /** The number of run changes in effect when the node was moved. */
   readonly depth: number;
 }
 
 /** The next step for undo or redo to perform. */
 export type UndoStep =
-  | { readonly of: 'move'; readonly change: PositionChange }
+  | { readonly of: 'move'; readonly change: NodePositionChange }
   | { readonly of: 'run' };
 
-export class PositionHistory {
+export class NodeMoveUndoHistory {
   private readonly done: Entry[] = [];
   private readonly undone: Entry[] = [];
   /**
    * The node positions before and after each run was opened, keyed by the undo depth after opening
    * it.
    */
-  private readonly openings = new Map<number, Pick<PositionChange, 'before' | 'after'>>();
+  private readonly openings = new Map<number, Pick<NodePositionChange, 'before' | 'after'>>();
   private depth = 0;
   /** The highest undo depth that redo can reach. Any new change resets it to the current depth. */
   private maxRedoDepth = 0;

@@ -4,14 +4,14 @@
  */
 import type { UndoableChange, Session } from '../../../session/types';
 import type { RunStores } from '../stores/stores';
-import type { Player } from './player';
-import type { PositionChange, NodePositions, UndoStep } from './positionHistory';
-import { PositionHistory } from './positionHistory';
+import type { PlaybackDriver } from './player';
+import type { NodePositionChange, NodePositions, UndoStep } from './positionHistory';
+import { NodeMoveUndoHistory } from './positionHistory';
 
 export interface UndoDependencies {
   readonly session: Session;
   readonly stores: RunStores;
-  readonly player: Player;
+  readonly player: PlaybackDriver;
   /** Called after an undo, a redo or a node move, so that the page can update. */
   readonly onChange: () => void;
 }
@@ -32,12 +32,12 @@ export function createUndoManager({
   player,
   onChange,
 }: UndoDependencies): UndoManager {
-  const history = new PositionHistory();
+  const history = new NodeMoveUndoHistory();
   const applyPositions = (positions: NodePositions | null): void => {
     if (positions !== null) stores.view.setState({ positions });
   };
   /** Restores the positions and returns the playhead to where it was when the node was moved. */
-  const restoreMove = (positions: NodePositions, { at }: PositionChange): void => {
+  const restoreMove = (positions: NodePositions, { at }: NodePositionChange): void => {
     applyPositions(positions);
     session.seekEvent(at.event);
     if (session.trace.countAt(at.us) === at.event) session.seekUs(at.us);

@@ -1,6 +1,6 @@
 /** Tests when the URL is written, using a fake clock and history. */
 import { describe, expect, it } from 'vitest';
-import type { UrlSyncPort } from './urlSync';
+import type { UrlSyncDependencies } from './urlSync';
 import { createUrlSync } from './urlSync';
 
 /** Creates a URL sync with a manual clock and a log of its writes. */
@@ -8,7 +8,7 @@ function setUp() {
   let nowMs = 0;
   const timers: { atMs: number; callback: () => void }[] = [];
   const writes: string[] = [];
-  const port: UrlSyncPort = {
+  const port: UrlSyncDependencies = {
     now: () => nowMs,
     later(ms, callback) {
       const timer = { atMs: nowMs + ms, callback };

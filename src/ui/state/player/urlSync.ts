@@ -5,7 +5,7 @@
  */
 
 /** The clock and history APIs, so that tests can replace them. */
-export interface UrlSyncPort {
+export interface UrlSyncDependencies {
   /** Wall-clock time in ms. Only differences are meaningful. */
   now(): number;
   /** Calls `callback` after `ms`. Returns a function that cancels the call. */
@@ -45,7 +45,7 @@ interface PendingWrite {
   readonly isRequired: boolean;
 }
 
-export function createUrlSync(port: UrlSyncPort): UrlSync {
+export function createUrlSync(port: UrlSyncDependencies): UrlSync {
   let lastMs = -Infinity;
   let pending: PendingWrite | null = null;
   let cancelTimer: (() => void) | null = null;

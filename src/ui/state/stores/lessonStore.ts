@@ -118,7 +118,7 @@ export async function reservePanelWhileLoading(
  * True if captions should only describe events and not warn about a stuck run. A scene's end is
  * expected, and being stuck may be the answer to its question.
  */
-export function isNarratedScene({ active }: LessonState): boolean {
+export function shouldHideStuckRunWarning({ active }: LessonState): boolean {
   if (active === null) return false;
   const { phase, loaded, at } = active;
   return phase === 'opens' || loaded.lesson.scenes[at]?.task === undefined;

@@ -25,7 +25,7 @@ const MAX_NOTICES = 3;
 export const noticeStore = createStore<NoticeState>(() => ({ notices: [], next: 1 }));
 
 /** Shows a notification, replacing any existing one with the same key. */
-export function notify(notice: Omit<Notice, 'id'>): void {
+export function showNotice(notice: Omit<Notice, 'id'>): void {
   noticeStore.setState(({ notices, next }) => ({
     notices: [...notices.filter(({ key }) => key !== notice.key), { ...notice, id: next }].slice(
       -MAX_NOTICES,

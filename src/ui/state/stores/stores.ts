@@ -7,11 +7,11 @@ import { createActionMenuStore } from './actionMenuStore';
 import { createPlayerStore } from './playerStore';
 import { createSelectionStore } from './selectionStore';
 import { createBreakpointStore } from './breakpointStore';
-import { createToolStore } from './toolStore';
+import { createPointerToolStore } from './toolStore';
 import { createViewStore } from './viewStore';
 import { createLessonStore } from './lessonStore';
 import { INITIAL_LEADER_BAR_SPAN_US } from '../../../scene/leader-bar/leaderBarLayout';
-import { createTimeStore } from './timeStore';
+import { createTimeNavigationStore } from './timeStore';
 import { createTimelineStore } from './timelineStore';
 
 export type RunStores = ReturnType<typeof createRunStores>;
@@ -19,11 +19,11 @@ export type RunStores = ReturnType<typeof createRunStores>;
 export function createRunStores() {
   return {
     selection: createSelectionStore(),
-    tool: createToolStore(),
+    tool: createPointerToolStore(),
     acts: createActionMenuStore(),
     player: createPlayerStore(),
     view: createViewStore(),
-    time: createTimeStore(),
+    time: createTimeNavigationStore(),
     stops: createBreakpointStore(),
     /**
      * The time span that the leader bar shows, in microseconds. Shared by everything that draws on

@@ -33,9 +33,9 @@ interface TimeWindow {
   readonly spanUs: Micros;
 }
 
-export type TimeDialogId = 'go' | 'stops' | 'key';
+export type PlaybackDialogId = 'go' | 'stops' | 'key';
 
-export interface TimeState {
+export interface TimeNavigationState {
   readonly loop: LoopMarkers;
   /**
    * While breakpoints are set, playback advances through this object instead of the session, so
@@ -43,7 +43,7 @@ export interface TimeState {
    */
   readonly gate: Pick<Session, 'advanceTo'> | null;
   readonly stopped: BreakpointHit | null;
-  readonly sheet: TimeDialogId | null;
+  readonly sheet: PlaybackDialogId | null;
   /** The timeline's visible range, or null if the timeline is closed or not yet drawn. */
   readonly timelineWindow: TimeWindow | null;
   /** A range requested by a share link. The timeline applies it on its next draw. */
@@ -52,10 +52,10 @@ export interface TimeState {
 
 const NO_LOOP: LoopMarkers = { fromUs: null, toUs: null };
 
-export type TimeStore = StoreApi<TimeState>;
+export type TimeNavigationStore = StoreApi<TimeNavigationState>;
 
-export function createTimeStore(): TimeStore {
-  return createStore<TimeState>(() => ({
+export function createTimeNavigationStore(): TimeNavigationStore {
+  return createStore<TimeNavigationState>(() => ({
     loop: NO_LOOP,
     gate: null,
     stopped: null,
@@ -65,12 +65,12 @@ export function createTimeStore(): TimeStore {
   }));
 }
 
-export function toggleTimeDialog(time: TimeStore, sheet: TimeDialogId): void {
+export function togglePlaybackDialog(time: TimeNavigationStore, sheet: PlaybackDialogId): void {
   time.setState((state) => ({ sheet: state.sheet === sheet ? null : sheet }));
 }
 
 /** Returns the playback loop's time range, or null unless both its start and end are set. */
-export function getLoopRange(time: TimeStore): LoopRange | null {
+export function getPlaybackLoopRange(time: TimeNavigationStore): LoopRange | null {
   const { fromUs, toUs } = time.getState().loop;
   return fromUs === null || toUs === null ? null : { fromUs, toUs };
 }
@@ -79,7 +79,7 @@ export function getLoopRange(time: TimeStore): LoopRange | null {
  * Sets the start or end of the playback loop, and clears the other end if the two would be out of
  * order.
  */
-export function setLoopMarker(time: TimeStore, marker: keyof LoopMarkers, us: Micros): void {
+export function setLoopMarker(time: TimeNavigationStore, marker: keyof LoopMarkers, us: Micros): void {
   const at = Math.max(0, Math.round(us));
   const { loop } = time.getState();
   const other = marker === 'fromUs' ? loop.toUs : loop.fromUs;
@@ -88,14 +88,14 @@ export function setLoopMarker(time: TimeStore, marker: keyof LoopMarkers, us: Mi
 }
 
 /** Returns false if there was no loop to clear. */
-export function clearLoop(time: TimeStore): boolean {
+export function clearPlaybackLoop(time: TimeNavigationStore): boolean {
   if (time.getState().loop === NO_LOOP) return false;
   time.setState({ loop: NO_LOOP });
   return true;
 }
 
 export function requestTimelineWindow(
-  time: TimeStore,
+  time: TimeNavigationStore,
   [fromMs, toMs]: readonly [number, number],
 ): void {
   const requested = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
@@ -106,7 +106,7 @@ export function requestTimelineWindow(
 const MAX_TIME_MS = 14_400_000;
 
 /** Returns the visible range as `[from, to]` for a document, or null if the timeline is closed. */
-export function getTimelineWindowMs(time: TimeStore): readonly [number, number] | null {
+export function getTimelineWindowMs(time: TimeNavigationStore): readonly [number, number] | null {
   const { timelineWindow, requestedTimelineWindow } = time.getState();
   const shown = requestedTimelineWindow ?? timelineWindow;
   if (shown === null) return null;

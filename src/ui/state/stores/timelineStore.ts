@@ -8,7 +8,7 @@ import type { TimelineMessageKind } from '../../../scene/timeline/messageKinds';
 import type { TimelineHit } from '../../../scene/timeline/timelineHitTest';
 import type { TimeWindowPreset } from '../../../scene/timeline/timeWindow';
 
-export interface LaneEvent {
+export interface TimelineLaneEvent {
   readonly lane: number;
   readonly event: number;
 }
@@ -19,9 +19,9 @@ export interface TimelineState {
   /** The keys of the hidden message kinds. */
   readonly hidden: ReadonlySet<string>;
   /** The selected event, whose causes and effects are highlighted. */
-  readonly event: LaneEvent | null;
+  readonly event: TimelineLaneEvent | null;
   /** The position of the keyboard cursor. */
-  readonly cursor: LaneEvent | null;
+  readonly cursor: TimelineLaneEvent | null;
   readonly pointed: TimelineHit | null;
   /** While true, the timeline shows its keyboard hints. */
   readonly hasKeyboardFocus: boolean;

@@ -8,22 +8,22 @@ import type { NodeId } from '../../../engine/protocol';
 
 export type PointerTool = 'hand' | 'knife';
 
-export interface ToolState {
+export interface PointerToolState {
   readonly tool: PointerTool;
   /** The node that the arrow keys are moving. If null, they move focus between nodes. */
   readonly moving: NodeId | null;
 }
 
-export type ToolStore = StoreApi<ToolState>;
+export type PointerToolStore = StoreApi<PointerToolState>;
 
-export function createToolStore(): ToolStore {
-  return createStore<ToolState>(() => ({ tool: 'hand', moving: null }));
+export function createPointerToolStore(): PointerToolStore {
+  return createStore<PointerToolState>(() => ({ tool: 'hand', moving: null }));
 }
 
-export function selectTool(store: ToolStore, tool: PointerTool): void {
+export function selectPointerTool(store: PointerToolStore, tool: PointerTool): void {
   store.setState({ tool });
 }
 
-export function setMovingNode(store: ToolStore, moving: NodeId | null): void {
+export function setMovingNode(store: PointerToolStore, moving: NodeId | null): void {
   store.setState({ moving });
 }

@@ -2,12 +2,12 @@
  * View hints are the view settings stored in a scenario. They are applied when it is opened and
  * written when it is shared.
  */
-import type { ViewHints } from '../../../scenario/types';
+import type { SavedViewSettings } from '../../../scenario/types';
 import { selectNode } from './selectionStore';
 import type { RunStores } from './stores';
 import { requestTimelineWindow, getTimelineWindowMs } from './timeStore';
 
-export function applyViewHints(stores: RunStores, view: ViewHints | undefined): void {
+export function applyScenarioViewSettings(stores: RunStores, view: SavedViewSettings | undefined): void {
   if (view?.messages !== undefined) stores.view.setState({ messages: view.messages });
   if (view?.seats !== undefined) stores.view.setState({ positions: view.seats });
   stores.player.setState({ pace: view?.pace ?? 'auto' });
@@ -19,12 +19,12 @@ export function applyViewHints(stores: RunStores, view: ViewHints | undefined): 
 }
 
 /** Returns the view settings that differ from the defaults, or null if none do. */
-export function getCurrentViewHints(stores: RunStores): ViewHints | null {
+export function getNonDefaultViewSettings(stores: RunStores): SavedViewSettings | null {
   const { messages, positions } = stores.view.getState();
   const { pace } = stores.player.getState();
   const { node } = stores.selection.getState();
   const windowMs = getTimelineWindowMs(stores.time);
-  const hints: ViewHints = {
+  const hints: SavedViewSettings = {
     ...(pace !== 'auto' && { pace }),
     ...(messages !== 'focus' && { messages }),
     ...(node !== null && { select: node }),

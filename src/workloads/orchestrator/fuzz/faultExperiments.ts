@@ -3,8 +3,8 @@
  * workers themselves fail.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { computeMetrics } from '../metrics';
-import type { ObservedRun } from '../../../fuzz/observedRun';
+import { computeOrchestratorMetrics } from '../metrics';
+import type { PropertyCheckedRun } from '../../../fuzz/observedRun';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that must hold under every fault. */
@@ -26,8 +26,8 @@ function createScenario(seed: string, elect: boolean, commands: readonly Command
   };
 }
 
-function endsWithApiDown({ kernel, facts }: ObservedRun): boolean {
-  return (computeMetrics(kernel.view, facts, kernel.us)['apisUp'] ?? 0) < 3;
+function endsWithApiDown({ kernel, facts }: PropertyCheckedRun): boolean {
+  return (computeOrchestratorMetrics(kernel.view, facts, kernel.us)['apisUp'] ?? 0) < 3;
 }
 
 function createExperiment(
@@ -37,8 +37,8 @@ function createExperiment(
     ...rest,
     algorithm: 'orchestrator',
     properties: SAFETY_PROPERTIES,
-    unbroken: SAFETY_PROPERTIES,
-    isSeen: endsWithApiDown,
+    mustHold: SAFETY_PROPERTIES,
+    showsEffect: endsWithApiDown,
   };
 }
 

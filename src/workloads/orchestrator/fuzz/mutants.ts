@@ -1,8 +1,8 @@
 /** Orchestrator mutants. Each has one deliberate bug in health checks, restarts or orders. */
-import type { WorkerState } from '../protocol/types';
+import type { OrchestratorWorkerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import {
-  overrideContext,
+  overrideHandlerContext,
   mutateWorkloadServers,
   wrapMessageHandler,
   wrapTimerHandler,
@@ -19,7 +19,7 @@ export const mutants: readonly WorkloadMutant[] = [
     mutateWorkloadServers(
       wrapTimerHandler('checkWait', (handle) => (s, ctx, key) => {
         const spawn: typeof ctx.spawn = (node, us) => ctx.spawn(node, Math.floor(us / 2));
-        handle(s, overrideContext(ctx, { spawn }), key);
+        handle(s, overrideHandlerContext(ctx, { spawn }), key);
       }),
     ),
   ),
@@ -30,7 +30,7 @@ export const mutants: readonly WorkloadMutant[] = [
     mutateWorkloadServers(
       wrapTimerHandler('checkRound', (handle) => (s, ctx, key) => {
         handle(s, ctx, key);
-        const worker = s as object as WorkerState;
+        const worker = s as object as OrchestratorWorkerState;
         worker.mine = true;
       }),
     ),
@@ -51,7 +51,7 @@ export const mutants: readonly WorkloadMutant[] = [
     ['ORC3'],
     mutateWorkloadServers(
       wrapTimerHandler('checkWait', (handle) => (s, ctx, key) => {
-        handle(s, overrideContext(ctx, { spawn: () => undefined }), key);
+        handle(s, overrideHandlerContext(ctx, { spawn: () => undefined }), key);
       }),
     ),
   ),

@@ -2,9 +2,9 @@
  * The orchestrator's rule table: pseudocode, conditions and captions. The handlers decide which
  * rules apply. Rules that run on a candidate are prefixed with the name of their layer (`app:OR1`).
  */
-import type { NodeId, ConditionValues } from '../../../engine/protocol';
+import type { NodeId, RuleConditionValues } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/conditions';
-import type { RuleCondition, RuleTable, RuleContext } from '../../../sdk/ruleTable';
+import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { buildWorkloadRules } from '../../shared/workloadRules';
 import type { WithWorkloadParams } from '../../types';
 import type { OrchestratorParams } from '../protocol/types';
@@ -32,19 +32,19 @@ const isSupervisor = describeSupervisor(
 );
 const isNotSupervisor = describeSupervisor('I am not the leader', 'I am not the first worker');
 
-function readSilent({ values }: RuleContext<unknown, unknown>): ConditionValues {
+function readSilent({ values }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const silent = values['silent'] as readonly NodeId[];
   return { silent: silent.join(', '), isOne: silent.length === 1 };
 }
 
-function readSentOrder({ step }: RuleContext<unknown, unknown>): ConditionValues {
+function readSentOrder({ step }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const sends = step.effects.filter((effect) => effect.do === 'send');
   const order = sends.find(({ message }) => message.type === 'Order');
   return order === undefined ? {} : { serve: order.message['serve'] === true };
 }
 
-const readReceivedOrder = ({ message }: RuleContext<unknown, unknown>): ConditionValues => ({
-  serve: (message as ConditionValues)['serve'] ?? null,
+const readReceivedOrder = ({ message }: RuleCaptionContext<unknown, unknown>): RuleConditionValues => ({
+  serve: (message as RuleConditionValues)['serve'] ?? null,
 });
 
 const table: RuleTable = {

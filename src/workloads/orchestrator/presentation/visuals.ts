@@ -6,16 +6,16 @@ import type {
   Presentation,
   Json,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
-  Phrase,
+  TranslatablePhrase,
   WorldView,
 } from '../../../engine/protocol';
 import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { ruleTexts, sentences } from './rules';
-import { en } from './texts';
-import type { ApiState, OrchestratorParams, WorkerState } from '../protocol/types';
-import { listAssignedApis } from '../protocol/worker';
+import { englishTexts } from './texts';
+import type { ApiServerState, OrchestratorParams, OrchestratorWorkerState } from '../protocol/types';
+import { listAssignedApiServers } from '../protocol/worker';
 
 const messages: Presentation['messages'] = {
   Check: () => ({
@@ -55,7 +55,7 @@ function createVariable(name: string, value: Json) {
  * supervisor.
  */
 function listMonitoredNodes(
-  { mine }: WorkerState,
+  { mine }: OrchestratorWorkerState,
   world: WorldView,
   self: NodeId,
 ): readonly NodeId[] {
@@ -64,7 +64,7 @@ function listMonitoredNodes(
   const apis = world.ids.filter((id) => world.node(id).kind === 'api');
   const isSupervisor = elect ? mine : all[0] === self;
   const others = isSupervisor ? all.filter((id) => id !== self) : [];
-  return [...listAssignedApis(self, all, apis, workers), ...others];
+  return [...listAssignedApiServers(self, all, apis, workers), ...others];
 }
 
 function isFaulty({ candidates, params }: WorldView, node: NodeId): boolean {
@@ -75,11 +75,11 @@ function isFaulty({ candidates, params }: WorldView, node: NodeId): boolean {
 }
 
 /** Reports a faulty leader, or API servers that are still stopped by an earlier leader's order. */
-function describeLeaderProblem(_app: LayerState, world: WorldView, leader: NodeId): Phrase | null {
+function describeLeaderProblem(_app: LayerState, world: WorldView, leader: NodeId): TranslatablePhrase | null {
   if (isFaulty(world, leader)) return { key: 'orchestrator.under.faulty', values: { leader } };
   const isOff = world.ids
     .map((id) => world.node(id))
-    .some(({ kind, up, state }) => kind === 'api' && up && !(state as ApiState).serves);
+    .some(({ kind, up, state }) => kind === 'api' && up && !(state as ApiServerState).serves);
   return isOff ? { key: 'orchestrator.under.stopped', values: { leader } } : null;
 }
 
@@ -95,7 +95,7 @@ export const presentation: WorkloadPresentation = {
       place: 'resource',
       badge: () => null,
       variables: (state) => {
-        const { checks, serves } = state as ApiState;
+        const { checks, serves } = state as ApiServerState;
         return [createVariable('checks', checks), createVariable('serves', serves)];
       },
     },
@@ -108,8 +108,8 @@ export const presentation: WorkloadPresentation = {
   },
   sentences,
   onCandidate: (app, world, node) => {
-    const worker = app as WorkerState;
-    const decorations: Decoration[] = listMonitoredNodes(worker, world, node).map((to) => ({
+    const worker = app as OrchestratorWorkerState;
+    const decorations: NodeDecoration[] = listMonitoredNodes(worker, world, node).map((to) => ({
       kind: 'sight',
       to,
       label: 'orchestrator.mark.watches',
@@ -124,9 +124,9 @@ export const presentation: WorkloadPresentation = {
     return decorations;
   },
   decorations: (state) =>
-    (state as ApiState).serves
+    (state as ApiServerState).serves
       ? []
       : [{ kind: 'count', word: 'orchestrator.count.stopped', alarm: true }],
   underLeader: describeLeaderProblem,
-  texts: { en: { ...en, ...ruleTexts } },
+  texts: { en: { ...englishTexts, ...ruleTexts } },
 };

@@ -1,13 +1,13 @@
 /** The orchestrator's properties, which apply with any underlying algorithm. */
-import { workersFollowOrders } from './orders';
-import { apiRestartsInTime, noSpontaneousRestart, onlyLeaderRestartsWorkers } from './restarts';
+import { workersFollowOrdersProperty } from './orders';
+import { apiServerRestartsInTimeProperty, noSpontaneousRestartProperty, onlyLeaderRestartsWorkersProperty } from './restarts';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
-  noSpontaneousRestart,
-  onlyLeaderRestartsWorkers,
-  apiRestartsInTime,
-  workersFollowOrders,
+  noSpontaneousRestartProperty,
+  onlyLeaderRestartsWorkersProperty,
+  apiServerRestartsInTimeProperty,
+  workersFollowOrdersProperty,
 ];
 
 /** The workload's message types, which are hidden from the algorithm's checkers. */

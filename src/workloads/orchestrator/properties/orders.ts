@@ -5,7 +5,7 @@
 import { createViolation, createStatelessChecker } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
 
-export const workersFollowOrders: Property = {
+export const workersFollowOrdersProperty: Property = {
   id: 'ORC4',
   kind: 'MUST',
   claim: 'Workers carry out every order from a leader, even a harmful one.',

@@ -3,7 +3,7 @@
  * (ORC2), and an API server whose worker is up restarts within a bounded time (ORC3).
  */
 import type { NodeId, LayerState, Step, Micros, WorldView } from '../../../engine/protocol';
-import type { OrchestratorParams, WorkerState } from '../protocol/types';
+import type { OrchestratorParams, OrchestratorWorkerState } from '../protocol/types';
 import {
   createViolation,
   createRewindableMap,
@@ -21,10 +21,10 @@ const getWorkloadParams = readWorkloadParams<OrchestratorParams>;
 function listRestartedNodes(step: Step): readonly NodeId[] {
   if (!step.effects.some((effect) => effect.do === 'rule' && effect.id === 'app:OR4')) return [];
   const after: LayerState | undefined = step.within?.after?.at(-1);
-  return after === undefined ? [] : (after as unknown as WorkerState).mending;
+  return after === undefined ? [] : (after as unknown as OrchestratorWorkerState).mending;
 }
 
-export const noSpontaneousRestart: Property = {
+export const noSpontaneousRestartProperty: Property = {
   id: 'ORC1',
   kind: 'MUST',
   claim: 'A crashed node comes back only if a worker or a command restarts it.',
@@ -61,7 +61,7 @@ export const noSpontaneousRestart: Property = {
   },
 };
 
-export const onlyLeaderRestartsWorkers: Property = {
+export const onlyLeaderRestartsWorkersProperty: Property = {
   id: 'ORC2',
   kind: 'MUST',
   claim: 'Only the leader restarts workers. When elections are off, only the first worker does.',
@@ -92,7 +92,7 @@ function findAssignedWorker(
   return world.candidates[apis.indexOf(api) % count];
 }
 
-export const apiRestartsInTime: Property = {
+export const apiServerRestartsInTimeProperty: Property = {
   id: 'ORC3',
   kind: 'IF',
   liveness: true,

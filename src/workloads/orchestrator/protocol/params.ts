@@ -4,10 +4,10 @@
 import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
 import {
   createCountParam,
-  createFlagParam,
+  createBooleanParam,
   createNumberedNodes,
   createDurationParam,
-  readDurationUs,
+  readDurationParamUs,
 } from '../../shared/paramBuilders';
 import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { OrchestratorParams } from './types';
@@ -62,7 +62,7 @@ export const paramSpecs: readonly ParamSpec[] = [
     ),
     advanced: true,
   },
-  createFlagParam(
+  createBooleanParam(
     'orchestrator',
     'elect',
     true,
@@ -83,7 +83,7 @@ export const paramSpecs: readonly ParamSpec[] = [
 ];
 
 /** Creates the API servers a1, a2 and so on. */
-export function createApiNodes(given: ScenarioParams): readonly NonCandidateNode[] {
+export function createApiServerNodes(given: ScenarioParams): readonly NonCandidateNode[] {
   return createNumberedNodes('a', 'api', given['apis'], MAX_APIS);
 }
 
@@ -95,9 +95,9 @@ export function resolveParams(
   return {
     hosts: candidates,
     workers: typeof workers === 'number' ? workers : null,
-    pingEveryUs: readDurationUs(given, 'pingEveryMs'),
-    pingWaitUs: readDurationUs(given, 'pingWaitMs'),
-    spawnUs: readDurationUs(given, 'spawnMs'),
+    pingEveryUs: readDurationParamUs(given, 'pingEveryMs'),
+    pingWaitUs: readDurationParamUs(given, 'pingWaitMs'),
+    spawnUs: readDurationParamUs(given, 'spawnMs'),
     elect: given['elect'] === true,
     wrong: typeof given['wrong'] === 'number' ? given['wrong'] : null,
   };

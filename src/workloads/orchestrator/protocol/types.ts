@@ -26,11 +26,11 @@ export interface OrchestratorParams {
   readonly wrong: number | null;
 }
 
-export interface Check {
+export interface HealthCheckRequest {
   /** The health check round. A reply counts only for its own round. */
   readonly round: number;
 }
-export interface CheckReply {
+export interface HealthCheckReply {
   readonly round: number;
 }
 
@@ -38,19 +38,19 @@ export interface CheckReply {
  * An instruction to serve or to stop, from the leader to the workers or from a worker to its API
  * servers.
  */
-export interface Order {
+export interface ServeOrStopOrder {
   readonly serve: boolean;
 }
 
-export type CheckMessages = {
-  readonly Check: Check;
-  readonly CheckReply: CheckReply;
-  readonly Order: Order;
-  readonly Switch: Order;
+export type OrchestratorMessages = {
+  readonly Check: HealthCheckRequest;
+  readonly CheckReply: HealthCheckReply;
+  readonly Order: ServeOrStopOrder;
+  readonly Switch: ServeOrStopOrder;
 };
 
 /** The workload's state on a candidate. None of it survives a crash. */
-export interface WorkerState {
+export interface OrchestratorWorkerState {
   stable: object;
   /** True while this worker believes that it is the leader. */
   mine: boolean;
@@ -61,7 +61,7 @@ export interface WorkerState {
   mending: readonly NodeId[];
 }
 
-export interface ApiState {
+export interface ApiServerState {
   stable: object;
   /** The number of health checks received since the last start. */
   checks: number;
@@ -69,9 +69,9 @@ export interface ApiState {
   serves: boolean;
 }
 
-export type WorkerTimer = 'checkRound' | 'checkWait';
+export type WorkerTimerName = 'checkRound' | 'checkWait';
 type P = WithWorkloadParams<OrchestratorParams>;
 
-export type WorkerContext = Context<CheckMessages, WorkerTimer, P>;
-export type WorkerMessageContext = MessageContext<CheckMessages, WorkerTimer, P>;
-export type ApiContext = MessageContext<CheckMessages, string, P>;
+export type WorkerHandlerContext = Context<OrchestratorMessages, WorkerTimerName, P>;
+export type WorkerMessageContext = MessageContext<OrchestratorMessages, WorkerTimerName, P>;
+export type ApiServerHandlerContext = MessageContext<OrchestratorMessages, string, P>;

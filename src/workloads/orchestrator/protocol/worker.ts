@@ -6,17 +6,17 @@
 import type { LeaderBeliefChange, NodeId, ProtocolLayer } from '../../../engine/protocol';
 import type { WithWorkloadParams } from '../../types';
 import type {
-  ApiContext,
-  ApiState,
-  Check,
-  CheckMessages,
-  CheckReply,
-  Order,
+  ApiServerHandlerContext,
+  ApiServerState,
+  HealthCheckRequest,
+  OrchestratorMessages,
+  HealthCheckReply,
+  ServeOrStopOrder,
   OrchestratorParams,
-  WorkerContext,
+  WorkerHandlerContext,
   WorkerMessageContext,
-  WorkerState,
-  WorkerTimer,
+  OrchestratorWorkerState,
+  WorkerTimerName,
 } from './types';
 
 const MESSAGE_FIELDS = {
@@ -27,7 +27,7 @@ const MESSAGE_FIELDS = {
 } as const;
 
 /** Returns the API servers that a worker monitors. Servers are assigned round-robin. */
-export function listAssignedApis(
+export function listAssignedApiServers(
   self: NodeId,
   all: readonly NodeId[],
   apis: readonly NodeId[],
@@ -42,21 +42,21 @@ export function listAssignedApis(
  * True if this worker monitors the other workers: the leader or, with elections off, always the
  * first worker.
  */
-function isSupervisor(s: WorkerState, ctx: WorkerContext): boolean {
+function isSupervisor(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): boolean {
   return ctx.params.workload.elect ? s.mine : ctx.all[0] === ctx.self;
 }
 
-function startHealthChecks(_s: WorkerState, ctx: WorkerContext): void {
+function startHealthChecks(_s: OrchestratorWorkerState, ctx: WorkerHandlerContext): void {
   ctx.setTimer('checkRound', ctx.params.workload.pingEveryUs);
 }
 
-function onLeads(s: WorkerState, { mine }: LeaderBeliefChange): void {
+function onLeads(s: OrchestratorWorkerState, { mine }: LeaderBeliefChange): void {
   s.mine = mine;
 }
 
-function onCheckRound(s: WorkerState, ctx: WorkerContext): void {
+function onCheckRound(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): void {
   const { workers, pingEveryUs, pingWaitUs } = ctx.params.workload;
-  const apis = listAssignedApis(ctx.self, ctx.all, ctx.of('api'), workers);
+  const apis = listAssignedApiServers(ctx.self, ctx.all, ctx.of('api'), workers);
   const supervises = isSupervisor(s, ctx);
   const asked = supervises ? [...apis, ...ctx.peers] : apis;
   s.round += 1;
@@ -74,7 +74,7 @@ function onCheckRound(s: WorkerState, ctx: WorkerContext): void {
  * The leader orders all workers to keep serving. A faulty leader orders them to stop, and they do
  * not validate the order.
  */
-function sendOrder(s: WorkerState, ctx: WorkerContext): void {
+function sendOrder(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): void {
   const { wrong } = ctx.params.workload;
   if (!ctx.when('OR5', wrong !== null, { wrong })) return;
   const serve = ctx.all.indexOf(ctx.self) + 1 !== wrong;
@@ -82,19 +82,19 @@ function sendOrder(s: WorkerState, ctx: WorkerContext): void {
   forwardOrder(s, { serve }, ctx);
 }
 
-function forwardOrder(_s: WorkerState, { serve }: Order, ctx: WorkerContext): void {
+function forwardOrder(_s: OrchestratorWorkerState, { serve }: ServeOrStopOrder, ctx: WorkerHandlerContext): void {
   const { workers } = ctx.params.workload;
-  const apis = listAssignedApis(ctx.self, ctx.all, ctx.of('api'), workers);
+  const apis = listAssignedApiServers(ctx.self, ctx.all, ctx.of('api'), workers);
   if (!ctx.when('OR6', apis.length > 0, { apis })) return;
   for (const node of apis) ctx.send(node, { type: 'Switch', serve });
 }
 
-function onCheck(_s: WorkerState, { round }: Check, ctx: WorkerMessageContext): void {
+function onCheck(_s: OrchestratorWorkerState, { round }: HealthCheckRequest, ctx: WorkerMessageContext): void {
   ctx.rule('OR3');
   ctx.reply({ type: 'CheckReply', round });
 }
 
-function onCheckReply(s: WorkerState, { round }: CheckReply, ctx: WorkerMessageContext): void {
+function onCheckReply(s: OrchestratorWorkerState, { round }: HealthCheckReply, ctx: WorkerMessageContext): void {
   s.mending = s.mending.filter((node) => node !== ctx.from);
   if (round !== s.round) return;
   s.asked = s.asked.filter((node) => node !== ctx.from);
@@ -103,17 +103,17 @@ function onCheckReply(s: WorkerState, { round }: CheckReply, ctx: WorkerMessageC
 /**
  * Restarts every node that has not replied. Restarting a node that is actually up has no effect.
  */
-function onCheckTimeout(s: WorkerState, ctx: WorkerContext): void {
+function onCheckTimeout(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): void {
   const silent = s.asked.filter((node) => isSupervisor(s, ctx) || !ctx.peers.includes(node));
   if (!ctx.when('OR4', silent.length > 0, { silent })) return;
   s.mending = silent;
   for (const node of silent) ctx.spawn(node, ctx.params.workload.spawnUs);
 }
 
-export const workerLayer: ProtocolLayer<
-  WorkerState,
-  Omit<CheckMessages, 'Switch'>,
-  WorkerTimer,
+export const orchestratorWorkerLayer: ProtocolLayer<
+  OrchestratorWorkerState,
+  Omit<OrchestratorMessages, 'Switch'>,
+  WorkerTimerName,
   WithWorkloadParams<OrchestratorParams>
 > = {
   plain: true,
@@ -134,13 +134,13 @@ export const workerLayer: ProtocolLayer<
   timeouts: { checkRound: onCheckRound, checkWait: onCheckTimeout },
 };
 
-function onApiCheck(s: ApiState, { round }: Check, ctx: ApiContext): void {
+function onApiCheck(s: ApiServerState, { round }: HealthCheckRequest, ctx: ApiServerHandlerContext): void {
   ctx.rule('OA1');
   s.checks += 1;
   ctx.reply({ type: 'CheckReply', round });
 }
 
-function onSwitch(s: ApiState, { serve }: Order, ctx: ApiContext): void {
+function onSwitch(s: ApiServerState, { serve }: ServeOrStopOrder, ctx: ApiServerHandlerContext): void {
   if (!ctx.when('OA2', s.serves !== serve, { serves: s.serves })) return;
   s.serves = serve;
   ctx.becomes(
@@ -151,8 +151,8 @@ function onSwitch(s: ApiState, { serve }: Order, ctx: ApiContext): void {
 
 /** An API server answers health checks and can be ordered to stop or resume serving. */
 export const apiServerLayer: ProtocolLayer<
-  ApiState,
-  Pick<CheckMessages, 'Check' | 'Switch'>,
+  ApiServerState,
+  Pick<OrchestratorMessages, 'Check' | 'Switch'>,
   never,
   WithWorkloadParams<OrchestratorParams>
 > = {

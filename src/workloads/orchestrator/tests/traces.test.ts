@@ -3,10 +3,10 @@
  * run -u`.
  */
 import { expect, it } from 'vitest';
-import { recordTraceOnRaft } from '../../testing/workloadTrace';
+import { recordWorkloadTraceOnRaft } from '../../testing/workloadTrace';
 
 it('golden trace: a worker restarts a crashed API server', async () => {
-  const trace = await recordTraceOnRaft({
+  const trace = await recordWorkloadTraceOnRaft({
     workload: { kind: 'orchestrator', apis: 2, spawnMs: 200 },
     commands: [{ atMs: 250, do: 'crash', node: ['n2', 'a2'] }],
     untilMs: 1100,

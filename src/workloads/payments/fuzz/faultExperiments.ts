@@ -3,8 +3,8 @@
  * ms of every 200, so a randomly timed fault often interrupts it.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { computeMetrics } from '../metrics';
-import type { ObservedRun } from '../../../fuzz/observedRun';
+import { computePaymentMetrics } from '../metrics';
+import type { PropertyCheckedRun } from '../../../fuzz/observedRun';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that must hold under every fault. */
@@ -34,8 +34,8 @@ function createScenario(
   };
 }
 
-function hasDoubleCharge({ kernel }: ObservedRun): boolean {
-  return (computeMetrics(kernel.view)['doubleCharges'] ?? 0) > 0;
+function hasDoubleCharge({ kernel }: PropertyCheckedRun): boolean {
+  return (computePaymentMetrics(kernel.view)['doubleCharges'] ?? 0) > 0;
 }
 
 /** Pauses the leader for one second between its leadership check and its charge. */
@@ -48,8 +48,8 @@ function createExperiment(
     ...rest,
     algorithm: 'payments',
     properties: SAFETY_PROPERTIES,
-    unbroken: SAFETY_PROPERTIES,
-    isSeen: hasDoubleCharge,
+    mustHold: SAFETY_PROPERTIES,
+    showsEffect: hasDoubleCharge,
   };
 }
 

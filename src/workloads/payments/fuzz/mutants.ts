@@ -1,9 +1,9 @@
 /** Payments mutants. Each has one deliberate bug in fencing, idempotency keys or order checks. */
 import type { Context } from '../../../engine/protocol';
-import type { BankState, DatabaseState, ServerState } from '../protocol/types';
+import type { BankNodeState, DatabaseNodeState, PaymentServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import {
-  overrideContext,
+  overrideHandlerContext,
   mutateWorkloadNodeKind,
   mutateWorkloadServers,
   wrapMessageHandler,
@@ -17,7 +17,7 @@ const as = <S>(state: object): S => state as S;
 /** Clears the highest fencing token before each message of this type. */
 const forgetsMaxToken = (type: string): LayerMutation =>
   wrapMessageHandler(type, (handle) => (state, m, ctx) => {
-    const s = as<BankState | DatabaseState>(state);
+    const s = as<BankNodeState | DatabaseNodeState>(state);
     Object.assign(s, { stable: { ...s.stable, maxToken: null } });
     handle(state, m, ctx);
   });
@@ -56,7 +56,7 @@ export const mutants: readonly WorkloadMutant[] = [
           ctx.send(to, message);
           ctx.send(to, message);
         };
-        handle(s, overrideContext(ctx, { send }), key);
+        handle(s, overrideHandlerContext(ctx, { send }), key);
       }),
     ),
   ),
@@ -77,7 +77,7 @@ export const mutants: readonly WorkloadMutant[] = [
     ['PAY6'],
     mutateWorkloadServers(
       wrapMessageHandler('Order', (handle) => (s, m, ctx) => {
-        as<ServerState>(s).mine = true;
+        as<PaymentServerState>(s).mine = true;
         handle(s, m, ctx);
       }),
     ),

@@ -2,9 +2,9 @@
  * The payments rule table: pseudocode, conditions and captions. The handlers decide which rules
  * apply. Rules that run on a candidate are prefixed with the name of their layer (`app:PY1`).
  */
-import type { ConditionValues } from '../../../engine/protocol';
+import type { RuleConditionValues } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/conditions';
-import type { RuleCondition, RuleTable, RuleContext } from '../../../sdk/ruleTable';
+import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { buildWorkloadRules } from '../../shared/workloadRules';
 import type { FencingMode } from '../protocol/types';
 
@@ -65,13 +65,13 @@ const passesFence = (service: FencingMode) =>
   describeFence(service, 'token ≥ maxToken', 'this service does not check tokens');
 
 /** The invoice and token of the message or timer that the step handles. */
-function readRequest({ step, message }: RuleContext<unknown, unknown>): ConditionValues {
-  const { invoice = Number(step.event.timer?.key), token = null } = message as ConditionValues;
+function readRequest({ step, message }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
+  const { invoice = Number(step.event.timer?.key), token = null } = message as RuleConditionValues;
   return { invoice, token, hasToken: token !== null };
 }
 
 /** With a slow disk, a new Order is only sent in a later step. */
-function readOrder({ step }: RuleContext<unknown, unknown>): ConditionValues {
+function readOrder({ step }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const sent = step.effects.find((effect) => effect.do === 'send');
   return { invoice: Number(sent?.message['invoice']), isSent: sent !== undefined };
 }

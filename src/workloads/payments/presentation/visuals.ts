@@ -9,23 +9,23 @@ import type {
   Json,
   MessageStyle,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
   WorldView,
 } from '../../../engine/protocol';
-import { EMPTY_COUNTS, getCountAt, sumCounts } from '../../../lib/chunkedCounts';
+import { EMPTY_CHUNKED_COUNTS, getCountAt, sumCounts } from '../../../lib/chunkedCounts';
 import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { getInvoiceNumber } from '../protocol/customer';
 import { countDuplicateCharges } from '../metrics';
 import { ruleTexts, sentences } from './rules';
-import { en } from './texts';
+import { englishTexts } from './texts';
 import type {
-  BankState,
-  CustomerState,
-  DatabaseState,
+  BankNodeState,
+  CustomerNodeState,
+  DatabaseNodeState,
   FencingMode,
   PaymentsParams,
-  ServerState,
+  PaymentServerState,
 } from '../protocol/types';
 
 function createStyle(
@@ -94,35 +94,35 @@ function getFenceDecorations(
   fence: FencingMode,
   number: number | null,
   refused: number | null,
-): readonly Decoration[] {
+): readonly NodeDecoration[] {
   if (at !== fence) return [];
   const rejection = refused === null ? {} : { refused };
   return [{ kind: 'door', number, ...rejection, label: 'payments.mark.door' }];
 }
 
 /** Counts the bank's charges to a customer, including those not yet confirmed. */
-function countCharges(world: WorldView, customer: NodeId): Decoration {
+function countCharges(world: WorldView, customer: NodeId): NodeDecoration {
   const nodes = world.ids.map((id) => world.node(id));
   const customers = nodes.filter(({ kind }) => kind === 'customer');
-  const bank = nodes.find(({ kind }) => kind === 'bank')?.state as BankState | undefined;
+  const bank = nodes.find(({ kind }) => kind === 'bank')?.state as BankNodeState | undefined;
   const index = customers.findIndex(({ id }) => id === customer);
-  const { made } = (world.node(customer).state as CustomerState).stable;
+  const { made } = (world.node(customer).state as CustomerNodeState).stable;
   let value = 0;
   let alarm = false;
   for (let order = 0; order < made; order++) {
     const invoice = getInvoiceNumber(order, index, customers.length);
-    const charges = getCountAt(bank?.stable.charges ?? EMPTY_COUNTS, invoice - 1);
+    const charges = getCountAt(bank?.stable.charges ?? EMPTY_CHUNKED_COUNTS, invoice - 1);
     value += charges;
     alarm ||= charges > 1;
   }
   return { kind: 'count', word: 'payments.count.charged', value, alarm };
 }
 
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): Decoration[] {
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): NodeDecoration[] {
   const { kind } = world.node(node);
   const { fence } = (world.params as WithWorkloadParams<PaymentsParams>).workload;
   if (kind === 'bank') {
-    const { stable, refused } = state as BankState;
+    const { stable, refused } = state as BankNodeState;
     const doubles = sumCounts(stable.charges, countDuplicateCharges);
     return [
       ...getFenceDecorations('bank', fence, stable.maxToken, refused),
@@ -135,7 +135,7 @@ function getDecorations(state: LayerState, world: WorldView, node: NodeId): Deco
     ];
   }
   if (kind === 'database') {
-    const { stable, refused } = state as DatabaseState;
+    const { stable, refused } = state as DatabaseNodeState;
     return [...getFenceDecorations('database', fence, stable.maxToken, refused)];
   }
   return [countCharges(world, node)];
@@ -152,13 +152,13 @@ function createVariable(name: string, value: Json, durable = false) {
  * warning if the bank has charged it since.
  */
 function describePendingCharge(app: LayerState, world: WorldView): string | null {
-  const job = (app as ServerState).jobs.find(({ stage }) => stage === 'work');
+  const job = (app as PaymentServerState).jobs.find(({ stage }) => stage === 'work');
   if (job === undefined) return null;
   const isCharged = world.ids
     .map((id) => world.node(id))
     .some(
       ({ kind, state }) =>
-        kind === 'bank' && getCountAt((state as BankState).stable.charges, job.invoice - 1) > 0,
+        kind === 'bank' && getCountAt((state as BankNodeState).stable.charges, job.invoice - 1) > 0,
     );
   return isCharged ? 'payments.onWaking.again' : 'payments.onWaking';
 }
@@ -175,7 +175,7 @@ export const presentation: WorkloadPresentation = {
       place: 'callers',
       badge: () => null,
       variables: (state) => {
-        const { stable, open, paid } = state as CustomerState;
+        const { stable, open, paid } = state as CustomerNodeState;
         return [
           createVariable('made', stable.made, true),
           createVariable('open', open),
@@ -189,7 +189,7 @@ export const presentation: WorkloadPresentation = {
       place: 'resource',
       badge: () => null,
       variables: (state) => {
-        const { stable, refused, refusals } = state as BankState;
+        const { stable, refused, refusals } = state as BankNodeState;
         return [
           createVariable('maxToken', stable.maxToken, true),
           createVariable('charges', sumCounts(stable.charges), true),
@@ -205,7 +205,7 @@ export const presentation: WorkloadPresentation = {
       place: 'resource',
       badge: () => null,
       variables: (state) => {
-        const { stable, refused } = state as DatabaseState;
+        const { stable, refused } = state as DatabaseNodeState;
         const marked = sumCounts(stable.paid, (times) => Math.min(times, 1));
         return [
           createVariable('maxToken', stable.maxToken, true),
@@ -224,12 +224,12 @@ export const presentation: WorkloadPresentation = {
   },
   sentences,
   onCandidate: (app) => {
-    const { jobs } = app as ServerState;
+    const { jobs } = app as PaymentServerState;
     if (jobs.length === 0) return [];
     const value = jobs.map(({ invoice }) => invoice).join(' ');
     return [{ kind: 'count', word: 'payments.count.jobs', value }];
   },
   decorations: getDecorations,
   onWaking: describePendingCharge,
-  texts: { en: { ...en, ...ruleTexts } },
+  texts: { en: { ...englishTexts, ...ruleTexts } },
 };

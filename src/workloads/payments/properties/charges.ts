@@ -3,40 +3,40 @@
  * without a charge (PAY5), and only a server that believes it leads accepts orders (PAY6).
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { BankState } from '../protocol/types';
+import type { BankNodeState } from '../protocol/types';
 import {
   createViolation,
   createRewindableValue,
   createStatefulChecker,
   createStatelessChecker,
 } from '../../../properties/rewindable';
-import type { AssumptionStatus, Property } from '../../../properties/types';
+import type { PropertyAssumptionStatus, Property } from '../../../properties/types';
 import {
   getTotalChargeCount,
-  explainDiskWipe,
+  explainDiskWipeViolation,
   findHandlingNode,
-  getWorkloadParams,
+  getPaymentsParams,
   getSentMessages,
-  getChargeCount,
+  getInvoiceChargeCount,
 } from './stateAccessors';
 
 const SOURCE = 'Kleppmann, Designing Data-Intensive Applications, chapters 8 and 9';
 
-export const oneChargePerKey: Property = {
+export const oneChargePerIdempotencyKeyProperty: Property = {
   id: 'PAY1',
   kind: 'MUST',
   claim: 'With idempotency keys, the bank charges each invoice at most once.',
   assumes: 'No disk is wiped.',
-  unless: explainDiskWipe,
+  unless: explainDiskWipeViolation,
   source: SOURCE,
   start: ({ params }) => {
-    const isOn = getWorkloadParams(params).idempotency;
+    const isOn = getPaymentsParams(params).idempotency;
     return {
       ...createStatelessChecker((step) => {
         const bank = isOn ? findHandlingNode(step, 'bank', 'Charge') : null;
         if (bank === null || step.after === null) return null;
         const invoice = Number(step.message?.['invoice']);
-        const times = getChargeCount(step.after as BankState, invoice);
+        const times = getInvoiceChargeCount(step.after as BankNodeState, invoice);
         if (times < 2) return null;
         return createViolation(
           step,
@@ -53,7 +53,7 @@ export const oneChargePerKey: Property = {
  * Without idempotency keys, this holds only if one server leads for the whole run and every reply
  * arrives in time.
  */
-export const oneChargePerInvoice: Property = {
+export const oneChargePerInvoiceProperty: Property = {
   id: 'PAY4',
   kind: 'IF',
   claim: 'Every invoice is charged at most once.',
@@ -61,7 +61,7 @@ export const oneChargePerInvoice: Property = {
     'Either charges carry idempotency keys, or one server is the leader for the entire run and no faults occur.',
   source: SOURCE,
   start: ({ params }) => {
-    const { elect, idempotency, patienceUs } = getWorkloadParams(params);
+    const { elect, idempotency, patienceUs } = getPaymentsParams(params);
     const first = createRewindableValue<NodeId | null>(null);
     const others = createRewindableValue<NodeId | null>(null);
     const refused = createRewindableValue(false);
@@ -87,8 +87,8 @@ export const oneChargePerInvoice: Property = {
           [bank],
         );
       },
-      assumed: (faultStats): AssumptionStatus => {
-        const why = idempotency ? explainDiskWipe(faultStats) : findUnmetAssumption();
+      assumed: (faultStats): PropertyAssumptionStatus => {
+        const why = idempotency ? explainDiskWipeViolation(faultStats) : findUnmetAssumption();
         return { held: why === '', why };
         function findUnmetAssumption(): string {
           if (!elect) return 'elections were off, so every server processed every order';
@@ -113,12 +113,12 @@ export const oneChargePerInvoice: Property = {
   },
 };
 
-export const noFalseConfirmation: Property = {
+export const noFalsePaymentConfirmationProperty: Property = {
   id: 'PAY5',
   kind: 'MUST',
   claim: 'No customer is told that an invoice is paid before the bank has charged it.',
   assumes: 'No disk is wiped.',
-  unless: explainDiskWipe,
+  unless: explainDiskWipeViolation,
   source: SOURCE,
   start: () =>
     createStatelessChecker((step) => {
@@ -132,14 +132,14 @@ export const noFalseConfirmation: Property = {
     }),
 };
 
-export const onlyLeaderAcceptsOrders: Property = {
+export const onlyLeaderAcceptsOrdersProperty: Property = {
   id: 'PAY6',
   kind: 'MUST',
   claim: 'When elections are on, a server accepts an order only if it believes it is the leader.',
   assumes: '',
   source: 'the workload’s specification',
   start: ({ params }) => {
-    const isOn = getWorkloadParams(params).elect;
+    const isOn = getPaymentsParams(params).elect;
     return {
       ...createStatelessChecker((step) => {
         const { node } = step;

@@ -2,7 +2,7 @@
  * Fencing properties: a request with a token lower than one already accepted never takes effect.
  */
 import type { Step } from '../../../engine/protocol';
-import type { BankState, FencingMode } from '../protocol/types';
+import type { BankNodeState, FencingMode } from '../protocol/types';
 import {
   createViolation,
   createRewindableValue,
@@ -10,11 +10,11 @@ import {
 } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
 import {
-  explainDiskWipe,
+  explainDiskWipeViolation,
   findHandlingNode,
-  getWorkloadParams,
+  getPaymentsParams,
   getSentMessages,
-  getChargeCount,
+  getInvoiceChargeCount,
 } from './stateAccessors';
 
 /**
@@ -31,11 +31,11 @@ const getToken = (step: Step): number | null => {
 /** A charge takes effect only if the bank's count for the invoice increases. */
 const getChargeToken: AcceptedTokenGetter = (step) => {
   if (findHandlingNode(step, 'bank', 'Charge') === null) return null;
-  const before = step.before as BankState | null;
-  const after = step.after as BankState | null;
+  const before = step.before as BankNodeState | null;
+  const after = step.after as BankNodeState | null;
   if (before === null || after === null) return null;
   const invoice = Number(step.message?.['invoice']);
-  return getChargeCount(after, invoice) > getChargeCount(before, invoice) ? getToken(step) : null;
+  return getInvoiceChargeCount(after, invoice) > getInvoiceChargeCount(before, invoice) ? getToken(step) : null;
 };
 
 const getMarkToken: AcceptedTokenGetter = (step) => {
@@ -56,11 +56,11 @@ function createFencingProperty(
     kind: 'MUST',
     claim,
     assumes: 'No disk is wiped.',
-    unless: explainDiskWipe,
+    unless: explainDiskWipeViolation,
     source: 'Burrows 2006, 2.4 (sequencers); Kleppmann 2016 (fencing tokens)',
     start: (run) => {
       const maxToken = createRewindableValue<number | null>(null);
-      const isOn = getWorkloadParams(run.params).fence === at;
+      const isOn = getPaymentsParams(run.params).fence === at;
       return createStatefulChecker([maxToken], {
         occurred: () => isOn,
         see: (step) => {
@@ -77,14 +77,14 @@ function createFencingProperty(
   };
 }
 
-export const fencingAtBank = createFencingProperty(
+export const fencingAtBankProperty = createFencingProperty(
   'PAY2',
   'bank',
   'With fencing at the bank, an older leader cannot make a charge after a newer leader has made one.',
   getChargeToken,
 );
 
-export const fencingAtDatabase = createFencingProperty(
+export const fencingAtDatabaseProperty = createFencingProperty(
   'PAY3',
   'database',
   'With fencing at the database, an older leader cannot mark an invoice after a newer leader has marked one.',

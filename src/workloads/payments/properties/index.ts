@@ -3,21 +3,21 @@
  * and messages, never handlers.
  */
 import {
-  oneChargePerInvoice,
-  oneChargePerKey,
-  noFalseConfirmation,
-  onlyLeaderAcceptsOrders,
+  oneChargePerInvoiceProperty,
+  oneChargePerIdempotencyKeyProperty,
+  noFalsePaymentConfirmationProperty,
+  onlyLeaderAcceptsOrdersProperty,
 } from './charges';
-import { fencingAtBank, fencingAtDatabase } from './fencing';
+import { fencingAtBankProperty, fencingAtDatabaseProperty } from './fencing';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
-  oneChargePerKey,
-  fencingAtBank,
-  fencingAtDatabase,
-  oneChargePerInvoice,
-  noFalseConfirmation,
-  onlyLeaderAcceptsOrders,
+  oneChargePerIdempotencyKeyProperty,
+  fencingAtBankProperty,
+  fencingAtDatabaseProperty,
+  oneChargePerInvoiceProperty,
+  noFalsePaymentConfirmationProperty,
+  onlyLeaderAcceptsOrdersProperty,
 ];
 
 /** The workload's message types, which are hidden from the algorithm's checkers. */

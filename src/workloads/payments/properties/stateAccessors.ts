@@ -4,11 +4,11 @@
  */
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import { getCountAt } from '../../../lib/chunkedCounts';
-import type { BankState, PaymentsParams } from '../protocol/types';
+import type { BankNodeState, PaymentsParams } from '../protocol/types';
 import type { FaultStats } from '../../../properties/types';
 import { readWorkloadParams } from '../../../properties/steps';
 
-export const getWorkloadParams = readWorkloadParams<PaymentsParams>;
+export const getPaymentsParams = readWorkloadParams<PaymentsParams>;
 
 /**
  * Returns the step's node if it is of this kind and handled a message of this type; otherwise null.
@@ -35,7 +35,7 @@ export function getSentMessages(
 }
 
 /** Returns how many times the bank has charged an invoice. Invoice numbers start at 1. */
-export function getChargeCount({ stable }: BankState, invoice: number): number {
+export function getInvoiceChargeCount({ stable }: BankNodeState, invoice: number): number {
   return getCountAt(stable.charges, invoice - 1);
 }
 
@@ -44,7 +44,7 @@ export function getTotalChargeCount(world: WorldView, invoice: number): number {
   let times = 0;
   for (const id of world.ids) {
     const { kind, state } = world.node(id);
-    if (kind === 'bank') times += getChargeCount(state as BankState, invoice);
+    if (kind === 'bank') times += getInvoiceChargeCount(state as BankNodeState, invoice);
   }
   return times;
 }
@@ -52,6 +52,6 @@ export function getTotalChargeCount(world: WorldView, invoice: number): number {
 /**
  * A disk wipe erases fencing tokens, idempotency keys and paid marks. Returns '' if there was none.
  */
-export function explainDiskWipe({ wiped }: FaultStats): string {
+export function explainDiskWipeViolation({ wiped }: FaultStats): string {
   return wiped > 0 ? 'a disk was wiped' : '';
 }

@@ -4,16 +4,16 @@
  * atomic, and the highest token survives a crash (Burrows 2006, 2.4; Kleppmann 2016).
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
-import { EMPTY_COUNTS, getCountAt, incrementCountAt } from '../../../lib/chunkedCounts';
+import { EMPTY_CHUNKED_COUNTS, getCountAt, incrementCountAt } from '../../../lib/chunkedCounts';
 import type { WithWorkloadParams } from '../../types';
 import { MESSAGES_TO_BANK, MESSAGES_TO_DATABASE, MESSAGES_TO_SERVERS } from './messages';
 import type {
-  BankContext,
-  BankState,
+  BankHandlerContext,
+  BankNodeState,
   ChargeRequest,
-  DatabaseState,
-  LookupRequest,
-  MarkRequest,
+  DatabaseNodeState,
+  DatabaseLookupRequest,
+  MarkInvoicePaidRequest,
   PaymentsParams,
   BankMessages,
   DatabaseMessages,
@@ -29,7 +29,7 @@ function getHigherToken(a: number | null, b: number | null): number | null {
   return Math.max(a, b);
 }
 
-function onCharge(s: BankState, { invoice, token, key }: ChargeRequest, ctx: BankContext): void {
+function onCharge(s: BankNodeState, { invoice, token, key }: ChargeRequest, ctx: BankHandlerContext): void {
   const { fence } = ctx.params.workload;
   const { maxToken, charges } = s.stable;
   // A known idempotency key always gets the saved result, regardless of the sender or its token.
@@ -51,8 +51,8 @@ function onCharge(s: BankState, { invoice, token, key }: ChargeRequest, ctx: Ban
   ctx.reply({ type: 'ChargeReply', invoice, done: true });
 }
 
-export const bankLayer: ProtocolLayer<
-  BankState,
+export const bankProtocolLayer: ProtocolLayer<
+  BankNodeState,
   BankMessages,
   never,
   WithWorkloadParams<PaymentsParams>
@@ -62,7 +62,7 @@ export const bankLayer: ProtocolLayer<
   sends: { ChargeReply: MESSAGES_TO_SERVERS.ChargeReply },
   timers: [],
   suspect: '',
-  init: () => ({ stable: { maxToken: null, charges: EMPTY_COUNTS }, refused: null, refusals: 0 }),
+  init: () => ({ stable: { maxToken: null, charges: EMPTY_CHUNKED_COUNTS }, refused: null, refusals: 0 }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
   onStart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
   onRestart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
@@ -70,12 +70,12 @@ export const bankLayer: ProtocolLayer<
   timeouts: {},
 };
 
-function onLookup(s: DatabaseState, { invoice }: LookupRequest, ctx: BankContext): void {
+function onLookup(s: DatabaseNodeState, { invoice }: DatabaseLookupRequest, ctx: BankHandlerContext): void {
   ctx.rule('PD1');
   ctx.reply({ type: 'LookupReply', invoice, paid: getCountAt(s.stable.paid, invoice - 1) > 0 });
 }
 
-function onMark(s: DatabaseState, { invoice, token }: MarkRequest, ctx: BankContext): void {
+function onMark(s: DatabaseNodeState, { invoice, token }: MarkInvoicePaidRequest, ctx: BankHandlerContext): void {
   const { maxToken, paid } = s.stable;
   const { fence } = ctx.params.workload;
   const isStale = fence === 'database' && isStaleToken(token, maxToken);
@@ -93,8 +93,8 @@ function onMark(s: DatabaseState, { invoice, token }: MarkRequest, ctx: BankCont
   ctx.reply({ type: 'MarkReply', invoice, done: true });
 }
 
-export const databaseLayer: ProtocolLayer<
-  DatabaseState,
+export const databaseProtocolLayer: ProtocolLayer<
+  DatabaseNodeState,
   DatabaseMessages,
   never,
   WithWorkloadParams<PaymentsParams>
@@ -104,7 +104,7 @@ export const databaseLayer: ProtocolLayer<
   sends: { LookupReply: MESSAGES_TO_SERVERS.LookupReply, MarkReply: MESSAGES_TO_SERVERS.MarkReply },
   timers: [],
   suspect: '',
-  init: () => ({ stable: { maxToken: null, paid: EMPTY_COUNTS }, refused: null }),
+  init: () => ({ stable: { maxToken: null, paid: EMPTY_CHUNKED_COUNTS }, refused: null }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
   onStart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
   onRestart: (_, ctx) => ctx.becomes('open', 'payments.opens'),

@@ -6,10 +6,10 @@ import type { ProtocolLayer } from '../../../engine/protocol';
 import type { WithWorkloadParams } from '../../types';
 import { MESSAGES_TO_CUSTOMERS, MESSAGES_TO_SERVERS } from './messages';
 import type {
-  CustomerContext,
-  CustomerState,
-  CustomerTimer,
-  PaidNotice,
+  CustomerHandlerContext,
+  CustomerNodeState,
+  CustomerTimerName,
+  InvoicePaidNotice,
   PaymentsParams,
   CustomerMessages,
 } from './types';
@@ -19,7 +19,7 @@ export function getInvoiceNumber(order: number, customer: number, customers: num
   return order * customers + customer + 1;
 }
 
-function startOrdering(s: CustomerState, ctx: CustomerContext): void {
+function startOrdering(s: CustomerNodeState, ctx: CustomerHandlerContext): void {
   ctx.becomes('shopping', 'payments.begins');
   const index = ctx.all.indexOf(ctx.self);
   const { everyUs } = ctx.params.workload;
@@ -28,7 +28,7 @@ function startOrdering(s: CustomerState, ctx: CustomerContext): void {
 }
 
 /** Orders a new invoice, or retries the open one. */
-function onOrderDue(s: CustomerState, ctx: CustomerContext): void {
+function onOrderDue(s: CustomerNodeState, ctx: CustomerHandlerContext): void {
   ctx.setTimer('order', ctx.params.workload.everyUs);
   if (ctx.when('PC1', s.open === null, { open: s.open })) {
     s.open = getInvoiceNumber(s.stable.made, ctx.all.indexOf(ctx.self), ctx.all.length);
@@ -41,16 +41,16 @@ function onOrderDue(s: CustomerState, ctx: CustomerContext): void {
   for (const server of ctx.of(servers)) ctx.send(server, { type: 'Order', invoice: s.open ?? 0 });
 }
 
-function onPaid(s: CustomerState, { invoice }: PaidNotice, ctx: CustomerContext): void {
+function onPaid(s: CustomerNodeState, { invoice }: InvoicePaidNotice, ctx: CustomerHandlerContext): void {
   if (!ctx.when('PC3', s.open === invoice, { invoice, open: s.open })) return;
   s.open = null;
   s.paid += 1;
 }
 
-export const customerLayer: ProtocolLayer<
-  CustomerState,
+export const customerProtocolLayer: ProtocolLayer<
+  CustomerNodeState,
   CustomerMessages,
-  CustomerTimer,
+  CustomerTimerName,
   WithWorkloadParams<PaymentsParams>
 > = {
   plain: true,

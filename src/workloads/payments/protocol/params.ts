@@ -3,10 +3,10 @@ import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
 import {
   createChoiceParam,
   createCountParam,
-  createFlagParam,
+  createBooleanParam,
   createNumberedNodes,
   createDurationParam,
-  readDurationUs,
+  readDurationParamUs,
 } from '../../shared/paramBuilders';
 import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { FencingMode, PaymentsParams } from './types';
@@ -35,14 +35,14 @@ export const paramSpecs: readonly ParamSpec[] = [
     ...createDurationParam('payments', 'workMs', 20, `${OWN_CHOICE_PREFIX}about one round trip`),
     advanced: true,
   },
-  createFlagParam('payments', 'elect', true, `${OWN_CHOICE_PREFIX}only the leader may charge`),
+  createBooleanParam('payments', 'elect', true, `${OWN_CHOICE_PREFIX}only the leader may charge`),
   createChoiceParam(
     'payments',
     'fence',
     ['none', 'database', 'bank'],
     'Kleppmann 2016: fencing tokens',
   ),
-  createFlagParam(
+  createBooleanParam(
     'payments',
     'idempotency',
     false,
@@ -63,12 +63,12 @@ export function resolveParams(
   given: ScenarioParams,
   { candidates }: HostAlgorithmInfo,
 ): PaymentsParams {
-  const everyUs = readDurationUs(given, 'everyMs');
+  const everyUs = readDurationParamUs(given, 'everyMs');
   return {
     servers: candidates,
     customers: Number(given['customers']),
     everyUs,
-    workUs: readDurationUs(given, 'workMs'),
+    workUs: readDurationParamUs(given, 'workMs'),
     // Longer than the customer's retry interval, because giving up sooner would waste the work.
     patienceUs: everyUs * 2,
     elect: given['elect'] === true,

@@ -5,7 +5,7 @@
  * (Kleppmann 2016).
  */
 import type { LeaderBeliefChange, ProtocolLayer } from '../../../engine/protocol';
-import { givenAll } from '../../../sdk/conditions';
+import { recordConditionForRules } from '../../../sdk/conditions';
 import type { WithWorkloadParams } from '../../types';
 import {
   MESSAGES_TO_BANK,
@@ -16,15 +16,15 @@ import {
 import type {
   ChargeReply,
   PaymentJob,
-  LookupReply,
-  MarkReply,
-  Order,
+  DatabaseLookupReply,
+  MarkInvoicePaidReply,
+  CustomerOrderMessage,
   PaymentsParams,
-  ServerContext,
+  ServerHandlerContext,
   ServerMessageContext,
-  ServerState,
-  ServerTimer,
-  JobStage,
+  PaymentServerState,
+  ServerTimerName,
+  PaymentJobStage,
   ServerMessages,
 } from './types';
 
@@ -33,35 +33,35 @@ import type {
  * of `rules`.
  */
 function findJob(
-  s: ServerState,
+  s: PaymentServerState,
   invoice: number,
-  stage: JobStage,
+  stage: PaymentJobStage,
   rules: readonly string[],
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): PaymentJob | undefined {
   const job = s.jobs.find((one) => one.invoice === invoice);
-  return givenAll(ctx, rules, job?.stage === stage, { stage: job?.stage ?? null })
+  return recordConditionForRules(ctx, rules, job?.stage === stage, { stage: job?.stage ?? null })
     ? job
     : undefined;
 }
 
 /** Moves a job to a stage that awaits a reply, and starts the reply timeout. */
-function advanceJob(s: ServerState, job: PaymentJob, stage: JobStage, ctx: ServerContext): void {
+function advanceJob(s: PaymentServerState, job: PaymentJob, stage: PaymentJobStage, ctx: ServerHandlerContext): void {
   s.jobs = s.jobs.map((one) => (one === job ? { ...job, stage } : one));
   ctx.setTimer('patience', ctx.params.workload.patienceUs, String(job.invoice));
 }
 
-function removeJob(s: ServerState, invoice: number, ctx: ServerContext): void {
+function removeJob(s: PaymentServerState, invoice: number, ctx: ServerHandlerContext): void {
   s.jobs = s.jobs.filter((job) => job.invoice !== invoice);
   ctx.cancelTimer('patience', String(invoice));
 }
 
-function onLeads(s: ServerState, { mine, token }: LeaderBeliefChange): void {
+function onLeads(s: PaymentServerState, { mine, token }: LeaderBeliefChange): void {
   s.mine = mine;
   s.token = mine ? token : null;
 }
 
-function onOrder(s: ServerState, { invoice }: Order, ctx: ServerMessageContext): void {
+function onOrder(s: PaymentServerState, { invoice }: CustomerOrderMessage, ctx: ServerMessageContext): void {
   const { elect } = ctx.params.workload;
   if (!ctx.given('PY1', !elect || s.mine, { elect, mine: s.mine, token: s.token })) return;
   const running = s.jobs.find((job) => job.invoice === invoice);
@@ -72,7 +72,7 @@ function onOrder(s: ServerState, { invoice }: Order, ctx: ServerMessageContext):
   for (const database of ctx.of('database')) ctx.send(database, { type: 'Lookup', invoice });
 }
 
-function onLookupReply(s: ServerState, m: LookupReply, ctx: ServerMessageContext): void {
+function onLookupReply(s: PaymentServerState, m: DatabaseLookupReply, ctx: ServerMessageContext): void {
   const job = findJob(s, m.invoice, 'lookup', ['PY2'], ctx);
   if (job === undefined) return;
   if (ctx.when('PY2', m.paid)) {
@@ -87,7 +87,7 @@ function onLookupReply(s: ServerState, m: LookupReply, ctx: ServerMessageContext
 }
 
 /** Processing is complete, so the server sends the charge without rechecking its leadership. */
-function onWorkDone(s: ServerState, ctx: ServerContext, key: string): void {
+function onWorkDone(s: PaymentServerState, ctx: ServerHandlerContext, key: string): void {
   const job = findJob(s, Number(key), 'work', ['PY4'], ctx);
   if (job === undefined) return;
   ctx.rule('PY4');
@@ -99,7 +99,7 @@ function onWorkDone(s: ServerState, ctx: ServerContext, key: string): void {
   }
 }
 
-function onChargeReply(s: ServerState, m: ChargeReply, ctx: ServerMessageContext): void {
+function onChargeReply(s: PaymentServerState, m: ChargeReply, ctx: ServerMessageContext): void {
   const job = findJob(s, m.invoice, 'charge', ['PY5', 'PY6'], ctx);
   if (job === undefined) return;
   if (ctx.when('PY6', !m.done)) removeJob(s, m.invoice, ctx);
@@ -109,7 +109,7 @@ function onChargeReply(s: ServerState, m: ChargeReply, ctx: ServerMessageContext
   for (const database of ctx.of('database')) ctx.send(database, { type: 'Mark', invoice, token });
 }
 
-function onMarkReply(s: ServerState, m: MarkReply, ctx: ServerMessageContext): void {
+function onMarkReply(s: PaymentServerState, m: MarkInvoicePaidReply, ctx: ServerMessageContext): void {
   const job = findJob(s, m.invoice, 'mark', ['PY6', 'PY7'], ctx);
   if (job === undefined) return;
   removeJob(s, m.invoice, ctx);
@@ -122,17 +122,17 @@ function onMarkReply(s: ServerState, m: MarkReply, ctx: ServerMessageContext): v
  * No reply arrived, so the outcome is unknown. The server drops the job, and the customer will
  * retry.
  */
-function onReplyTimeout(s: ServerState, ctx: ServerContext, key: string): void {
+function onReplyTimeout(s: PaymentServerState, ctx: ServerHandlerContext, key: string): void {
   ctx.rule('PY8');
   s.jobs = s.jobs.filter((job) => job.invoice !== Number(key));
 }
 
 const noop = (): void => undefined;
 
-export const serverLayer: ProtocolLayer<
-  ServerState,
+export const paymentServerLayer: ProtocolLayer<
+  PaymentServerState,
   ServerMessages,
-  ServerTimer,
+  ServerTimerName,
   WithWorkloadParams<PaymentsParams>
 > = {
   plain: true,

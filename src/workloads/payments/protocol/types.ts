@@ -38,14 +38,14 @@ export type ServerMessages = MessagesOf<typeof MESSAGES_TO_SERVERS>;
 export type BankMessages = MessagesOf<typeof MESSAGES_TO_BANK>;
 export type DatabaseMessages = MessagesOf<typeof MESSAGES_TO_DATABASE>;
 export type CustomerMessages = MessagesOf<typeof MESSAGES_TO_CUSTOMERS>;
-export type Order = ServerMessages['Order'];
-export type LookupReply = ServerMessages['LookupReply'];
+export type CustomerOrderMessage = ServerMessages['Order'];
+export type DatabaseLookupReply = ServerMessages['LookupReply'];
 export type ChargeReply = ServerMessages['ChargeReply'];
-export type MarkReply = ServerMessages['MarkReply'];
+export type MarkInvoicePaidReply = ServerMessages['MarkReply'];
 export type ChargeRequest = BankMessages['Charge'];
-export type LookupRequest = DatabaseMessages['Lookup'];
-export type MarkRequest = DatabaseMessages['Mark'];
-export type PaidNotice = CustomerMessages['Paid'];
+export type DatabaseLookupRequest = DatabaseMessages['Lookup'];
+export type MarkInvoicePaidRequest = DatabaseMessages['Mark'];
+export type InvoicePaidNotice = CustomerMessages['Paid'];
 
 export type PaymentMessages = ServerMessages & BankMessages & DatabaseMessages & CustomerMessages;
 
@@ -53,24 +53,24 @@ export type PaymentMessages = ServerMessages & BankMessages & DatabaseMessages &
 /**
  * A server's progress on one invoice: looking it up, processing it, charging it or marking it paid.
  */
-export type JobStage = 'lookup' | 'work' | 'charge' | 'mark';
+export type PaymentJobStage = 'lookup' | 'work' | 'charge' | 'mark';
 
 export interface PaymentJob {
   readonly invoice: number;
   readonly customer: NodeId;
-  readonly stage: JobStage;
+  readonly stage: PaymentJobStage;
   readonly token: number | null;
 }
 
 /** The workload's state on a candidate. None of it survives a crash. */
-export interface ServerState {
+export interface PaymentServerState {
   stable: object;
   mine: boolean;
   token: number | null;
   jobs: readonly PaymentJob[];
 }
 
-export interface BankState {
+export interface BankNodeState {
   stable: {
     /** The highest fencing token seen on a charge. */
     maxToken: number | null;
@@ -82,7 +82,7 @@ export interface BankState {
   refusals: number;
 }
 
-export interface DatabaseState {
+export interface DatabaseNodeState {
   stable: {
     maxToken: number | null;
     /** At least 1 for each invoice that is marked paid. */
@@ -91,7 +91,7 @@ export interface DatabaseState {
   refused: number | null;
 }
 
-export interface CustomerState {
+export interface CustomerNodeState {
   stable: { made: number };
   /** The invoice awaiting confirmation, or null if all are paid. */
   open: number | null;
@@ -99,11 +99,11 @@ export interface CustomerState {
 }
 
 
-export type ServerTimer = 'work' | 'patience';
-export type CustomerTimer = 'order';
+export type ServerTimerName = 'work' | 'patience';
+export type CustomerTimerName = 'order';
 type P = WithWorkloadParams<PaymentsParams>;
 
-export type ServerContext = Context<PaymentMessages, ServerTimer, P>;
-export type ServerMessageContext = MessageContext<PaymentMessages, ServerTimer, P>;
-export type BankContext = MessageContext<PaymentMessages, string, P>;
-export type CustomerContext = Context<PaymentMessages, CustomerTimer, P>;
+export type ServerHandlerContext = Context<PaymentMessages, ServerTimerName, P>;
+export type ServerMessageContext = MessageContext<PaymentMessages, ServerTimerName, P>;
+export type BankHandlerContext = MessageContext<PaymentMessages, string, P>;
+export type CustomerHandlerContext = Context<PaymentMessages, CustomerTimerName, P>;

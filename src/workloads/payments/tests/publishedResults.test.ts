@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../engine/protocol';
-import { summarizePreset, summarizeDocument } from '../../testing/runSummary';
+import { runPresetAndSummarize, runScenarioAndSummarize } from '../../testing/runSummary';
 import { scenarios } from '../scenarios';
 
 type JsonObject = { readonly [name: string]: Json };
@@ -29,7 +29,7 @@ function createPauseScenario(workload: JsonObject, more: readonly Json[] = []): 
 }
 
 const getMetrics = async (document: JsonObject) =>
-  (await summarizeDocument(document)).workload ?? {};
+  (await runScenarioAndSummarize(document)).workload ?? {};
 
 /** Coordination services, each with a pause that outlasts the holder's session, lease or lock. */
 const SERVICES: readonly (readonly [algorithm: string, params: JsonObject, forMs: number])[] = [
@@ -149,7 +149,7 @@ describe('C-F3: safeguards against double charges', () => {
 
   it('C-F3: only an idempotency key helps after a crash between Charge and Mark', async () => {
     const crashed = scenarios.find(({ id }) => id === 'crash-between')?.scenario as JsonObject;
-    expect((await summarizePreset(scenarios, 'crash-between')).workload).toMatchObject({
+    expect((await runPresetAndSummarize(scenarios, 'crash-between')).workload).toMatchObject({
       doubleCharges: 1,
     });
     const keyed = { kind: 'payments', customers: 1, idempotency: true };

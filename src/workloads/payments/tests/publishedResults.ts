@@ -1,7 +1,7 @@
 /** Published fencing cases that the tests reproduce. */
-import type { Oracle } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allOracles';
 
-export const publishedResults: readonly Oracle[] = [
+export const publishedResults: readonly PublishedResult[] = [
   {
     id: 'C-F1',
     what: 'a leader that pauses between its check and its write causes a duplicate effect',

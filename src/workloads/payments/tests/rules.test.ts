@@ -1,13 +1,13 @@
 /** Tests the conditions and captions of the payment rules. */
 import { expect, it } from 'vitest';
-import { runDocument } from '../../testing/workloadTrace';
+import { runScenarioDocument } from '../../testing/workloadTrace';
 import { guards, sentences } from '../presentation/rules';
 import { scenarios } from '../scenarios';
 
 it('shows the tokens that the bank compared when it rejects a late charge', async () => {
   const shown: string[] = [];
   const preset = scenarios.find(({ id }) => id === 'fenced-bank');
-  await runDocument(preset?.scenario, (step) => {
+  await runScenarioDocument(preset?.scenario, (step) => {
     if (!step.effects.some((effect) => effect.do === 'rule' && effect.id === 'PB1')) return;
     for (const { text, value } of guards['PB1']?.(step) ?? []) shown.push(`${text}: ${value}`);
   });
@@ -25,7 +25,7 @@ it('does not mistake Ring’s rule PD2 for the database’s', async () => {
     untilMs: 1000,
   };
   const described: unknown[] = [];
-  await runDocument(document, (step) => {
+  await runScenarioDocument(document, (step) => {
     const isApplied = step.effects.some((effect) => effect.do === 'rule' && effect.id === 'PD2');
     if (isApplied) described.push(guards['PD2']?.(step), sentences['PD2']?.(step));
   });

@@ -3,10 +3,10 @@
  * -u`.
  */
 import { expect, it } from 'vitest';
-import { recordTraceOnRaft } from '../../testing/workloadTrace';
+import { recordWorkloadTraceOnRaft } from '../../testing/workloadTrace';
 
 it('golden trace: a late charge at a bank that checks fencing tokens', async () => {
-  const trace = await recordTraceOnRaft({
+  const trace = await recordWorkloadTraceOnRaft({
     disk: { writeMs: 4 },
     workload: { kind: 'payments', customers: 1, everyMs: 300, fence: 'bank' },
     commands: [{ atMs: 340, do: 'pause', node: 'n1', forMs: 700 }],

@@ -3,12 +3,12 @@
  * consistency.
  */
 import type { Scenario } from '../../../scenario/types';
-import { computeMetrics } from '../metrics';
-import type { ObservedRun } from '../../../fuzz/observedRun';
+import { computeRegisterMetrics } from '../metrics';
+import type { PropertyCheckedRun } from '../../../fuzz/observedRun';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
-function hasStaleRead({ kernel }: ObservedRun): boolean {
-  return (computeMetrics(kernel.view)['staleReads'] ?? 0) > 0;
+function hasStaleRead({ kernel }: PropertyCheckedRun): boolean {
+  return (computeRegisterMetrics(kernel.view)['staleReads'] ?? 0) > 0;
 }
 
 function createPartitionScenario(
@@ -38,7 +38,7 @@ export const faultExperiments: readonly FaultExperiment[] = [
     what: 'A user reads a stale value from a leader that has been replaced.',
     fault: 'the isolated leader answers reads on its own (control: it contacts a majority first)',
     properties: ['REG1'],
-    unbroken: [],
+    mustHold: [],
     scenario: (seed, isFaulty) =>
       createPartitionScenario(seed, {
         algorithm: 'raft',
@@ -49,7 +49,7 @@ export const faultExperiments: readonly FaultExperiment[] = [
           reads: isFaulty ? 'leader' : 'readIndex',
         },
       }),
-    isSeen: hasStaleRead,
+    showsEffect: hasStaleRead,
   },
   {
     id: 'register/no-majority',
@@ -57,7 +57,7 @@ export const faultExperiments: readonly FaultExperiment[] = [
     what: 'Users on the two sides of a partition read different values.',
     fault: 'a Bully cluster is partitioned (control: no partition)',
     properties: ['REG1'],
-    unbroken: [],
+    mustHold: [],
     scenario: (seed, isFaulty) => {
       const scenario = createPartitionScenario(seed, {
         algorithm: 'bully',
@@ -66,6 +66,6 @@ export const faultExperiments: readonly FaultExperiment[] = [
       });
       return isFaulty ? scenario : { ...scenario, commands: [] };
     },
-    isSeen: hasStaleRead,
+    showsEffect: hasStaleRead,
   },
 ];

@@ -1,13 +1,13 @@
 /** Register mutants, each with one deliberate bug in how requests are answered. */
 import type { AnyMessage, MessageContext } from '../../../engine/protocol';
-import type { ReadRequest, ServerState } from '../protocol/types';
+import type { ReadRequest, RegisterServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import { mutateWorkloadServers, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
 
 const createMutant = createWorkloadMutantFactory('register');
 
-const asServerState = (state: object): ServerState => state as ServerState;
+const asServerState = (state: object): RegisterServerState => state as RegisterServerState;
 
 export const mutants: readonly WorkloadMutant[] = [
   createMutant(

@@ -2,9 +2,9 @@
  * The register's rule table: pseudocode, conditions and captions. The handlers decide which rules
  * apply. Rules that run on a candidate are prefixed with the name of their layer (`app:RL1`).
  */
-import type { ConditionValues } from '../../../engine/protocol';
+import type { RuleConditionValues } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/conditions';
-import type { RuleCondition, RuleTable, RuleContext } from '../../../sdk/ruleTable';
+import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { buildWorkloadRules } from '../../shared/workloadRules';
 import type { WithWorkloadParams } from '../../types';
 import type { RegisterParams } from '../protocol/types';
@@ -58,9 +58,9 @@ const describeToken =
   });
 
 /** The value that the step sends, or else the one it received. A slow disk defers sending to a later step. */
-function readValue({ step, message }: RuleContext<unknown, unknown>): ConditionValues {
+function readValue({ step, message }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const sent = step.effects.find((effect) => effect.do === 'send');
-  const { value = null } = (sent?.message ?? message) as ConditionValues;
+  const { value = null } = (sent?.message ?? message) as RuleConditionValues;
   return { value, hasValue: value !== null };
 }
 

@@ -7,13 +7,13 @@ import type {
   Presentation,
   Json,
   MessageStyle,
-  Decoration,
+  NodeDecoration,
 } from '../../../engine/protocol';
-import { getItem } from '../../../lib/persistentList';
+import { getListItem } from '../../../lib/persistentList';
 import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { ruleTexts, sentences } from './rules';
-import { en } from './texts';
-import type { RegisterParams, ServerState, UserState } from '../protocol/types';
+import { englishTexts } from './texts';
+import type { RegisterParams, RegisterServerState, RegisterUserState } from '../protocol/types';
 
 function createStyle(
   type: string,
@@ -61,7 +61,7 @@ export const presentation: WorkloadPresentation = {
       place: 'callers',
       badge: () => null,
       variables: (state) => {
-        const { stable, open, failed, vainUs } = state as UserState;
+        const { stable, open, failed, vainUs } = state as RegisterUserState;
         return [
           createVariable('made', stable.made, true),
           createVariable('op', stable.op, true),
@@ -82,7 +82,7 @@ export const presentation: WorkloadPresentation = {
   },
   sentences,
   onCandidate: (app, { params }) => {
-    const { stable, queue } = app as ServerState;
+    const { stable, queue } = app as RegisterServerState;
     // When requests take time to process, show the queue instead of the value.
     if ((params as WithWorkloadParams<RegisterParams>).workload.workUs > 0) {
       const { length: value } = queue;
@@ -90,15 +90,15 @@ export const presentation: WorkloadPresentation = {
       const users = [...new Set(queue.map(({ user }) => user))];
       return [
         { kind: 'count', word: 'register.count.queue', value, alarm: value > 1 },
-        ...users.map((to): Decoration => ({ kind: 'tie', to, label: 'register.mark.waits' })),
+        ...users.map((to): NodeDecoration => ({ kind: 'tie', to, label: 'register.mark.waits' })),
       ];
     }
     return [{ kind: 'count', word: 'register.count.value', value: stable.value }];
   },
   decorations: (state) => {
-    const { failed, seen } = state as UserState;
-    const decorations: Decoration[] = [];
-    const last = getItem(seen, seen.length - 1);
+    const { failed, seen } = state as RegisterUserState;
+    const decorations: NodeDecoration[] = [];
+    const last = getListItem(seen, seen.length - 1);
     if (last !== undefined && last.to !== null) {
       const word = last.kind === 'read' ? 'register.count.read' : 'register.count.wrote';
       decorations.push({ kind: 'count', word, value: last.value });
@@ -114,8 +114,8 @@ export const presentation: WorkloadPresentation = {
     return decorations;
   },
   underLeader: (app, _world, leader) => {
-    const { queue } = app as ServerState;
+    const { queue } = app as RegisterServerState;
     return queue.length > 1 ? { key: 'register.under.line', values: { leader } } : null;
   },
-  texts: { en: { ...en, ...ruleTexts } },
+  texts: { en: { ...englishTexts, ...ruleTexts } },
 };

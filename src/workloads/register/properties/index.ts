@@ -1,8 +1,8 @@
 /** The register's properties, which apply with any underlying algorithm. */
-import { linearizability } from './linearizability';
+import { linearizabilityProperty } from './linearizability';
 import type { Property } from '../../../properties/types';
 
-export const properties: readonly Property[] = [linearizability];
+export const properties: readonly Property[] = [linearizabilityProperty];
 
 /** The workload's message types, which are hidden from the algorithm's checkers. */
 export const messages: readonly string[] = [

@@ -1,16 +1,16 @@
 /** REG1: the results that users saw are linearizable in simulation time. */
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
-import { getItem, getLength } from '../../../lib/persistentList';
+import { getListItem, getListLength } from '../../../lib/persistentList';
 import { findNonLinearizableReads } from '../../../lib/linearizability';
 import type { RegisterOperation } from '../../../lib/linearizability';
-import type { RegisterParams, UserState } from '../protocol/types';
+import type { RegisterParams, RegisterUserState } from '../protocol/types';
 import {
   createRewindableValue,
   createRewindableMap,
   createRewindableList,
   createStatefulChecker,
 } from '../../../properties/rewindable';
-import type { AssumptionStatus, Violation, FaultStats, Property } from '../../../properties/types';
+import type { PropertyAssumptionStatus, Violation, FaultStats, Property } from '../../../properties/types';
 import { readWorkloadParams } from '../../../properties/steps';
 
 /** A finished operation, with its user and the event at which it finished. */
@@ -56,12 +56,12 @@ function trackOperations(
 ): void {
   const { node, event, after, world } = step;
   if (node === null || after === null || world.node(node).kind !== 'user') return;
-  const before = step.before as UserState | null;
-  const { open, seen } = after as unknown as UserState;
+  const before = step.before as RegisterUserState | null;
+  const { open, seen } = after as unknown as RegisterUserState;
   const was = begun.get(node);
   if (was !== undefined && before?.open?.op === was.op && open?.op !== was.op) {
-    const last = getItem(seen, getLength(seen) - 1);
-    const isAnswered = getLength(seen) > getLength(before.seen) && last?.to !== null;
+    const last = getListItem(seen, getListLength(seen) - 1);
+    const isAnswered = getListLength(seen) > getListLength(before.seen) && last?.to !== null;
     const to = isAnswered ? event.us : null;
     const value = isAnswered ? (last?.value ?? was.value) : was.value;
     const operation = { kind: was.kind, value, from: was.fromUs, to };
@@ -72,7 +72,7 @@ function trackOperations(
   begun.set(node, { op: open.op, kind: open.kind, value: open.value, fromUs: event.us });
 }
 
-export const linearizability: Property = {
+export const linearizabilityProperty: Property = {
   id: 'REG1',
   kind: 'IF',
   claim: 'Linearizability: the register behaves like a single copy of the value.',
@@ -135,7 +135,7 @@ export const linearizability: Property = {
           const why = `${user} read ${operation.value}, which a single copy of the register could not have returned`;
           return { event, us: operation.to ?? 0, why, nodes: [user] };
         },
-        assumed: (faultStats): AssumptionStatus => {
+        assumed: (faultStats): PropertyAssumptionStatus => {
           const why = findUnmetAssumption(params, hasUnorderedTokens.now, faultStats);
           return { held: why === '', why };
         },

@@ -5,7 +5,7 @@ import {
   createCountParam,
   createNumberedNodes,
   createDurationParam,
-  readDurationUs,
+  readDurationParamUs,
 } from '../../shared/paramBuilders';
 import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { ReadMode, RegisterParams } from './types';
@@ -69,7 +69,7 @@ export function resolveParams(
   given: ScenarioParams,
   { leadershipRule, candidates }: HostAlgorithmInfo,
 ): RegisterParams {
-  const everyUs = readDurationUs(given, 'everyMs');
+  const everyUs = readDurationParamUs(given, 'everyMs');
   return {
     servers: candidates,
     // If the algorithm elects a leader without a quorum, the register uses none either, and stays
@@ -80,6 +80,6 @@ export function resolveParams(
     leaseUs: everyUs * 3,
     readsInThousand: Math.round(Number(given['readRatio']) * 1000),
     reads: String(given['reads']) as ReadMode,
-    workUs: readDurationUs(given, 'workMs'),
+    workUs: readDurationParamUs(given, 'workMs'),
   };
 }

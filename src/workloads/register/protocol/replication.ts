@@ -5,17 +5,17 @@
  */
 import type { Micros } from '../../../engine/protocol';
 import type {
-  CopyRequest,
-  FollowRequest,
+  ReplicateValueRequest,
+  FollowLeaderRequest,
   RegisterParams,
-  ServerContext,
+  ServerHandlerContext,
   ServerMessageContext,
-  ServerState,
+  RegisterServerState,
 } from './types';
 
 /** True if the server has seen no newer leader and no lease binds it to another. */
 function canFollow(
-  s: ServerState,
+  s: RegisterServerState,
   token: number,
   now: Micros,
   { quorum, reads }: RegisterParams,
@@ -28,16 +28,16 @@ function canFollow(
 }
 
 /** Promises to follow this token, if allowed. The caller must persist the state. */
-export function tryFollow(s: ServerState, token: number, ctx: ServerContext): boolean {
+export function tryFollowLeader(s: RegisterServerState, token: number, ctx: ServerHandlerContext): boolean {
   if (!canFollow(s, token, ctx.now, ctx.params.workload)) return false;
   s.stable.promised = Math.max(s.stable.promised, token);
   s.boundUntil = ctx.now + ctx.params.workload.leaseUs;
   return true;
 }
 
-export function onFollow(s: ServerState, m: FollowRequest, ctx: ServerMessageContext): void {
+export function onFollowLeaderRequest(s: RegisterServerState, m: FollowLeaderRequest, ctx: ServerMessageContext): void {
   const { promised } = s.stable;
-  const done = tryFollow(s, m.token, ctx);
+  const done = tryFollowLeader(s, m.token, ctx);
   ctx.when('RC1', done, { token: m.token, promised });
   ctx.when('RC2', !done, { token: m.token, promised });
   const { token, seq, value } = s.stable;
@@ -47,7 +47,7 @@ export function onFollow(s: ServerState, m: FollowRequest, ctx: ServerMessageCon
 }
 
 /** True if the copy is newer than the stored value. */
-function isNewerCopy(s: ServerState, { token, seq }: CopyRequest, quorum: boolean): boolean {
+function isNewerCopy(s: RegisterServerState, { token, seq }: ReplicateValueRequest, quorum: boolean): boolean {
   const { stable } = s;
   if (quorum) return token > stable.token || (token === stable.token && seq > stable.seq);
   return seq > stable.seq || (seq === stable.seq && token > stable.token);
@@ -56,14 +56,14 @@ function isNewerCopy(s: ServerState, { token, seq }: CopyRequest, quorum: boolea
 /**
  * Stores the leader's copy if it is newer than the stored value. The caller must persist the state.
  */
-export function storeIfNewer(s: ServerState, copy: CopyRequest, quorum: boolean): void {
+export function storeValueIfNewer(s: RegisterServerState, copy: ReplicateValueRequest, quorum: boolean): void {
   if (!isNewerCopy(s, copy, quorum)) return;
   const { promised } = s.stable;
   const { token, seq, value } = copy;
   s.stable = { promised, token, seq, value };
 }
 
-export function onCopy(s: ServerState, m: CopyRequest, ctx: ServerMessageContext): void {
+export function onReplicateValue(s: RegisterServerState, m: ReplicateValueRequest, ctx: ServerMessageContext): void {
   const { quorum } = ctx.params.workload;
   const { promised } = s.stable;
   const isStale = quorum && m.token < promised;
@@ -72,7 +72,7 @@ export function onCopy(s: ServerState, m: CopyRequest, ctx: ServerMessageContext
   }
   if (!ctx.when('RC3', !isStale, { token: m.token, promised })) return;
   s.stable.promised = Math.max(s.stable.promised, m.token);
-  storeIfNewer(s, m, quorum);
+  storeValueIfNewer(s, m, quorum);
   ctx.persist();
   ctx.reply({ type: 'CopyReply', token: m.token, seq: m.seq, done: true });
 }

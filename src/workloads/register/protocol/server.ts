@@ -4,34 +4,34 @@
  * redirect users to the leader, unless reads are local. Start reading at `onLeads`.
  */
 import type { LeaderBeliefChange, NodeId, ProtocolLayer } from '../../../engine/protocol';
-import { givenAll } from '../../../sdk/conditions';
+import { recordConditionForRules } from '../../../sdk/conditions';
 import type { WithWorkloadParams } from '../../types';
-import { tryFollow, storeIfNewer, onCopy, onFollow } from './replication';
+import { tryFollowLeader, storeValueIfNewer, onReplicateValue, onFollowLeaderRequest } from './replication';
 import { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './messages';
 import type {
-  CopyReply,
-  FollowReply,
-  PendingOperation,
+  ReplicateValueReply,
+  FollowLeaderReply,
+  OperationAwaitingQuorum,
   ReadRequest,
   RegisterParams,
-  UserRequest,
-  ServerContext,
+  UserReadOrWriteRequest,
+  ServerHandlerContext,
   ServerMessageContext,
-  ServerState,
-  ServerTimer,
+  RegisterServerState,
+  ServerTimerName,
   ServerMessages,
   WriteRequest,
 } from './types';
 
 /** Returns the number of acknowledgments required, including the leader's own. */
-function getQuorumSize(ctx: ServerContext): number {
+function getQuorumSize(ctx: ServerHandlerContext): number {
   return ctx.params.workload.quorum ? Math.floor(ctx.all.length / 2) + 1 : 1;
 }
 
 function onLeads(
-  s: ServerState,
+  s: RegisterServerState,
   { leader, mine, token }: LeaderBeliefChange,
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): void {
   s.leader = leader;
   s.mine = mine;
@@ -49,17 +49,17 @@ function onLeads(
  * Sends Follow to all servers. Rounds repeat until a quorum follows, and continue if reads use a
  * lease.
  */
-function startFollowRound(s: ServerState, ctx: ServerContext): void {
+function startFollowRound(s: RegisterServerState, ctx: ServerHandlerContext): void {
   ctx.setTimer('follow', ctx.params.workload.waitUs);
   s.round += 1;
   s.askedUs = ctx.now;
-  s.acks = tryFollow(s, s.token, ctx) ? [ctx.self] : [];
+  s.acks = tryFollowLeader(s, s.token, ctx) ? [ctx.self] : [];
   ctx.broadcast({ type: 'Follow', token: s.token, round: s.round });
   if (!completeFollowRound(s, ctx)) ctx.persist();
 }
 
 /** The leader counts toward its own quorum unless it has since promised a newer leader. */
-function getSelfAck(s: ServerState, ctx: ServerContext): readonly NodeId[] {
+function getSelfAck(s: RegisterServerState, ctx: ServerHandlerContext): readonly NodeId[] {
   return ctx.params.workload.quorum && s.stable.promised > s.token ? [] : [ctx.self];
 }
 
@@ -67,7 +67,7 @@ function getSelfAck(s: ServerState, ctx: ServerContext): readonly NodeId[] {
  * Once a quorum follows, the lease runs from the time the round was sent, and a new leader writes
  * back the recovered value. Returns true if it wrote.
  */
-function completeFollowRound(s: ServerState, ctx: ServerContext): boolean {
+function completeFollowRound(s: RegisterServerState, ctx: ServerHandlerContext): boolean {
   const acks = s.acks.length;
   if (!ctx.given('RL2', acks >= getQuorumSize(ctx), { acks, needed: getQuorumSize(ctx) }))
     return false;
@@ -83,21 +83,21 @@ function completeFollowRound(s: ServerState, ctx: ServerContext): boolean {
   return true;
 }
 
-function onFollowDue(s: ServerState, ctx: ServerContext): void {
+function onFollowDue(s: RegisterServerState, ctx: ServerHandlerContext): void {
   if (!ctx.given('RL1', s.mine)) return;
   if (!s.ready) s.pending = [];
   const { reads } = ctx.params.workload;
   if (ctx.when('RL1', !s.ready || reads === 'lease', { reads })) startFollowRound(s, ctx);
 }
 
-function onFollowReply(s: ServerState, m: FollowReply, ctx: ServerMessageContext): void {
+function onFollowReply(s: RegisterServerState, m: FollowLeaderReply, ctx: ServerMessageContext): void {
   const { quorum } = ctx.params.workload;
   const { mine } = s;
   const follows = m.done && m.asked === s.token;
   const isNew = follows && m.round === s.round && !s.acks.includes(ctx.from);
   if (ctx.given('RL2', mine, { mine }) && ctx.given('RL2', isNew, { isNew })) {
     // During recovery, adopt the newest value among the replies.
-    if (!s.ready && s.pending.length === 0) storeIfNewer(s, m, quorum);
+    if (!s.ready && s.pending.length === 0) storeValueIfNewer(s, m, quorum);
     s.acks = [...s.acks, ctx.from];
     completeFollowRound(s, ctx);
   }
@@ -107,9 +107,9 @@ function onFollowReply(s: ServerState, m: FollowReply, ctx: ServerMessageContext
 
 /** Counts the sender's reply toward the pending operation that it answers. */
 function recordAck(
-  s: ServerState,
+  s: RegisterServerState,
   rule: 'RL4' | 'RL6',
-  matches: (one: PendingOperation) => boolean,
+  matches: (one: OperationAwaitingQuorum) => boolean,
   ctx: ServerMessageContext,
 ): void {
   const operation = s.pending.find(matches);
@@ -122,7 +122,7 @@ function recordAck(
 }
 
 /** Completes a pending operation if a quorum has acknowledged it. */
-function completeIfQuorum(s: ServerState, one: PendingOperation, ctx: ServerContext): void {
+function completeIfQuorum(s: RegisterServerState, one: OperationAwaitingQuorum, ctx: ServerHandlerContext): void {
   const rule = one.what === 'read' ? 'RL6' : 'RL4';
   const acks = one.acks.length;
   if (!ctx.when(rule, acks >= getQuorumSize(ctx), { acks, needed: getQuorumSize(ctx) })) return;
@@ -140,22 +140,22 @@ function completeIfQuorum(s: ServerState, one: PendingOperation, ctx: ServerCont
   if (one.user !== null) ctx.send(one.user, { type: 'WriteReply', op: one.op });
 }
 
-function replyToRead(s: ServerState, user: NodeId, op: number, ctx: ServerContext): void {
+function replyToRead(s: RegisterServerState, user: NodeId, op: number, ctx: ServerHandlerContext): void {
   ctx.send(user, { type: 'ReadReply', op, value: s.shown });
 }
 
 /** Stores and persists a new value, and sends it to all other servers. */
 function replicateWrite(
-  s: ServerState,
+  s: RegisterServerState,
   user: NodeId | null,
   op: number,
   value: number,
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): void {
   s.seq += 1;
   const { token, seq } = s;
-  storeIfNewer(s, { token, seq, value }, ctx.params.workload.quorum);
-  const pending: PendingOperation = {
+  storeValueIfNewer(s, { token, seq, value }, ctx.params.workload.quorum);
+  const pending: OperationAwaitingQuorum = {
     what: 'write',
     user,
     op,
@@ -169,21 +169,21 @@ function replicateWrite(
   completeIfQuorum(s, pending, ctx);
 }
 
-function onWrite(s: ServerState, { op, value }: WriteRequest, ctx: ServerMessageContext): void {
+function onWrite(s: RegisterServerState, { op, value }: WriteRequest, ctx: ServerMessageContext): void {
   acceptRequest(s, { user: ctx.from, op, value }, ctx);
 }
 
-function onRead(s: ServerState, { op }: ReadRequest, ctx: ServerMessageContext): void {
+function onRead(s: RegisterServerState, { op }: ReadRequest, ctx: ServerMessageContext): void {
   acceptRequest(s, { user: ctx.from, op, value: null }, ctx);
 }
 
 /** True if this server answers the request itself instead of redirecting it. */
-function canServe(s: ServerState, { value }: UserRequest, { reads }: RegisterParams): boolean {
+function canServe(s: RegisterServerState, { value }: UserReadOrWriteRequest, { reads }: RegisterParams): boolean {
   return (value === null && reads === 'local') || (s.mine && s.ready);
 }
 
 /** Queues a request that takes time to process. Redirects are sent immediately. */
-function acceptRequest(s: ServerState, request: UserRequest, ctx: ServerContext): void {
+function acceptRequest(s: RegisterServerState, request: UserReadOrWriteRequest, ctx: ServerHandlerContext): void {
   const { workload } = ctx.params;
   const { workUs } = workload;
   const isQueued = workUs > 0 && canServe(s, request, workload);
@@ -196,7 +196,7 @@ function acceptRequest(s: ServerState, request: UserRequest, ctx: ServerContext)
 }
 
 /** Answers the request at the head of the queue and starts on the next. */
-function onWorkDone(s: ServerState, ctx: ServerContext): void {
+function onWorkDone(s: RegisterServerState, ctx: ServerHandlerContext): void {
   const [request, ...rest] = s.queue;
   s.queue = rest;
   if (rest.length > 0) ctx.setTimer('work', ctx.params.workload.workUs);
@@ -205,18 +205,18 @@ function onWorkDone(s: ServerState, ctx: ServerContext): void {
 
 /** Redirects the user unless this server is a leader that has recovered the latest value. */
 function checkReady(
-  s: ServerState,
-  { user, op }: UserRequest,
+  s: RegisterServerState,
+  { user, op }: UserReadOrWriteRequest,
   rules: readonly string[],
-  ctx: ServerContext,
+  ctx: ServerHandlerContext,
 ): boolean {
   const { mine, ready } = s;
-  if (givenAll(ctx, rules, mine, { mine }) && givenAll(ctx, rules, ready, { ready })) return true;
+  if (recordConditionForRules(ctx, rules, mine, { mine }) && recordConditionForRules(ctx, rules, ready, { ready })) return true;
   ctx.send(user, { type: 'Redirect', op, leader: mine ? null : s.leader });
   return false;
 }
 
-function serve(s: ServerState, request: UserRequest, ctx: ServerContext): void {
+function serve(s: RegisterServerState, request: UserReadOrWriteRequest, ctx: ServerHandlerContext): void {
   const { user, op, value } = request;
   if (value === null) serveRead(s, request, ctx);
   else if (checkReady(s, request, ['RL3'], ctx)) {
@@ -227,13 +227,13 @@ function serve(s: ServerState, request: UserRequest, ctx: ServerContext): void {
 
 const LEADER_READS = ['RL5', 'RL6'];
 
-function serveRead(s: ServerState, request: UserRequest, ctx: ServerContext): void {
+function serveRead(s: RegisterServerState, request: UserReadOrWriteRequest, ctx: ServerHandlerContext): void {
   const { reads, quorum } = ctx.params.workload;
   const { user, op } = request;
   if (ctx.when('RL7', reads === 'local', { reads })) {
     ctx.send(user, { type: 'ReadReply', op, value: s.stable.value });
   }
-  if (!givenAll(ctx, LEADER_READS, reads !== 'local', { reads })) return;
+  if (!recordConditionForRules(ctx, LEADER_READS, reads !== 'local', { reads })) return;
   if (!checkReady(s, request, LEADER_READS, ctx)) return;
   const { now } = ctx;
   const { leaseEnd } = s;
@@ -246,13 +246,13 @@ function serveRead(s: ServerState, request: UserRequest, ctx: ServerContext): vo
   }
   s.round += 1;
   const { round, token } = s;
-  const pending: PendingOperation = { what: 'read', user, op, round, acks: getSelfAck(s, ctx) };
+  const pending: OperationAwaitingQuorum = { what: 'read', user, op, round, acks: getSelfAck(s, ctx) };
   s.pending = [...s.pending, pending];
   ctx.broadcast({ type: 'Follow', token, round });
   completeIfQuorum(s, pending, ctx);
 }
 
-function onCopyReply(s: ServerState, m: CopyReply, ctx: ServerMessageContext): void {
+function onCopyReply(s: RegisterServerState, m: ReplicateValueReply, ctx: ServerMessageContext): void {
   const { mine } = s;
   const accepted = m.done && m.token === s.token;
   if (!ctx.given('RL4', mine, { mine }) || !ctx.given('RL4', accepted, { accepted })) return;
@@ -262,14 +262,14 @@ function onCopyReply(s: ServerState, m: CopyReply, ctx: ServerMessageContext): v
 /**
  * The server may have granted a lease before the crash, so it stays bound for a full lease period.
  */
-function onRestart(s: ServerState, ctx: ServerContext): void {
+function onRestart(s: RegisterServerState, ctx: ServerHandlerContext): void {
   s.boundUntil = ctx.now + ctx.params.workload.leaseUs;
 }
 
-export const serverLayer: ProtocolLayer<
-  ServerState,
+export const registerServerLayer: ProtocolLayer<
+  RegisterServerState,
   ServerMessages,
-  ServerTimer,
+  ServerTimerName,
   WithWorkloadParams<RegisterParams>
 > = {
   plain: true,
@@ -302,9 +302,9 @@ export const serverLayer: ProtocolLayer<
   on: {
     Write: onWrite,
     Read: onRead,
-    Follow: onFollow,
+    Follow: onFollowLeaderRequest,
     FollowReply: onFollowReply,
-    Copy: onCopy,
+    Copy: onReplicateValue,
     CopyReply: onCopyReply,
   },
   timeouts: { follow: onFollowDue, work: onWorkDone },

@@ -32,21 +32,21 @@ export interface RegisterParams {
 export type ServerMessages = MessagesOf<typeof MESSAGES_TO_SERVERS>;
 export type WriteRequest = ServerMessages['Write'];
 export type ReadRequest = ServerMessages['Read'];
-export type FollowRequest = ServerMessages['Follow'];
-export type FollowReply = ServerMessages['FollowReply'];
-export type CopyRequest = ServerMessages['Copy'];
-export type CopyReply = ServerMessages['CopyReply'];
+export type FollowLeaderRequest = ServerMessages['Follow'];
+export type FollowLeaderReply = ServerMessages['FollowReply'];
+export type ReplicateValueRequest = ServerMessages['Copy'];
+export type ReplicateValueReply = ServerMessages['CopyReply'];
 
 export type UserMessages = MessagesOf<typeof MESSAGES_TO_USERS>;
 export type WriteReply = UserMessages['WriteReply'];
 export type ReadReply = UserMessages['ReadReply'];
-export type Redirect = UserMessages['Redirect'];
+export type RedirectToLeaderReply = UserMessages['Redirect'];
 
 export type RegisterMessages = ServerMessages & UserMessages;
 
 
 /** A write or read for which the leader is collecting acknowledgments. */
-export type PendingOperation =
+export type OperationAwaitingQuorum =
   | {
       readonly what: 'write';
       /** Null for the write-back of the value recovered at the start of a leadership. */
@@ -65,14 +65,14 @@ export type PendingOperation =
     };
 
 /** A user's request to a server. `value` is null for a read. */
-export interface UserRequest {
+export interface UserReadOrWriteRequest {
   readonly user: NodeId;
   readonly op: number;
   readonly value: number | null;
 }
 
 /** The workload's state on a candidate. */
-export interface ServerState {
+export interface RegisterServerState {
   stable: {
     /** The highest token that this server has promised to follow. */
     promised: number;
@@ -102,9 +102,9 @@ export interface ServerState {
   /** The latest value stored by a quorum, which the leader returns to reads. */
   shown: number;
   shownSeq: number;
-  pending: readonly PendingOperation[];
+  pending: readonly OperationAwaitingQuorum[];
   /** Requests in arrival order. The first is being processed. */
-  queue: readonly UserRequest[];
+  queue: readonly UserReadOrWriteRequest[];
 }
 
 /**
@@ -118,7 +118,7 @@ export interface ObservedOperation {
   readonly to: Micros | null;
 }
 
-export interface UserState {
+export interface RegisterUserState {
   stable: {
     /** The number of writes that this user has issued. */
     made: number;
@@ -147,11 +147,11 @@ export interface UserState {
 }
 
 
-export type ServerTimer = 'follow' | 'work';
-export type UserTimer = 'opDue' | 'opWait';
+export type ServerTimerName = 'follow' | 'work';
+export type UserTimerName = 'opDue' | 'opWait';
 type P = WithWorkloadParams<RegisterParams>;
 
-export type ServerContext = Context<RegisterMessages, ServerTimer, P>;
-export type ServerMessageContext = MessageContext<RegisterMessages, ServerTimer, P>;
-export type UserContext = Context<RegisterMessages, UserTimer, P>;
-export type UserMessageContext = MessageContext<RegisterMessages, UserTimer, P>;
+export type ServerHandlerContext = Context<RegisterMessages, ServerTimerName, P>;
+export type ServerMessageContext = MessageContext<RegisterMessages, ServerTimerName, P>;
+export type UserHandlerContext = Context<RegisterMessages, UserTimerName, P>;
+export type UserMessageContext = MessageContext<RegisterMessages, UserTimerName, P>;

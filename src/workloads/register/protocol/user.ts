@@ -4,36 +4,36 @@
  * the outcome of a timed-out write is unknown.
  */
 import type { NodeId, ProtocolLayer } from '../../../engine/protocol';
-import { append, emptyList } from '../../../lib/persistentList';
+import { appendToList, emptyList } from '../../../lib/persistentList';
 import type { WithWorkloadParams } from '../../types';
 import { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './messages';
 import type {
   ReadReply,
-  Redirect,
+  RedirectToLeaderReply,
   RegisterParams,
   ObservedOperation,
   UserMessages,
-  UserContext,
-  UserState,
-  UserTimer,
+  UserHandlerContext,
+  RegisterUserState,
+  UserTimerName,
   WriteReply,
 } from './types';
 
 /** After this many redirects, the user waits for the operation to time out. */
 export const MAX_REDIRECTS = 3;
 
-function startUser(s: UserState, ctx: UserContext): void {
+function startUser(s: RegisterUserState, ctx: UserHandlerContext): void {
   ctx.becomes('opUser', 'register.begins');
   const index = ctx.all.indexOf(ctx.self);
   s.guess = index;
   ctx.setTimer('opDue', Math.floor((ctx.params.workload.everyUs * (index + 1)) / ctx.all.length));
 }
 
-function listServers(ctx: UserContext): readonly NodeId[] {
+function listServers(ctx: UserHandlerContext): readonly NodeId[] {
   return ctx.of(ctx.params.workload.servers);
 }
 
-function sendRequest(s: UserState, ctx: UserContext): void {
+function sendRequest(s: RegisterUserState, ctx: UserHandlerContext): void {
   const { open } = s;
   const all = listServers(ctx);
   const to = all[s.guess % all.length];
@@ -42,7 +42,7 @@ function sendRequest(s: UserState, ctx: UserContext): void {
   ctx.send(to, kind === 'write' ? { type: 'Write', op, value } : { type: 'Read', op });
 }
 
-function onOperationDue(s: UserState, ctx: UserContext): void {
+function onOperationDue(s: RegisterUserState, ctx: UserHandlerContext): void {
   const { everyUs, waitUs, readsInThousand, reads } = ctx.params.workload;
   ctx.setTimer('opDue', everyUs);
   if (!ctx.given('RU1', s.open === null, { pending: s.open?.kind ?? null })) return;
@@ -65,7 +65,7 @@ function onOperationDue(s: UserState, ctx: UserContext): void {
 }
 
 /** Ends the pending operation. `value` is null if it timed out. */
-function finishOperation(s: UserState, value: number | null, ctx: UserContext): void {
+function finishOperation(s: RegisterUserState, value: number | null, ctx: UserHandlerContext): void {
   const { open } = s;
   if (open === null) return;
   ctx.cancelTimer('opWait');
@@ -78,24 +78,24 @@ function finishOperation(s: UserState, value: number | null, ctx: UserContext): 
     from,
     to: value === null ? null : ctx.now,
   };
-  if (value !== null || kind === 'write') s.seen = append(s.seen, seen);
+  if (value !== null || kind === 'write') s.seen = appendToList(s.seen, seen);
 }
 
-function onWriteReply(s: UserState, m: WriteReply, ctx: UserContext): void {
+function onWriteReply(s: RegisterUserState, m: WriteReply, ctx: UserHandlerContext): void {
   const { open } = s;
   const isAwaited = open?.op === m.op && open.kind === 'write';
   ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null });
   if (isAwaited) finishOperation(s, open.value, ctx);
 }
 
-function onReadReply(s: UserState, m: ReadReply, ctx: UserContext): void {
+function onReadReply(s: RegisterUserState, m: ReadReply, ctx: UserHandlerContext): void {
   const { open } = s;
   const isAwaited = open?.op === m.op && open.kind === 'read';
   if (ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null }))
     finishOperation(s, m.value, ctx);
 }
 
-function onRedirect(s: UserState, m: Redirect, ctx: UserContext): void {
+function onRedirect(s: RegisterUserState, m: RedirectToLeaderReply, ctx: UserHandlerContext): void {
   const { open } = s;
   const isAwaited = open?.op === m.op;
   if (!ctx.given('RU4', isAwaited, { op: m.op, pending: open?.op ?? null }) || !isAwaited) return;
@@ -106,7 +106,7 @@ function onRedirect(s: UserState, m: Redirect, ctx: UserContext): void {
   sendRequest(s, ctx);
 }
 
-function onOperationTimeout(s: UserState, ctx: UserContext): void {
+function onOperationTimeout(s: RegisterUserState, ctx: UserHandlerContext): void {
   ctx.when('RU5', s.open !== null, { pending: s.open?.kind ?? null });
   if (s.open === null) return;
   s.failed += 1;
@@ -115,10 +115,10 @@ function onOperationTimeout(s: UserState, ctx: UserContext): void {
   finishOperation(s, null, ctx);
 }
 
-export const userLayer: ProtocolLayer<
-  UserState,
+export const registerUserLayer: ProtocolLayer<
+  RegisterUserState,
   UserMessages,
-  UserTimer,
+  UserTimerName,
   WithWorkloadParams<RegisterParams>
 > = {
   plain: true,

@@ -1,11 +1,11 @@
 /** Each register scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../session/summary';
-import { summarizePreset } from '../../testing/runSummary';
+import { runPresetAndSummarize } from '../../testing/runSummary';
 import { scenarios } from '../scenarios';
-import { en } from '../presentation/texts';
+import { englishTexts } from '../presentation/texts';
 
-const outcome = (id: string): Promise<Summary> => summarizePreset(scenarios, id);
+const outcome = (id: string): Promise<Summary> => runPresetAndSummarize(scenarios, id);
 
 async function getMetrics(id: string) {
   const { reads = 0, staleReads = 0, unavailableMs = 0 } = (await outcome(id)).workload ?? {};
@@ -16,8 +16,8 @@ async function getMetrics(id: string) {
 describe('register scenarios', () => {
   it('have texts and cause no unexpected violations', async () => {
     for (const { id, title, watch } of scenarios) {
-      expect(en[title], id).toBeTruthy();
-      expect(en[watch], id).toBeTruthy();
+      expect(englishTexts[title], id).toBeTruthy();
+      expect(englishTexts[watch], id).toBeTruthy();
       const { properties, ended, workload } = await outcome(id);
       expect(ended, id).toBe('until');
       const isRegisterProperty = (name: string): boolean => name.startsWith('REG');

@@ -3,10 +3,10 @@
  * -u`.
  */
 import { expect, it } from 'vitest';
-import { recordTraceOnRaft } from '../../testing/workloadTrace';
+import { recordWorkloadTraceOnRaft } from '../../testing/workloadTrace';
 
 it('golden trace: a read waits for a majority', async () => {
-  const trace = await recordTraceOnRaft({
+  const trace = await recordWorkloadTraceOnRaft({
     disk: { writeMs: 3 },
     workload: { kind: 'register', reads: 'readIndex', clients: 2, everyMs: 200 },
     commands: [{ atMs: 450, do: 'cut', from: 'n1', to: ['n2', 'n3'] }],

@@ -4,19 +4,19 @@
  * can pass through several stages of an election, and the caption of its last rule describes all of
  * them.
  */
-import type { ConditionValues } from '../../../../engine/protocol';
+import type { RuleConditionValues } from '../../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../../sdk/conditions';
-import type { RuleCondition, TypedRuleTable, RuleContext } from '../../../../sdk/ruleTable';
+import type { RuleCondition, TypedRuleTable, RuleCaptionContext } from '../../../../sdk/ruleTable';
 import {
   createRuleCondition,
   createEqualsCondition,
-  HAS_INITIAL_LEADER,
-  NO_INITIAL_LEADER,
+  HAS_INITIAL_LEADER_TEXT,
+  NO_INITIAL_LEADER_TEXT,
 } from '../../../shared/ruleConditions';
-import { appliesRule } from '../../../shared/stepPredicates';
+import { didStepApplyRule } from '../../../shared/stepPredicates';
 import type { GarciaMolinaParams, GarciaMolinaState } from '../../protocol/types';
 
-type GarciaMolinaStep = RuleContext<GarciaMolinaState, GarciaMolinaParams>;
+type GarciaMolinaStep = RuleCaptionContext<GarciaMolinaState, GarciaMolinaParams>;
 
 const PAPER = 'Garcia-Molina 1982, Bully algorithm';
 
@@ -69,7 +69,7 @@ const lastCallOr =
 // Helpers that fill in the step captions.
 
 /** Placeholder values that are available to every caption. */
-export function getCommonCaptionValues({ before, after }: GarciaMolinaStep): ConditionValues {
+export function getGarciaMolinaCaptionValues({ before, after }: GarciaMolinaStep): RuleConditionValues {
   return {
     c: before.c ?? after.c,
     s: before.s,
@@ -112,7 +112,7 @@ function buildCaptionsByCause(
  * Returns the reason the step started an election, or `silence` if it continues an election in
  * which no higher node replied.
  */
-function findCause({ step, before }: GarciaMolinaStep): ConditionValues {
+function findCause({ step, before }: GarciaMolinaStep): RuleConditionValues {
   const roleChange = step.effects.find((effect) => effect.do === 'becomes');
   const why = roleChange?.why ?? '';
   if (why === 'recovered') return { cause: step.event.kind === 'restart' ? 'again' : 'first' };
@@ -124,13 +124,13 @@ function findCause({ step, before }: GarciaMolinaStep): ConditionValues {
 export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaParams> = {
   RC1: {
     ...RECOVERY,
-    else: { of: 'RC2', if: NO_INITIAL_LEADER },
+    else: { of: 'RC2', if: NO_INITIAL_LEADER_TEXT },
     lines: ['on start or restart: s := ELECTION; h := none; Election()'],
   },
   RC2: {
     ...RECOVERY,
     source: 'Scenario setup',
-    if: HAS_INITIAL_LEADER,
+    if: HAS_INITIAL_LEADER_TEXT,
     lines: ['if the scenario sets an initial leader: c := leader; s := NORMAL'],
     caption: {
       by: 'leads',
@@ -215,7 +215,7 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
       false:
         '{{down}} is the last node and does not reply, so {{node}} wins. It sends NewCoordinator to each halted node, starting with {{to}}.',
     },
-    getValues: ({ step }) => ({ replied: appliesRule(step, 'HA2') }),
+    getValues: ({ step }) => ({ replied: didStepApplyRule(step, 'HA2') }),
   },
   NC2: {
     ...APPOINTING,
@@ -264,7 +264,7 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
         '{{from}} is the last node to acknowledge Ready. Normal operation begins with {{node}} as coordinator.',
     },
     getValues: (ruleStep) =>
-      appliesRule(ruleStep.step, 'HA3') ? { cause: 'lowerSilent' } : findCause(ruleStep),
+      didStepApplyRule(ruleStep.step, 'HA3') ? { cause: 'lowerSilent' } : findCause(ruleStep),
   },
   AN1: {
     ...CALLED,

@@ -8,15 +8,15 @@ import type {
   Json,
   MessageStyle,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
   WorldView,
 } from '../../../../engine/protocol';
 import { getElectionReason } from '../electionReason';
 import type { GarciaMolinaParams, GarciaMolinaState } from '../../protocol/types';
-import { appliesRule } from '../../../shared/stepPredicates';
+import { didStepApplyRule } from '../../../shared/stepPredicates';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../../sdk/ruleTable';
-import { getCommonCaptionValues, garciaMolinaRules } from './rules';
+import { getGarciaMolinaCaptionValues, garciaMolinaRules } from './rules';
 import { englishTexts } from './texts';
 
 function createMessageStyle(
@@ -45,7 +45,7 @@ const READY = createMessageStyle('ready', 'R', 'announce', 'lead');
 const READY_REPLY = createMessageStyle('isReady', 'RR', 'answer', 'quiet');
 
 /** Shows each lower node, in list order, as halted, still to be called, or unresponsive. */
-function getHaltProgress(s: GarciaMolinaState, world: WorldView, node: NodeId): Decoration {
+function getHaltProgress(s: GarciaMolinaState, world: WorldView, node: NodeId): NodeDecoration {
   const ownPriority = world.node(node).priority;
   const lowerNodes = world.candidates.filter((id) => world.node(id).priority < ownPriority);
   const voters = lowerNodes.map((id) => {
@@ -56,7 +56,7 @@ function getHaltProgress(s: GarciaMolinaState, world: WorldView, node: NodeId): 
   return { kind: 'voters', notch: lowerNodes.length, voters, label: 'original.halted' };
 }
 
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
   const s = state as GarciaMolinaState;
   if (s.stage === 'higher') return [{ kind: 'window', timer: 'callWait', label: 'until.callWait' }];
   if (s.stage === 'asking') return [{ kind: 'window', timer: 'pingWait', label: 'until.pingWait' }];
@@ -64,7 +64,7 @@ function getDecorations(state: LayerState, world: WorldView, node: NodeId): read
     return s.up.length + s.calling.length > 0 ? [getHaltProgress(s, world, node)] : [];
   }
   if (s.s !== 'ELECTION') return [];
-  const electionTimeout: Decoration = {
+  const electionTimeout: NodeDecoration = {
     kind: 'window',
     timer: 'coordWait',
     label: 'until.coordWait',
@@ -128,7 +128,7 @@ export const garciaMolinaPresentation: Presentation = {
   },
   electedBy: getElectionReason,
   badge: () => null,
-  sentences: buildCaptionFunctions(garciaMolinaRules, getCommonCaptionValues),
+  sentences: buildCaptionFunctions(garciaMolinaRules, getGarciaMolinaCaptionValues),
   variables: getVariables,
   keyVariables: ['s'],
   decorations: getDecorations,
@@ -137,7 +137,7 @@ export const garciaMolinaPresentation: Presentation = {
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
   },
   deviations: [
-    { key: 'about.differs.2', appliesTo: (step) => appliesRule(step, 'TO4'), isRoutine: true },
+    { key: 'about.differs.2', appliesTo: (step) => didStepApplyRule(step, 'TO4'), isRoutine: true },
   ],
   layout: 'circle',
   texts: { en: { ...englishTexts, ...buildCaptionTexts(garciaMolinaRules) } },

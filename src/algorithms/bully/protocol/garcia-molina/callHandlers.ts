@@ -4,17 +4,17 @@
  * in itself only proves that the node is up.
  */
 import type {
-  CallMessage,
+  RemoteCallMessage,
   GarciaMolinaMessageContext,
   GarciaMolinaState,
-  ReadyCall,
+  ReadyCallMessage,
 } from '../types';
 import { stopCallsAndTimers } from './election';
 import { startIdleTimer } from './idleState';
 
 export function onAreYouThere(
   _s: GarciaMolinaState,
-  m: CallMessage,
+  m: RemoteCallMessage,
   ctx: GarciaMolinaMessageContext,
 ): void {
   ctx.rule('AN1');
@@ -23,7 +23,7 @@ export function onAreYouThere(
 
 export function onAreYouNormal(
   s: GarciaMolinaState,
-  m: CallMessage,
+  m: RemoteCallMessage,
   ctx: GarciaMolinaMessageContext,
 ): void {
   ctx.rule('AN2');
@@ -40,9 +40,9 @@ function isCallFromCoordinator(s: GarciaMolinaState, ctx: GarciaMolinaMessageCon
 }
 
 /** Stops all activity. From now on, the node accepts only the caller as its coordinator. */
-export function onHalt(
+export function onHaltCall(
   s: GarciaMolinaState,
-  m: CallMessage,
+  m: RemoteCallMessage,
   ctx: GarciaMolinaMessageContext,
 ): void {
   ctx.rule('HL1');
@@ -58,7 +58,7 @@ export function onHalt(
 
 export function onNewCoordinator(
   s: GarciaMolinaState,
-  m: CallMessage,
+  m: RemoteCallMessage,
   ctx: GarciaMolinaMessageContext,
 ): void {
   ctx.reply({ type: 'NewCoordinatorReply', call: m.call });
@@ -74,7 +74,7 @@ export function onNewCoordinator(
   startIdleTimer(s, ctx);
 }
 
-export function onReady(s: GarciaMolinaState, m: ReadyCall, ctx: GarciaMolinaMessageContext): void {
+export function onReadyCall(s: GarciaMolinaState, m: ReadyCallMessage, ctx: GarciaMolinaMessageContext): void {
   ctx.reply({ type: 'ReadyReply', call: m.call });
   if (!ctx.when('RD3', s.c === ctx.from && s.s === 'REORGANIZATION', { c: s.c, s: s.s })) {
     ctx.rule('RD4');

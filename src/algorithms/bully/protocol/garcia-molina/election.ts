@@ -6,13 +6,13 @@
  */
 import type { NodeId } from '../../../../engine/protocol';
 import type {
-  CallMessage,
+  RemoteCallMessage,
   GarciaMolinaContext,
   GarciaMolinaMessageContext,
   GarciaMolinaState,
   GarciaMolinaTimer,
 } from '../types';
-import { startSequentialCalls, finishCall, acceptReply, stopCalls } from './remoteCalls';
+import { startSequentialCalls, finishCallAndCallNext, acceptReplyToPendingCall, cancelPendingCalls } from './remoteCalls';
 import { getIdleRole, startIdleTimer } from './idleState';
 
 const TIMERS: readonly GarciaMolinaTimer[] = [
@@ -28,7 +28,7 @@ function sortByRank(nodes: readonly NodeId[], ctx: GarciaMolinaContext): readonl
 }
 
 export function stopCallsAndTimers(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
-  stopCalls(s, ctx);
+  cancelPendingCalls(s, ctx);
   for (const timer of TIMERS) ctx.cancelTimer(timer);
 }
 
@@ -94,7 +94,7 @@ function distributeTask(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
 /** Step 5: normal operation begins. */
 function enterNormalState(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   s.s = 'NORMAL';
-  stopCalls(s, ctx);
+  cancelPendingCalls(s, ctx);
   ctx.becomes('leader', 'allReady');
   startIdleTimer(s, ctx);
 }
@@ -104,49 +104,49 @@ function enterNormalState(s: GarciaMolinaState, ctx: GarciaMolinaContext): void 
  * timeout starts a new election.
  */
 export function onHigherNodeAlive(s: GarciaMolinaState, ctx: GarciaMolinaMessageContext): void {
-  stopCalls(s, ctx);
+  cancelPendingCalls(s, ctx);
   ctx.becomes(getIdleRole(s, ctx), 'answered');
   startIdleTimer(s, ctx);
 }
 
 export function onHaltReply(
   s: GarciaMolinaState,
-  m: CallMessage,
+  m: RemoteCallMessage,
   ctx: GarciaMolinaMessageContext,
 ): void {
-  if (!acceptReply('HA2', s, m, ctx)) return;
+  if (!acceptReplyToPendingCall('HA2', s, m, ctx)) return;
   ctx.rule('HA2');
   s.up = [...s.up, ctx.from];
-  if (finishCall('NC1', s, ctx)) becomeCoordinator(s, ctx);
+  if (finishCallAndCallNext('NC1', s, ctx)) becomeCoordinator(s, ctx);
 }
 
 export function onNewCoordinatorReply(
   s: GarciaMolinaState,
-  m: CallMessage,
+  m: RemoteCallMessage,
   ctx: GarciaMolinaMessageContext,
 ): void {
-  if (!acceptReply('NC2', s, m, ctx)) return;
+  if (!acceptReplyToPendingCall('NC2', s, m, ctx)) return;
   ctx.rule('NC2');
-  if (finishCall('RD1', s, ctx)) distributeTask(s, ctx);
+  if (finishCallAndCallNext('RD1', s, ctx)) distributeTask(s, ctx);
 }
 
 export function onReadyReply(
   s: GarciaMolinaState,
-  m: CallMessage,
+  m: RemoteCallMessage,
   ctx: GarciaMolinaMessageContext,
 ): void {
-  if (!acceptReply('RD2', s, m, ctx)) return;
+  if (!acceptReplyToPendingCall('RD2', s, m, ctx)) return;
   ctx.rule('RD2');
-  if (finishCall('NO1', s, ctx)) enterNormalState(s, ctx);
+  if (finishCallAndCallNext('NO1', s, ctx)) enterNormalState(s, ctx);
 }
 
 /** Handles an unanswered call during an election by assuming that the callee is down. */
 export function onElectionCallTimeout(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   const { stage } = s;
   if (ctx.when('AS3', stage === 'higher', { stage })) {
-    if (finishCall('HA1', s, ctx)) haltLowerNodes(s, 'silence', ctx);
+    if (finishCallAndCallNext('HA1', s, ctx)) haltLowerNodes(s, 'silence', ctx);
   } else if (ctx.when('HA3', stage === 'halting', { stage })) {
-    if (finishCall('NC1', s, ctx)) becomeCoordinator(s, ctx);
+    if (finishCallAndCallNext('NC1', s, ctx)) becomeCoordinator(s, ctx);
   } else if (ctx.when('NC3', stage === 'informing' || stage === 'readying', { stage })) {
     startElection(s, 'lostOne', ctx);
   }

@@ -5,18 +5,18 @@
  */
 import type { NodeId } from '../../../../engine/protocol';
 import type {
-  CallMessage,
+  RemoteCallMessage,
   AreYouNormalReply,
   GarciaMolinaContext,
   GarciaMolinaMessageContext,
   GarciaMolinaState,
 } from '../types';
-import { startSequentialCalls, callNextNode, acceptReply, stopCalls } from './remoteCalls';
+import { startSequentialCalls, callNextNode, acceptReplyToPendingCall, cancelPendingCalls } from './remoteCalls';
 import { startElection, onElectionCallTimeout, onHigherNodeAlive } from './election';
 import { startIdleTimer } from './idleState';
 
 /** The paper's Check procedure: the coordinator asks every other node whether it is NORMAL. */
-export function onCheck(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+export function onCoordinatorCheckTimer(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   // The timer can be fired manually on any node, but only a coordinator in the NORMAL state runs
   // the check.
   if (!ctx.given('CK1', s.s === 'NORMAL', { s: s.s })) return;
@@ -33,7 +33,7 @@ export function onAreYouNormalReply(
   m: AreYouNormalReply,
   ctx: GarciaMolinaMessageContext,
 ): void {
-  if (!acceptReply('CK2', s, m, ctx)) return;
+  if (!acceptReplyToPendingCall('CK2', s, m, ctx)) return;
   if (ctx.when('CK2', m.normal, { normal: m.normal })) {
     checkNext(s, ctx);
     return;
@@ -43,11 +43,11 @@ export function onAreYouNormalReply(
 }
 
 function checkNext(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
-  if (!callNextNode(s, ctx)) stopCalls(s, ctx);
+  if (!callNextNode(s, ctx)) cancelPendingCalls(s, ctx);
 }
 
 /** Handles a call that timed out. */
-export function onCallWait(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+export function onCallTimeout(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   // A crashed node is no reason for an election, because it makes itself known when it recovers.
   if (ctx.when('CK4', s.stage === 'checking', { stage: s.stage })) checkNext(s, ctx);
   else onElectionCallTimeout(s, ctx);
@@ -69,16 +69,16 @@ export function onCoordinatorSilent(s: GarciaMolinaState, ctx: GarciaMolinaConte
 
 export function onAreYouThereReply(
   s: GarciaMolinaState,
-  m: CallMessage,
+  m: RemoteCallMessage,
   ctx: GarciaMolinaMessageContext,
 ): void {
-  if (!acceptReply('AS2', s, m, ctx)) return;
+  if (!acceptReplyToPendingCall('AS2', s, m, ctx)) return;
   if (ctx.when('AS2', s.stage === 'higher', { stage: s.stage })) {
     onHigherNodeAlive(s, ctx);
     return;
   }
   ctx.rule('TO2');
-  stopCalls(s, ctx);
+  cancelPendingCalls(s, ctx);
   startIdleTimer(s, ctx);
 }
 
@@ -86,7 +86,7 @@ export function onAreYouThereReply(
  * Runs when the coordinator does not reply to AreYouThere, or when the user fires the timeout
  * manually.
  */
-export function onSuspect(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+export function onCoordinatorSuspected(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   const { stage } = s;
   const isElecting = stage !== null && stage !== 'asking' && stage !== 'checking';
   if (ctx.when('TO3', !isElecting, { stage })) startElection(s, 'suspects', ctx);

@@ -1,7 +1,7 @@
 /**
  * The role and timer of a Garcia-Molina node that is idle, meaning that it has no call in progress.
  */
-import { startWait } from '../deadline';
+import { startReplyTimeout } from '../deadline';
 import type { GarciaMolinaContext, GarciaMolinaState } from '../types';
 
 /** The role of a node that has no call in progress. */
@@ -22,7 +22,7 @@ export function startIdleTimer(state: GarciaMolinaState, ctx: GarciaMolinaContex
   const { pingEveryUs, okWaitUs, coordinatorWaitUs } = ctx.params;
   const isCoordinator = c === ctx.self;
   if (s === 'ELECTION' || (isCoordinator && s === 'REORGANIZATION')) {
-    startWait(state, 'coordWait', coordinatorWaitUs, ctx);
-  } else if (!isCoordinator) startWait(state, 'silence', pingEveryUs + okWaitUs, ctx);
+    startReplyTimeout(state, 'coordWait', coordinatorWaitUs, ctx);
+  } else if (!isCoordinator) startReplyTimeout(state, 'silence', pingEveryUs + okWaitUs, ctx);
   else if (ctx.peers.length > 0) ctx.setTimer('check', pingEveryUs);
 }

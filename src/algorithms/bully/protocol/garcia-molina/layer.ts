@@ -3,7 +3,7 @@
  * then continue with the election procedure.
  */
 import type { ProtocolLayer } from '../../../../engine/protocol';
-import { deferTimeout } from '../deadline';
+import { deferTimeoutAfterMessages } from '../deadline';
 import { GARCIA_MOLINA_MESSAGE_SCHEMAS } from '../messages';
 import type {
   GarciaMolinaMessages,
@@ -11,18 +11,18 @@ import type {
   GarciaMolinaState,
   GarciaMolinaTimer,
 } from '../types';
-import { onAreYouNormal, onAreYouThere, onHalt, onNewCoordinator, onReady } from './callHandlers';
+import { onAreYouNormal, onAreYouThere, onHaltCall, onNewCoordinator, onReadyCall } from './callHandlers';
 import { onHaltReply, onNewCoordinatorReply, onReadyReply } from './election';
-import { onInitialState, onStart } from './startup';
-import { copyState, createState } from './state';
+import { onInitialState, onNodeStart } from './startup';
+import { copyGarciaMolinaState, createGarciaMolinaState } from './state';
 import {
   onAreYouNormalReply,
   onAreYouThereReply,
-  onCallWait,
-  onCheck,
+  onCallTimeout,
+  onCoordinatorCheckTimer,
   onCoordinatorSilent,
   onElectionTimeout,
-  onSuspect,
+  onCoordinatorSuspected,
 } from './failureDetection';
 
 export const garciaMolinaLayer: ProtocolLayer<
@@ -36,28 +36,28 @@ export const garciaMolinaLayer: ProtocolLayer<
   suspect: 'pingWait',
   // The paper assumes that messages between two nodes are neither duplicated nor reordered.
   ordered: true,
-  init: createState,
-  copyState,
-  onStart,
-  onRestart: onStart,
+  init: createGarciaMolinaState,
+  copyState: copyGarciaMolinaState,
+  onStart: onNodeStart,
+  onRestart: onNodeStart,
   onInitialState,
   on: {
     AreYouThere: onAreYouThere,
     AreYouThereReply: onAreYouThereReply,
     AreYouNormal: onAreYouNormal,
     AreYouNormalReply: onAreYouNormalReply,
-    Halt: onHalt,
+    Halt: onHaltCall,
     HaltReply: onHaltReply,
     NewCoordinator: onNewCoordinator,
     NewCoordinatorReply: onNewCoordinatorReply,
-    Ready: onReady,
+    Ready: onReadyCall,
     ReadyReply: onReadyReply,
   },
   timeouts: {
-    callWait: deferTimeout('DL2', 'callWait', onCallWait),
-    pingWait: deferTimeout('DL2', 'pingWait', onSuspect),
-    silence: deferTimeout('DL2', 'silence', onCoordinatorSilent),
-    coordWait: deferTimeout('DL2', 'coordWait', onElectionTimeout),
-    check: onCheck,
+    callWait: deferTimeoutAfterMessages('DL2', 'callWait', onCallTimeout),
+    pingWait: deferTimeoutAfterMessages('DL2', 'pingWait', onCoordinatorSuspected),
+    silence: deferTimeoutAfterMessages('DL2', 'silence', onCoordinatorSilent),
+    coordWait: deferTimeoutAfterMessages('DL2', 'coordWait', onElectionTimeout),
+    check: onCoordinatorCheckTimer,
   },
 };

@@ -4,13 +4,13 @@
  * node, is late and is ignored.
  */
 import type { NodeId } from '../../../../engine/protocol';
-import { startWait } from '../deadline';
+import { startReplyTimeout } from '../deadline';
 import type {
-  CallMessage,
+  RemoteCallMessage,
   GarciaMolinaContext,
   GarciaMolinaMessageContext,
   GarciaMolinaState,
-  CallStage,
+  ElectionCallStage,
 } from '../types';
 
 /**
@@ -31,7 +31,7 @@ export function initCallIds(s: GarciaMolinaState, ctx: GarciaMolinaContext): voi
  */
 export function startSequentialCalls(
   s: GarciaMolinaState,
-  stage: CallStage,
+  stage: ElectionCallStage,
   nodes: readonly NodeId[],
   ctx: GarciaMolinaContext,
 ): void {
@@ -49,7 +49,7 @@ export function callNextNode(s: GarciaMolinaState, ctx: GarciaMolinaContext): bo
 }
 
 /** Calls the next node. If none is left, the stage is over: `nextRule` applies and the result is true. */
-export function finishCall(
+export function finishCallAndCallNext(
   nextRule: string,
   s: GarciaMolinaState,
   ctx: GarciaMolinaContext,
@@ -59,7 +59,7 @@ export function finishCall(
 }
 
 /** Abandons the pending call and all remaining calls of the current stage. */
-export function stopCalls(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+export function cancelPendingCalls(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   s.stage = null;
   s.calling = [];
   ctx.cancelTimer('callWait');
@@ -76,18 +76,18 @@ function sendCurrentCall(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   else if (s.stage === 'readying') ctx.send(to, { type: 'Ready', call, d: s.d });
   else if (s.stage === 'checking') ctx.send(to, { type: 'AreYouNormal', call });
   else ctx.send(to, { type: 'AreYouThere', call });
-  if (s.stage === 'asking') startWait(s, 'pingWait', ctx.params.pingWaitUs, ctx);
-  else startWait(s, 'callWait', ctx.params.okWaitUs, ctx);
+  if (s.stage === 'asking') startReplyTimeout(s, 'pingWait', ctx.params.pingWaitUs, ctx);
+  else startReplyTimeout(s, 'callWait', ctx.params.okWaitUs, ctx);
 }
 
 /**
  * Returns true and cancels the timeout if `m` replies to the pending call. The check is recorded as
  * a condition of `rule`; any other reply is ignored as late (rule LA1).
  */
-export function acceptReply(
+export function acceptReplyToPendingCall(
   rule: string,
   s: GarciaMolinaState,
-  m: CallMessage,
+  m: RemoteCallMessage,
   ctx: GarciaMolinaMessageContext,
 ): boolean {
   const callee = s.calling[0] ?? null;

@@ -12,7 +12,7 @@ import { startIdleTimer } from './idleState';
  * The paper's Recovery procedure. No state survives a crash, so a first start and a restart are the
  * same.
  */
-export function onStart(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+export function onNodeStart(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   ctx.rule('RC1');
   initCallIds(s, ctx);
   startElection(s, 'recovered', ctx);
@@ -30,7 +30,7 @@ export function onInitialState(
   const { leader } = initialState;
   ctx.when('RC2', leader !== null);
   if (leader === null) {
-    onStart(s, ctx);
+    onNodeStart(s, ctx);
     return;
   }
   initCallIds(s, ctx);

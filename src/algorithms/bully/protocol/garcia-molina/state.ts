@@ -3,7 +3,7 @@ import type { NodeEnv } from '../../../../engine/protocol';
 import type { GarciaMolinaParams, GarciaMolinaState } from '../types';
 
 /** A node starts in the ELECTION state and has not been halted by any node. */
-export function createState(env: NodeEnv<GarciaMolinaParams>): GarciaMolinaState {
+export function createGarciaMolinaState(env: NodeEnv<GarciaMolinaParams>): GarciaMolinaState {
   return {
     stable: { id: env.self },
     s: 'ELECTION',
@@ -19,7 +19,7 @@ export function createState(env: NodeEnv<GarciaMolinaParams>): GarciaMolinaState
   };
 }
 
-export function copyState(state: GarciaMolinaState): GarciaMolinaState {
+export function copyGarciaMolinaState(state: GarciaMolinaState): GarciaMolinaState {
   return {
     stable: { id: state.stable.id },
     s: state.s,

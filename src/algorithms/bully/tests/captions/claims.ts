@@ -1,34 +1,34 @@
 /** Test checks that verify Bully's captions against messages, ranks and timeouts. */
 import type { BullyState } from '../../protocol/types';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   NODE_LIST_PATTERN,
   believesItIsLeader,
   listMatchesNodes,
   getNodeSnapshot,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
-import { originalBullyClaims } from './originalBullyClaims';
+import { garciaMolinaCaptionClaims } from './originalBullyClaims';
 
 const N = String.raw`(n\d+)`;
 const L = `(${NODE_LIST_PATTERN})`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const self = ({ step }: ClaimContext): string => step?.node ?? '';
-const before = ({ step }: ClaimContext): BullyState => step?.before as BullyState;
-const after = ({ step }: ClaimContext): BullyState => step?.after as BullyState;
-const from = ({ step }: ClaimContext): string => step?.from ?? '';
-const getHigherNodes = ({ ids, rank }: ClaimContext, id: string): readonly string[] =>
+const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
+const before = ({ step }: CaptionCheckContext): BullyState => step?.before as BullyState;
+const after = ({ step }: CaptionCheckContext): BullyState => step?.after as BullyState;
+const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
+const getHigherNodes = ({ ids, rank }: CaptionCheckContext, id: string): readonly string[] =>
   ids.filter((other) => rank(other) > rank(id));
 
 /** Returns true if the expired timer ran for at least `ms` on the node's own clock. */
-function waitedAtLeast({ record }: ClaimContext, ms: number): boolean {
+function waitedAtLeast({ record }: CaptionCheckContext, ms: number): boolean {
   if (record.clockWasSet || record.waitedUs === null) return true;
   return record.waitedUs >= ms * 1000 - 1;
 }
 
 /** Returns true if the expired timer ran for the stated `ms` on the node's own clock. */
-function waitedExactly({ record }: ClaimContext, ms: number): boolean {
+function waitedExactly({ record }: CaptionCheckContext, ms: number): boolean {
   if (record.clockWasSet || record.waitedUs === null) return true;
   return Math.abs(record.waitedUs / 1000 - ms) <= 0.051;
 }
@@ -45,11 +45,11 @@ const electionClaims: readonly CaptionClaim[] = [
     words: globalRegex(`sends ELECTION to every (?:node with a higher ID|higher node) \\(${L}\\)`),
     holds: (context, list = '') =>
       listMatchesNodes(list, getHigherNodes(context, self(context))) &&
-      listMatchesNodes(list, getRecipients(context, 'ELECTION')),
+      listMatchesNodes(list, getMessageRecipients(context, 'ELECTION')),
   },
   {
     words: globalRegex(`sends ELECTION to ${L}`),
-    holds: (context, list = '') => listMatchesNodes(list, getRecipients(context, 'ELECTION')),
+    holds: (context, list = '') => listMatchesNodes(list, getMessageRecipients(context, 'ELECTION')),
   },
   {
     words: globalRegex('waits (\\d+(?:\\.\\d+)?) ms for an OK'),
@@ -94,16 +94,16 @@ const electionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} replies OK to ${N}`),
     holds: (context, node, whom = '') =>
-      self(context) === node && getRecipients(context, 'OK').includes(whom),
+      self(context) === node && getMessageRecipients(context, 'OK').includes(whom),
   },
   {
     words: globalRegex(`^${N} is already the coordinator, so it replies to ${N} with COORDINATOR`),
     holds: (context, node = '', whom = '') =>
-      believesItIsLeader(context.now, node) && getRecipients(context, 'COORDINATOR').includes(whom),
+      believesItIsLeader(context.now, node) && getMessageRecipients(context, 'COORDINATOR').includes(whom),
   },
   {
     words: globalRegex('does not start an election'),
-    holds: (context) => getRecipients(context, 'ELECTION').length === 0,
+    holds: (context) => getMessageRecipients(context, 'ELECTION').length === 0,
   },
 ];
 
@@ -116,7 +116,7 @@ const coordinatorClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`sends COORDINATOR to ${L}\\.`),
-    holds: (context, list = '') => listMatchesNodes(list, getRecipients(context, 'COORDINATOR')),
+    holds: (context, list = '') => listMatchesNodes(list, getMessageRecipients(context, 'COORDINATOR')),
   },
   {
     words: globalRegex('has the highest ID'),
@@ -200,18 +200,18 @@ const followerClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} sends PING to its coordinator, ${N}`),
     holds: (context, node = '', leader = '') =>
       getNodeSnapshot(context.now, node).leader === leader &&
-      getRecipients(context, 'PING').includes(leader),
+      getMessageRecipients(context, 'PING').includes(leader),
   },
   {
     words: globalRegex(`^${N} replies to ${N} with PONG`),
-    holds: (context, _node, whom = '') => getRecipients(context, 'PONG').includes(whom),
+    holds: (context, _node, whom = '') => getMessageRecipients(context, 'PONG').includes(whom),
   },
   {
     words: globalRegex(`^${N} ignores the PING from ${N}, because it now follows ${N}`),
     holds: (context, node = '', whom, leader) =>
       from(context) === whom &&
       getNodeSnapshot(context.now, node).leader === leader &&
-      getRecipients(context, 'PONG').length === 0,
+      getMessageRecipients(context, 'PONG').length === 0,
   },
   {
     words: globalRegex(`^${N} receives PONG from its coordinator, ${N}`),
@@ -248,5 +248,5 @@ export const claims: readonly CaptionClaim[] = [
   ...electionClaims,
   ...coordinatorClaims,
   ...followerClaims,
-  ...originalBullyClaims,
+  ...garciaMolinaCaptionClaims,
 ];

@@ -3,43 +3,43 @@
  * and node states.
  */
 import type { AreYouNormalReply, GarciaMolinaState } from '../../protocol/types';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   getNodeSnapshot,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const self = ({ step }: ClaimContext): string => step?.node ?? '';
-const from = ({ step }: ClaimContext): string => step?.from ?? '';
-const before = ({ step }: ClaimContext): GarciaMolinaState => step?.before as GarciaMolinaState;
-const after = ({ step }: ClaimContext): GarciaMolinaState => step?.after as GarciaMolinaState;
+const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
+const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
+const before = ({ step }: CaptionCheckContext): GarciaMolinaState => step?.before as GarciaMolinaState;
+const after = ({ step }: CaptionCheckContext): GarciaMolinaState => step?.after as GarciaMolinaState;
 
 /** Returns true if the step handled a message of this type from this node. */
-function receivedFrom(context: ClaimContext, type: string, whom: string): boolean {
+function receivedFrom(context: CaptionCheckContext, type: string, whom: string): boolean {
   return context.step?.message?.type === type && from(context) === whom;
 }
 
-function sendsTo(context: ClaimContext, type: string, whom: string): boolean {
-  return getRecipients(context, type).includes(whom);
+function sendsTo(context: CaptionCheckContext, type: string, whom: string): boolean {
+  return getMessageRecipients(context, type).includes(whom);
 }
 
 /** Returns true if the pending call to this node timed out. */
-function hasCallTimedOut(context: ClaimContext, whom: string): boolean {
+function hasCallTimedOut(context: CaptionCheckContext, whom: string): boolean {
   const timerName = context.step?.event.timer?.name;
   return (
     (timerName === 'callWait' || timerName === 'pingWait') && before(context).calling[0] === whom
   );
 }
 
-const getHigherNodes = ({ ids, rank }: ClaimContext, id: string): readonly string[] =>
+const getHigherNodes = ({ ids, rank }: CaptionCheckContext, id: string): readonly string[] =>
   ids.filter((other) => rank(other) > rank(id));
 
 /** Returns true if the node believes it is the leader and records itself as the coordinator. */
-function isCoordinator(context: ClaimContext, node: string): boolean {
+function isCoordinator(context: CaptionCheckContext, node: string): boolean {
   return believesItIsLeader(context.now, node) && after(context).c === node;
 }
 
@@ -263,7 +263,7 @@ const monitoringClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const originalBullyClaims: readonly CaptionClaim[] = [
+export const garciaMolinaCaptionClaims: readonly CaptionClaim[] = [
   ...electionClaims,
   ...triggerClaims,
   ...receiverClaims,

@@ -5,7 +5,7 @@ import { RandomStream } from '../../../../lib/random';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { algorithm as bully } from '../../index';
 import type { TestRun } from '../runScenario';
-import { startPreset, startScenario } from '../runScenario';
+import { startPresetRun, startScenarioRun } from '../runScenario';
 import type { GarciaMolinaState } from '../../protocol/types';
 import { garciaMolinaPresentation } from '../../presentation/garcia-molina/visuals';
 import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
@@ -30,7 +30,7 @@ function countMaxConcurrentLeaders(run: TestRun): number {
 
 describe('Garcia-Molina presets', () => {
   it('original-crash: all nodes call n5, only n4 halts the others, and there are never two leaders', () => {
-    const run = startPreset('original-crash').to(1100);
+    const run = startPresetRun('original-crash').to(1100);
     const askedN5 = run.sends('AreYouThere').filter((send) => send.endsWith('>n5@1050'));
     expect(askedN5).toHaveLength(4);
 
@@ -47,7 +47,7 @@ describe('Garcia-Molina presets', () => {
   });
 
   it('original-returns: n4 halts before n5 takes over', () => {
-    const run = startPreset('original-returns').to(1999);
+    const run = startPresetRun('original-returns').to(1999);
     expect(run.nodesInRole('leader')).toEqual(['n4']);
 
     run.to(2010);
@@ -60,7 +60,7 @@ describe('Garcia-Molina presets', () => {
   });
 
   it('original-joins: n5 learns that n2 is not NORMAL and holds a full election', () => {
-    const run = startPreset('original-joins').to(1990);
+    const run = startPresetRun('original-joins').to(1990);
     expect(getState(run, 'n2')).toMatchObject({ s: 'ELECTION', c: null, h: null });
     expect(run.nodesInRole('leader')).toEqual(['n5']);
     expect(run.sends('Halt')).toEqual([]);
@@ -73,7 +73,7 @@ describe('Garcia-Molina presets', () => {
   });
 
   it('original-forgets: n2 rejects n4 and rejoins after the next check', () => {
-    const run = startPreset('original-forgets').to(740);
+    const run = startPresetRun('original-forgets').to(740);
     expect(run.steps.filter(({ effects }) => hasRule(effects, 'NC5'))).toHaveLength(1);
     expect(getState(run, 'n2')).toMatchObject({ s: 'ELECTION', h: null });
     expect(['n1', 'n3', 'n4'].map((node) => getState(run, node).s)).toEqual(
@@ -86,7 +86,7 @@ describe('Garcia-Molina presets', () => {
   });
 
   it('original-candidate-dies: n3 and n2 stay halted for 150 ms, then n3 starts a new election', () => {
-    const run = startPreset('original-candidate-dies').to(709);
+    const run = startPresetRun('original-candidate-dies').to(709);
     expect(run.nodesInRole('halted')).toEqual(['n1', 'n2', 'n3']);
     expect(['n2', 'n3'].map((node) => getState(run, node).h)).toEqual(['n4', 'n4']);
 
@@ -99,7 +99,7 @@ describe('Garcia-Molina presets', () => {
   });
 
   it('original-slow: a slow link causes two coordinators without a partition', () => {
-    const run = startPreset('original-slow').to(1000);
+    const run = startPresetRun('original-slow').to(1000);
     expect(run.beliefs()).toEqual(['n1>n3', 'n2>n3', 'n3>n3', 'n4>n5']);
 
     run.to(1300);
@@ -113,7 +113,7 @@ describe('Garcia-Molina presets', () => {
   });
 
   it('original-split: each side keeps its own coordinator, and all nodes report NORMAL forever', () => {
-    const run = startPreset('original-split').to(3999);
+    const run = startPresetRun('original-split').to(3999);
     const split = ['n1>n3', 'n2>n3', 'n3>n3', 'n4>n5', 'n5>n5'];
     expect(run.beliefs()).toEqual(split);
     expect(run.finding('B5')).toMatchObject({ verdict: 'holds', assumed: true });
@@ -140,11 +140,11 @@ describe('Garcia-Molina captions', () => {
       }
     };
     for (const { id } of getAlgorithmPresets(bully)) {
-      if (id.startsWith('original-')) collectKeys(startPreset(id).to(8000));
+      if (id.startsWith('original-')) collectKeys(startPresetRun(id).to(8000));
     }
     for (const nodes of [1, 2, 3, 5]) {
       for (let seed = 1; seed <= 60; seed++)
-        collectKeys(startScenario(createRandomFaultScenario(nodes, seed)).to(6000));
+        collectKeys(startScenarioRun(createRandomFaultScenario(nodes, seed)).to(6000));
     }
     for (const key of usedKeys) expect(texts[key], key).toBeTypeOf('string');
     const definedKeys = Object.keys(texts).filter((key) => /^(say|why)\./.test(key));

@@ -6,7 +6,7 @@ import type { BullyContext, BullyMessageContext, BullyState } from '../../protoc
 import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
 
-export const BASE_SCENARIO = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
+export const BASE_BULLY_TEST_SCENARIO = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
 
 /** Returns Bully with some members of its protocol layer replaced. */
 export function createBullyMutant(change: Partial<ProtocolLayer>): Algorithm {
@@ -55,7 +55,7 @@ export function createMutantWithTimers(
 
 /** Five nodes follow n5, which then crashes. */
 export const LEADER_CRASH_SCENARIO: Scenario = {
-  ...BASE_SCENARIO,
+  ...BASE_BULLY_TEST_SCENARIO,
   initial: { leader: 'n5' },
   commands: [{ atMs: 300, do: 'crash', node: 'n5' }],
 };

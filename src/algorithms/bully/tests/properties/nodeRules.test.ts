@@ -4,11 +4,11 @@
  */
 import { describe, expect, it } from 'vitest';
 import { bullyLayer as part } from '../../protocol/layer';
-import { startScenario } from '../runScenario';
+import { startScenarioRun } from '../runScenario';
 import type { BullyContext, BullyMessageContext, BullyState } from '../../protocol/types';
 import type { Command } from '../../../../scenario/types';
 import {
-  BASE_SCENARIO,
+  BASE_BULLY_TEST_SCENARIO,
   listViolations,
   LEADER_CRASH_SCENARIO,
   createMutantWithHandlers,
@@ -18,7 +18,7 @@ import {
 describe('violations of each B4 rule', () => {
   it('B4: detects a node that declares itself coordinator after receiving an OK', () => {
     const ignoresOk = createMutantWithHandlers({ OK: () => undefined });
-    const run = startScenario(LEADER_CRASH_SCENARIO, ignoresOk).to(3000);
+    const run = startScenarioRun(LEADER_CRASH_SCENARIO, ignoresOk).to(3000);
 
     expect(listViolations(run)).toContain('B4 bug');
     expect(run.finding('B4')?.why).toMatch(
@@ -34,9 +34,9 @@ describe('violations of each B4 rule', () => {
         ctx.believes(m.leader, 1);
       },
     });
-    const run = startScenario(
+    const run = startScenarioRun(
       {
-        ...BASE_SCENARIO,
+        ...BASE_BULLY_TEST_SCENARIO,
         params: { announceTo: 'all' },
         network: { delayMs: 30 },
         initial: { leader: 'n5' },
@@ -55,7 +55,7 @@ describe('violations of each B4 rule', () => {
 
   it('B4: detects a node that declares itself coordinator before the OK timeout', () => {
     const shortTimeout = createMutantWithTimers((name, us) => (name === 'okWait' ? us / 2 : us));
-    const run = startScenario(LEADER_CRASH_SCENARIO, shortTimeout).to(3000);
+    const run = startScenarioRun(LEADER_CRASH_SCENARIO, shortTimeout).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(
       /n\d declared itself coordinator after waiting only 25 ms instead of 50 ms/,
@@ -66,7 +66,7 @@ describe('violations of each B4 rule', () => {
     const noCoordinatorTimeout = createMutantWithTimers((name, us) =>
       name === 'coordWait' ? null : us,
     );
-    const run = startScenario(LEADER_CRASH_SCENARIO, noCoordinatorTimeout).to(3000);
+    const run = startScenarioRun(LEADER_CRASH_SCENARIO, noCoordinatorTimeout).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(/is waiting for a COORDINATOR message with no timeout/);
   });
@@ -76,8 +76,8 @@ describe('violations of each B4 rule', () => {
       ELECTION: (_s: BullyState, _m: object, ctx: BullyMessageContext) => ctx.reply({ type: 'OK' }),
     });
     const commands: readonly Command[] = [{ atMs: 300, do: 'timeout', node: 'n3' }];
-    const run = startScenario(
-      { ...BASE_SCENARIO, initial: { leader: 'n5' }, commands },
+    const run = startScenarioRun(
+      { ...BASE_BULLY_TEST_SCENARIO, initial: { leader: 'n5' }, commands },
       repliesOnly,
     ).to(3000);
 
@@ -94,7 +94,7 @@ describe('violations of each B4 rule', () => {
         },
       },
     );
-    const run = startScenario({ ...BASE_SCENARIO, initial: { leader: 'n5' } }, noPingTimeout).to(
+    const run = startScenarioRun({ ...BASE_BULLY_TEST_SCENARIO, initial: { leader: 'n5' } }, noPingTimeout).to(
       3000,
     );
 
@@ -112,7 +112,7 @@ describe('violations of each B4 rule', () => {
         },
       },
     );
-    const run = startScenario(LEADER_CRASH_SCENARIO, broadcastsElection).to(3000);
+    const run = startScenarioRun(LEADER_CRASH_SCENARIO, broadcastsElection).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(/sent ELECTION to n\d, which has a lower ID/);
   });
@@ -123,9 +123,9 @@ describe('violations of each B4 rule', () => {
         if (ctx.rank(m.leader) > ctx.rank(ctx.self)) part.on.COORDINATOR(s, m, ctx);
       },
     });
-    const run = startScenario(
+    const run = startScenarioRun(
       {
-        ...BASE_SCENARIO,
+        ...BASE_BULLY_TEST_SCENARIO,
         params: { announceTo: 'all' },
         network: { delayMs: 10, links: { 'n5>n3': { delayMs: 90 }, 'n4>n3': { delayMs: 90 } } },
         initial: { leader: 'n5' },

@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../../index';
 import { bullyLayer as part } from '../../protocol/layer';
-import { createTestRun, startScenario } from '../runScenario';
+import { createTestRun, startScenarioRun } from '../runScenario';
 import type { BullyMessageContext, BullyState } from '../../protocol/types';
 import type { Context, ProtocolLayer } from '../../../../engine/protocol';
 import { RandomStream } from '../../../../lib/random';
@@ -14,7 +14,7 @@ import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { properties } from '../../properties/index';
 import {
-  BASE_SCENARIO,
+  BASE_BULLY_TEST_SCENARIO,
   listViolations,
   LEADER_CRASH_SCENARIO,
   createMutantWithHandlers,
@@ -62,7 +62,7 @@ describe('when all assumptions hold', () => {
   it('B1 to B6 hold on 400 random schedules of crashes, restarts and suspicions', () => {
     let assumed = 0;
     for (let seed = 0; seed < 400; seed++) {
-      const run = startScenario(randomScenario(seed)).to(16_000);
+      const run = startScenarioRun(randomScenario(seed)).to(16_000);
       expect(listViolations(run), `schedule ${seed}`).toEqual([]);
       if (run.finding('B1')?.assumed === true) assumed += 1;
     }
@@ -73,8 +73,8 @@ describe('when all assumptions hold', () => {
   it('B3 allows two leaders to overlap for one message delay', () => {
     let overlaps = 0;
     for (let seed = 0; seed < 40; seed++) {
-      const run = startScenario({
-        ...BASE_SCENARIO,
+      const run = startScenarioRun({
+        ...BASE_BULLY_TEST_SCENARIO,
         seed: String(seed),
         initial: { leader: 'n5' },
         commands: [
@@ -92,8 +92,8 @@ describe('when all assumptions hold', () => {
 
 describe('when assumptions are not met', () => {
   it('a partition causes an expected violation of B1, while B5 holds on each side', () => {
-    const run = startScenario({
-      ...BASE_SCENARIO,
+    const run = startScenarioRun({
+      ...BASE_BULLY_TEST_SCENARIO,
       initial: { leader: 'n5' },
       commands: [{ atMs: 300, do: 'partition', groups: [['n1', 'n4'], ['rest']] }],
     }).to(8000);
@@ -131,8 +131,8 @@ describe('when assumptions are not met', () => {
     ];
     const seeds = Array.from({ length: 20 }, (__, i) => String(i));
     const found = seeds.flatMap((seed) => {
-      const run = startScenario({
-        ...BASE_SCENARIO,
+      const run = startScenarioRun({
+        ...BASE_BULLY_TEST_SCENARIO,
         seed,
         initial: { leader: 'n5' },
         commands,
@@ -147,8 +147,8 @@ describe('when assumptions are not met', () => {
   });
 
   it('a pause longer than the OK timeout causes split brain, reported as an expected violation', () => {
-    const run = startScenario({
-      ...BASE_SCENARIO,
+    const run = startScenarioRun({
+      ...BASE_BULLY_TEST_SCENARIO,
       initial: { leader: 'n5' },
       commands: [
         { atMs: 300, do: 'pause', node: 'n5', forMs: 900 },
@@ -163,8 +163,8 @@ describe('when assumptions are not met', () => {
   });
 
   it('a manually fired timeout is reported as the unmet assumption', () => {
-    const run = startScenario({
-      ...BASE_SCENARIO,
+    const run = startScenarioRun({
+      ...BASE_BULLY_TEST_SCENARIO,
       commands: [{ atMs: 5, do: 'timeout', node: 'n3', timer: 'okWait' }],
     }).to(1000);
 
@@ -185,8 +185,8 @@ describe('timeouts changed during a run', () => {
   ];
 
   it('a timeout shorter than a round trip causes an expected violation of B7 in the Garcia-Molina variant', () => {
-    const run = startScenario({
-      ...BASE_SCENARIO,
+    const run = startScenarioRun({
+      ...BASE_BULLY_TEST_SCENARIO,
       params: garciaMolina,
       network,
       initial: { leader: 'n5' },
@@ -202,8 +202,8 @@ describe('timeouts changed during a run', () => {
   it('the assumptions stay unmet after a short timeout is restored', () => {
     const restoreTimeout: Command = { atMs: 1000, do: 'set', params: { okWaitMs: 50 } };
     const commands = [...shorter, restoreTimeout];
-    const run = startScenario({
-      ...BASE_SCENARIO,
+    const run = startScenarioRun({
+      ...BASE_BULLY_TEST_SCENARIO,
       network,
       initial: { leader: 'n5' },
       commands,
@@ -215,8 +215,8 @@ describe('timeouts changed during a run', () => {
   it.each([{}, garciaMolina])(
     'a longer ping interval extends the allowed detection time: %j',
     (params) => {
-      const run = startScenario({
-        ...BASE_SCENARIO,
+      const run = startScenarioRun({
+        ...BASE_BULLY_TEST_SCENARIO,
         params,
         initial: { leader: 'n5' },
         commands: [
@@ -240,7 +240,7 @@ describe('each checker detects a bug', () => {
     );
     // No event follows the crash, so the violation is detected at a later event or at the end of
     // the run.
-    const run = startScenario(
+    const run = startScenarioRun(
       {
         ...LEADER_CRASH_SCENARIO,
         commands: [...(LEADER_CRASH_SCENARIO.commands ?? []), { atMs: 3000, do: 'heal' }],
@@ -254,7 +254,7 @@ describe('each checker detects a bug', () => {
 
   it('B2: no leader is elected if nodes ignore the OK timeout', () => {
     const neverTimesOut = createMutantWithHandlers({}, { okWait: () => undefined });
-    const run = startScenario(
+    const run = startScenarioRun(
       {
         ...LEADER_CRASH_SCENARIO,
         commands: [...(LEADER_CRASH_SCENARIO.commands ?? []), { atMs: 9000, do: 'heal' }],
@@ -272,9 +272,9 @@ describe('each checker detects a bug', () => {
         if (s.leader !== ctx.self) part.on.COORDINATOR(s, m, ctx);
       },
     });
-    const run = startScenario(
+    const run = startScenarioRun(
       {
-        ...BASE_SCENARIO,
+        ...BASE_BULLY_TEST_SCENARIO,
         initial: { leader: 'n4' },
         commands: [
           { atMs: 100, do: 'crash', node: 'n5' },
@@ -290,9 +290,9 @@ describe('each checker detects a bug', () => {
 
   it('B5: one side of a partition never holds an election', () => {
     const neverSuspects = createMutantWithHandlers({}, { pingWait: () => undefined });
-    const run = startScenario(
+    const run = startScenarioRun(
       {
-        ...BASE_SCENARIO,
+        ...BASE_BULLY_TEST_SCENARIO,
         initial: { leader: 'n5' },
         commands: [{ atMs: 300, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
       },
@@ -313,7 +313,7 @@ describe('each checker detects a bug', () => {
         if (lowest !== undefined) ctx.send(lowest, { type: 'OK' });
       },
     });
-    const run = startScenario(LEADER_CRASH_SCENARIO, twice).to(3000);
+    const run = startScenarioRun(LEADER_CRASH_SCENARIO, twice).to(3000);
 
     expect(listViolations(run)).toContain('B6 bug');
     expect(run.finding('B6')?.why).toMatch(/OK messages instead of 6/);
@@ -323,7 +323,7 @@ describe('each checker detects a bug', () => {
 describe('mark and rewind', () => {
   it('a rewound checker reports the same results when the steps are replayed', () => {
     const scenario: Scenario = {
-      ...BASE_SCENARIO,
+      ...BASE_BULLY_TEST_SCENARIO,
       initial: { leader: 'n5' },
       network: { delayMs: 10, links: { 'n4>n3': { delayMs: 60 } } },
       commands: [
@@ -374,7 +374,7 @@ describe('the Garcia-Molina variant', () => {
     let counted = 0;
     for (let seed = 0; seed < 300; seed++) {
       const scenario = { ...randomScenario(seed), params: { ...garciaMolina, pingEveryMs: 500 } };
-      const run = startScenario(scenario).to(14_000);
+      const run = startScenarioRun(scenario).to(14_000);
       expect(listViolations(run), `schedule ${seed}`).toEqual([]);
       if (run.finding('B7')?.assumed === true) assumed += 1;
       if (run.finding('B10') !== undefined) counted += 1;
@@ -385,7 +385,7 @@ describe('the Garcia-Molina variant', () => {
 
   it('lists only the properties that apply to each variant', () => {
     const listed = (params: object): readonly string[] =>
-      startScenario({ ...BASE_SCENARIO, params: { ...params }, initial: { leader: 'n5' } })
+      startScenarioRun({ ...BASE_BULLY_TEST_SCENARIO, params: { ...params }, initial: { leader: 'n5' } })
         .to(3000)
         .findings()
         .map(({ id }) => id);
@@ -413,9 +413,9 @@ describe('the Garcia-Molina variant', () => {
       },
     };
     const changed = { ...variant, kinds: { replica: { ...kind, parts: { bully: twice } } } };
-    const run = startScenario(
+    const run = startScenarioRun(
       {
-        ...BASE_SCENARIO,
+        ...BASE_BULLY_TEST_SCENARIO,
         params: garciaMolina,
         initial: { leader: 'n5' },
         commands: [{ atMs: 300, do: 'crash', node: 'n5' }],

@@ -1,12 +1,12 @@
 /** Test checks that verify Chubby's captions against ballots, leases, sessions and messages. */
-import type { ChubbyParams, ClientState, ReplicaState } from '../../protocol/types';
+import type { ChubbyParams, ChubbyClientState, ChubbyReplicaState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   getMajoritySize,
   getNodeSnapshot,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`([nc]\d+)`;
@@ -14,32 +14,32 @@ const COUNT = String.raw`(\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const self = ({ step }: ClaimContext): string => step?.node ?? '';
-const from = ({ step }: ClaimContext): string => step?.from ?? '';
-const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
-const before = ({ step }: ClaimContext): ReplicaState => step?.before as ReplicaState;
-const after = ({ step }: ClaimContext): ReplicaState => step?.after as ReplicaState;
-const clientAfter = ({ step }: ClaimContext): ClientState => step?.after as unknown as ClientState;
-const clientBefore = ({ step }: ClaimContext): ClientState =>
-  step?.before as unknown as ClientState;
-const params = ({ step }: ClaimContext): ChubbyParams => step?.params as ChubbyParams;
-const kind = ({ step }: ClaimContext): string => step?.event.kind ?? '';
+const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
+const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
+const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
+const before = ({ step }: CaptionCheckContext): ChubbyReplicaState => step?.before as ChubbyReplicaState;
+const after = ({ step }: CaptionCheckContext): ChubbyReplicaState => step?.after as ChubbyReplicaState;
+const clientAfter = ({ step }: CaptionCheckContext): ChubbyClientState => step?.after as unknown as ChubbyClientState;
+const clientBefore = ({ step }: CaptionCheckContext): ChubbyClientState =>
+  step?.before as unknown as ChubbyClientState;
+const params = ({ step }: CaptionCheckContext): ChubbyParams => step?.params as ChubbyParams;
+const kind = ({ step }: CaptionCheckContext): string => step?.event.kind ?? '';
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
-const now = ({ step }: ClaimContext): number =>
+const now = ({ step }: CaptionCheckContext): number =>
   step?.world.node(step.node ?? '').clock.localUs ?? 0;
-const isReceived = (context: ClaimContext, type: string): boolean =>
+const isReceived = (context: CaptionCheckContext, type: string): boolean =>
   receivedMessage(context)?.type === type;
-const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
+const field = (context: CaptionCheckContext, name: string): unknown => receivedMessage(context)?.[name];
 const equalsNumber = (value: unknown, words: string): boolean => value === Number(words);
-const granted = (context: ClaimContext): number =>
+const granted = (context: CaptionCheckContext): number =>
   after(context).votes.filter((vote) => vote.granted).length;
 /** Returns true if `node` took the step and, if `sender` is given, handled a message from it. */
-const isStepOf = (context: ClaimContext, node: string, sender?: string): boolean =>
+const isStepOf = (context: CaptionCheckContext, node: string, sender?: string): boolean =>
   self(context) === node && (sender === undefined || from(context) === sender);
 
 /** Returns true if the step sent a message of this type, with these fields, to this node. */
-function hasSent(context: ClaimContext, type: string, to: string, fields: object = {}): boolean {
-  return getRecipients(context, type, (message) =>
+function hasSent(context: CaptionCheckContext, type: string, to: string, fields: object = {}): boolean {
+  return getMessageRecipients(context, type, (message) =>
     Object.entries(fields).every(([name, value]) => message[name] === value),
   ).includes(to);
 }
@@ -137,7 +137,7 @@ const masterClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} sends RENEW to the other replicas`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && getRecipients(context, 'RENEW').length === context.ids.length - 1,
+      isStepOf(context, node) && getMessageRecipients(context, 'RENEW').length === context.ids.length - 1,
   },
   {
     words: globalRegex(
@@ -157,7 +157,7 @@ const masterClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} cannot commit writes because too many replicas`),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
-      getRecipients(context, 'VOTE_REQ').length === context.ids.length - 1,
+      getMessageRecipients(context, 'VOTE_REQ').length === context.ids.length - 1,
   },
   {
     words: globalRegex(`^${N}’s master lease has expired by its own clock, so it steps down`),
@@ -248,7 +248,7 @@ const sessionClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} answers a KeepAlive and extends the client’s session lease by ${MS}`),
     holds: (context, node = '', ms = '') =>
       isStepOf(context, node) &&
-      getRecipients(context, 'KEEPALIVE_REPLY', ({ leaseLen }) => leaseLen === parseMsToUs(ms))
+      getMessageRecipients(context, 'KEEPALIVE_REPLY', ({ leaseLen }) => leaseLen === parseMsToUs(ms))
         .length > 0,
   },
   {
@@ -344,14 +344,14 @@ const clientClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       clientAfter(context).session !== null &&
-      getRecipients(context, 'ACQUIRE').length === 1,
+      getMessageRecipients(context, 'ACQUIRE').length === 1,
   },
   {
     words: globalRegex(`^${N}’s session has been extended`),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       isReceived(context, 'KEEPALIVE_REPLY') &&
-      getRecipients(context, 'KEEPALIVE').length === 1,
+      getMessageRecipients(context, 'KEEPALIVE').length === 1,
   },
   {
     words: globalRegex(`^${N}’s local lease has expired.* waits up to ${MS}`),
@@ -382,7 +382,7 @@ const clientClaims: readonly CaptionClaim[] = [
     holds: (context, node = '', epoch = '') =>
       isStepOf(context, node) &&
       equalsNumber(clientAfter(context).epoch, epoch) &&
-      getRecipients(context, 'KEEPALIVE', (message) => message['epoch'] === Number(epoch))
+      getMessageRecipients(context, 'KEEPALIVE', (message) => message['epoch'] === Number(epoch))
         .length === 1,
   },
   {
@@ -398,7 +398,7 @@ const clientClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       clientBefore(context).holds !== null &&
-      getRecipients(context, 'RELEASE').length === 1,
+      getMessageRecipients(context, 'RELEASE').length === 1,
   },
 ];
 

@@ -2,13 +2,13 @@
  * Test checks that verify Consul's captions against sessions, the lock and messages. Captions of
  * the embedded Raft layer are verified with Raft.
  */
-import type { ClientState, ConsulParams, ServerState } from '../../protocol/types';
+import type { ConsulClientState, ConsulParams, ConsulServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   getNodeSnapshot,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
@@ -16,20 +16,20 @@ const S = String.raw`(s\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
-const clientAfter = ({ step }: ClaimContext): ClientState => step?.after as ClientState;
-const clientBefore = ({ step }: ClaimContext): ClientState => step?.before as ClientState;
-const serverAfter = ({ step }: ClaimContext): ServerState => step?.after as unknown as ServerState;
-const serverBefore = ({ step }: ClaimContext): ServerState =>
-  step?.before as unknown as ServerState;
-const params = ({ step }: ClaimContext): ConsulParams => step?.params as ConsulParams;
+const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
+const clientAfter = ({ step }: CaptionCheckContext): ConsulClientState => step?.after as ConsulClientState;
+const clientBefore = ({ step }: CaptionCheckContext): ConsulClientState => step?.before as ConsulClientState;
+const serverAfter = ({ step }: CaptionCheckContext): ConsulServerState => step?.after as unknown as ConsulServerState;
+const serverBefore = ({ step }: CaptionCheckContext): ConsulServerState =>
+  step?.before as unknown as ConsulServerState;
+const params = ({ step }: CaptionCheckContext): ConsulParams => step?.params as ConsulParams;
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
-const now = ({ step }: ClaimContext): number =>
+const now = ({ step }: CaptionCheckContext): number =>
   step?.world.node(step.node ?? '').clock.localUs ?? 0;
-const isStepOf = ({ step }: ClaimContext, node: string, from?: string): boolean =>
+const isStepOf = ({ step }: CaptionCheckContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
-const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
-const key = (context: ClaimContext) => serverAfter(context).database.key;
+const field = (context: CaptionCheckContext, name: string): unknown => receivedMessage(context)?.[name];
+const key = (context: CaptionCheckContext) => serverAfter(context).database.key;
 
 const serverClaims: readonly CaptionClaim[] = [
   {
@@ -77,7 +77,7 @@ const serverClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${S} is not the Raft leader, so it redirects ${N} to ${S}`),
     holds: (context, node = '', from = '', leader = '') =>
       isStepOf(context, node, from) &&
-      getRecipients(context, 'NotLeader', (m) => m['leader'] === leader).includes(from),
+      getMessageRecipients(context, 'NotLeader', (m) => m['leader'] === leader).includes(from),
   },
   {
     words: globalRegex(`^${S} receives (\\w+) from ${N} and appends it to the Raft log`),
@@ -106,7 +106,7 @@ const serverClaims: readonly CaptionClaim[] = [
     holds: (context, node = '', from = '') =>
       isStepOf(context, node, from) &&
       now(context) < (serverBefore(context).freeAt ?? 0) &&
-      getRecipients(context, 'AcquireReply', (m) => m['done'] === false).includes(from),
+      getMessageRecipients(context, 'AcquireReply', (m) => m['done'] === false).includes(from),
   },
   {
     words: globalRegex(
@@ -145,7 +145,7 @@ const serverClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${S} replies to ${N} with the current state of the lock`),
     holds: (context, node = '', from = '') =>
-      isStepOf(context, node, from) && getRecipients(context, 'QueryReply').includes(from),
+      isStepOf(context, node, from) && getMessageRecipients(context, 'QueryReply').includes(from),
   },
   {
     words: globalRegex(`^${S} holds ${N}’s blocking query`),
@@ -156,23 +156,23 @@ const serverClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^A blocking query times out, so ${S} replies`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && getRecipients(context, 'QueryReply').length === 1,
+      isStepOf(context, node) && getMessageRecipients(context, 'QueryReply').length === 1,
   },
 ];
 
-const stopsLeading = (context: ClaimContext, node: string): boolean =>
+const stopsLeading = (context: CaptionCheckContext, node: string): boolean =>
   believesItIsLeader(context.was, node) && !believesItIsLeader(context.now, node);
 /**
  * Returns true if the node keeps acting as the leader although its session is no longer renewed.
  */
-const leadsWithoutRenewal = (context: ClaimContext, node: string): boolean =>
+const leadsWithoutRenewal = (context: CaptionCheckContext, node: string): boolean =>
   isStepOf(context, node) &&
   believesItIsLeader(context.now, node) &&
   clientAfter(context).sessionEnd === null &&
   !params(context).careful;
 
-const sendsOne = (context: ClaimContext, type: string): boolean =>
-  getRecipients(context, type).length === 1;
+const sendsOne = (context: CaptionCheckContext, type: string): boolean =>
+  getMessageRecipients(context, type).length === 1;
 
 const clientClaims: readonly CaptionClaim[] = [
   {
@@ -190,7 +190,7 @@ const clientClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} sends SessionRenew`),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
-      getRecipients(context, 'SessionRenew', (m) => m['session'] === clientAfter(context).session)
+      getMessageRecipients(context, 'SessionRenew', (m) => m['session'] === clientAfter(context).session)
         .length === 1,
   },
   {
@@ -268,7 +268,7 @@ const clientClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       clientBefore(context).awaited === null &&
-      getRecipients(context, 'Query', (m) => m['index'] === 0).length === 1,
+      getMessageRecipients(context, 'Query', (m) => m['index'] === 0).length === 1,
   },
   {
     words: globalRegex(
@@ -334,7 +334,7 @@ const clientClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} sends SessionDestroy`),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
-      getRecipients(
+      getMessageRecipients(
         context,
         'SessionDestroy',
         (m) => m['session'] === clientBefore(context).session,

@@ -4,9 +4,9 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import type { ClientState, ServerState } from '../../protocol/types';
+import type { ConsulClientState, ConsulServerState } from '../../protocol/types';
 import type { Algorithm, Json, ProtocolLayer } from '../../../../engine/protocol';
-import { ObservedRun } from '../../../../fuzz/observedRun';
+import { PropertyCheckedRun } from '../../../../fuzz/observedRun';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
@@ -118,7 +118,7 @@ describe('K7 without careful', () => {
 describe('K7 re-evaluated for a subset of the candidates', () => {
   it('ignores an excluded leader that was already paused', () => {
     const pause: Command = { atMs: 2500, do: 'pause', node: 'leader' };
-    const run = new ObservedRun(
+    const run = new PropertyCheckedRun(
       buildRunSpec({ ...createScenario([pause]), untilMs: 8000 }, algorithm),
       getLoadedProperties('consul'),
     );
@@ -143,7 +143,7 @@ describe('bug detection', () => {
       timeouts: {
         ...part.timeouts,
         session: (s, ctx, key) => {
-          const state = s as ServerState;
+          const state = s as ConsulServerState;
           state.timers = state.timers.map((one) => ({ ...one, endUs: ctx.now }));
           part.timeouts['session']?.(s, ctx, key);
         },
@@ -170,7 +170,7 @@ describe('bug detection', () => {
       on: {
         ...part.on,
         Acquire: (s, m, ctx) => {
-          (s as ServerState).freeAt = null;
+          (s as ConsulServerState).freeAt = null;
           part.on['Acquire']?.(s, m, ctx);
         },
       },
@@ -190,7 +190,7 @@ describe('bug detection', () => {
         ...part.on,
         SessionRenewReply: (s, m, ctx) => {
           part.on['SessionRenewReply']?.(s, m, ctx);
-          const state = s as ClientState;
+          const state = s as ConsulClientState;
           if (state.sessionEnd !== null) state.sessionEnd = ctx.now + 2_000_000;
         },
       },

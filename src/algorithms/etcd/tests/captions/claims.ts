@@ -2,13 +2,13 @@
  * Test checks that verify etcd's captions against leases, keys and messages. Captions of the
  * embedded Raft layer are verified with Raft.
  */
-import type { ClientState, EtcdParams, LeaseExpiry, Key, StoreState } from '../../protocol/types';
+import type { EtcdClientState, EtcdParams, LeaseExpiry, KeyValueEntry, EtcdServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   getNodeSnapshot,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
@@ -17,36 +17,36 @@ const COUNT = String.raw`(\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
-const clientAfter = ({ step }: ClaimContext): ClientState => step?.after as ClientState;
-const clientBefore = ({ step }: ClaimContext): ClientState => step?.before as ClientState;
-const storeAfter = ({ step }: ClaimContext): StoreState => step?.after as unknown as StoreState;
-const storeBefore = ({ step }: ClaimContext): StoreState => step?.before as unknown as StoreState;
+const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
+const clientAfter = ({ step }: CaptionCheckContext): EtcdClientState => step?.after as EtcdClientState;
+const clientBefore = ({ step }: CaptionCheckContext): EtcdClientState => step?.before as EtcdClientState;
+const storeAfter = ({ step }: CaptionCheckContext): EtcdServerState => step?.after as unknown as EtcdServerState;
+const storeBefore = ({ step }: CaptionCheckContext): EtcdServerState => step?.before as unknown as EtcdServerState;
 /** Returns the time on the clock that the stepping node uses. */
-const now = ({ step }: ClaimContext): number => {
+const now = ({ step }: CaptionCheckContext): number => {
   if (step === null) return 0;
   const { kind, clock } = step.world.node(step.node ?? '');
   const { wallClock } = step.params as EtcdParams;
   return kind === 'replica' && wallClock ? clock.wallUs : clock.localUs;
 };
-const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
-const isStepOf = ({ step }: ClaimContext, node: string, from?: string): boolean =>
+const field = (context: CaptionCheckContext, name: string): unknown => receivedMessage(context)?.[name];
+const isStepOf = ({ step }: CaptionCheckContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
-const keys = (context: ClaimContext): readonly Key[] => storeAfter(context).database.keys;
-const hasKey = (context: ClaimContext, rev: unknown): boolean =>
+const keys = (context: CaptionCheckContext): readonly KeyValueEntry[] => storeAfter(context).database.keys;
+const hasKey = (context: CaptionCheckContext, rev: unknown): boolean =>
   keys(context).some(({ createRev }) => createRev === rev);
-const isExpired = (context: ClaimContext, { endUs, revoking }: LeaseExpiry): boolean =>
+const isExpired = (context: CaptionCheckContext, { endUs, revoking }: LeaseExpiry): boolean =>
   revoking || now(context) >= endUs;
-const sendsOneWith = (context: ClaimContext, type: string, name: string, value: unknown): boolean =>
-  getRecipients(context, type, (message) => message[name] === value).length === 1;
-const asksForLease = (context: ClaimContext): boolean =>
-  getRecipients(context, 'LeaseGrant').length === 1 && clientAfter(context).lease === null;
-const notifiesAllObservers = (context: ClaimContext, rev: number): boolean =>
+const sendsOneWith = (context: CaptionCheckContext, type: string, name: string, value: unknown): boolean =>
+  getMessageRecipients(context, type, (message) => message[name] === value).length === 1;
+const asksForLease = (context: CaptionCheckContext): boolean =>
+  getMessageRecipients(context, 'LeaseGrant').length === 1 && clientAfter(context).lease === null;
+const notifiesAllObservers = (context: CaptionCheckContext, rev: number): boolean =>
   storeAfter(context).observers.every((id) =>
-    getRecipients(context, 'Leader', (m) => m['rev'] === rev).includes(id),
+    getMessageRecipients(context, 'Leader', (m) => m['rev'] === rev).includes(id),
   );
 /** Returns true if the node has dropped its lease, requests a new one, and knows no leader. */
-const endsLease = (context: ClaimContext, node: string): boolean =>
+const endsLease = (context: CaptionCheckContext, node: string): boolean =>
   isStepOf(context, node) &&
   asksForLease(context) &&
   getNodeSnapshot(context.now, node).leader === null;
@@ -55,7 +55,7 @@ const endsLease = (context: ClaimContext, node: string): boolean =>
  * Returns true if the store no longer knows the client's lease, or no reply arrived for a full
  * lease duration.
  */
-const hasSessionEnded = (context: ClaimContext): boolean =>
+const hasSessionEnded = (context: CaptionCheckContext): boolean =>
   receivedMessage(context)?.type === 'LeaseKeepAliveReply'
     ? field(context, 'ttl') === 0
     : now(context) > (clientBefore(context).leaseEnd ?? Infinity);
@@ -128,14 +128,14 @@ const replicaClaims: readonly CaptionClaim[] = [
         (one) =>
           one.lease === field(context, 'lease') && one.fromUs === now(context) && !one.revoking,
       ) &&
-      getRecipients(context, 'LeaseKeepAliveReply', ({ ttl }) => Number(ttl) > 0).includes(from),
+      getMessageRecipients(context, 'LeaseKeepAliveReply', ({ ttl }) => Number(ttl) > 0).includes(from),
   },
   {
     words: globalRegex(`^${S} cannot renew ${N}’s lease because the lease no longer exists`),
     holds: (context, node = '', from = '') =>
       isStepOf(context, node, from) &&
       !storeBefore(context).expiries.some((one) => one.lease === field(context, 'lease')) &&
-      getRecipients(context, 'LeaseKeepAliveReply', ({ ttl }) => ttl === 0).includes(from),
+      getMessageRecipients(context, 'LeaseKeepAliveReply', ({ ttl }) => ttl === 0).includes(from),
   },
   {
     words: globalRegex(`^${N}’s lease has already expired, so ${S} will not reply until`),
@@ -159,7 +159,7 @@ const replicaClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^The key that ${N} wants to watch has already been deleted`),
     holds: (context, from = '') => {
       const rev = field(context, 'rev') ?? field(context, 'waits');
-      return !hasKey(context, rev) && getRecipients(context, 'Deleted').includes(from);
+      return !hasKey(context, rev) && getMessageRecipients(context, 'Deleted').includes(from);
     },
   },
   {
@@ -205,7 +205,7 @@ const sessionClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} sends LeaseKeepAlive to ${S} to renew its lease`),
     holds: (context, node = '', to = '') =>
       isStepOf(context, node) &&
-      getRecipients(
+      getMessageRecipients(
         context,
         'LeaseKeepAlive',
         (one) => one['lease'] === clientAfter(context).lease,
@@ -332,7 +332,7 @@ const campaignClaims: readonly CaptionClaim[] = [
       believesItIsLeader(context.was, node) === how.startsWith('steps down') &&
       isStepOf(context, node) &&
       !believesItIsLeader(context.now, node) &&
-      getRecipients(context, 'Resign').length + getRecipients(context, 'LeaseRevoke').length === 1,
+      getMessageRecipients(context, 'Resign').length + getMessageRecipients(context, 'LeaseRevoke').length === 1,
   },
   {
     words: globalRegex(`^${N} learns that ${N} is first in the queue`),

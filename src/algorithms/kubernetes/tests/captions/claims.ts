@@ -2,13 +2,13 @@
  * Test checks that verify the Kubernetes election's captions against the Lease object, resource
  * versions and messages.
  */
-import type { CandidateState, KubernetesParams, ServerState } from '../../protocol/types';
+import type { CandidateState, KubernetesParams, ApiServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   getNodeSnapshot,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
@@ -16,21 +16,21 @@ const S = String.raw`(s\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
-const after = ({ step }: ClaimContext): CandidateState => step?.after as CandidateState;
-const before = ({ step }: ClaimContext): CandidateState => step?.before as CandidateState;
-const stored = ({ step }: ClaimContext) => (step!.after as unknown as ServerState).stable;
-const params = ({ step }: ClaimContext): KubernetesParams => step?.params as KubernetesParams;
+const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
+const after = ({ step }: CaptionCheckContext): CandidateState => step?.after as CandidateState;
+const before = ({ step }: CaptionCheckContext): CandidateState => step?.before as CandidateState;
+const stored = ({ step }: CaptionCheckContext) => (step!.after as unknown as ApiServerState).stable;
+const params = ({ step }: CaptionCheckContext): KubernetesParams => step?.params as KubernetesParams;
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
-const now = ({ step }: ClaimContext): number =>
+const now = ({ step }: CaptionCheckContext): number =>
   step?.world.node(step.node ?? '').clock.localUs ?? 0;
-const isStepOf = ({ step }: ClaimContext, node: string, from?: string): boolean =>
+const isStepOf = ({ step }: CaptionCheckContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
-const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
+const field = (context: CaptionCheckContext, name: string): unknown => receivedMessage(context)?.[name];
 /** Extracts the node ID from a lease holder's process identity. */
 const getHolderNode = (holder: unknown): string => String(holder ?? '').replace(/_.*/, '');
-const triesToAcquire = (context: ClaimContext): boolean =>
-  getRecipients(context, 'Update', (m) => m['holder'] === after(context).identity).length === 1;
+const triesToAcquire = (context: CaptionCheckContext): boolean =>
+  getMessageRecipients(context, 'Update', (m) => m['holder'] === after(context).identity).length === 1;
 
 /** Matches a duration as captions write it: in seconds to one decimal, or in milliseconds. */
 const SPAN = String.raw`(\d+(?:\.\d)?) (ms|s)\.`;
@@ -39,7 +39,7 @@ const SPAN = String.raw`(\d+(?:\.\d)?) (ms|s)\.`;
  * Returns true if the stated duration is the time left until the leader's deadline, which is
  * counted from when it sent its request.
  */
-function matchesRemainingTime(context: ClaimContext, span: string, unit: string): boolean {
+function matchesRemainingTime(context: CaptionCheckContext, span: string, unit: string): boolean {
   const { deadline } = after(context);
   const { retryUs, deadlineUs } = params(context);
   const until = (before(context).pending?.sentUs ?? 0) + retryUs + deadlineUs;
@@ -55,27 +55,27 @@ const candidateClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       ['start', 'restart'].includes(context.step?.event.kind ?? '') &&
-      getRecipients(context, 'Get').length === 1,
+      getMessageRecipients(context, 'Get').length === 1,
   },
   {
     words: globalRegex(`^${N} sends Update to renew its lease, so`),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       before(context).observed?.holder === before(context).identity &&
-      getRecipients(context, 'Update', (m) => m['holder'] === before(context).identity).length ===
+      getMessageRecipients(context, 'Update', (m) => m['holder'] === before(context).identity).length ===
         1,
   },
   {
     words: globalRegex(`^${N} sends Get to check who holds the lease`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && getRecipients(context, 'Get').length === 1,
+      isStepOf(context, node) && getMessageRecipients(context, 'Get').length === 1,
   },
   {
     words: globalRegex(`^The Lease object does not exist yet, so ${N} sends Create`),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       field(context, 'found') === false &&
-      getRecipients(context, 'Create', (m) => m['holder'] === after(context).identity).length === 1,
+      getMessageRecipients(context, 'Create', (m) => m['holder'] === after(context).identity).length === 1,
   },
   {
     words: globalRegex(
@@ -110,7 +110,7 @@ const candidateClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       field(context, 'holder') === after(context).identity &&
-      getRecipients(context, 'Update').length === 1,
+      getMessageRecipients(context, 'Update').length === 1,
   },
   {
     words: globalRegex(`^The lease has no holder, so ${N} sends Update`),
@@ -179,14 +179,14 @@ const candidateClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       getNodeSnapshot(context.now, node).leader === null &&
-      getRecipients(context, 'Update', (m) => m['holder'] === null).length === 1,
+      getMessageRecipients(context, 'Update', (m) => m['holder'] === null).length === 1,
   },
   {
     words: globalRegex(`^${N} releases the lease but keeps acting as leader`),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       believesItIsLeader(context.now, node) &&
-      getRecipients(context, 'Update', (m) => m['holder'] === null).length === 1,
+      getMessageRecipients(context, 'Update', (m) => m['holder'] === null).length === 1,
   },
   {
     words: globalRegex(`^${N} receives the reply to its release request and only now steps down`),
@@ -212,7 +212,7 @@ const serverClaims: readonly CaptionClaim[] = [
       (holder === ''
         ? stored(context).record?.holder === null
         : getHolderNode(stored(context).record?.holder) === holder) &&
-      getRecipients(context, 'GetReply').includes(from),
+      getMessageRecipients(context, 'GetReply').includes(from),
   },
   {
     words: globalRegex(`^${S} replies to ${N} that the Lease object does not exist yet`),
@@ -234,14 +234,14 @@ const serverClaims: readonly CaptionClaim[] = [
     holds: (context, node = '', from = '') =>
       isStepOf(context, node, from) &&
       stored(context).record !== null &&
-      getRecipients(context, 'CreateReply', (m) => m['done'] === false).includes(from),
+      getMessageRecipients(context, 'CreateReply', (m) => m['done'] === false).includes(from),
   },
   {
     words: globalRegex(`^${S} rejects ${N}’s Update, because its resourceVersion is out of date`),
     holds: (context, node = '', from = '') =>
       isStepOf(context, node, from) &&
       field(context, 'resourceVersion') !== stored(context).resourceVersion &&
-      getRecipients(context, 'UpdateReply', (m) => m['done'] === false).includes(from),
+      getMessageRecipients(context, 'UpdateReply', (m) => m['done'] === false).includes(from),
   },
 ];
 

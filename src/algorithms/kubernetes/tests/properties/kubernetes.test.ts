@@ -4,7 +4,7 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import type { CandidateState, ServerState } from '../../protocol/types';
+import type { CandidateState, ApiServerState } from '../../protocol/types';
 import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
@@ -111,7 +111,7 @@ describe('detection of injected bugs', () => {
       on: {
         ...part.on,
         Update: (s, m, ctx) => {
-          const { resourceVersion } = (s as ServerState).stable;
+          const { resourceVersion } = (s as ApiServerState).stable;
           part.on['Update']?.(s, { ...m, resourceVersion }, ctx);
         },
       },

@@ -3,15 +3,15 @@
  * rule applies. `i` is the node itself, T is the lease duration, and M is an acceptor's wait after
  * a restart.
  */
-import type { Json, Step, ConditionValues } from '../../../../engine/protocol';
+import type { Json, Step, RuleConditionValues } from '../../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../../sdk/conditions';
 import { buildPseudocode } from '../../../../sdk/ruleTable';
-import type { RuleCondition, TypedRuleTable, RuleContext } from '../../../../sdk/ruleTable';
-import { appliesRule } from '../../../shared/stepPredicates';
+import type { RuleCondition, TypedRuleTable, RuleCaptionContext } from '../../../../sdk/ruleTable';
+import { didStepApplyRule } from '../../../shared/stepPredicates';
 import { formatLeaseBallot } from '../../protocol/lease/ballot';
-import type { LeaseParams, LeaseState } from '../../protocol/lease/types';
-import { defineCondition } from '../conditions';
-import { findTimerMs, getCommonSentenceValues } from '../sentenceValues';
+import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/lease/types';
+import { defineRuleCondition } from '../conditions';
+import { findTimerDurationMs, getCommonCaptionValues } from '../sentenceValues';
 
 const BASIC = 'PaxosLease, section 3';
 const RELEASING = 'PaxosLease, section 7: releasing leases';
@@ -30,27 +30,27 @@ const ACCEPT = 'Acceptor';
 const LEARN = 'Learner: hints';
 const RELEASE = 'Release';
 
-type LeaseStep = RuleContext<LeaseState, LeaseParams>;
+type LeaseStep = RuleCaptionContext<PaxosLeaseNodeState, LeaseParams>;
 
 const formatBallot = (ballot: Json | undefined, { world }: Step): string =>
   formatLeaseBallot(Number(ballot), world.candidates);
 
 const formatTimeLeft = (us: Json | undefined): string => `${Number(us) / 1000} ms left`;
 
-const formatRound = ({ b, ballot, phase }: ConditionValues, step: Step): string =>
+const formatRound = ({ b, ballot, phase }: RuleConditionValues, step: Step): string =>
   `${formatBallot(b, step)}, ${formatBallot(ballot, step)} ${formatPseudocodeValue(phase)}`;
 
-const formatAcceptance = ({ b, phase, leftUs }: ConditionValues, step: Step): string =>
+const formatAcceptance = ({ b, phase, leftUs }: RuleConditionValues, step: Step): string =>
   `${formatBallot(b, step)}, ${phase === 'propose' ? formatTimeLeft(leftUs) : formatPseudocodeValue(phase)}`;
 
-const formatRelease = ({ accepted, b }: ConditionValues, step: Step): string =>
+const formatRelease = ({ accepted, b }: RuleConditionValues, step: Step): string =>
   `${formatBallot(accepted, step)}, ${formatBallot(b, step)}`;
 
-const formatLearn = ({ holder, phase, leftUs }: ConditionValues): string =>
+const formatLearn = ({ holder, phase, leftUs }: RuleConditionValues): string =>
   `${holder === true ? 'holder' : formatPseudocodeValue(phase)}, ${formatTimeLeft(leftUs)}`;
 
 function compareBallots(text: string): RuleCondition {
-  return defineCondition(text, ({ b, promised }, step) => {
+  return defineRuleCondition(text, ({ b, promised }, step) => {
     const sign = b === promised ? '=' : Number(b) < Number(promised) ? '<' : '>';
     return `${formatBallot(b, step)} ${sign} ${formatBallot(promised, step)}`;
   });
@@ -60,14 +60,14 @@ function compareBallots(text: string): RuleCondition {
  * Returns the placeholder values for PaxosLease captions. `from` is always a node ID, while `asker`
  * (the sender) and `whom` (the receiver) may be "itself".
  */
-export function getLeaseValues(input: RuleContext<unknown, unknown>): ConditionValues {
+export function getLeaseCaptionValues(input: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const { from, node } = input.step;
   const [asker, whom] = from === node ? ['itself', 'itself'] : [from, node];
-  return { ...getCommonSentenceValues(input), from, asker, whom };
+  return { ...getCommonCaptionValues(input), from, asker, whom };
 }
 
-const getStartsRoundValue = ({ step }: LeaseStep): ConditionValues => ({
-  startsRound: appliesRule(step, 'LPR1'),
+const getStartsRoundValue = ({ step }: LeaseStep): RuleConditionValues => ({
+  startsRound: didStepApplyRule(step, 'LPR1'),
 });
 
 /** Returns the reason a ProposeReply is not counted. */
@@ -90,7 +90,7 @@ export const leaseRuleTable = {
     },
     getValues: (input) => ({
       ...getStartsRoundValue(input),
-      waitMs: findTimerMs(input.step, 'retry'),
+      waitMs: findTimerDurationMs(input.step, 'retry'),
     }),
   },
   LST3: {
@@ -103,7 +103,7 @@ export const leaseRuleTable = {
       other:
         '{{node}} restarts and has forgotten its promises, so it will not reply to any proposer for {{silentMs}} ms.',
     },
-    getValues: ({ step }) => ({ silentMs: findTimerMs(step, 'silence') }),
+    getValues: ({ step }) => ({ silentMs: findTimerDurationMs(step, 'silence') }),
   },
   LST4: {
     group: START,
@@ -158,7 +158,7 @@ export const leaseRuleTable = {
     source: BASIC,
     lines: ['if the reply is empty or names i as the owner: count it as open'],
     if: [
-      defineCondition('the reply is for the current round', formatRound),
+      defineRuleCondition('the reply is for the current round', formatRound),
       'the reply is not a duplicate',
       'the retry timeout has not expired',
       'the reply is empty or names i',
@@ -216,14 +216,14 @@ export const leaseRuleTable = {
     group: PREPARED,
     source: DESIGN_CHOICE,
     lines: ['if the reply is from another round, a duplicate or late: ignore it'],
-    if: defineCondition('the reply is from another round, a duplicate or late', formatRound),
+    if: defineRuleCondition('the reply is from another round, a duplicate or late', formatRound),
     caption: '{{node}} ignores a late PrepareReply from {{asker}}.',
   },
   LPP1: {
     group: PROPOSED,
     source: BASIC,
     lines: ['count the acceptance'],
-    if: defineCondition(
+    if: defineRuleCondition(
       'the reply is current, not a duplicate, and at least T/14 is left',
       formatAcceptance,
     ),
@@ -256,7 +256,7 @@ export const leaseRuleTable = {
     lines: ['if stale, a duplicate, or less than T/14 is left: ignore it'],
     else: {
       of: 'LPP1',
-      if: defineCondition('the reply is stale, a duplicate or too late', formatAcceptance),
+      if: defineRuleCondition('the reply is stale, a duplicate or too late', formatAcceptance),
     },
     caption: {
       by: 'reply',
@@ -289,7 +289,7 @@ export const leaseRuleTable = {
       'when the lease timer expires: give up the lease,',
       '  or drop the proposal if it is still pending',
     ],
-    if: defineCondition('i holds the lease or has a pending proposal', ({ holder, phase }) =>
+    if: defineRuleCondition('i holds the lease or has a pending proposal', ({ holder, phase }) =>
       holder === true ? 'holds the lease' : formatPseudocodeValue(phase),
     ),
     caption: {
@@ -372,7 +372,7 @@ export const leaseRuleTable = {
     ],
     else: {
       of: 'LLN2',
-      if: defineCondition(
+      if: defineRuleCondition(
         'i is neither the holder nor proposing, and the Learn is current',
         formatLearn,
       ),
@@ -384,7 +384,7 @@ export const leaseRuleTable = {
     group: LEARN,
     source: HINTS,
     lines: ['  ignore it if i is the holder or is proposing, or if it is stale or late'],
-    if: defineCondition(
+    if: defineRuleCondition(
       'i is the holder or is proposing, or the Learn is stale or late',
       formatLearn,
     ),
@@ -421,14 +421,14 @@ export const leaseRuleTable = {
     group: RELEASE,
     source: RELEASING,
     lines: ['on Release(b), if the accepted ballot is b: accepted := empty'],
-    if: defineCondition('the accepted ballot is b', formatRelease),
+    if: defineRuleCondition('the accepted ballot is b', formatRelease),
     caption: '{{node}} receives Release from {{asker}} and now considers the lease free.',
   },
   LAC6: {
     group: RELEASE,
     source: RELEASING,
     lines: ['on any other Release: ignore it'],
-    else: { of: 'LAC5', if: defineCondition('the accepted ballot is not b', formatRelease) },
+    else: { of: 'LAC5', if: defineRuleCondition('the accepted ballot is not b', formatRelease) },
     caption: '{{node}} ignores Release from {{asker}} because it has no record of that lease.',
   },
   LLN4: {
@@ -443,7 +443,7 @@ export const leaseRuleTable = {
     },
     getValues: getStartsRoundValue,
   },
-} satisfies TypedRuleTable<LeaseState, LeaseParams>;
+} satisfies TypedRuleTable<PaxosLeaseNodeState, LeaseParams>;
 
-export const leaseRules = buildPseudocode(leaseRuleTable);
-export type LeaseRule = keyof typeof leaseRuleTable;
+export const leasePseudocodeRules = buildPseudocode(leaseRuleTable);
+export type PaxosLeaseRuleId = keyof typeof leaseRuleTable;

@@ -1,5 +1,5 @@
 /** Titles and descriptions of the PaxosLease scenarios. */
-export const leasePresetTexts: { readonly [key: string]: string } = {
+export const leaseScenarioTexts: { readonly [key: string]: string } = {
   'preset.lease-typical.title': 'Leaseholder crash',
   'preset.lease-typical.watch':
     'All five nodes request the 7-second lease, and the highest ballot wins. The holder extends the lease every second. After it crashes, no node can acquire the lease until it expires on the acceptors. The other nodes then compete, and one of them wins. The old holder restarts with no state and does not reply for 10 seconds.',

@@ -1,7 +1,7 @@
 /** English UI text for PaxosLease. Rule captions are defined with the rules. */
 import { buildCaptionTexts } from '../../../../sdk/ruleTable';
 import { leaseRuleTable } from './rules';
-import { sharedTexts } from '../single/texts';
+import { sharedPaxosTexts } from '../single/texts';
 
 const labels = {
   'role.waiting': 'no lease',
@@ -101,9 +101,9 @@ const aboutTexts = {
     'The rules for extending a lease, discarding late replies and sending hints come from Keyspace. Messages indicate whether they extend a lease, but only the visualization uses this flag.',
 };
 
-export const en: { readonly [key: string]: string } = {
+export const englishTexts: { readonly [key: string]: string } = {
   toWin: 'A node becomes the leader once a majority has granted it the lease.',
-  ...sharedTexts,
+  ...sharedPaxosTexts,
   ...labels,
   ...roleChangeReasons,
   ...buildCaptionTexts(leaseRuleTable),

@@ -9,19 +9,19 @@ import type {
   Json,
   MessageStyle,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
   Deadline,
   WorldView,
 } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
-import { appliesRule } from '../../../shared/stepPredicates';
+import { didStepApplyRule } from '../../../shared/stepPredicates';
 import { holdsLease } from '../../protocol/lease/authority';
-import { getProposerPosition, getRunCounter } from '../../protocol/lease/ballot';
+import { getBallotProposerPosition, getBallotRunCounter } from '../../protocol/lease/ballot';
 import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
-import { getLeaseValues, leaseRuleTable } from './rules';
-import { en } from './texts';
-import type { LeaseParams, LeaseState } from '../../protocol/lease/types';
+import { getLeaseCaptionValues, leaseRuleTable } from './rules';
+import { englishTexts } from './texts';
+import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/lease/types';
 
 const PREPARE: MessageStyle = {
   word: 'word.lease.prepare',
@@ -70,7 +70,7 @@ const LEARN: MessageStyle = {
 
 /** Formats a ballot as its run counter and proposer position, such as `3.2`. */
 function formatShortBallot(ballot: unknown): string {
-  return `${getRunCounter(Number(ballot))}.${getProposerPosition(Number(ballot))}`;
+  return `${getBallotRunCounter(Number(ballot))}.${getBallotProposerPosition(Number(ballot))}`;
 }
 
 const withBallot =
@@ -81,7 +81,7 @@ const messages: Presentation['messages'] = {
   Prepare: (m) => withBallot(m['extends'] === true ? PREPARE_EXTENSION : PREPARE)(m),
   PrepareReply: (m) =>
     m['owner'] === null ||
-    getProposerPosition(Number(m['accepted'])) === getProposerPosition(Number(m['b']))
+    getBallotProposerPosition(Number(m['accepted'])) === getBallotProposerPosition(Number(m['b']))
       ? withBallot(REPLY_FREE)(m)
       : withBallot(REPLY_TAKEN)(m),
   Propose: withBallot(PROPOSE),
@@ -102,7 +102,7 @@ function findBlockingTimer(
 ): { readonly until: Deadline; readonly dueUs: number } | null {
   const { up, state, timers } = world.node(id);
   if (!up) return null;
-  const { silent, accepted } = state as LeaseState;
+  const { silent, accepted } = state as PaxosLeaseNodeState;
   const timer = silent ? 'silence' : accepted?.owner === owner ? 'accepted' : null;
   const found = timers.find(({ name }) => name === timer);
   return found === undefined ? null : { until: { timer: found.name, of: id }, dueUs: found.dueUs };
@@ -132,7 +132,7 @@ function findLingeringLease(world: WorldView): BlockingLease | null {
     const { up, state } = world.node(of);
     // Skip a proposer that is still acquiring the lease: its grants are not left over from an old
     // lease.
-    if (up && (state as LeaseState).phase !== 'none') continue;
+    if (up && (state as PaxosLeaseNodeState).phase !== 'none') continue;
     const until = findProtectionEnd(world, of);
     if (until === null || !('timer' in until) || until.timer !== 'accepted') continue;
     const { leaseUs: wholeUs } = world.params as LeaseParams;
@@ -146,7 +146,7 @@ function createReplyRing(
   yes: readonly NodeId[],
   no: readonly NodeId[],
   label: string,
-): Decoration {
+): NodeDecoration {
   return {
     kind: 'voters',
     notch: getMajoritySize(candidates.length),
@@ -158,8 +158,8 @@ function createReplyRing(
   };
 }
 
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
-  const s = state as LeaseState;
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
+  const s = state as PaxosLeaseNodeState;
   const wholeUs = (world.params as LeaseParams).leaseUs;
   if (s.held !== null) {
     const holder: Deadline = { timer: 'lease', of: node, key: s.held.timer };
@@ -184,7 +184,7 @@ function describeVariable(name: string, value: Json, durable = false, help = nam
  * The node list is not available here, so ballots show the proposer's position instead of its ID.
  */
 function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const s = state as LeaseState;
+  const s = state as PaxosLeaseNodeState;
   const ballot = (b: number | undefined): Json =>
     b === undefined || b === 0 ? null : formatShortBallot(b);
   return [
@@ -231,7 +231,7 @@ export const leasePresentation: Presentation = {
   heldBy: findLingeringLease,
   electedBy: () => 'why.holds',
   badge: () => null,
-  sentences: buildCaptionFunctions(leaseRuleTable, getLeaseValues),
+  sentences: buildCaptionFunctions(leaseRuleTable, getLeaseCaptionValues),
   variables: getVariables,
   keyVariables: ['highestPromised'],
   decorations: getDecorations,
@@ -240,8 +240,8 @@ export const leasePresentation: Presentation = {
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
   },
   deviations: [
-    { key: 'about.differs.4', appliesTo: (step) => appliesRule(step, 'LST4'), isRoutine: true },
+    { key: 'about.differs.4', appliesTo: (step) => didStepApplyRule(step, 'LST4'), isRoutine: true },
   ],
   layout: 'circle',
-  texts: { en },
+  texts: { en: englishTexts },
 };

@@ -2,12 +2,12 @@
  * The Multi-Paxos rules by ID, with pseudocode, conditions and captions. The handlers decide which
  * rule applies. `i` is the node itself, which is proposer, acceptor and learner.
  */
-import type { Json, Step, ConditionValues } from '../../../../engine/protocol';
+import type { Json, Step, RuleConditionValues } from '../../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../../sdk/conditions';
 import { buildPseudocode } from '../../../../sdk/ruleTable';
 import type { TypedRuleTable } from '../../../../sdk/ruleTable';
-import type { MultiParams, MultiState, NumberedSlot } from '../../protocol/types';
-import { NACK_IS_OFF, defineCondition, defineEquality, formatNack } from '../conditions';
+import type { MultiPaxosParams, MultiPaxosNodeState, NumberedLogEntry } from '../../protocol/types';
+import { NACKS_DISABLED_CONDITION, defineRuleCondition, defineEqualityCondition, formatNackSetting } from '../conditions';
 
 const PROMISES = 'Lamport, Paxos Made Simple, section 2.2';
 const LOG = 'Lamport, Paxos Made Simple, section 3';
@@ -21,13 +21,13 @@ const PHASE_2B = 'Acceptor: phase 2';
 const LEARN = 'Learner';
 const HEARTBEATS = 'Heartbeats';
 
-const UNANSWERED = defineCondition('b >= maxBal, or nack is off', ({ b, maxBal, nack }) =>
+const UNANSWERED = defineRuleCondition('b >= maxBal, or nack is off', ({ b, maxBal, nack }) =>
   Number(b) >= Number(maxBal)
     ? `${formatPseudocodeValue(b)} >= ${formatPseudocodeValue(maxBal)}`
-    : formatNack(nack),
+    : formatNackSetting(nack),
 );
 
-const formatPending = ({ role, pending }: ConditionValues): string =>
+const formatPending = ({ role, pending }: RuleConditionValues): string =>
   `${formatPseudocodeValue(role)}, ${pending === true ? 'pending' : 'not pending'}`;
 
 /** Formats a command as `“x = 1”` or `“read x”`. */
@@ -110,7 +110,7 @@ export const multiPaxosRuleTable = {
     group: PHASE_1A,
     source: DESIGN_CHOICE,
     lines: ['when the retry timer fires, if i is the leader: do nothing'],
-    else: { of: 'MRT1', if: defineEquality('role', 'leader') },
+    else: { of: 'MRT1', if: defineEqualityCondition('role', 'leader') },
     caption: '{{node}} is already the leader, so it ignores the election timeout.',
   },
   MPP1: {
@@ -135,7 +135,7 @@ export const multiPaxosRuleTable = {
     getValues: ({ step }) => {
       const promise = step.effects.find((effect) => effect.do === 'send');
       if (promise === undefined) return { reply: 'writes' };
-      const count = (promise.message['slots'] as readonly NumberedSlot[]).length;
+      const count = (promise.message['slots'] as readonly NumberedLogEntry[]).length;
       return { reply: count === 0 ? 'empty' : 'slots', count };
     },
   },
@@ -160,7 +160,7 @@ export const multiPaxosRuleTable = {
     group: PHASE_1A,
     source: LOG,
     lines: ['on Promise(b, slots) for the current phase 1: count it'],
-    if: ['b = ballot', defineEquality('role', 'preparing')],
+    if: ['b = ballot', defineEqualityCondition('role', 'preparing')],
     caption: '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
     getValues: ({ after }) => ({ yes: after.promises.length }),
   },
@@ -180,7 +180,7 @@ export const multiPaxosRuleTable = {
       '      with the value of the highest ballot reported for it;',
       '      fill any gaps with no-ops',
     ],
-    if: defineCondition(
+    if: defineRuleCondition(
       'some slots are reported',
       ({ reported }) => `${formatPseudocodeValue(reported)} reported`,
     ),
@@ -191,7 +191,7 @@ export const multiPaxosRuleTable = {
       true: 'A majority has promised ballot {{b}}, so {{node}} is the leader. It sends Accept for {{slots}}, with a no-op in {{gaps}}.',
     },
     getValues: ({ step, before, message }) => {
-      const reported = [...before.reported, ...(message['slots'] as readonly NumberedSlot[])];
+      const reported = [...before.reported, ...(message['slots'] as readonly NumberedLogEntry[])];
       const proposed = findProposedSlots(step);
       const gaps = proposed.filter((slot) => !reported.some((one) => one.slot === slot));
       return {
@@ -212,7 +212,7 @@ export const multiPaxosRuleTable = {
     group: PHASE_1A,
     source: PROMISES,
     lines: ['on Nack(b, maxBal) for the current phase 1: count it'],
-    if: ['b = ballot', defineEquality('role', 'preparing')],
+    if: ['b = ballot', defineEqualityCondition('role', 'preparing')],
     caption:
       '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
   },
@@ -227,7 +227,7 @@ export const multiPaxosRuleTable = {
     group: PHASE_2A,
     source: PROMISES,
     lines: ['on Nack(b, maxBal), if i is the leader of ballot b: step down'],
-    if: [defineEquality('role', 'leader'), 'b = ballot'],
+    if: [defineEqualityCondition('role', 'leader'), 'b = ballot'],
     caption:
       '{{node}} steps down because a Nack from {{from}} reports ballot {{maxBal}}, which is higher than its own ballot {{b}}.',
   },
@@ -246,7 +246,7 @@ export const multiPaxosRuleTable = {
       'on a client request, if i is the leader:',
       '  send Accept(b, next free slot, request) to all',
     ],
-    if: defineEquality('role', 'leader'),
+    if: defineEqualityCondition('role', 'leader'),
     caption:
       'The leader, {{node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
     getValues: ({ before }) => ({ slot: before.nextSlot }),
@@ -294,7 +294,7 @@ export const multiPaxosRuleTable = {
     source: PROMISES,
     lines: ['on Accept(b), if b < maxBal and nack is off: ignore it'],
     else: { of: 'MAC1', if: 'b < maxBal' },
-    if: NACK_IS_OFF,
+    if: NACKS_DISABLED_CONDITION,
     caption:
       '{{node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
@@ -302,7 +302,7 @@ export const multiPaxosRuleTable = {
     group: PHASE_2A,
     source: LOG,
     lines: ['on Accepted(b, slot), if i is the leader of b and slot is pending: count it'],
-    if: defineCondition('i is the leader of b and slot is pending', formatPending),
+    if: defineRuleCondition('i is the leader of b and slot is pending', formatPending),
     caption: '{{node}} has {{yes}} of the {{needed}} acceptances it needs for slot {{slot}}.',
     getValues: ({ after, message }) => ({
       yes: after.proposals.find(({ slot }) => slot === message['slot'])?.from.length ?? 0,
@@ -332,7 +332,7 @@ export const multiPaxosRuleTable = {
     lines: ['on any other Accepted: ignore it'],
     else: {
       of: 'MAD1',
-      if: defineCondition('i is not the leader of b, or slot is not pending', formatPending),
+      if: defineRuleCondition('i is not the leader of b, or slot is not pending', formatPending),
     },
     caption: '{{node}} ignores a late Accepted message for slot {{slot}}.',
   },
@@ -364,7 +364,7 @@ export const multiPaxosRuleTable = {
     group: HEARTBEATS,
     source: DESIGN_CHOICE,
     lines: ['every heartbeatMs, if i is the leader: send Heartbeat(b, ledger) to all'],
-    if: defineEquality('role', 'leader'),
+    if: defineEqualityCondition('role', 'leader'),
     caption:
       '{{node}} sends a Heartbeat to the other nodes so that none of them starts a new ballot.',
   },
@@ -429,7 +429,7 @@ export const multiPaxosRuleTable = {
     caption:
       '{{node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
   },
-} satisfies TypedRuleTable<MultiState, MultiParams>;
+} satisfies TypedRuleTable<MultiPaxosNodeState, MultiPaxosParams>;
 
 export const multiPaxosRules = buildPseudocode(multiPaxosRuleTable);
-export type MultiRule = keyof typeof multiPaxosRuleTable;
+export type MultiPaxosRuleId = keyof typeof multiPaxosRuleTable;

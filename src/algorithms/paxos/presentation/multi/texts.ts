@@ -1,7 +1,7 @@
 /** English UI text for Multi-Paxos. Rule captions are defined with the rules. */
 import { buildCaptionTexts } from '../../../../sdk/ruleTable';
 import { multiPaxosRuleTable } from './rules';
-import { sharedTexts } from '../single/texts';
+import { sharedPaxosTexts } from '../single/texts';
 
 const labels = {
   'role.follower': 'follower (acceptor and learner)',
@@ -56,9 +56,9 @@ const aboutTexts = {
     'With each heartbeat, the leader resends proposals that have not been chosen yet. It also resends chosen values to followers that missed them.',
 };
 
-export const en: { readonly [key: string]: string } = {
+export const englishTexts: { readonly [key: string]: string } = {
   toWin: 'A node becomes the leader once a majority has promised its ballot.',
-  ...sharedTexts,
+  ...sharedPaxosTexts,
   ...labels,
   ...roleChangeReasons,
   ...buildCaptionTexts(multiPaxosRuleTable),

@@ -6,17 +6,17 @@ import type {
   Presentation,
   Json,
   MessageStyle,
-  Decoration,
+  NodeDecoration,
   LayerState,
   WorldView,
 } from '../../../../engine/protocol';
-import { getItem } from '../../../../lib/persistentList';
-import { createReplyRing, createBallotMessageStyle } from '../single/visuals';
-import type { MultiParams, MultiState, NumberedSlot } from '../../protocol/types';
+import { getListItem } from '../../../../lib/persistentList';
+import { createReplyRingDecoration, createBallotMessageStyle } from '../single/visuals';
+import type { MultiPaxosParams, MultiPaxosNodeState, NumberedLogEntry } from '../../protocol/types';
 import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
-import { getCommonSentenceValues } from '../sentenceValues';
+import { getCommonCaptionValues } from '../sentenceValues';
 import { multiPaxosRuleTable } from './rules';
-import { en } from './texts';
+import { englishTexts } from './texts';
 
 const MAX_VISIBLE_SLOTS = 6;
 
@@ -36,7 +36,7 @@ const HEARTBEAT_REPLY: MessageStyle = {
 const messages: Presentation['messages'] = {
   Prepare: createBallotMessageStyle('Prepare'),
   Promise: (message) => {
-    const { length } = message['slots'] as readonly NumberedSlot[];
+    const { length } = message['slots'] as readonly NumberedLogEntry[];
     return createBallotMessageStyle(length === 0 ? 'Promise' : 'Bound')(message);
   },
   Accept: createBallotMessageStyle('Accept'),
@@ -48,27 +48,27 @@ const messages: Presentation['messages'] = {
 };
 
 /** Shows the ballot in which each recent slot was accepted or chosen. An empty slot is null. */
-function createLogDecoration({ stable }: MultiState): Decoration | null {
+function createLogDecoration({ stable }: MultiPaxosNodeState): NodeDecoration | null {
   const { accepted, ledger } = stable;
   const last = Math.max(accepted.length, ledger.length);
   if (last === 0) return null;
   const first = Math.max(1, last - MAX_VISIBLE_SLOTS + 1);
   const shown: (number | null)[] = [];
   for (let slot = first; slot <= last; slot++) {
-    shown.push((getItem(accepted, slot - 1) ?? getItem(ledger, slot - 1))?.bal ?? null);
+    shown.push((getListItem(accepted, slot - 1) ?? getListItem(ledger, slot - 1))?.bal ?? null);
   }
   return { kind: 'log', first, cells: shown, committed: ledger.length };
 }
 
-function getDecorations(state: LayerState, world: WorldView): readonly Decoration[] {
-  const s = state as MultiState;
-  const shown: Decoration[] = [];
+function getDecorations(state: LayerState, world: WorldView): readonly NodeDecoration[] {
+  const s = state as MultiPaxosNodeState;
+  const shown: NodeDecoration[] = [];
   if (s.role === 'preparing') {
-    shown.push(createReplyRing(world.candidates, s.promises, s.refusals, 'paxos.promises'));
+    shown.push(createReplyRingDecoration(world.candidates, s.promises, s.refusals, 'paxos.promises'));
   }
   const open = s.proposals[0];
   if (s.role === 'leader' && open !== undefined) {
-    shown.push(createReplyRing(world.candidates, open.from, [], 'paxos.acceptances'));
+    shown.push(createReplyRingDecoration(world.candidates, open.from, [], 'paxos.acceptances'));
   }
   const log = createLogDecoration(s);
   if (log !== null) shown.push(log);
@@ -83,11 +83,11 @@ function describeVariable(name: string, value: Json, durable = false) {
 function formatRecentSlots({
   length,
   chunks,
-}: MultiState['stable']['accepted']): readonly string[] {
+}: MultiPaxosNodeState['stable']['accepted']): readonly string[] {
   const list = { length, chunks };
   const first = Math.max(1, length - MAX_VISIBLE_SLOTS + 1);
   return Array.from({ length: length - first + 1 }, (_, i) => {
-    const slot = getItem(list, first + i - 1);
+    const slot = getListItem(list, first + i - 1);
     return slot === null || slot === undefined
       ? `${first + i}: empty`
       : `${first + i}: ${slot.command ?? 'no-op'} (ballot ${slot.bal})`;
@@ -95,7 +95,7 @@ function formatRecentSlots({
 }
 
 function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const s = state as MultiState;
+  const s = state as MultiPaxosNodeState;
   const { lastTried, maxBal, accepted, ledger } = s.stable;
   return [
     describeVariable('lastTried', lastTried, true),
@@ -137,15 +137,15 @@ export const multiPaxosPresentation: Presentation = {
     heartbeat: { word: 'wait.heartbeat', arc: false, heartbeat: true },
   },
   periods: (params) => {
-    const { heartbeatUs, retryUsMax } = params as MultiParams;
+    const { heartbeatUs, retryUsMax } = params as MultiPaxosParams;
     return { routineUs: heartbeatUs, detectionUs: retryUsMax };
   },
   electedBy: ({ began }) => (began ? null : 'why.followed'),
   badge: (state) => {
-    const { maxBal } = (state as MultiState).stable;
+    const { maxBal } = (state as MultiPaxosNodeState).stable;
     return maxBal === 0 ? null : { word: 'badge.ballot', value: maxBal };
   },
-  sentences: buildCaptionFunctions(multiPaxosRuleTable, getCommonSentenceValues),
+  sentences: buildCaptionFunctions(multiPaxosRuleTable, getCommonCaptionValues),
   variables: getVariables,
   keyVariables: ['lastTried'],
   decorations: getDecorations,
@@ -154,5 +154,5 @@ export const multiPaxosPresentation: Presentation = {
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
   },
   layout: 'circle',
-  texts: { en },
+  texts: { en: englishTexts },
 };

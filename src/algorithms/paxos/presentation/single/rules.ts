@@ -6,9 +6,9 @@
 import { isWaitingForDisk } from '../../../../sdk/conditions';
 import { buildPseudocode } from '../../../../sdk/ruleTable';
 import type { TypedRuleTable } from '../../../../sdk/ruleTable';
-import type { SingleParams, SingleState } from '../../protocol/types';
-import { NACK_IS_OFF, defineCondition, defineEquality, formatNack } from '../conditions';
-import { findTimerMs } from '../sentenceValues';
+import type { SingleDecreeParams, SingleDecreeNodeState } from '../../protocol/types';
+import { NACKS_DISABLED_CONDITION, defineRuleCondition, defineEqualityCondition, formatNackSetting } from '../conditions';
+import { findTimerDurationMs } from '../sentenceValues';
 
 const SIMPLE = 'Lamport, Paxos Made Simple, section 2.2';
 const LEARNING = 'Lamport, Paxos Made Simple, section 2.3';
@@ -33,7 +33,7 @@ export const singleDecreeRuleTable = {
     lines: ['on start, if i is a proposer: propose after proposeAt'],
     if: 'i is a proposer',
     caption: '{{node}} starts and will send its first Prepare in {{ms}} ms.',
-    getValues: ({ step }) => ({ ms: findTimerMs(step, 'propose') }),
+    getValues: ({ step }) => ({ ms: findTimerDurationMs(step, 'propose') }),
   },
   ST2: {
     group: START,
@@ -49,7 +49,7 @@ export const singleDecreeRuleTable = {
     if: 'i is a proposer',
     caption:
       '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms}} ms, it will start a ballot.',
-    getValues: ({ step }) => ({ ms: findTimerMs(step, 'retry') }),
+    getValues: ({ step }) => ({ ms: findTimerDurationMs(step, 'retry') }),
   },
   ST4: {
     group: START,
@@ -159,8 +159,8 @@ export const singleDecreeRuleTable = {
     source: TLA,
     lines: ['on any other Prepare: ignore it'],
     else: { of: 'PP1', if: 'b <= maxBal' },
-    if: defineCondition('b = maxBal, or nack is off', ({ b, maxBal, nack }) =>
-      b === maxBal ? 'already promised' : formatNack(nack),
+    if: defineRuleCondition('b = maxBal, or nack is off', ({ b, maxBal, nack }) =>
+      b === maxBal ? 'already promised' : formatNackSetting(nack),
     ),
     caption:
       '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
@@ -169,7 +169,7 @@ export const singleDecreeRuleTable = {
     group: PHASE_2A,
     source: SIMPLE,
     lines: ['on Promise(b, vBal, vVal) for the current phase 1: count it'],
-    if: ['b = ballot', defineEquality('phase', 'preparing')],
+    if: ['b = ballot', defineEqualityCondition('phase', 'preparing')],
     caption: '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
     getValues: ({ after }) => ({ yes: after.promises.length }),
   },
@@ -240,7 +240,7 @@ export const singleDecreeRuleTable = {
     source: TLA,
     lines: ['on Accept(b, v), if b < maxBal and nack is off: ignore it'],
     else: { of: 'AC1', if: 'b < maxBal' },
-    if: NACK_IS_OFF,
+    if: NACKS_DISABLED_CONDITION,
     caption:
       '{{node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
@@ -329,7 +329,7 @@ export const singleDecreeRuleTable = {
     else: { of: 'CH2', if: KNOWS },
     caption: '{{node}} already knows that {{chosen}} was chosen.',
   },
-} satisfies TypedRuleTable<SingleState, SingleParams>;
+} satisfies TypedRuleTable<SingleDecreeNodeState, SingleDecreeParams>;
 
 export const singleDecreeRules = buildPseudocode(singleDecreeRuleTable);
-export type SingleRule = keyof typeof singleDecreeRuleTable;
+export type SingleDecreeRuleId = keyof typeof singleDecreeRuleTable;

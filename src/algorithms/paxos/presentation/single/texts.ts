@@ -3,7 +3,7 @@ import { buildCaptionTexts } from '../../../../sdk/ruleTable';
 import { singleDecreeRuleTable } from './rules';
 
 /** UI text shared by all Paxos variants. */
-export const sharedTexts: { readonly [key: string]: string } = {
+export const sharedPaxosTexts: { readonly [key: string]: string } = {
   'variant.single': 'Single-decree',
   'variant.multi': 'Multi-Paxos',
   'variant.lease': 'PaxosLease',
@@ -112,10 +112,10 @@ const aboutTexts = {
     'Every node is an acceptor and a learner. Parameters control which nodes propose and when they retry, which the paper leaves unspecified.',
 };
 
-export const en: { readonly [key: string]: string } = {
+export const englishTexts: { readonly [key: string]: string } = {
   'mark.leader': 'leader (accepted by a majority)',
   toWin: 'A node becomes the leader once a majority has accepted it.',
-  ...sharedTexts,
+  ...sharedPaxosTexts,
   ...labels,
   ...reasonTexts,
   ...partitionTexts,

@@ -9,17 +9,17 @@ import type {
   Json,
   MessageStyle,
   NodeId,
-  Decoration,
+  NodeDecoration,
   LayerState,
   StrandedNodes,
   WorldView,
 } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
-import type { SingleParams, SingleState } from '../../protocol/types';
+import type { SingleDecreeParams, SingleDecreeNodeState } from '../../protocol/types';
 import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
-import { getCommonSentenceValues } from '../sentenceValues';
+import { getCommonCaptionValues } from '../sentenceValues';
 import { singleDecreeRuleTable } from './rules';
-import { en } from './texts';
+import { englishTexts } from './texts';
 
 const MESSAGE_STYLES: { readonly [type: string]: MessageStyle } = {
   Prepare: { word: 'word.prepare', initial: 'PRE', shape: 'request', color: 'ask' },
@@ -51,12 +51,12 @@ const messages: Presentation['messages'] = {
 };
 
 /** Creates the ring of replies around a proposer, with one segment per acceptor. */
-export function createReplyRing(
+export function createReplyRingDecoration(
   all: readonly NodeId[],
   yes: readonly NodeId[],
   no: readonly NodeId[],
   label: string,
-): Decoration {
+): NodeDecoration {
   return {
     kind: 'voters',
     notch: getMajoritySize(all.length),
@@ -68,17 +68,17 @@ export function createReplyRing(
   };
 }
 
-function getDecorations(state: LayerState, world: WorldView, _node: NodeId): readonly Decoration[] {
-  const { phase, ballot, promises, refusals, acceptances, stable } = state as SingleState;
-  const shown: Decoration[] = [];
+function getDecorations(state: LayerState, world: WorldView, _node: NodeId): readonly NodeDecoration[] {
+  const { phase, ballot, promises, refusals, acceptances, stable } = state as SingleDecreeNodeState;
+  const shown: NodeDecoration[] = [];
   if (phase === 'preparing') {
     const yes = promises.map(({ from }) => from);
-    shown.push(createReplyRing(world.candidates, yes, refusals, 'paxos.promises'));
+    shown.push(createReplyRingDecoration(world.candidates, yes, refusals, 'paxos.promises'));
   }
   if (phase === 'accepting') {
     const yes =
       acceptances.find((describeVariable) => describeVariable.ballot === ballot)?.from ?? [];
-    shown.push(createReplyRing(world.candidates, yes, refusals, 'paxos.acceptances'));
+    shown.push(createReplyRingDecoration(world.candidates, yes, refusals, 'paxos.acceptances'));
   }
   if (stable.maxVal !== null) {
     shown.push({ kind: 'token', value: stable.maxVal, label: 'paxos.accepted' });
@@ -91,7 +91,7 @@ function describeVariable(name: string, value: Json, durable = false) {
 }
 
 function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const s = state as SingleState;
+  const s = state as SingleDecreeNodeState;
   const { lastTried, maxBal, maxVBal, maxVal } = s.stable;
   return [
     describeVariable('lastTried', lastTried, true),
@@ -122,7 +122,7 @@ function getVariables(state: LayerState): ReturnType<Presentation['variables']> 
  * chosen node must learn the result.
  */
 function explainMissingLeader({ candidates, node }: WorldView): LeaderlessExplanation | null {
-  const states = candidates.map((id) => ({ id, is: node(id).state as SingleState }));
+  const states = candidates.map((id) => ({ id, is: node(id).state as SingleDecreeNodeState }));
   const proposing = states.filter(({ id, is }) => node(id).up && is.phase !== 'idle');
   const b = Math.max(...states.map(({ is }) => is.stable.maxVBal));
   const newest = states.filter(({ is }) => is.stable.maxVBal === b);
@@ -174,17 +174,17 @@ export const singleDecreePresentation: Presentation = {
     retry: { word: 'wait.retry', arc: true, detection: true, until: 'until.propose' },
   },
   periods: (params) => {
-    const { retryUsMax } = params as SingleParams;
+    const { retryUsMax } = params as SingleDecreeParams;
     return { routineUs: retryUsMax, detectionUs: retryUsMax };
   },
   electedBy: ({ began }) => (began ? null : 'why.chosen'),
-  awaits: explainMissingLeader,
+  explainNoLeader: explainMissingLeader,
   stranded: describePartitionedNodes,
   badge: (state) => {
-    const { maxBal } = (state as SingleState).stable;
+    const { maxBal } = (state as SingleDecreeNodeState).stable;
     return maxBal === 0 ? null : { word: 'badge.ballot', value: maxBal };
   },
-  sentences: buildCaptionFunctions(singleDecreeRuleTable, getCommonSentenceValues),
+  sentences: buildCaptionFunctions(singleDecreeRuleTable, getCommonCaptionValues),
   variables: getVariables,
   keyVariables: ['maxVal'],
   decorations: getDecorations,
@@ -193,5 +193,5 @@ export const singleDecreePresentation: Presentation = {
     differs: ['about.differs.1', 'about.differs.2'],
   },
   layout: 'circle',
-  texts: { en },
+  texts: { en: englishTexts },
 };

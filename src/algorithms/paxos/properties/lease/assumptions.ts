@@ -6,17 +6,17 @@ import type { LeaseParams } from '../../protocol/types';
 import type { Fact, Step } from '../../../../engine/protocol';
 import { createRewindableValue } from '../../../../properties/rewindable';
 import type { Rewindable } from '../../../../properties/rewindable';
-import type { AssumptionStatus, FaultStats } from '../../../../properties/types';
+import type { PropertyAssumptionStatus, FaultStats } from '../../../../properties/types';
 import { usToMs, getLeaseParams } from './stateAccessors';
 
-export const LEASE_ASSUMPTIONS =
+export const LEASE_ASSUMPTIONS_TEXT =
   'Clocks run at the same rate, and a restarted acceptor waits long enough before replying.';
 
 export interface AssumptionTracker {
   readonly memory: readonly Rewindable[];
   see(step: Step, facts: readonly Fact[]): void;
   /** Describes the assumption that this run broke, or returns an empty string if all held. */
-  unsafe(ledger: FaultStats): string;
+  describeBrokenAssumption(ledger: FaultStats): string;
 }
 
 /** Acceptor timers that are unsafe to fire early. */
@@ -41,7 +41,7 @@ export function createAssumptionTracker(given: LeaseParams): AssumptionTracker {
       leaseUs.now = Math.max(leaseUs.now, params.leaseUs);
       retryUs.now = Math.max(retryUs.now, params.retryUsMax);
     },
-    unsafe: (ledger) => {
+    describeBrokenAssumption: (ledger) => {
       if (earlyTimerReason.now !== '') return earlyTimerReason.now;
       if (ledger.wiped > 0) return 'a disk was wiped';
       // The holder and each acceptor measure the lease duration on their own clocks, so safety is
@@ -61,7 +61,7 @@ export function createAssumptionTracker(given: LeaseParams): AssumptionTracker {
 export function evaluateAssumptions(
   tracker: AssumptionTracker,
   ledger: FaultStats,
-): AssumptionStatus {
-  const why = tracker.unsafe(ledger);
+): PropertyAssumptionStatus {
+  const why = tracker.describeBrokenAssumption(ledger);
   return { held: why === '', why };
 }

@@ -10,26 +10,26 @@ import {
   createStatefulChecker,
 } from '../../../../properties/rewindable';
 import type { Violation, Property } from '../../../../properties/types';
-import { LEASE_ASSUMPTIONS, evaluateAssumptions, createAssumptionTracker } from './assumptions';
+import { LEASE_ASSUMPTIONS_TEXT, evaluateAssumptions, createAssumptionTracker } from './assumptions';
 import {
   usToMs,
   restrictToLeaseVariant,
   findRunningLeaseTimer,
-  getLeaseTransition,
+  getLeaseNodeTransition,
 } from './stateAccessors';
 
 export const singleLeaseholderProperty: Property = restrictToLeaseVariant({
   id: 'PL1',
   kind: 'IF',
   claim: 'Two nodes never hold the lease at the same time.',
-  assumes: LEASE_ASSUMPTIONS,
+  assumes: LEASE_ASSUMPTIONS_TEXT,
   source: 'PaxosLease, section 4: the lease invariant',
   start: (run) => {
     const assumptions = createAssumptionTracker(run.params as LeaseParams);
     return createStatefulChecker(assumptions.memory, {
       see: (step, facts): Violation | null => {
         assumptions.see(step, facts);
-        const transition = getLeaseTransition(step);
+        const transition = getLeaseNodeTransition(step);
         // Two leases can start to overlap only in a step that changes a node's lease.
         if (transition === null || transition.after.held === transition.before.held) return null;
         const timer = findRunningLeaseTimer(step.world, transition.node);
@@ -65,7 +65,7 @@ export const singleSelfBelievedHolderProperty: Property = restrictToLeaseVariant
   id: 'PL2',
   kind: 'IF',
   claim: 'Two nodes never believe at the same time that they hold the lease.',
-  assumes: `${LEASE_ASSUMPTIONS} No node pauses, and no messages or timers are held.`,
+  assumes: `${LEASE_ASSUMPTIONS_TEXT} No node pauses, and no messages or timers are held.`,
   source: 'PaxosLease, section 4; M. Kleppmann, How to do distributed locking: pauses',
   start: (run) => {
     const assumptions = createAssumptionTracker(run.params as LeaseParams);
@@ -86,7 +86,7 @@ export const singleSelfBelievedHolderProperty: Property = restrictToLeaseVariant
         );
       },
       assumed: (ledger) => {
-        const unsafe = assumptions.unsafe(ledger);
+        const unsafe = assumptions.describeBrokenAssumption(ledger);
         const why =
           unsafe ||
           (ledger.pauseUsMax > 0 ? 'a node paused' : '') ||

@@ -16,19 +16,19 @@ import {
   restrictToLeaseVariant,
   findRunningLeaseTimer,
   getLeaseParams,
-  getProposerPosition,
-  getRestartCounter,
+  getBallotProposerPosition,
+  getBallotRestartCounter,
   findSentMessage,
-  getLeaseTransition,
+  getLeaseNodeTransition,
 } from './stateAccessors';
-import type { LeaseTransition } from './stateAccessors';
+import type { LeaseNodeTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../../properties/steps';
 
 /**
  * The proposer must start its lease timer, for the proposed duration, before it sends the first
  * Propose.
  */
-function checkTimerStartsBeforePropose(step: Step, { node }: LeaseTransition): Violation | null {
+function checkTimerStartsBeforePropose(step: Step, { node }: LeaseNodeTransition): Violation | null {
   let startedUs: Micros = 0;
   for (const effect of step.effects) {
     if (effect.do === 'setTimer' && effect.name === 'lease') startedUs = effect.us;
@@ -45,7 +45,7 @@ function checkTimerStartsBeforePropose(step: Step, { node }: LeaseTransition): V
  */
 function checkLeaseEndsWithTimer(
   step: Step,
-  { node, before, after }: LeaseTransition,
+  { node, before, after }: LeaseNodeTransition,
 ): Violation | null {
   if (after.held === null) return null;
   const { event, world } = step;
@@ -75,7 +75,7 @@ export const leaseTimerProperty: Property = restrictToLeaseVariant({
   source: 'PaxosLease, section 3, steps 3 to 5',
   start: () =>
     createStatelessChecker((step) => {
-      const transition = getLeaseTransition(step);
+      const transition = getLeaseNodeTransition(step);
       return transition === null
         ? null
         : (checkTimerStartsBeforePropose(step, transition) ??
@@ -120,7 +120,7 @@ export const restartWaitProperty: Property = restrictToLeaseVariant({
  * The promised ballot never decreases, replies respect it, and an accepted proposal is dropped only
  * when it is replaced, released or expired.
  */
-function checkPromiseKept(step: Step, { node, before, after }: LeaseTransition): Violation | null {
+function checkPromiseKept(step: Step, { node, before, after }: LeaseNodeTransition): Violation | null {
   if (step.event.kind === 'restart') return null;
   if (after.promised < before.promised) {
     return createViolation(step, `${node} lowers its promised ballot`, [node]);
@@ -144,7 +144,7 @@ function checkPromiseKept(step: Step, { node, before, after }: LeaseTransition):
 }
 
 /** An acceptor must keep an accepted proposal for at least the proposed duration. */
-function checkGrantDuration(step: Step, { node }: LeaseTransition): Violation | null {
+function checkGrantDuration(step: Step, { node }: LeaseNodeTransition): Violation | null {
   const proposal = getHandledMessage(step, 'Propose');
   if (proposal === null || findSentMessage(step, 'ProposeReply') === null) return null;
   const isKept = step.effects.some(
@@ -164,7 +164,7 @@ export const acceptorKeepsPromisesProperty: Property = restrictToLeaseVariant({
   source: 'PaxosLease, sections 3 and 7',
   start: () =>
     createStatelessChecker((step) => {
-      const transition = getLeaseTransition(step);
+      const transition = getLeaseNodeTransition(step);
       return transition === null
         ? null
         : (checkPromiseKept(step, transition) ?? checkGrantDuration(step, transition));
@@ -188,10 +188,10 @@ export const uniqueBallotsProperty: Property = restrictToLeaseVariant({
         for (const type of ['Prepare', 'Propose']) {
           const b = findSentMessage(step, type)?.['b'];
           if (typeof b !== 'number') continue;
-          if (run.candidates[getProposerPosition(b) - 1] !== node) {
+          if (run.candidates[getBallotProposerPosition(b) - 1] !== node) {
             return createViolation(step, `${node} uses another proposer’s ballot`, [node]);
           }
-          const key = `${type} ${node} ${getRestartCounter(b)}`;
+          const key = `${type} ${node} ${getBallotRestartCounter(b)}`;
           if (b <= (highest.get(key) ?? 0)) {
             return createViolation(step, `${node} reuses one of its ballots`, [node]);
           }
@@ -232,7 +232,7 @@ export const majorityRequiredProperty: Property = restrictToLeaseVariant({
     };
     return createStatefulChecker([positiveReplies, current], {
       see: (step) => {
-        const transition = getLeaseTransition(step);
+        const transition = getLeaseNodeTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         recordReply('PrepareReply', step);

@@ -2,7 +2,7 @@
  * Liveness property PL8: without faults or competition, a proposer acquires the lease within two
  * round trips.
  */
-import type { LeaseParams, LeaseState } from '../../protocol/types';
+import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/types';
 import type { NodeId, Micros } from '../../../../engine/protocol';
 import { createRewindableValue, createStatefulChecker } from '../../../../properties/rewindable';
 import type { Violation, FaultStats, Property } from '../../../../properties/types';
@@ -22,7 +22,7 @@ function findDisturbance(ledger: FaultStats): string {
   return '';
 }
 
-export const leaseProgressProperty: Property = restrictToLeaseVariant({
+export const leaseLivenessProperty: Property = restrictToLeaseVariant({
   id: 'PL8',
   kind: 'IF',
   liveness: true,
@@ -39,7 +39,7 @@ export const leaseProgressProperty: Property = restrictToLeaseVariant({
     return createStatefulChecker([tried, first, held], {
       see: (step) => {
         const { node, event } = step;
-        const { held: lease = null } = (step.after as LeaseState | null) ?? {};
+        const { held: lease = null } = (step.after as PaxosLeaseNodeState | null) ?? {};
         if (lease !== null) held.now = true;
         if (node === null || findSentMessage(step, 'Prepare') === null) return null;
         first.now ??= event.us;

@@ -11,7 +11,7 @@ import {
   restartWaitProperty,
 } from './nodeInvariants';
 import { singleSelfBelievedHolderProperty, singleLeaseholderProperty } from './mutualExclusion';
-import { leaseProgressProperty } from './progress';
+import { leaseLivenessProperty } from './progress';
 
 export const leaseProperties: readonly Property[] = [
   singleLeaseholderProperty,
@@ -21,5 +21,5 @@ export const leaseProperties: readonly Property[] = [
   acceptorKeepsPromisesProperty,
   uniqueBallotsProperty,
   majorityRequiredProperty,
-  leaseProgressProperty,
+  leaseLivenessProperty,
 ];

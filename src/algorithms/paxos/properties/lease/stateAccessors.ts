@@ -2,7 +2,7 @@
  * Reads the states, messages and timers of a PaxosLease step for the property checkers, without
  * using the handlers.
  */
-import type { LeaseParams, LeaseState } from '../../protocol/types';
+import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/types';
 import type {
   AnyMessage,
   NodeId,
@@ -12,15 +12,15 @@ import type {
   WorldView,
 } from '../../../../engine/protocol';
 import type { Property } from '../../../../properties/types';
-import { readStep } from '../../../../properties/steps';
+import { readNodeTransition } from '../../../../properties/steps';
 import type { NodeTransition as SteppedNode } from '../../../../properties/steps';
-import { checkOnlyIf } from '../../../../properties/inactive';
+import { checkPropertyOnlyIf } from '../../../../properties/inactive';
 
 /** A node's state before and after a step. */
-export type LeaseTransition = SteppedNode<LeaseState>;
+export type LeaseNodeTransition = SteppedNode<PaxosLeaseNodeState>;
 
 /** Returns null if no node took part in the step. */
-export const getLeaseTransition = readStep<LeaseState>;
+export const getLeaseNodeTransition = readNodeTransition<PaxosLeaseNodeState>;
 
 export function getLeaseParams(step: Step): LeaseParams {
   return step.params as LeaseParams;
@@ -44,11 +44,11 @@ export function findSentMessage(step: Step, type: string): AnyMessage | null {
  * Returns the 1-based position of the ballot's proposer in the node list. The ballot encoding is
  * part of the message format.
  */
-export function getProposerPosition(ballot: number): number {
+export function getBallotProposerPosition(ballot: number): number {
   return ballot % 64;
 }
 
-export function getRestartCounter(ballot: number): number {
+export function getBallotRestartCounter(ballot: number): number {
   return Math.floor(ballot / 64) % 10_000;
 }
 
@@ -58,7 +58,7 @@ export function getRestartCounter(ballot: number): number {
  */
 export function findRunningLeaseTimer(world: WorldView, id: NodeId): TimerView | null {
   const node = world.node(id);
-  const held = node.up ? ((node.state as LeaseState | null)?.held ?? null) : null;
+  const held = node.up ? ((node.state as PaxosLeaseNodeState | null)?.held ?? null) : null;
   if (held === null) return null;
   const timer = node.timers.find(({ name, key }) => name === 'lease' && key === held.timer);
   return timer !== undefined && timer.dueUs > world.us ? timer : null;
@@ -70,5 +70,5 @@ export function usToMs(us: Micros): number {
 
 /** Wraps a property so that it is checked only in PaxosLease runs. */
 export function restrictToLeaseVariant(property: Property): Property {
-  return checkOnlyIf((run) => (run.params as LeaseParams).variant === 'lease', property);
+  return checkPropertyOnlyIf((run) => (run.params as LeaseParams).variant === 'lease', property);
 }

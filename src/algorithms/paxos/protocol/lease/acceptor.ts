@@ -3,30 +3,30 @@
  * and, for the lease duration, one proposal. Neither is on disk, so a restarted acceptor stays
  * silent until anything it accepted has expired.
  */
-import { ballotToAttempt, getRunCounter } from './ballot';
-import { startRound, getMinUsableLeaseUs, listProposers } from './proposer';
+import { ballotToAttemptNumber, getBallotRunCounter } from './ballot';
+import { startPrepareRound, getMinUsableLeaseUs, listProposers } from './proposer';
 import type {
-  LeaseContext,
-  LeaseLearn,
+  LeaseHandlerContext,
+  LeaseLearnMessage,
   LeaseMessageContext,
-  LeasePrepare,
-  LeasePropose,
-  LeaseRelease,
-  LeaseState,
+  LeasePrepareMessage,
+  LeaseProposeMessage,
+  LeaseReleaseMessage,
+  PaxosLeaseNodeState,
 } from './types';
 
 /**
  * Ensures that this node's next ballot exceeds every ballot it has seen, even during the restart
  * wait.
  */
-function observeBallot(s: LeaseState, ballot: number): void {
-  s.run = Math.max(s.run, getRunCounter(ballot));
+function observeBallot(s: PaxosLeaseNodeState, ballot: number): void {
+  s.run = Math.max(s.run, getBallotRunCounter(ballot));
 }
 
 /** Applies the rule if `b` is at least the promised ballot, and otherwise rejects `b`. */
 function admitBallot(
   rule: 'LAC1' | 'LAC3',
-  { promised }: LeaseState,
+  { promised }: PaxosLeaseNodeState,
   b: number,
   ctx: LeaseMessageContext,
 ): boolean {
@@ -36,7 +36,7 @@ function admitBallot(
   return ctx.when(rule, b >= promised, { b, promised });
 }
 
-export function onPrepare(s: LeaseState, m: LeasePrepare, ctx: LeaseMessageContext): void {
+export function onPrepare(s: PaxosLeaseNodeState, m: LeasePrepareMessage, ctx: LeaseMessageContext): void {
   const { b } = m;
   observeBallot(s, b);
   if (ctx.when('LAC7', s.silent)) return;
@@ -46,7 +46,7 @@ export function onPrepare(s: LeaseState, m: LeasePrepare, ctx: LeaseMessageConte
   ctx.reply({ type: 'PrepareReply', b, accepted: ballot, owner, extends: m.extends });
 }
 
-export function onPropose(s: LeaseState, m: LeasePropose, ctx: LeaseMessageContext): void {
+export function onPropose(s: PaxosLeaseNodeState, m: LeaseProposeMessage, ctx: LeaseMessageContext): void {
   const { b, owner, forUs } = m;
   observeBallot(s, b);
   if (ctx.when('LAC7', s.silent)) return;
@@ -58,16 +58,16 @@ export function onPropose(s: LeaseState, m: LeasePropose, ctx: LeaseMessageConte
 }
 
 /** Drops the expired proposal but keeps the promised ballot (rule LAC4). */
-export function onAcceptedProposalExpired(s: LeaseState, ctx: LeaseContext): void {
+export function onAcceptedProposalExpired(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   if (ctx.when('LAC4', s.accepted !== null, { owner: s.accepted?.owner ?? null }))
     s.accepted = null;
 }
 
-export function onRestartWaitExpired(s: LeaseState, ctx: LeaseContext): void {
+export function onRestartWaitExpired(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   if (ctx.when('LAC8', s.silent)) s.silent = false;
 }
 
-export function onRelease(s: LeaseState, { b }: LeaseRelease, ctx: LeaseMessageContext): void {
+export function onLeaseReleased(s: PaxosLeaseNodeState, { b }: LeaseReleaseMessage, ctx: LeaseMessageContext): void {
   if (!ctx.when('LAC7', s.silent)) {
     const accepted = s.accepted?.ballot ?? null;
     if (ctx.when('LAC5', accepted === b, { accepted, b })) {
@@ -87,7 +87,7 @@ export function onRelease(s: LeaseState, { b }: LeaseRelease, ctx: LeaseMessageC
  * Records that another node holds the lease. This is only a hint, which affects when this node next
  * tries to acquire it.
  */
-export function onLearn(s: LeaseState, m: LeaseLearn, ctx: LeaseMessageContext): void {
+export function onLearnLeaseholder(s: PaxosLeaseNodeState, m: LeaseLearnMessage, ctx: LeaseMessageContext): void {
   observeBallot(s, m.b);
   const hintUs = m.forUs - getMinUsableLeaseUs(ctx.params.leaseUs);
   const isBusy = s.held !== null || s.phase === 'propose';
@@ -102,19 +102,19 @@ export function onLearn(s: LeaseState, m: LeaseLearn, ctx: LeaseMessageContext):
   ctx.cancelTimer('retry');
   ctx.setTimer('hint', hintUs);
   if (isNewHolder || !wasIdle) ctx.becomes('follower', 'told');
-  if (isNewHolder) ctx.believes(ctx.from, ballotToAttempt(m.first));
+  if (isNewHolder) ctx.believes(ctx.from, ballotToAttemptNumber(m.first));
 }
 
-export function onHintExpired(s: LeaseState, ctx: LeaseContext): void {
+export function onLeaseholderHintExpired(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   if (!ctx.when('LLN3', s.hint !== null, { owner: s.hint?.owner ?? null })) return;
   clearHint(s, 'hintEnded', ctx);
 }
 
 /** Forgets the known leaseholder. A proposer immediately starts a new round. */
-function clearHint(s: LeaseState, why: string, ctx: LeaseContext): void {
+function clearHint(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerContext): void {
   s.hint = null;
   ctx.believes(null, null);
   const proposers = listProposers(ctx);
-  if (ctx.given('LPR1', proposers.includes(ctx.self), { proposers })) startRound(s, why, ctx);
+  if (ctx.given('LPR1', proposers.includes(ctx.self), { proposers })) startPrepareRound(s, why, ctx);
   else ctx.becomes('waiting', why);
 }

@@ -3,8 +3,8 @@
  * node has. PaxosLease cannot fence two holders, so the one with the higher ballot is shown.
  */
 import type { NodeId, WorldView } from '../../../../engine/protocol';
-import { ballotToAttempt } from './ballot';
-import type { LeaseState } from './types';
+import { ballotToAttemptNumber } from './ballot';
+import type { PaxosLeaseNodeState } from './types';
 
 /**
  * True if the node holds the lease and its lease timer has not expired, even if the node is paused.
@@ -12,7 +12,7 @@ import type { LeaseState } from './types';
 export function holdsLease(world: WorldView, id: NodeId): boolean {
   const node = world.node(id);
   if (!node.up) return false;
-  const held = (node.state as LeaseState | null)?.held ?? null;
+  const held = (node.state as PaxosLeaseNodeState | null)?.held ?? null;
   if (held === null) return false;
   return node.timers.some(
     ({ name, key, dueUs }) => name === 'lease' && key === held.timer && dueUs > world.us,
@@ -23,14 +23,14 @@ export function holdsLease(world: WorldView, id: NodeId): boolean {
  * Returns the leaseholder. If there are several, returns the one that acquired the lease with the
  * highest ballot.
  */
-export function findLeaseAuthority(
+export function findLeaseholder(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
   let best: { readonly leader: NodeId; readonly token: number } | null = null;
   for (const id of world.candidates) {
     if (!holdsLease(world, id)) continue;
-    const { held } = world.node(id).state as LeaseState;
-    const token = ballotToAttempt(held?.first ?? 0);
+    const { held } = world.node(id).state as PaxosLeaseNodeState;
+    const token = ballotToAttemptNumber(held?.first ?? 0);
     if (best === null || token > best.token) best = { leader: id, token };
   }
   return best;

@@ -8,23 +8,23 @@ import type { NodeId } from '../../../../engine/protocol';
 const RESTART_RADIX = 10_000;
 const PROPOSER_RADIX = 64;
 
-export interface Ballot {
+export interface LeaseBallotFields {
   readonly run: number;
   readonly restarts: number;
   readonly proposer: NodeId;
 }
 
 /** Packs a ballot into an integer. A larger integer is a higher ballot. */
-export function encodeBallot({ run, restarts, proposer }: Ballot, all: readonly NodeId[]): number {
+export function encodeBallot({ run, restarts, proposer }: LeaseBallotFields, all: readonly NodeId[]): number {
   return (run * RESTART_RADIX + restarts) * PROPOSER_RADIX + all.indexOf(proposer) + 1;
 }
 
-export function getRunCounter(ballot: number): number {
+export function getBallotRunCounter(ballot: number): number {
   return Math.floor(ballot / (PROPOSER_RADIX * RESTART_RADIX));
 }
 
 /** Returns the 1-based position of the ballot's proposer in the node list. */
-export function getProposerPosition(ballot: number): number {
+export function getBallotProposerPosition(ballot: number): number {
   return ballot % PROPOSER_RADIX;
 }
 
@@ -32,16 +32,16 @@ export function getProposerPosition(ballot: number): number {
 export function formatLeaseBallot(ballot: number, all: readonly NodeId[]): string {
   if (ballot === 0) return 'none';
   const restarts = Math.floor(ballot / PROPOSER_RADIX) % RESTART_RADIX;
-  const proposer = all[getProposerPosition(ballot) - 1] ?? '';
+  const proposer = all[getBallotProposerPosition(ballot) - 1] ?? '';
   return restarts === 0
-    ? `${getRunCounter(ballot)}.${proposer}`
-    : `${getRunCounter(ballot)}.${restarts}.${proposer}`;
+    ? `${getBallotRunCounter(ballot)}.${proposer}`
+    : `${getBallotRunCounter(ballot)}.${restarts}.${proposer}`;
 }
 
 /**
  * Returns the number that identifies a leadership period in the UI: the ballot without its restart
  * counter.
  */
-export function ballotToAttempt(ballot: number): number {
-  return getRunCounter(ballot) * PROPOSER_RADIX + getProposerPosition(ballot);
+export function ballotToAttemptNumber(ballot: number): number {
+  return getBallotRunCounter(ballot) * PROPOSER_RADIX + getBallotProposerPosition(ballot);
 }

@@ -5,35 +5,35 @@
 import type { ProtocolLayer } from '../../../../engine/protocol';
 import {
   onAcceptedProposalExpired,
-  onHintExpired,
-  onLearn,
+  onLeaseholderHintExpired,
+  onLearnLeaseholder,
   onPrepare,
   onPropose,
-  onRelease,
+  onLeaseReleased,
   onRestartWaitExpired,
 } from './acceptor';
 import {
-  onExtend,
+  onExtendLeaseTimer,
   onLeaseExpired,
   onNack,
   onPrepareReply,
   onProposeReply,
-  onRetry,
+  onRetryTimer,
   releaseLease,
 } from './proposer';
-import { onRestart, onInitialState, onStart } from './startup';
+import { onNodeRestart, onInitialState, onNodeStart } from './startup';
 import { LEASE_MESSAGE_SCHEMAS } from './messages';
-import { copyState, init } from './state';
-import type { LeaseMessages, LeaseParams, LeaseState, LeaseTimer } from './types';
+import { copyLeaseNodeState, createLeaseNodeState } from './state';
+import type { LeaseMessages, LeaseParams, PaxosLeaseNodeState, PaxosLeaseTimerName } from './types';
 
-export const leaseLayer: ProtocolLayer<LeaseState, LeaseMessages, LeaseTimer, LeaseParams> = {
+export const leaseLayer: ProtocolLayer<PaxosLeaseNodeState, LeaseMessages, PaxosLeaseTimerName, LeaseParams> = {
   messages: LEASE_MESSAGE_SCHEMAS,
   timers: ['retry', 'extend', 'lease', 'accepted', 'silence', 'hint'],
   suspect: 'retry',
-  init,
-  copyState,
-  onStart,
-  onRestart,
+  init: createLeaseNodeState,
+  copyState: copyLeaseNodeState,
+  onStart: onNodeStart,
+  onRestart: onNodeRestart,
   onInitialState,
   on: {
     Prepare: onPrepare,
@@ -41,16 +41,16 @@ export const leaseLayer: ProtocolLayer<LeaseState, LeaseMessages, LeaseTimer, Le
     Propose: onPropose,
     ProposeReply: onProposeReply,
     Nack: onNack,
-    Release: onRelease,
-    Learn: onLearn,
+    Release: onLeaseReleased,
+    Learn: onLearnLeaseholder,
   },
   timeouts: {
-    retry: onRetry,
-    extend: onExtend,
+    retry: onRetryTimer,
+    extend: onExtendLeaseTimer,
     lease: onLeaseExpired,
     accepted: onAcceptedProposalExpired,
     silence: onRestartWaitExpired,
-    hint: onHintExpired,
+    hint: onLeaseholderHintExpired,
   },
   actions: { release: (s, _args, ctx) => releaseLease(s, ctx) },
 };

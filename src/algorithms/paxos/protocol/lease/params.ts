@@ -3,13 +3,13 @@ import type { ParamSpec } from '../../../../engine/protocol';
 import {
   resolveCommonParams,
   defineNackParam,
-  defineProposeAtParam,
-  resolveProposeAtUs,
+  defineFirstProposalTimeParam,
+  resolveFirstProposalTimesUs,
   defineProposersParam,
-  defineRetryParam,
+  defineRetryTimeoutParam,
   defineDurationParam,
 } from '../params';
-import type { RawParams } from '../params';
+import type { RawScenarioParams } from '../params';
 import type { LeaseParams } from './types';
 
 const LEASE_MS = 7000;
@@ -17,11 +17,11 @@ const RETRY_MS = [2000, 2500] as const;
 /** The lease duration plus the longest retry timeout plus a margin. */
 const RESTART_WAIT_MS = 10_000;
 
-export const leaseParams: readonly ParamSpec[] = [
+export const leaseParamSpecs: readonly ParamSpec[] = [
   // `one` is not offered: if the highest-priority node were down, no node would request the lease.
   { ...defineProposersParam(), choices: ['all'] },
-  defineProposeAtParam(),
-  defineRetryParam(
+  defineFirstProposalTimeParam(),
+  defineRetryTimeoutParam(
     RETRY_MS,
     'Keyspace: 2000 ms; PaxosLease, section 5: randomized to break up dueling proposers',
   ),
@@ -40,13 +40,13 @@ export const leaseParams: readonly ParamSpec[] = [
 ];
 
 /** Converts validated parameters from milliseconds to the microseconds that handlers use. */
-export function resolveLeaseParams(given: RawParams): LeaseParams {
+export function resolveLeaseParams(given: RawScenarioParams): LeaseParams {
   const toUs = (ms: number): number => Math.round(ms * 1000);
   const { leaseMs, restartWaitMs } = given;
   return {
     variant: 'lease',
     ...resolveCommonParams(given, RETRY_MS),
-    proposeAtUs: resolveProposeAtUs(given),
+    proposeAtUs: resolveFirstProposalTimesUs(given),
     leaseUs: toUs(typeof leaseMs === 'number' ? leaseMs : LEASE_MS),
     restartWaitUs:
       restartWaitMs === null

@@ -7,15 +7,15 @@
 import type { NodeEnv, Micros, NodeId } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
 import { selectProposers } from '../ballots';
-import { ballotToAttempt, encodeBallot, getRunCounter } from './ballot';
+import { ballotToAttemptNumber, encodeBallot, getBallotRunCounter } from './ballot';
 import type {
-  LeaseContext,
+  LeaseHandlerContext,
   LeaseMessageContext,
   LeaseNack,
   LeaseParams,
   LeasePrepareReply,
   LeaseProposeReply,
-  LeaseState,
+  PaxosLeaseNodeState,
 } from './types';
 
 /**
@@ -27,7 +27,7 @@ export function getMinUsableLeaseUs(leaseUs: Micros): Micros {
 }
 
 /** As in Keyspace, the holder extends its lease after one seventh of the remaining time. */
-export function getExtensionDelayUs(remainingUs: Micros): Micros {
+export function getLeaseExtensionDelayUs(remainingUs: Micros): Micros {
   return Math.floor(remainingUs / 7);
 }
 
@@ -37,7 +37,7 @@ export function listProposers({ all, rank, params }: NodeEnv<LeaseParams>): read
 }
 
 /** Starts the retry timer with a new random timeout, and returns that timeout. */
-export function startRetryTimer(ctx: LeaseContext): Micros {
+export function startRetryTimer(ctx: LeaseHandlerContext): Micros {
   const { retryUsMin, retryUsMax } = ctx.params;
   const waitUs = ctx.random.between(retryUsMin, retryUsMax);
   ctx.setTimer('retry', waitUs);
@@ -48,7 +48,7 @@ export function startRetryTimer(ctx: LeaseContext): Micros {
  * Starts a round with a ballot above all ballots seen (rule LPR1). `why` is the reason shown for
  * the role change.
  */
-export function startRound(s: LeaseState, why: string, ctx: LeaseContext): void {
+export function startPrepareRound(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerContext): void {
   ctx.rule('LPR1');
   dropProposal(s, ctx);
   const isHolder = s.held !== null;
@@ -60,26 +60,26 @@ export function startRound(s: LeaseState, why: string, ctx: LeaseContext): void 
   s.accepts = [];
   s.roundUntilUs = ctx.now + startRetryTimer(ctx);
   if (!isHolder) {
-    ctx.attempt(ballotToAttempt(s.ballot));
+    ctx.attempt(ballotToAttemptNumber(s.ballot));
     ctx.becomes('preparing', why);
   }
   for (const to of ctx.all) ctx.send(to, { type: 'Prepare', b: s.ballot, extends: isHolder });
 }
 
 /** Ends the current round and cancels the lease timer of a pending proposal. */
-export function dropProposal(s: LeaseState, ctx: LeaseContext): void {
+export function dropProposal(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   if (s.phase === 'propose') ctx.cancelTimer('lease', s.timer);
   s.phase = 'none';
 }
 
 /** Stops competing for the lease until the next retry. Any hint about the holder is kept. */
-function abandonRound(s: LeaseState, why: string, ctx: LeaseContext): void {
+function abandonRound(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerContext): void {
   dropProposal(s, ctx);
   if (s.held === null) ctx.becomes(s.hint === null ? 'waiting' : 'follower', why);
 }
 
 /** Counts a rejection. If a majority is no longer possible, the node waits for its retry timer. */
-function countRejection(s: LeaseState, why: string, ctx: LeaseMessageContext): void {
+function countRejection(s: PaxosLeaseNodeState, why: string, ctx: LeaseMessageContext): void {
   s.against = [...s.against, ctx.from];
   const acceptors = ctx.all.length - s.against.length;
   const needed = getMajoritySize(ctx.all.length);
@@ -87,7 +87,7 @@ function countRejection(s: LeaseState, why: string, ctx: LeaseMessageContext): v
 }
 
 export function onPrepareReply(
-  s: LeaseState,
+  s: PaxosLeaseNodeState,
   { b, owner }: LeasePrepareReply,
   ctx: LeaseMessageContext,
 ): void {
@@ -112,7 +112,7 @@ export function onPrepareReply(
  * Starts the lease timer before sending Propose, so that it expires before any acceptor's timer
  * (rule LPR3).
  */
-function propose(s: LeaseState, ctx: LeaseContext): void {
+function propose(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   const { leaseUs } = ctx.params;
   s.phase = 'propose';
   s.against = [];
@@ -125,7 +125,7 @@ function propose(s: LeaseState, ctx: LeaseContext): void {
 }
 
 export function onProposeReply(
-  s: LeaseState,
+  s: PaxosLeaseNodeState,
   { b }: LeaseProposeReply,
   ctx: LeaseMessageContext,
 ): void {
@@ -149,7 +149,7 @@ export function onProposeReply(
  * Makes this node the leaseholder until the timer that it started before sending Propose expires
  * (rule LPP2).
  */
-function acquireLease(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): void {
+function acquireLease(s: PaxosLeaseNodeState, remainingUs: Micros, ctx: LeaseHandlerContext): void {
   const { held } = s;
   if (held !== null) ctx.cancelTimer('lease', held.timer);
   const first = held?.first ?? s.ballot;
@@ -158,10 +158,10 @@ function acquireLease(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): vo
   s.hint = null;
   ctx.cancelTimer('hint');
   ctx.cancelTimer('retry');
-  ctx.setTimer('extend', getExtensionDelayUs(remainingUs));
+  ctx.setTimer('extend', getLeaseExtensionDelayUs(remainingUs));
   if (held === null) {
     ctx.becomes('leader', 'accepted');
-    ctx.believes(ctx.self, ballotToAttempt(first));
+    ctx.believes(ctx.self, ballotToAttemptNumber(first));
   }
   ctx.broadcast({ type: 'Learn', b: s.ballot, first, forUs: remainingUs });
 }
@@ -169,8 +169,8 @@ function acquireLease(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): vo
 /**
  * An acceptor has promised a higher ballot, so this node's next ballot must exceed it (rule LNK1).
  */
-export function onNack(s: LeaseState, { b, maxBal }: LeaseNack, ctx: LeaseMessageContext): void {
-  s.run = Math.max(s.run, getRunCounter(maxBal));
+export function onNack(s: PaxosLeaseNodeState, { b, maxBal }: LeaseNack, ctx: LeaseMessageContext): void {
+  s.run = Math.max(s.run, getBallotRunCounter(maxBal));
   const isCurrentRound = s.phase !== 'none' && b === s.ballot;
   if (ctx.when('LNK1', isCurrentRound && !s.against.includes(ctx.from)))
     countRejection(s, 'outbid', ctx);
@@ -180,17 +180,17 @@ export function onNack(s: LeaseState, { b, maxBal }: LeaseNack, ctx: LeaseMessag
 /**
  * Starts a proposer's first or next round. Firing the timer manually starts a round immediately.
  */
-export function onRetry(s: LeaseState, ctx: LeaseContext): void {
+export function onRetryTimer(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   const proposers = listProposers(ctx);
-  if (ctx.when('LRT1', proposers.includes(ctx.self), { proposers })) startRound(s, 'tries', ctx);
+  if (ctx.when('LRT1', proposers.includes(ctx.self), { proposers })) startPrepareRound(s, 'tries', ctx);
 }
 
-export function onExtend(s: LeaseState, ctx: LeaseContext): void {
-  if (ctx.when('LEX1', s.held !== null)) startRound(s, 'tries', ctx);
+export function onExtendLeaseTimer(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+  if (ctx.when('LEX1', s.held !== null)) startPrepareRound(s, 'tries', ctx);
 }
 
 /** Handles the expiry of the lease, or of a proposal that a majority did not accept in time. */
-export function onLeaseExpired(s: LeaseState, ctx: LeaseContext, key: string): void {
+export function onLeaseExpired(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext, key: string): void {
   const isLease = s.held?.timer === key;
   const isProposal = s.phase === 'propose' && s.timer === key;
   // A manually fired timer may belong to neither the lease nor a pending proposal.
@@ -200,7 +200,7 @@ export function onLeaseExpired(s: LeaseState, ctx: LeaseContext, key: string): v
 }
 
 /** Stops holding the lease. A round in progress continues. */
-function giveUpLease(s: LeaseState, why: string, ctx: LeaseContext): void {
+function giveUpLease(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerContext): void {
   s.held = null;
   ctx.cancelTimer('extend');
   const { phase } = s;
@@ -213,7 +213,7 @@ function giveUpLease(s: LeaseState, why: string, ctx: LeaseContext): void {
 }
 
 /** Gives up the lease voluntarily. The holder steps down before it sends Release (rule LRE1). */
-export function releaseLease(s: LeaseState, ctx: LeaseContext): void {
+export function releaseLease(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   const { held } = s;
   if (!ctx.when('LRE1', held !== null) || held === null) {
     ctx.rule('LRE2');

@@ -4,41 +4,41 @@
  */
 import type { InitialState } from '../../../../engine/protocol';
 import { selectProposers } from '../ballots';
-import { ballotToAttempt, encodeBallot } from './ballot';
+import { ballotToAttemptNumber, encodeBallot } from './ballot';
 import {
-  startRound,
-  getExtensionDelayUs,
+  startPrepareRound,
+  getLeaseExtensionDelayUs,
   getMinUsableLeaseUs,
   listProposers,
   startRetryTimer,
 } from './proposer';
-import type { LeaseContext, LeaseState } from './types';
+import type { LeaseHandlerContext, PaxosLeaseNodeState } from './types';
 
 /**
  * Returns the delay before a proposer's first round. `proposeAtUs` is in proposer order, and its
  * last value applies to all remaining proposers.
  */
-function getFirstRoundDelayUs({ self, all, rank, params }: LeaseContext): number {
+function getFirstRoundDelayUs({ self, all, rank, params }: LeaseHandlerContext): number {
   const { proposeAtUs } = params;
   const position = selectProposers(params, all, rank).indexOf(self);
   return proposeAtUs[Math.min(position, proposeAtUs.length - 1)] ?? 0;
 }
 
-export function onStart(s: LeaseState, ctx: LeaseContext): void {
+export function onNodeStart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   ctx.becomes('waiting', 'started');
   const proposers = listProposers(ctx);
   // A node that is not a proposer only replies to requests.
   if (!ctx.when('LST1', proposers.includes(ctx.self), { proposers })) return;
   const waitUs = getFirstRoundDelayUs(ctx);
   if (waitUs > 0) ctx.setTimer('retry', waitUs);
-  else startRound(s, 'tries', ctx);
+  else startPrepareRound(s, 'tries', ctx);
 }
 
 /**
  * A restarted acceptor has lost its state, so it does not reply until the restart wait has passed.
  * The new restart counter is persisted before any ballot uses it.
  */
-export function onRestart(s: LeaseState, ctx: LeaseContext): void {
+export function onNodeRestart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   const { restartWaitUs } = ctx.params;
   ctx.becomes('waiting', 'returned');
   ctx.rule('LST4');
@@ -53,9 +53,9 @@ export function onRestart(s: LeaseState, ctx: LeaseContext): void {
 }
 
 /** Starts the node as if the scenario's initial leader had just acquired the lease (rule LST6). */
-export function onInitialState(s: LeaseState, { leader }: InitialState, ctx: LeaseContext): void {
+export function onInitialState(s: PaxosLeaseNodeState, { leader }: InitialState, ctx: LeaseHandlerContext): void {
   if (!ctx.when('LST6', leader !== null) || leader === null) {
-    onStart(s, ctx);
+    onNodeStart(s, ctx);
     return;
   }
   const { leaseUs } = ctx.params;
@@ -69,11 +69,11 @@ export function onInitialState(s: LeaseState, { leader }: InitialState, ctx: Lea
     s.ballot = ballot;
     s.held = { ballot, first: ballot, timer: 'a' };
     ctx.setTimer('lease', leaseUs, 'a');
-    ctx.setTimer('extend', getExtensionDelayUs(leaseUs));
+    ctx.setTimer('extend', getLeaseExtensionDelayUs(leaseUs));
   } else {
     s.hint = { owner: leader, ballot };
     ctx.setTimer('hint', Math.max(1, leaseUs - getMinUsableLeaseUs(leaseUs)));
   }
   ctx.becomes(isLeader ? 'leader' : 'follower', 'seated');
-  ctx.believes(leader, ballotToAttempt(ballot));
+  ctx.believes(leader, ballotToAttemptNumber(ballot));
 }

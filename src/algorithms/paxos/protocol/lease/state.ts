@@ -1,8 +1,8 @@
 /** Creates and copies the state of a PaxosLease node. */
-import type { LeaseState } from './types';
+import type { PaxosLeaseNodeState } from './types';
 
 /** Creates the state of a node that has promised nothing and knows of no lease. */
-export function init(): LeaseState {
+export function createLeaseNodeState(): PaxosLeaseNodeState {
   return {
     stable: { restarts: 0 },
     run: 0,
@@ -22,7 +22,7 @@ export function init(): LeaseState {
   };
 }
 
-export function copyState(s: LeaseState): LeaseState {
+export function copyLeaseNodeState(s: PaxosLeaseNodeState): PaxosLeaseNodeState {
   return {
     stable: { restarts: s.stable.restarts },
     run: s.run,

@@ -9,11 +9,11 @@ import type {
   Micros,
   NodeId,
 } from '../../../../engine/protocol';
-import type { LeaseRule } from '../../presentation/lease/rules';
+import type { PaxosLeaseRuleId } from '../../presentation/lease/rules';
 import type { LEASE_MESSAGE_SCHEMAS } from './messages';
 
 /** The proposer's phase: idle, collecting replies to Prepare, or collecting acceptances. */
-export type LeasePhase = 'none' | 'prepare' | 'propose';
+export type LeaseProposerPhase = 'none' | 'prepare' | 'propose';
 
 /** A proposal that an acceptor has accepted. It is dropped when the `accepted` timer fires. */
 export interface AcceptedLeaseProposal {
@@ -40,7 +40,7 @@ export type LeaseTimerKey = 'a' | 'b';
  * The leaseholder according to a Learn message. This is only a hint, because the message delay is
  * unknown.
  */
-export interface LeaseHint {
+export interface LeaseholderHint {
   readonly owner: NodeId;
   readonly ballot: number;
 }
@@ -49,7 +49,7 @@ export interface LeaseHint {
  * The state of a PaxosLease node. Everything outside `stable` is lost in a crash, because acceptors
  * need no disk.
  */
-export interface LeaseState {
+export interface PaxosLeaseNodeState {
   /** The restart counter is part of every ballot, so that no ballot is used twice. */
   stable: { readonly restarts: number };
   /**
@@ -57,7 +57,7 @@ export interface LeaseState {
    * seen.
    */
   run: number;
-  phase: LeasePhase;
+  phase: LeaseProposerPhase;
   /** The ballot of the latest round, or 0 before the first. */
   ballot: number;
   /** Deadline for replies to this round's Prepare, on the local clock. */
@@ -81,24 +81,24 @@ export interface LeaseState {
   promised: number;
   accepted: AcceptedLeaseProposal | null;
   /** Learner: the reported leaseholder, kept until the `hint` timer fires. */
-  hint: LeaseHint | null;
+  hint: LeaseholderHint | null;
 }
 
 export type LeaseMessages = MessagesOf<typeof LEASE_MESSAGE_SCHEMAS>;
-export type LeasePrepare = LeaseMessages['Prepare'];
+export type LeasePrepareMessage = LeaseMessages['Prepare'];
 export type LeasePrepareReply = LeaseMessages['PrepareReply'];
-export type LeasePropose = LeaseMessages['Propose'];
+export type LeaseProposeMessage = LeaseMessages['Propose'];
 export type LeaseProposeReply = LeaseMessages['ProposeReply'];
 export type LeaseNack = LeaseMessages['Nack'];
-export type LeaseRelease = LeaseMessages['Release'];
-export type LeaseLearn = LeaseMessages['Learn'];
+export type LeaseReleaseMessage = LeaseMessages['Release'];
+export type LeaseLearnMessage = LeaseMessages['Learn'];
 
 /**
  * `retry` starts a round, and `extend` starts a lease extension. `lease` and `accepted` measure the
  * lease duration on the proposer and the acceptor. `silence` is the wait after a restart. `hint`
  * expires the known leaseholder.
  */
-export type LeaseTimer = 'retry' | 'extend' | 'lease' | 'accepted' | 'silence' | 'hint';
+export type PaxosLeaseTimerName = 'retry' | 'extend' | 'lease' | 'accepted' | 'silence' | 'hint';
 
 /** Resolved PaxosLease parameters. Times are in microseconds on the local clock. */
 export interface LeaseParams {
@@ -123,5 +123,5 @@ export interface LeaseParams {
   readonly restartWaitUs: Micros | null;
 }
 
-export type LeaseContext = Context<LeaseMessages, LeaseTimer, LeaseParams, LeaseRule>;
-export type LeaseMessageContext = MessageContext<LeaseMessages, LeaseTimer, LeaseParams, LeaseRule>;
+export type LeaseHandlerContext = Context<LeaseMessages, PaxosLeaseTimerName, LeaseParams, PaxosLeaseRuleId>;
+export type LeaseMessageContext = MessageContext<LeaseMessages, PaxosLeaseTimerName, LeaseParams, PaxosLeaseRuleId>;

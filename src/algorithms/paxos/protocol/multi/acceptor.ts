@@ -3,8 +3,8 @@
  * Both are persisted before replying. See L. Lamport, "Paxos Made Simple" (2001), sections 2.2 and
  * 3.
  */
-import type { MultiRule } from '../../presentation/multi/rules';
-import type { Ballot, MultiAccept, MultiMessageContext, MultiPrepare, MultiState } from '../types';
+import type { MultiPaxosRuleId } from '../../presentation/multi/rules';
+import type { Ballot, MultiPaxosAccept, MultiPaxosMessageContext, MultiPaxosPrepare, MultiPaxosNodeState } from '../types';
 import {
   setKnownLeader,
   followLeader,
@@ -12,9 +12,9 @@ import {
   stepDown,
   resetElectionTimer,
 } from './follower';
-import { listAcceptedFromSlot, withSlot } from './slots';
+import { listAcceptedFromSlot, copyLogWithSlot } from './slots';
 
-export function onPrepare(s: MultiState, m: MultiPrepare, ctx: MultiMessageContext): void {
+export function onPrepare(s: MultiPaxosNodeState, m: MultiPaxosPrepare, ctx: MultiPaxosMessageContext): void {
   const { maxBal } = s.stable;
   if (!ctx.when('MPP1', m.b > maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'MPP2', 'MPP3', ctx);
@@ -31,14 +31,14 @@ export function onPrepare(s: MultiState, m: MultiPrepare, ctx: MultiMessageConte
   ctx.reply({ type: 'Promise', b: m.b, slots: listAcceptedFromSlot(s.stable.accepted, m.first) });
 }
 
-export function onAccept(s: MultiState, m: MultiAccept, ctx: MultiMessageContext): void {
+export function onAccept(s: MultiPaxosNodeState, m: MultiPaxosAccept, ctx: MultiPaxosMessageContext): void {
   const { maxBal } = s.stable;
   if (!ctx.when('MAC1', m.b >= maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'MAC2', 'MAC3', ctx);
     return;
   }
   s.stable.maxBal = m.b;
-  s.stable.accepted = withSlot(s.stable.accepted, m.slot, { bal: m.b, command: m.command });
+  s.stable.accepted = copyLogWithSlot(s.stable.accepted, m.slot, { bal: m.b, command: m.command });
   if (isCurrentBallot(s, m.b)) followLeader(s, m.b, ctx);
   ctx.persist();
   ctx.reply({ type: 'Accepted', b: m.b, slot: m.slot });
@@ -49,11 +49,11 @@ export function onAccept(s: MultiState, m: MultiAccept, ctx: MultiMessageContext
  * reply.
  */
 export function rejectBallot(
-  s: MultiState,
+  s: MultiPaxosNodeState,
   b: Ballot,
-  nackRule: MultiRule,
-  ignoreRule: MultiRule,
-  ctx: MultiMessageContext,
+  nackRule: MultiPaxosRuleId,
+  ignoreRule: MultiPaxosRuleId,
+  ctx: MultiPaxosMessageContext,
 ): void {
   const { maxBal } = s.stable;
   const { nack } = ctx.params;

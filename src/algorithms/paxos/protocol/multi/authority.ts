@@ -2,12 +2,12 @@
  * Finds the leader that can still get a command chosen, and its ballot. See `createQuorumLeaderFinder`.
  */
 import { createQuorumLeaderFinder } from '../../../shared/quorum';
-import type { MultiState } from '../types';
+import type { MultiPaxosNodeState } from '../types';
 
-export const authority = createQuorumLeaderFinder({
+export const findEffectiveLeader = createQuorumLeaderFinder({
   leads: (state) => {
-    const { role, ballot } = state as MultiState;
+    const { role, ballot } = state as MultiPaxosNodeState;
     return role === 'leader' ? ballot : null;
   },
-  agreedTo: (state) => (state as MultiState).stable.maxBal,
+  agreedTo: (state) => (state as MultiPaxosNodeState).stable.maxBal,
 });

@@ -5,23 +5,23 @@
  */
 import type { NodeId } from '../../../../engine/protocol';
 import { getBallotOwner, selectProposers } from '../ballots';
-import type { Ballot, MultiContext, MultiState } from '../types';
+import type { Ballot, MultiPaxosHandlerContext, MultiPaxosNodeState } from '../types';
 
-export function isProposer({ self, all, rank, params }: MultiContext): boolean {
+export function isProposer({ self, all, rank, params }: MultiPaxosHandlerContext): boolean {
   return selectProposers(params, all, rank).includes(self);
 }
 
 /** Restarts the randomized election timeout. Does nothing on a node that is not a proposer. */
-export function resetElectionTimer(ctx: MultiContext): void {
+export function resetElectionTimer(ctx: MultiPaxosHandlerContext): void {
   if (!isProposer(ctx)) return;
   ctx.setTimer('retry', ctx.random.between(ctx.params.retryUsMin, ctx.params.retryUsMax));
 }
 
 export function setKnownLeader(
-  s: MultiState,
+  s: MultiPaxosNodeState,
   leader: NodeId | null,
   ballot: Ballot,
-  ctx: MultiContext,
+  ctx: MultiPaxosHandlerContext,
 ): void {
   if (s.leader === leader && s.leaderBallot === ballot) return;
   s.leader = leader;
@@ -30,7 +30,7 @@ export function setKnownLeader(
 }
 
 /** Turns a leader or proposer into a follower. `why` is the reason shown for the role change. */
-export function stepDown(s: MultiState, why: string, ctx: MultiContext): void {
+export function stepDown(s: MultiPaxosNodeState, why: string, ctx: MultiPaxosHandlerContext): void {
   if (s.role === 'follower') return;
   const wasLeader = s.role === 'leader';
   s.role = 'follower';
@@ -46,12 +46,12 @@ export function stepDown(s: MultiState, why: string, ctx: MultiContext): void {
 }
 
 /** True if the ballot is at least as high as the promised ballot and the known leader's ballot. */
-export function isCurrentBallot(s: MultiState, ballot: Ballot): boolean {
+export function isCurrentBallot(s: MultiPaxosNodeState, ballot: Ballot): boolean {
   return ballot >= s.stable.maxBal && ballot >= s.leaderBallot;
 }
 
 /** Follows the owner of this ballot and restarts the election timeout. */
-export function followLeader(s: MultiState, ballot: Ballot, ctx: MultiContext): void {
+export function followLeader(s: MultiPaxosNodeState, ballot: Ballot, ctx: MultiPaxosHandlerContext): void {
   const leader = getBallotOwner(ballot, ctx.all);
   if (leader === ctx.self) return;
   if (ballot > s.ballot) stepDown(s, 'deposed', ctx);

@@ -3,29 +3,29 @@
  * all entries as no-ops, so that the logs cannot conflict.
  */
 import type { InitialState } from '../../../../engine/protocol';
-import { getOwn } from '../../../../lib/getOwn';
-import { append, emptyList } from '../../../../lib/persistentList';
+import { getOwnProperty } from '../../../../lib/getOwn';
+import { appendToList, emptyList } from '../../../../lib/persistentList';
 import { getNextBallot } from '../ballots';
-import type { MultiContext, MultiState, Slot } from '../types';
+import type { MultiPaxosHandlerContext, MultiPaxosNodeState, PaxosLogEntry } from '../types';
 import { setKnownLeader, resetElectionTimer } from './follower';
 import { proposeCommand, sendHeartbeat } from './leader';
 
 export function onInitialState(
-  s: MultiState,
+  s: MultiPaxosNodeState,
   { leader, logs }: InitialState,
-  ctx: MultiContext,
+  ctx: MultiPaxosHandlerContext,
 ): void {
   ctx.rule('MST3');
   let highest = 0;
   let longest = 0;
   for (const node of ctx.all) {
-    const ballots = getOwn(logs, node) ?? [];
+    const ballots = getOwnProperty(logs, node) ?? [];
     highest = ballots.reduce((most, ballot) => Math.max(most, ballot), highest);
     longest = Math.max(longest, ballots.length);
   }
-  const own = (getOwn(logs, ctx.self) ?? []).map((bal): Slot => ({ bal, command: null }));
+  const own = (getOwnProperty(logs, ctx.self) ?? []).map((bal): PaxosLogEntry => ({ bal, command: null }));
   const ballot = leader === null ? highest : getNextBallot(highest, leader, ctx.all);
-  s.stable.accepted = append(emptyList<Slot | null>(), ...own);
+  s.stable.accepted = appendToList(emptyList<PaxosLogEntry | null>(), ...own);
   s.stable.maxBal = ballot;
   // Treat the initial ballots as used, so that no node starts one of them again.
   s.stable.lastTried = ballot;

@@ -3,34 +3,34 @@
  * here.
  */
 import type { ProtocolLayer } from '../../../../engine/protocol';
-import type { MultiMessages, MultiParams, MultiState, MultiTimer } from '../types';
+import type { MultiPaxosMessages, MultiPaxosParams, MultiPaxosNodeState, MultiPaxosTimerName } from '../types';
 import { onAccept, onPrepare } from './acceptor';
-import { onAccepted, onHeartbeatDue, onHeartbeatReply, onRequest } from './leader';
-import { onChosen, onHeartbeat } from './learner';
-import { onNack, onPromise, onRetry, createStartHandler } from './proposer';
+import { onAccepted, onHeartbeatDue, onHeartbeatReply, onClientRequest } from './leader';
+import { onValueChosen, onHeartbeat } from './learner';
+import { onNack, onPromiseMessage, onElectionTimeout, createNodeStartHandler } from './proposer';
 import { MULTI_PAXOS_MESSAGE_SCHEMAS } from '../messages';
 import { onInitialState } from './initialState';
-import { copyState, init } from './state';
+import { copyMultiPaxosState, createMultiPaxosState } from './state';
 
-export const multiPaxosLayer: ProtocolLayer<MultiState, MultiMessages, MultiTimer, MultiParams> = {
+export const multiPaxosLayer: ProtocolLayer<MultiPaxosNodeState, MultiPaxosMessages, MultiPaxosTimerName, MultiPaxosParams> = {
   messages: MULTI_PAXOS_MESSAGE_SCHEMAS,
   timers: ['retry', 'heartbeat'],
   suspect: 'retry',
-  init,
-  copyState,
-  onStart: createStartHandler('MST1', 'start'),
-  onRestart: createStartHandler('MST2', 'restart'),
+  init: createMultiPaxosState,
+  copyState: copyMultiPaxosState,
+  onStart: createNodeStartHandler('MST1', 'start'),
+  onRestart: createNodeStartHandler('MST2', 'restart'),
   onInitialState,
   on: {
     Prepare: onPrepare,
-    Promise: onPromise,
+    Promise: onPromiseMessage,
     Accept: onAccept,
     Accepted: onAccepted,
     Nack: onNack,
-    Chosen: onChosen,
+    Chosen: onValueChosen,
     Heartbeat: onHeartbeat,
     HeartbeatReply: onHeartbeatReply,
   },
-  timeouts: { retry: onRetry, heartbeat: onHeartbeatDue },
-  onRequest,
+  timeouts: { retry: onElectionTimeout, heartbeat: onHeartbeatDue },
+  onRequest: onClientRequest,
 };

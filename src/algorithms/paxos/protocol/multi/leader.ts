@@ -4,31 +4,31 @@
  * retransmission are Conclave's additions.
  */
 import type { NodeId, ClientOperation } from '../../../../engine/protocol';
-import { slice } from '../../../../lib/persistentList';
+import { sliceList } from '../../../../lib/persistentList';
 import { getMajoritySize } from '../../../shared/quorum';
 import type {
   HeartbeatReply,
-  MultiAccepted,
-  MultiContext,
-  MultiMessageContext,
-  MultiMessages,
-  MultiState,
-  Proposal,
+  MultiPaxosAccepted,
+  MultiPaxosHandlerContext,
+  MultiPaxosMessageContext,
+  MultiPaxosMessages,
+  MultiPaxosNodeState,
+  PendingProposal,
 } from '../types';
 import { recordChosenValue } from './learner';
 
 /** Maximum number of slots retransmitted, or sent to a lagging follower, at a time. */
 const MAX_RESEND_BATCH = 32;
 
-type AcceptMessage = { readonly type: 'Accept' } & MultiMessages['Accept'];
+type AcceptMessage = { readonly type: 'Accept' } & MultiPaxosMessages['Accept'];
 
-function createAccept(s: MultiState, { slot, command }: Proposal): AcceptMessage {
+function createAccept(s: MultiPaxosNodeState, { slot, command }: PendingProposal): AcceptMessage {
   return { type: 'Accept', b: s.ballot, slot, command };
 }
 
 /** Sends Accept to all acceptors for the next free slot. */
-export function proposeCommand(s: MultiState, command: string | null, ctx: MultiContext): void {
-  const proposal: Proposal = { slot: s.nextSlot, command, from: [] };
+export function proposeCommand(s: MultiPaxosNodeState, command: string | null, ctx: MultiPaxosHandlerContext): void {
+  const proposal: PendingProposal = { slot: s.nextSlot, command, from: [] };
   s.nextSlot += 1;
   s.proposals = [...s.proposals, proposal];
   const accept = createAccept(s, proposal);
@@ -37,7 +37,7 @@ export function proposeCommand(s: MultiState, command: string | null, ctx: Multi
 }
 
 /** Handles a client request. Only the leader can assign it a slot. */
-export function onRequest(s: MultiState, op: ClientOperation, ctx: MultiContext): void {
+export function onClientRequest(s: MultiPaxosNodeState, op: ClientOperation, ctx: MultiPaxosHandlerContext): void {
   if (!ctx.when('MCR1', s.role === 'leader', { role: s.role })) {
     ctx.rule('MCR2');
     ctx.note(s.leader === null ? 'refused: no leader known' : `refused: ask ${s.leader}`);
@@ -47,7 +47,7 @@ export function onRequest(s: MultiState, op: ClientOperation, ctx: MultiContext)
   proposeCommand(s, JSON.stringify(op), ctx);
 }
 
-export function onAccepted(s: MultiState, m: MultiAccepted, ctx: MultiMessageContext): void {
+export function onAccepted(s: MultiPaxosNodeState, m: MultiPaxosAccepted, ctx: MultiPaxosMessageContext): void {
   const proposal =
     s.role === 'leader' && m.b === s.ballot
       ? s.proposals.find(({ slot }) => slot === m.slot)
@@ -76,7 +76,7 @@ function addUnique(nodes: readonly NodeId[], node: NodeId): readonly NodeId[] {
 /**
  * Sends a heartbeat and retransmits the proposals that have been pending since the previous one.
  */
-export function onHeartbeatDue(s: MultiState, ctx: MultiContext): void {
+export function onHeartbeatDue(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): void {
   // The timer can be fired manually on a node that is not the leader.
   if (!ctx.when('MHB1', s.role === 'leader', { role: s.role })) return;
   const overdue = s.proposals.filter(({ slot }) => slot <= s.beatSlot);
@@ -89,7 +89,7 @@ export function onHeartbeatDue(s: MultiState, ctx: MultiContext): void {
   }
 }
 
-export function sendHeartbeat(s: MultiState, ctx: MultiContext): void {
+export function sendHeartbeat(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): void {
   ctx.setTimer('heartbeat', ctx.params.heartbeatUs);
   s.beatSlot = s.nextSlot - 1;
   s.beatLedger = s.stable.ledger.length;
@@ -97,13 +97,13 @@ export function sendHeartbeat(s: MultiState, ctx: MultiContext): void {
 }
 
 /** Sends a follower the values it missed among those chosen before the last heartbeat. */
-export function onHeartbeatReply(s: MultiState, m: HeartbeatReply, ctx: MultiMessageContext): void {
+export function onHeartbeatReply(s: MultiPaxosNodeState, m: HeartbeatReply, ctx: MultiPaxosMessageContext): void {
   const { role, ballot, beatLedger } = s;
   if (ctx.when('MHR3', role !== 'leader' || m.b !== ballot, { role, b: m.b, ballot })) return;
   if (ctx.when('MHR1', m.chosen >= beatLedger, { chosen: m.chosen, beatLedger })) return;
   ctx.rule('MHR2');
   const upTo = Math.min(m.chosen + MAX_RESEND_BATCH, beatLedger);
-  slice(s.stable.ledger, m.chosen, upTo).forEach(({ bal, command }, i) => {
+  sliceList(s.stable.ledger, m.chosen, upTo).forEach(({ bal, command }, i) => {
     ctx.reply({ type: 'Chosen', b: bal, slot: m.chosen + 1 + i, command });
   });
 }

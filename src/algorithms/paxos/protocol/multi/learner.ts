@@ -2,18 +2,18 @@
  * The Multi-Paxos learner. Appends chosen values to the ledger in slot order and buffers those
  * after a gap. Also handles heartbeats on followers.
  */
-import { append } from '../../../../lib/persistentList';
+import { appendToList } from '../../../../lib/persistentList';
 import type {
-  Heartbeat,
-  MultiChosen,
-  MultiMessageContext,
-  MultiState,
-  NumberedSlot,
+  HeartbeatMessage,
+  MultiPaxosChosenMessage,
+  MultiPaxosMessageContext,
+  MultiPaxosNodeState,
+  NumberedLogEntry,
 } from '../types';
 import { rejectBallot } from './acceptor';
 import { followLeader, isCurrentBallot } from './follower';
 
-export function isSlotLearned(s: MultiState, slot: number): boolean {
+export function isSlotLearned(s: MultiPaxosNodeState, slot: number): boolean {
   return slot <= s.stable.ledger.length || s.beyond.some((one) => one.slot === slot);
 }
 
@@ -21,19 +21,19 @@ export function isSlotLearned(s: MultiState, slot: number): boolean {
  * Records a chosen value. It is persisted only with the next promise or acceptance, because it can
  * be learned again.
  */
-export function recordChosenValue(s: MultiState, chosen: NumberedSlot): void {
+export function recordChosenValue(s: MultiPaxosNodeState, chosen: NumberedLogEntry): void {
   if (isSlotLearned(s, chosen.slot)) return;
   let beyond = [...s.beyond, chosen].sort((a, b) => a.slot - b.slot);
   let { ledger } = s.stable;
   for (let next = beyond[0]; next?.slot === ledger.length + 1; next = beyond[0]) {
-    ledger = append(ledger, { bal: next.bal, command: next.command });
+    ledger = appendToList(ledger, { bal: next.bal, command: next.command });
     beyond = beyond.slice(1);
   }
   s.stable.ledger = ledger;
   s.beyond = beyond;
 }
 
-export function onChosen(s: MultiState, m: MultiChosen, ctx: MultiMessageContext): void {
+export function onValueChosen(s: MultiPaxosNodeState, m: MultiPaxosChosenMessage, ctx: MultiPaxosMessageContext): void {
   if (
     !ctx.when('MCH1', !isSlotLearned(s, m.slot), {
       slot: m.slot,
@@ -46,7 +46,7 @@ export function onChosen(s: MultiState, m: MultiChosen, ctx: MultiMessageContext
   recordChosenValue(s, { slot: m.slot, bal: m.b, command: m.command });
 }
 
-export function onHeartbeat(s: MultiState, m: Heartbeat, ctx: MultiMessageContext): void {
+export function onHeartbeat(s: MultiPaxosNodeState, m: HeartbeatMessage, ctx: MultiPaxosMessageContext): void {
   const { maxBal } = s.stable;
   if (
     !ctx.when('MHB3', isCurrentBallot(s, m.b), { b: m.b, maxBal, leaderBallot: s.leaderBallot })

@@ -4,23 +4,23 @@
  * (2001), section 3.
  */
 import { getMajoritySize } from '../../../shared/quorum';
-import type { MultiRule } from '../../presentation/multi/rules';
+import type { MultiPaxosRuleId } from '../../presentation/multi/rules';
 import { getNextBallot } from '../ballots';
 import type {
   Ballot,
-  MultiContext,
-  MultiMessageContext,
-  MultiMessages,
-  MultiPromise,
-  MultiState,
-  Nack,
+  MultiPaxosHandlerContext,
+  MultiPaxosMessageContext,
+  MultiPaxosMessages,
+  MultiPaxosPromiseMessage,
+  MultiPaxosNodeState,
+  NackMessage,
 } from '../types';
 import { setKnownLeader, stepDown, resetElectionTimer } from './follower';
 import { proposeCommand, sendHeartbeat } from './leader';
 import { mergeByHighestBallot } from './slots';
 
 /** Starts a ballot when the node has not heard from a leader or its previous ballot timed out. */
-export function onRetry(s: MultiState, ctx: MultiContext): void {
+export function onElectionTimeout(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): void {
   if (!ctx.when('MRT1', s.role !== 'leader', { role: s.role })) {
     ctx.rule('MRT2');
     return;
@@ -40,7 +40,7 @@ export function onRetry(s: MultiState, ctx: MultiContext): void {
   // Persist first, so that the ballot is never reused, even after a crash.
   ctx.persist();
   ctx.setTimer('retry', ctx.random.between(ctx.params.retryUsMin, ctx.params.retryUsMax));
-  const prepare: { readonly type: 'Prepare' } & MultiMessages['Prepare'] = {
+  const prepare: { readonly type: 'Prepare' } & MultiPaxosMessages['Prepare'] = {
     type: 'Prepare',
     b: ballot,
     first: s.firstSlot,
@@ -51,17 +51,17 @@ export function onRetry(s: MultiState, ctx: MultiContext): void {
 
 /** Applies the rule if `b` is the ballot for which this node is running phase 1. */
 function whenPreparing(
-  rule: MultiRule,
-  { ballot, role }: MultiState,
+  rule: MultiPaxosRuleId,
+  { ballot, role }: MultiPaxosNodeState,
   b: Ballot,
-  ctx: MultiContext,
+  ctx: MultiPaxosHandlerContext,
 ): boolean {
   return (
     ctx.given(rule, b === ballot, { b, ballot }) && ctx.when(rule, role === 'preparing', { role })
   );
 }
 
-export function onPromise(s: MultiState, m: MultiPromise, ctx: MultiMessageContext): void {
+export function onPromiseMessage(s: MultiPaxosNodeState, m: MultiPaxosPromiseMessage, ctx: MultiPaxosMessageContext): void {
   const isCurrent = whenPreparing('MPM1', s, m.b, ctx);
   if (ctx.when('MPM5', !isCurrent, { b: m.b, ballot: s.ballot, role: s.role })) return;
   if (!s.promises.includes(ctx.from)) s.promises = [...s.promises, ctx.from];
@@ -72,7 +72,7 @@ export function onPromise(s: MultiState, m: MultiPromise, ctx: MultiMessageConte
 }
 
 /** Completes phase 1. Every later command needs only phase 2. */
-function becomeLeader(s: MultiState, ctx: MultiContext): void {
+function becomeLeader(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): void {
   const { reported, firstSlot } = s;
   s.role = 'leader';
   s.promises = [];
@@ -92,7 +92,7 @@ function becomeLeader(s: MultiState, ctx: MultiContext): void {
 }
 
 /** A Nack means that an acceptor has promised a higher ballot. */
-export function onNack(s: MultiState, m: Nack, ctx: MultiMessageContext): void {
+export function onNack(s: MultiPaxosNodeState, m: NackMessage, ctx: MultiPaxosMessageContext): void {
   if (m.maxBal > s.heard) s.heard = m.maxBal;
   const { role, ballot } = s;
   if (
@@ -113,10 +113,10 @@ export function onNack(s: MultiState, m: Nack, ctx: MultiMessageContext): void {
 /**
  * Creates the handler for a first start or a restart. In both cases the node becomes a follower.
  */
-export function createStartHandler(
-  rule: MultiRule,
+export function createNodeStartHandler(
+  rule: MultiPaxosRuleId,
   why: string,
-): (s: MultiState, ctx: MultiContext) => void {
+): (s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext) => void {
   return (_s, ctx) => {
     ctx.rule(rule);
     ctx.becomes('follower', why);

@@ -1,27 +1,27 @@
 /** Pure helpers for the slots of the Multi-Paxos log. */
 import type { PersistentList } from '../../../../lib/persistentList';
-import { append, getItem, slice, truncate } from '../../../../lib/persistentList';
-import type { NumberedSlot, Slot } from '../types';
+import { appendToList, getListItem, sliceList, truncateList } from '../../../../lib/persistentList';
+import type { NumberedLogEntry, PaxosLogEntry } from '../types';
 
 /** Returns a copy of the list with the 1-based `slot` set. Skipped slots are filled with null. */
-export function withSlot(
-  accepted: PersistentList<Slot | null>,
+export function copyLogWithSlot(
+  accepted: PersistentList<PaxosLogEntry | null>,
   slot: number,
-  value: Slot,
-): PersistentList<Slot | null> {
+  value: PaxosLogEntry,
+): PersistentList<PaxosLogEntry | null> {
   const gap = Array.from({ length: Math.max(0, slot - 1 - accepted.length) }, () => null);
-  const before = append(truncate(accepted, slot - 1), ...gap);
-  return append(before, value, ...slice(accepted, slot, accepted.length));
+  const before = appendToList(truncateList(accepted, slot - 1), ...gap);
+  return appendToList(before, value, ...sliceList(accepted, slot, accepted.length));
 }
 
 /** Returns the accepted values in slot `first` and later, with their slot numbers. */
 export function listAcceptedFromSlot(
-  accepted: PersistentList<Slot | null>,
+  accepted: PersistentList<PaxosLogEntry | null>,
   first: number,
-): readonly NumberedSlot[] {
-  const found: NumberedSlot[] = [];
+): readonly NumberedLogEntry[] {
+  const found: NumberedLogEntry[] = [];
   for (let slot = first; slot <= accepted.length; slot++) {
-    const value = getItem(accepted, slot - 1);
+    const value = getListItem(accepted, slot - 1);
     if (value !== null && value !== undefined)
       found.push({ slot, bal: value.bal, command: value.command });
   }
@@ -30,9 +30,9 @@ export function listAcceptedFromSlot(
 
 /** Merges two lists of reports in slot order, keeping the higher ballot for each slot. */
 export function mergeByHighestBallot(
-  known: readonly NumberedSlot[],
-  more: readonly NumberedSlot[],
-): readonly NumberedSlot[] {
+  known: readonly NumberedLogEntry[],
+  more: readonly NumberedLogEntry[],
+): readonly NumberedLogEntry[] {
   const best = new Map(known.map((one) => [one.slot, one]));
   for (const one of more) {
     const existing = best.get(one.slot);

@@ -1,10 +1,10 @@
 /** Creates and copies the state of a Multi-Paxos node. */
 import type { NodeEnv } from '../../../../engine/protocol';
 import { emptyList } from '../../../../lib/persistentList';
-import type { MultiParams, MultiState } from '../types';
+import type { MultiPaxosParams, MultiPaxosNodeState } from '../types';
 
 /** Creates the state of a node that has not promised, accepted or learned anything. */
-export function init(_env: NodeEnv<MultiParams>): MultiState {
+export function createMultiPaxosState(_env: NodeEnv<MultiPaxosParams>): MultiPaxosNodeState {
   return {
     stable: { lastTried: 0, maxBal: 0, accepted: emptyList(), ledger: emptyList() },
     role: 'follower',
@@ -24,7 +24,7 @@ export function init(_env: NodeEnv<MultiParams>): MultiState {
   };
 }
 
-export function copyState(s: MultiState): MultiState {
+export function copyMultiPaxosState(s: MultiPaxosNodeState): MultiPaxosNodeState {
   const { lastTried, maxBal, accepted, ledger } = s.stable;
   return {
     stable: { lastTried, maxBal, accepted, ledger },

@@ -3,10 +3,10 @@
  * replying. See L. Lamport, "Paxos Made Simple" (2001), section 2.2, and the TLA+ specification
  * Paxos: Phase1b needs a strictly higher ballot, Phase2b one at least as high.
  */
-import type { SingleRule } from '../../presentation/single/rules';
-import type { Accept, Ballot, Prepare, SingleMessageContext, SingleState } from '../types';
+import type { SingleDecreeRuleId } from '../../presentation/single/rules';
+import type { AcceptMessage, Ballot, PrepareMessage, SingleDecreeMessageContext, SingleDecreeNodeState } from '../types';
 
-export function onPrepare(s: SingleState, m: Prepare, ctx: SingleMessageContext): void {
+export function onPrepare(s: SingleDecreeNodeState, m: PrepareMessage, ctx: SingleDecreeMessageContext): void {
   const { maxBal } = s.stable;
   if (!ctx.when('PP1', m.b > maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'PP2', 'PP3', ctx);
@@ -17,7 +17,7 @@ export function onPrepare(s: SingleState, m: Prepare, ctx: SingleMessageContext)
   ctx.reply({ type: 'Promise', b: m.b, vBal: s.stable.maxVBal, vVal: s.stable.maxVal });
 }
 
-export function onAccept(s: SingleState, m: Accept, ctx: SingleMessageContext): void {
+export function onAccept(s: SingleDecreeNodeState, m: AcceptMessage, ctx: SingleDecreeMessageContext): void {
   const { maxBal } = s.stable;
   if (!ctx.when('AC1', m.b >= maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'AC2', 'AC3', ctx);
@@ -41,11 +41,11 @@ export function onAccept(s: SingleState, m: Accept, ctx: SingleMessageContext): 
  * reply.
  */
 function rejectBallot(
-  s: SingleState,
+  s: SingleDecreeNodeState,
   b: Ballot,
-  nackRule: SingleRule,
-  ignoreRule: SingleRule,
-  ctx: SingleMessageContext,
+  nackRule: SingleDecreeRuleId,
+  ignoreRule: SingleDecreeRuleId,
+  ctx: SingleDecreeMessageContext,
 ): void {
   const { maxBal } = s.stable;
   const { nack } = ctx.params;

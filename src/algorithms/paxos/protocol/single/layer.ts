@@ -3,35 +3,35 @@
  * reading here.
  */
 import type { ProtocolLayer } from '../../../../engine/protocol';
-import type { SingleMessages, SingleParams, SingleState, SingleTimer } from '../types';
+import type { SingleDecreeMessages, SingleDecreeParams, SingleDecreeNodeState, SingleDecreeTimerName } from '../types';
 import { onAccept, onPrepare } from './acceptor';
-import { onAccepted, onChosen } from './learner';
-import { onNack, onPromise, createProposeTimerHandler } from './proposer';
-import { onRestart, onInitialState, onStart } from './startup';
+import { onAccepted, onValueChosen } from './learner';
+import { onNack, onPromiseMessage, createProposeTimerHandler } from './proposer';
+import { onNodeRestart, onInitialState, onNodeStart } from './startup';
 import { SINGLE_DECREE_MESSAGE_SCHEMAS } from '../messages';
-import { copyState, init } from './state';
+import { copySingleDecreeState, createSingleDecreeState } from './state';
 
 export const singleDecreeLayer: ProtocolLayer<
-  SingleState,
-  SingleMessages,
-  SingleTimer,
-  SingleParams
+  SingleDecreeNodeState,
+  SingleDecreeMessages,
+  SingleDecreeTimerName,
+  SingleDecreeParams
 > = {
   messages: SINGLE_DECREE_MESSAGE_SCHEMAS,
   timers: ['propose', 'retry'],
   suspect: 'retry',
-  init,
-  copyState,
-  onStart,
-  onRestart,
+  init: createSingleDecreeState,
+  copyState: copySingleDecreeState,
+  onStart: onNodeStart,
+  onRestart: onNodeRestart,
   onInitialState,
   on: {
     Prepare: onPrepare,
-    Promise: onPromise,
+    Promise: onPromiseMessage,
     Accept: onAccept,
     Accepted: onAccepted,
     Nack: onNack,
-    Chosen: onChosen,
+    Chosen: onValueChosen,
   },
   timeouts: {
     propose: createProposeTimerHandler('turn'),

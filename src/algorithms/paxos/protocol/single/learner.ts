@@ -6,19 +6,19 @@
 import type { NodeId } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
 import type {
-  Accepted,
+  AcceptedMessage,
   BallotAcceptances,
   Ballot,
-  Chosen,
-  SingleContext,
-  SingleMessageContext,
-  SingleState,
+  ChosenMessage,
+  SingleDecreeHandlerContext,
+  SingleDecreeMessageContext,
+  SingleDecreeNodeState,
 } from '../types';
 
 /** The learner keeps acceptances only for this many of the highest ballots. */
 const MAX_TRACKED_BALLOTS = 32;
 
-export function onAccepted(s: SingleState, m: Accepted, ctx: SingleMessageContext): void {
+export function onAccepted(s: SingleDecreeNodeState, m: AcceptedMessage, ctx: SingleDecreeMessageContext): void {
   if (!ctx.when('AD1', s.chosen === null, { chosen: s.chosen })) {
     ctx.rule('AD3');
     return;
@@ -46,7 +46,7 @@ function addAcceptance(
   return all.sort((a, b) => a.ballot - b.ballot).slice(-MAX_TRACKED_BALLOTS);
 }
 
-export function onChosen(s: SingleState, m: Chosen, ctx: SingleMessageContext): void {
+export function onValueChosen(s: SingleDecreeNodeState, m: ChosenMessage, ctx: SingleDecreeMessageContext): void {
   if (!ctx.when('CH2', s.chosen === null, { chosen: s.chosen })) {
     ctx.rule('CH3');
     return;
@@ -56,11 +56,11 @@ export function onChosen(s: SingleState, m: Chosen, ctx: SingleMessageContext): 
 
 /** Records the chosen leader and stops proposing. The decision is final. */
 export function recordChosenValue(
-  s: SingleState,
+  s: SingleDecreeNodeState,
   ballot: Ballot,
   value: NodeId,
   why: string,
-  ctx: SingleContext,
+  ctx: SingleDecreeHandlerContext,
 ): void {
   s.chosen = value;
   s.phase = 'idle';

@@ -7,25 +7,25 @@ import type { NodeId } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
 import { getNextBallot } from '../ballots';
 import type {
-  Nack,
+  NackMessage,
   ReceivedPromise,
   PromiseMessage,
-  SingleContext,
-  SingleMessageContext,
-  SingleMessages,
-  SingleState,
+  SingleDecreeHandlerContext,
+  SingleDecreeMessageContext,
+  SingleDecreeMessages,
+  SingleDecreeNodeState,
 } from '../types';
 
-type Message = { [K in keyof SingleMessages]: { readonly type: K } & SingleMessages[K] };
+type Message = { [K in keyof SingleDecreeMessages]: { readonly type: K } & SingleDecreeMessages[K] };
 
 /** Sends to the other nodes and then to the proposer itself, which is also an acceptor. */
-export function sendToAllAcceptors(message: Message[keyof Message], ctx: SingleContext): void {
+export function sendToAllAcceptors(message: Message[keyof Message], ctx: SingleDecreeHandlerContext): void {
   ctx.broadcast(message);
   ctx.send(ctx.self, message);
 }
 
 /** Starts the randomized timeout after which the proposer tries a new ballot. */
-export function startRetryTimer(ctx: SingleContext): void {
+export function startRetryTimer(ctx: SingleDecreeHandlerContext): void {
   ctx.setTimer('retry', ctx.random.between(ctx.params.retryUsMin, ctx.params.retryUsMax));
 }
 
@@ -33,7 +33,7 @@ export function startRetryTimer(ctx: SingleContext): void {
  * Runs phase 1a with a ballot above all ballots seen. `why` is the reason shown for the role
  * change.
  */
-export function beginBallot(s: SingleState, why: string, ctx: SingleContext): void {
+export function beginBallot(s: SingleDecreeNodeState, why: string, ctx: SingleDecreeHandlerContext): void {
   ctx.rule('BB1');
   const { lastTried, maxBal } = s.stable;
   const ballot = getNextBallot(Math.max(lastTried, maxBal, s.heard), ctx.self, ctx.all);
@@ -57,7 +57,7 @@ export function beginBallot(s: SingleState, why: string, ctx: SingleContext): vo
  */
 export function createProposeTimerHandler(
   why: 'turn' | 'timeout',
-): (s: SingleState, ctx: SingleContext) => void {
+): (s: SingleDecreeNodeState, ctx: SingleDecreeHandlerContext) => void {
   return (s, ctx) => {
     if (ctx.when('RT1', s.chosen === null, { chosen: s.chosen })) beginBallot(s, why, ctx);
     else ctx.rule('RT2');
@@ -79,7 +79,7 @@ export function findHighestAcceptedValue(promises: readonly ReceivedPromise[]): 
   return value;
 }
 
-export function onPromise(s: SingleState, m: PromiseMessage, ctx: SingleMessageContext): void {
+export function onPromiseMessage(s: SingleDecreeNodeState, m: PromiseMessage, ctx: SingleDecreeMessageContext): void {
   const { ballot, phase } = s;
   const isCurrent =
     ctx.given('PM1', m.b === ballot, { b: m.b, ballot }) &&
@@ -107,7 +107,7 @@ export function onPromise(s: SingleState, m: PromiseMessage, ctx: SingleMessageC
  * An acceptor has promised a higher ballot, so the current ballot may fail and the next one must
  * exceed it.
  */
-export function onNack(s: SingleState, m: Nack, ctx: SingleMessageContext): void {
+export function onNack(s: SingleDecreeNodeState, m: NackMessage, ctx: SingleDecreeMessageContext): void {
   if (m.maxBal > s.heard) s.heard = m.maxBal;
   const { ballot, phase } = s;
   const isCurrent =

@@ -4,12 +4,12 @@
  */
 import type { InitialState, Micros } from '../../../../engine/protocol';
 import { getNextBallot, selectProposers } from '../ballots';
-import type { SingleContext, SingleState } from '../types';
+import type { SingleDecreeHandlerContext, SingleDecreeNodeState } from '../types';
 import { recordChosenValue } from './learner';
 import { beginBallot, startRetryTimer } from './proposer';
 
 /** Applies the rule if this node is a proposer. */
-function whenProposer(rule: 'ST1' | 'ST3', ctx: SingleContext): boolean {
+function whenProposer(rule: 'ST1' | 'ST3', ctx: SingleDecreeHandlerContext): boolean {
   const { self, all, rank, params } = ctx;
   const proposers = selectProposers(params, all, rank);
   return ctx.when(rule, proposers.includes(self), {
@@ -18,13 +18,13 @@ function whenProposer(rule: 'ST1' | 'ST3', ctx: SingleContext): boolean {
 }
 
 /** Returns the delay between this proposer's start and its first proposal. */
-function getFirstProposalDelayUs({ self, all, rank, params }: SingleContext): Micros {
+function getFirstProposalDelayUs({ self, all, rank, params }: SingleDecreeHandlerContext): Micros {
   const { proposeAtUs } = params;
   const position = selectProposers(params, all, rank).indexOf(self);
   return proposeAtUs[Math.min(position, proposeAtUs.length - 1)] ?? 0;
 }
 
-export function onStart(s: SingleState, ctx: SingleContext): void {
+export function onNodeStart(s: SingleDecreeNodeState, ctx: SingleDecreeHandlerContext): void {
   ctx.becomes('acceptor', 'start');
   if (!whenProposer('ST1', ctx)) {
     ctx.rule('ST2');
@@ -39,16 +39,16 @@ export function onStart(s: SingleState, ctx: SingleContext): void {
  * A restarted node does not know the chosen value. A proposer learns it by starting a ballot after
  * the retry timeout.
  */
-export function onRestart(_s: SingleState, ctx: SingleContext): void {
+export function onNodeRestart(_s: SingleDecreeNodeState, ctx: SingleDecreeHandlerContext): void {
   ctx.becomes('acceptor', 'restart');
   if (whenProposer('ST3', ctx)) startRetryTimer(ctx);
   else ctx.rule('ST4');
 }
 
 /** Starts as if all nodes had accepted and learned the initial leader in its first ballot. */
-export function onInitialState(s: SingleState, { leader }: InitialState, ctx: SingleContext): void {
+export function onInitialState(s: SingleDecreeNodeState, { leader }: InitialState, ctx: SingleDecreeHandlerContext): void {
   if (!ctx.when('ST5', leader !== null) || leader === null) {
-    onStart(s, ctx);
+    onNodeStart(s, ctx);
     return;
   }
   const ballot = getNextBallot(0, leader, ctx.all);

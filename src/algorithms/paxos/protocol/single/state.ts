@@ -1,9 +1,9 @@
 /** Creates and copies the state of a single-decree Paxos node. */
 import type { NodeEnv } from '../../../../engine/protocol';
-import type { SingleParams, SingleState } from '../types';
+import type { SingleDecreeParams, SingleDecreeNodeState } from '../types';
 
 /** Creates the state of a node that has not promised, accepted or learned anything. */
-export function init(_env: NodeEnv<SingleParams>): SingleState {
+export function createSingleDecreeState(_env: NodeEnv<SingleDecreeParams>): SingleDecreeNodeState {
   return {
     stable: { lastTried: 0, maxBal: 0, maxVBal: 0, maxVal: null },
     phase: 'idle',
@@ -17,7 +17,7 @@ export function init(_env: NodeEnv<SingleParams>): SingleState {
   };
 }
 
-export function copyState(s: SingleState): SingleState {
+export function copySingleDecreeState(s: SingleDecreeNodeState): SingleDecreeNodeState {
   const { lastTried, maxBal, maxVBal, maxVal } = s.stable;
   return {
     stable: { lastTried, maxBal, maxVBal, maxVal },

@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import {
-  ballotToAttempt,
+  ballotToAttemptNumber,
   formatLeaseBallot,
   encodeBallot,
-  getRunCounter,
+  getBallotRunCounter,
 } from '../../protocol/lease/ballot';
-import { getExtensionDelayUs, getMinUsableLeaseUs } from '../../protocol/lease/proposer';
+import { getLeaseExtensionDelayUs, getMinUsableLeaseUs } from '../../protocol/lease/proposer';
 import { createLeaseRun } from './runScenario';
 
 const ALL = ['n1', 'n2', 'n3'];
@@ -33,8 +33,8 @@ describe('ballots', () => {
       '1.2.n1',
       '2.n1',
     ]);
-    expect(getRunCounter(encode(7, 3, 'n2'))).toBe(7);
-    expect(ballotToAttempt(encode(1, 1, 'n1'))).toBe(ballotToAttempt(encode(1, 0, 'n1')));
+    expect(getBallotRunCounter(encode(7, 3, 'n2'))).toBe(7);
+    expect(ballotToAttemptNumber(encode(1, 1, 'n1'))).toBe(ballotToAttemptNumber(encode(1, 0, 'n1')));
   });
 });
 
@@ -142,7 +142,7 @@ describe('hints', () => {
 
 describe('O-P13: Keyspace constants', () => {
   it('extends a 7000 ms lease after a seventh of the time left and needs 500 ms left to claim it', () => {
-    expect(getExtensionDelayUs(7_000_000)).toBe(1_000_000);
+    expect(getLeaseExtensionDelayUs(7_000_000)).toBe(1_000_000);
     expect(getMinUsableLeaseUs(7_000_000)).toBe(500_000);
     const run = createLeaseRun({ params: { proposers: ['n1'] } }).to(1100);
     // Proposed at 20 ms and acquired at 40 ms with 6980 ms left, so the extension starts 6980 / 7

@@ -6,18 +6,18 @@
 import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import { algorithm } from '../../index';
 import { encodeBallot } from '../../protocol/lease/ballot';
-import { leaseVariant } from '../../variants/lease';
+import { paxosLeaseVariant } from '../../variants/lease';
 import { leaseLayer } from '../../protocol/lease/layer';
 import { startRetryTimer } from '../../protocol/lease/proposer';
 import type {
-  LeaseContext,
+  LeaseHandlerContext,
   LeaseMessages,
   LeaseParams,
-  LeaseState,
-  LeaseTimer,
+  PaxosLeaseNodeState,
+  PaxosLeaseTimerName,
 } from '../../protocol/lease/types';
 
-function proposeWithoutPrepare(s: LeaseState, ctx: LeaseContext): void {
+function proposeWithoutPrepare(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   if (s.held !== null) return;
   const { leaseUs } = ctx.params;
   s.run += 1;
@@ -31,7 +31,7 @@ function proposeWithoutPrepare(s: LeaseState, ctx: LeaseContext): void {
   for (const to of ctx.all) ctx.send(to, { type: 'Propose', ...proposal });
 }
 
-const naiveLayer: ProtocolLayer<LeaseState, LeaseMessages, LeaseTimer, LeaseParams> = {
+const naiveLayer: ProtocolLayer<PaxosLeaseNodeState, LeaseMessages, PaxosLeaseTimerName, LeaseParams> = {
   ...leaseLayer,
   onStart: proposeWithoutPrepare,
   on: {
@@ -58,7 +58,7 @@ export const naiveLeaseAlgorithm: Algorithm = {
   variants: {
     ...algorithm.variants,
     lease: {
-      ...leaseVariant,
+      ...paxosLeaseVariant,
       kinds: { replica: { parts: { paxos: naiveLayer }, order: ['paxos'] } },
     },
   },

@@ -1,11 +1,11 @@
 /** Tests the PaxosLease presentation: lease timers, the restart wait and replies to a proposer. */
 import { describe, expect, it } from 'vitest';
-import type { Decoration } from '../../../../engine/protocol';
+import type { NodeDecoration } from '../../../../engine/protocol';
 import { leasePresentation } from '../../presentation/lease/visuals';
 import { createLeaseRun, runLeasePreset } from './runScenario';
 import type { LeaseTestRun } from './runScenario';
 
-function getDecorations(run: LeaseTestRun, node: string): readonly Decoration[] {
+function getDecorations(run: LeaseTestRun, node: string): readonly NodeDecoration[] {
   const { view } = run.paxos.kernel;
   return leasePresentation.decorations(run.state(node), view, node);
 }

@@ -4,13 +4,13 @@
  */
 import { describe, expect, it } from 'vitest';
 import { withMutatedLayer } from '../../../../fuzz/mutation/mutationHelpers';
-import { startLeaseTimerOnAcceptance } from '../../fuzz/leaseMutants';
+import { lateLeaseTimerMutation } from '../../fuzz/leaseMutants';
 import { Kernel } from '../../../../engine/kernel';
 import type { Algorithm, NodeId } from '../../../../engine/protocol';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../../scenario/types';
 import { algorithm } from '../../index';
-import { leaseVariant } from '../../variants/lease';
+import { paxosLeaseVariant } from '../../variants/lease';
 import { naiveLeaseAlgorithm } from './naiveLease';
 import { createLeaseRun, runLeasePreset } from './runScenario';
 
@@ -88,10 +88,10 @@ describe('O-P11: the timer is started on acceptance instead of before Propose', 
       { atMs: 700, do: 'partition', groups: [['n1'], ['rest']] },
     ],
   };
-  const variant = withMutatedLayer({ ...algorithm, ...leaseVariant }, startLeaseTimerOnAcceptance);
+  const variant = withMutatedLayer({ ...algorithm, ...paxosLeaseVariant }, lateLeaseTimerMutation);
   const mutated: Algorithm = {
     ...algorithm,
-    variants: { ...algorithm.variants, lease: { ...leaseVariant, kinds: variant.kinds } },
+    variants: { ...algorithm.variants, lease: { ...paxosLeaseVariant, kinds: variant.kinds } },
   };
 
   it('allows two holders even though all clocks run at the same rate', () => {

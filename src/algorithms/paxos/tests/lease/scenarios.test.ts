@@ -1,6 +1,6 @@
 /** Checks that each PaxosLease preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { findLeaseAuthority } from '../../protocol/lease/authority';
+import { findLeaseholder } from '../../protocol/lease/authority';
 import { runLeasePreset } from './runScenario';
 
 describe('presets of PaxosLease', () => {
@@ -72,7 +72,7 @@ describe('presets of PaxosLease', () => {
     const run = runLeasePreset('lease-pause').to(12_000);
     expect(run.holders()).toHaveLength(2);
     expect(run.holders()).toContain('n1');
-    expect(findLeaseAuthority(run.paxos.kernel.view)?.leader).not.toBe('n1');
+    expect(findLeaseholder(run.paxos.kernel.view)?.leader).not.toBe('n1');
     const now = run.to(18_000).holders();
     expect(now).toHaveLength(1);
     expect(now).not.toContain('n1');

@@ -1,11 +1,11 @@
 /** Checks that each Multi-Paxos preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { toArray } from '../../../../lib/persistentList';
+import { listToArray } from '../../../../lib/persistentList';
 import type { PaxosTestRun } from '../runScenario';
 import { runPreset } from '../runScenario';
 
 function getFaultStats(run: PaxosTestRun, node: string): readonly (string | null)[] {
-  return toArray(run.multi(node).stable.ledger).map(({ command }) => command);
+  return listToArray(run.multi(node).stable.ledger).map(({ command }) => command);
 }
 
 const encodePut = (value: string): string => JSON.stringify({ put: ['x', value] });
@@ -33,7 +33,7 @@ describe('presets of Multi-Paxos', () => {
 
   it('gap: slot 2 is proposed again, slot 1 becomes a no-op', () => {
     const run = runPreset('multi-gap').to(210);
-    expect(toArray(run.multi('n2').stable.accepted).map((slot) => slot?.command)).toEqual([
+    expect(listToArray(run.multi('n2').stable.accepted).map((slot) => slot?.command)).toEqual([
       undefined,
       encodePut('kept'),
     ]);

@@ -4,8 +4,8 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import { acceptWithoutPromising, startLeaseTimerOnAcceptance } from '../../fuzz/leaseMutants';
-import { mutateVariants } from '../../../../fuzz/mutation/mutationHelpers';
+import { acceptWithoutPromisingMutation, lateLeaseTimerMutation } from '../../fuzz/leaseMutants';
+import { mutateAlgorithmVariants } from '../../../../fuzz/mutation/mutationHelpers';
 import type { Algorithm, Json } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
@@ -119,7 +119,7 @@ describe('O-P11: the timer is started on acceptance', () => {
   };
 
   it('violates PL1, PL2 and PL3, unlike the correct implementation', () => {
-    const exhibit = mutateVariants(['lease'], startLeaseTimerOnAcceptance);
+    const exhibit = mutateAlgorithmVariants(['lease'], lateLeaseTimerMutation);
     const wrong = exhibit(algorithm, (mutated) => checkProperties(scenario, mutated));
     for (const id of ['PL1', 'PL2', 'PL3']) expect(wrong.get(id)?.verdict, id).toBe('bug');
     const right = checkProperties(scenario);
@@ -155,7 +155,7 @@ describe('an acceptor that accepts a ballot without promising it', () => {
   };
 
   it('lets an old message overwrite a newer acceptance, so two leases overlap', () => {
-    const exhibit = mutateVariants(['lease'], acceptWithoutPromising);
+    const exhibit = mutateAlgorithmVariants(['lease'], acceptWithoutPromisingMutation);
     const wrong = exhibit(algorithm, (mutated) => checkProperties(scenario, mutated));
     expect(wrong.get('PL1')).toMatchObject({ verdict: 'bug', assumed: true });
     expect(checkProperties(scenario).get('PL1')).toMatchObject({ verdict: 'holds', assumed: true });

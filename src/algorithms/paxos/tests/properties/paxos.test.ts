@@ -39,7 +39,7 @@ function checkProperties(scenario: Scenario, mutant?: string): ReadonlyMap<strin
   const all =
     selectedMutant === undefined
       ? findings(algorithm)
-      : selectedMutant.exhibit(algorithm, findings);
+      : selectedMutant.runWithBug(algorithm, findings);
   return new Map(all.map((one) => [one.id, one]));
 }
 

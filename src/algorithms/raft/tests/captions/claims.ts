@@ -1,33 +1,33 @@
 /** Test checks that verify Raft's captions against messages, votes and logs. */
 import type { RaftState } from '../../protocol/types';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   getNodeSnapshot,
   haveSameMembers,
-  getRecipients,
+  getMessageRecipients,
   hasPendingDiskWrite,
 } from '../../../../narration/testing/captionClaim';
 import {
   getOtherVoters,
   getVoterMajoritySize as majority,
-  membershipClaims,
-  snapshotClaims,
+  membershipCaptionClaims,
+  snapshotCaptionClaims,
   getVotersBeforeStep,
 } from './membershipClaims';
-import { raftExtensionClaims } from './extensionClaims';
+import { optionalFeatureCaptionClaims } from './extensionClaims';
 
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const after = ({ step }: ClaimContext): RaftState => step?.after as RaftState;
-const before = ({ step }: ClaimContext): RaftState => step?.before as RaftState;
-const self = ({ step }: ClaimContext): string => step?.node ?? '';
-const message = ({ step }: ClaimContext): { readonly [field: string]: unknown } =>
+const after = ({ step }: CaptionCheckContext): RaftState => step?.after as RaftState;
+const before = ({ step }: CaptionCheckContext): RaftState => step?.before as RaftState;
+const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
+const message = ({ step }: CaptionCheckContext): { readonly [field: string]: unknown } =>
   step?.message ?? {};
-const term = (context: ClaimContext): number => after(context).stable.currentTerm;
+const term = (context: CaptionCheckContext): number => after(context).stable.currentTerm;
 
-function countVotes(context: ClaimContext, granted: boolean): number {
+function countVotes(context: CaptionCheckContext, granted: boolean): number {
   const ballot = context.record.ballots.get(
     `${self(context)} ${before(context).stable.currentTerm}`,
   );
@@ -35,7 +35,7 @@ function countVotes(context: ClaimContext, granted: boolean): number {
 }
 
 /** Returns true if the timer that just fired ran for the stated `ms` on the node's own clock. */
-function waited(context: ClaimContext, ms: number): boolean {
+function waited(context: CaptionCheckContext, ms: number): boolean {
   const { waitedUs } = context.record;
   return waitedUs !== null && Math.abs(waitedUs / 1000 - ms) <= 0.5;
 }
@@ -58,7 +58,7 @@ const electionStartClaims: readonly CaptionClaim[] = [
       term(context) === Number(inTerm) &&
       after(context).role !== 'follower' &&
       haveSameMembers(
-        getRecipients(context, 'RequestVote', (m) => m['term'] === Number(inTerm)),
+        getMessageRecipients(context, 'RequestVote', (m) => m['term'] === Number(inTerm)),
         getOtherVoters(context),
       ),
   },
@@ -88,7 +88,7 @@ const votingClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} (?:.* )?votes for ${N}(?: in term (\\d+) and|\\.)`),
     holds: (context, node, whom = '', inTerm = '') => {
       const { votedFor, currentTerm } = after(context).stable;
-      const isGranted = getRecipients(context, 'RequestVoteReply', (m) => m['granted'] === true);
+      const isGranted = getMessageRecipients(context, 'RequestVoteReply', (m) => m['granted'] === true);
       return (
         self(context) === node &&
         votedFor === whom &&
@@ -115,8 +115,8 @@ const votingClaims: readonly CaptionClaim[] = [
       `^${N} (?:.*It )?rejects (?:AppendEntries from |(?=n\\d+'s vote request))${N}`,
     ),
     holds: (context, node, whom = '') => {
-      const no = getRecipients(context, 'RequestVoteReply', (m) => m['granted'] === false);
-      const late = getRecipients(context, 'AppendEntriesReply', (m) => m['success'] === false);
+      const no = getMessageRecipients(context, 'RequestVoteReply', (m) => m['granted'] === false);
+      const late = getMessageRecipients(context, 'AppendEntriesReply', (m) => m['success'] === false);
       return (
         self(context) === node &&
         (hasPendingDiskWrite(context) || no.includes(whom) || late.includes(whom))
@@ -206,7 +206,7 @@ const votingClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const learnsTerm = (context: ClaimContext, newTerm = '', from = ''): boolean =>
+const learnsTerm = (context: CaptionCheckContext, newTerm = '', from = ''): boolean =>
   context.step?.from === from &&
   term(context) === Number(newTerm) &&
   before(context).stable.currentTerm < Number(newTerm);
@@ -335,7 +335,7 @@ const logClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex('backs up and retries from index (\\d+)|sends the ones that follow'),
     holds: (context, next) =>
-      getRecipients(context, 'AppendEntries').length > 0 &&
+      getMessageRecipients(context, 'AppendEntries').length > 0 &&
       (next === '' || after(context).nextIndex[context.step?.from ?? ''] !== undefined),
   },
   {
@@ -377,7 +377,7 @@ export const claims: readonly CaptionClaim[] = [
   ...votingClaims,
   ...termClaims,
   ...logClaims,
-  ...raftExtensionClaims,
-  ...membershipClaims,
-  ...snapshotClaims,
+  ...optionalFeatureCaptionClaims,
+  ...membershipCaptionClaims,
+  ...snapshotCaptionClaims,
 ];

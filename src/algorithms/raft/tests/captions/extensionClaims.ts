@@ -3,12 +3,12 @@
  * transfers.
  */
 import type { RaftState } from '../../protocol/types';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   getNodeSnapshot,
   haveSameMembers,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
 import {
   getOtherVoters,
@@ -19,16 +19,16 @@ import {
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const after = ({ step }: ClaimContext): RaftState => step?.after as RaftState;
-const before = ({ step }: ClaimContext): RaftState => step?.before as RaftState;
-const self = ({ step }: ClaimContext): string => step?.node ?? '';
-const message = ({ step }: ClaimContext): { readonly [field: string]: unknown } =>
+const after = ({ step }: CaptionCheckContext): RaftState => step?.after as RaftState;
+const before = ({ step }: CaptionCheckContext): RaftState => step?.before as RaftState;
+const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
+const message = ({ step }: CaptionCheckContext): { readonly [field: string]: unknown } =>
   step?.message ?? {};
-const clockUs = ({ step }: ClaimContext): number =>
+const clockUs = ({ step }: CaptionCheckContext): number =>
   step?.world.node(step.node ?? '').clock.localUs ?? Number.NaN;
 
 /** Counts the granted (or denied) pre-votes, including the reply just received. */
-function countPreVotes(context: ClaimContext, granted: boolean): number {
+function countPreVotes(context: CaptionCheckContext, granted: boolean): number {
   const votes = {
     [context.step?.from ?? '']: message(context)['granted'],
     ...before(context).votes,
@@ -36,11 +36,11 @@ function countPreVotes(context: ClaimContext, granted: boolean): number {
   return getVotersBeforeStep(context).filter((id) => votes[id] === granted).length;
 }
 
-const isPreVoteReply = (context: ClaimContext, granted: boolean): boolean =>
+const isPreVoteReply = (context: CaptionCheckContext, granted: boolean): boolean =>
   message(context)['type'] === 'PreVoteReply' && message(context)['granted'] === granted;
 
 /** True if a caption names the pre-candidate, the voter, the pre-votes so far and the number needed. */
-const isTally = (context: ClaimContext, stated: readonly (string | undefined)[]): boolean =>
+const isTally = (context: CaptionCheckContext, stated: readonly (string | undefined)[]): boolean =>
   [self(context), context.step?.from, countPreVotes(context, true), majority(context)].join() ===
   stated.join();
 
@@ -51,7 +51,7 @@ const preVoteClaims: readonly CaptionClaim[] = [
       self(context) === node &&
       after(context).stable.currentTerm === Number(next) - 1 &&
       haveSameMembers(
-        getRecipients(context, 'PreVote', (m) => m['term'] === Number(next)),
+        getMessageRecipients(context, 'PreVote', (m) => m['term'] === Number(next)),
         getOtherVoters(context),
       ),
   },
@@ -61,7 +61,7 @@ const preVoteClaims: readonly CaptionClaim[] = [
       self(context) === voter &&
       message(context)['type'] === 'PreVote' &&
       (requestTerm === '' || message(context)['term'] === Number(requestTerm)) &&
-      getRecipients(context, 'PreVoteReply', (m) => m['granted'] === (verb === 'grants')).includes(
+      getMessageRecipients(context, 'PreVoteReply', (m) => m['granted'] === (verb === 'grants')).includes(
         whom,
       ),
   },
@@ -209,7 +209,7 @@ const readClaims: readonly CaptionClaim[] = [
     words: globalRegex('Before serving the read of (\\w+), n\\d+ sends heartbeats'),
     holds: (context, key) =>
       after(context).reading.at(-1)?.key === key &&
-      getRecipients(context, 'AppendEntries').length === context.ids.length - 1,
+      getMessageRecipients(context, 'AppendEntries').length === context.ids.length - 1,
   },
   {
     words: globalRegex('serves (\\d+) pending reads'),
@@ -247,7 +247,7 @@ const transferClaims: readonly CaptionClaim[] = [
     ),
     holds: (context, a = '', b = '') =>
       after(context).transferee === (a || b) &&
-      getRecipients(context, 'TimeoutNow').includes(a || b),
+      getMessageRecipients(context, 'TimeoutNow').includes(a || b),
   },
   {
     words: globalRegex(`${N} has not taken over in time, so ${N} aborts the transfer`),
@@ -274,7 +274,7 @@ const transferClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const raftExtensionClaims: readonly CaptionClaim[] = [
+export const optionalFeatureCaptionClaims: readonly CaptionClaim[] = [
   ...preVoteClaims,
   ...quorumCheckClaims,
   ...readClaims,

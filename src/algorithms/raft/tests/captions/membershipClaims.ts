@@ -3,19 +3,19 @@
  * current voters from a node's log.
  */
 import type { ClusterConfiguration, LogEntry, RaftState } from '../../protocol/types';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   listMatchesNodes,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const after = ({ step }: ClaimContext): RaftState => step?.after as RaftState;
-const before = ({ step }: ClaimContext): RaftState => step?.before as RaftState;
-const self = ({ step }: ClaimContext): string => step?.node ?? '';
+const after = ({ step }: CaptionCheckContext): RaftState => step?.after as RaftState;
+const before = ({ step }: CaptionCheckContext): RaftState => step?.before as RaftState;
+const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
 
 const majoritySize = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
 
@@ -25,7 +25,7 @@ const majoritySize = (group: readonly string[]): number => Math.floor(group.leng
  */
 export function getLatestConfiguration(
   { stable: { log, snapshot } }: RaftState,
-  context: ClaimContext,
+  context: CaptionCheckContext,
 ): ClusterConfiguration {
   const entries = log.chunks.flat() as readonly (LogEntry | null)[];
   const last = entries.findLast((entry) => entry?.command?.startsWith('{"members"') === true);
@@ -42,27 +42,27 @@ export function getLatestConfiguration(
 }
 
 /** Returns the voters before the step. For a joint configuration, these are the new voters. */
-export const getVotersBeforeStep = (context: ClaimContext): readonly string[] =>
+export const getVotersBeforeStep = (context: CaptionCheckContext): readonly string[] =>
   getLatestConfiguration(before(context), context).voters;
 
 /** Returns the nodes, other than the stepping node, that are asked for a vote. */
-export function getOtherVoters(context: ClaimContext): readonly string[] {
+export function getOtherVoters(context: CaptionCheckContext): readonly string[] {
   const { voters, old } = getLatestConfiguration(after(context), context);
   return [...new Set([...voters, ...(old ?? [])])].filter((id) => id !== self(context));
 }
 
-export const getVoterMajoritySize = (context: ClaimContext): number =>
+export const getVoterMajoritySize = (context: CaptionCheckContext): number =>
   majoritySize(getVotersBeforeStep(context));
 
-const isLeader = (context: ClaimContext): boolean => after(context).role === 'leader';
+const isLeader = (context: CaptionCheckContext): boolean => after(context).role === 'leader';
 
 /** Returns a server's membership status after the step, according to the leader. */
-function getMemberStatus(context: ClaimContext, who = ''): string {
+function getMemberStatus(context: CaptionCheckContext, who = ''): string {
   const { voters, learners } = getLatestConfiguration(after(context), context);
   return voters.includes(who) ? 'voter' : learners.includes(who) ? 'learner' : 'outside';
 }
 
-export const membershipClaims: readonly CaptionClaim[] = [
+export const membershipCaptionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`${N} is not the leader, so it cannot change the cluster membership`),
     holds: (context, node = '') => self(context) === node && !isLeader(context),
@@ -209,14 +209,14 @@ export const membershipClaims: readonly CaptionClaim[] = [
 ];
 
 /** Checks for the captions about log snapshots. */
-export const snapshotClaims: readonly CaptionClaim[] = [
+export const snapshotCaptionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(
       `${N} needs entries that ${N} has already compacted, .* snapshot up to index (\\d+) instead`,
     ),
     holds: (context, whom, node, first) =>
       self(context) === node &&
-      getRecipients(context, 'InstallSnapshot', (m) => m['lastIndex'] === Number(first)).join() ===
+      getMessageRecipients(context, 'InstallSnapshot', (m) => m['lastIndex'] === Number(first)).join() ===
         whom,
   },
   {
@@ -234,9 +234,9 @@ export const snapshotClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const sendsAnyRequest = (context: ClaimContext): boolean =>
+const sendsAnyRequest = (context: CaptionCheckContext): boolean =>
   ['RequestVote', 'PreVote', 'AppendEntries'].some(
-    (type) => getRecipients(context, type).length > 0,
+    (type) => getMessageRecipients(context, type).length > 0,
   );
 
 /**
@@ -244,7 +244,7 @@ const sendsAnyRequest = (context: ClaimContext): boolean =>
  * including the reply just received.
  */
 function matchesJointTally(
-  context: ClaimContext,
+  context: CaptionCheckContext,
   type: string,
   stated: readonly (string | undefined)[],
 ): boolean {

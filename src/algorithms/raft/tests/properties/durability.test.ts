@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
 import { diskFaultScenarios } from '../../scenarios/diskFaults';
 import { createMembershipTestScenario } from '../membershipFixtures';
-import { createRunFacts } from '../runScenario';
+import { createRunInfo } from '../runScenario';
 import { Kernel } from '../../../../engine/kernel';
 import type { Algorithm, Fact } from '../../../../engine/protocol';
 import { Trace } from '../../../../engine/trace';
@@ -16,11 +16,11 @@ import { PropertyMonitor } from '../../../../properties/propertyMonitor';
 import { properties } from '../../properties/index';
 import type { PropertyResult } from '../../../../properties/types';
 import {
-  withoutPersistence,
+  createContextWithoutPersistence,
   createElectionTimeoutCommand,
   createPutCommand,
   createScriptedScenario,
-  withMessageHandlers,
+  createMutantWithMessageHandlers,
 } from './mutants';
 import { raftLayer as part } from '../../protocol/layer';
 
@@ -33,7 +33,7 @@ function checkProperties(
   const kernel = new Kernel(spec);
   const trace = new Trace(spec.actors.map(({ id }) => id));
   const facts: Fact[] = [];
-  const monitor = new PropertyMonitor(createRunFacts(spec), [], properties, trace);
+  const monitor = new PropertyMonitor(createRunInfo(spec), [], properties, trace);
   kernel.observe({ trace, facts, onStep: (step) => monitor.see(step, facts) });
   while ((kernel.nextUs() ?? Infinity) <= ms * 1000) kernel.step();
   return monitor.findings(kernel.view, ms * 1000, kernel.oldestFlightUs());
@@ -141,8 +141,8 @@ describe('a wiped disk', () => {
   });
 
   it('does not excuse a violation that happened before the wipe', () => {
-    const skipsPersist = withMessageHandlers({
-      RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, withoutPersistence(ctx)),
+    const skipsPersist = createMutantWithMessageHandlers({
+      RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, createContextWithoutPersistence(ctx)),
     });
     const late = { ...createDoubleVoteScenario('crash') };
     const wiped = { ...late, commands: [...(late.commands ?? []), WIPE_LATER] };

@@ -5,17 +5,17 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
 import { raftLayer as part } from '../../protocol/layer';
-import { runWithCheckers, createRunFacts, startCheckers } from '../runScenario';
+import { runWithPropertyCheckers, createRunInfo, startPropertyCheckers } from '../runScenario';
 import type { Algorithm } from '../../../../engine/protocol';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../../scenario/types';
 import { properties } from '../../properties/index';
 import type { FaultStats } from '../../../../properties/types';
 import {
-  withoutPersistence,
+  createContextWithoutPersistence,
   createRaftMutant,
   createPutCommand,
-  withMessageHandlers,
+  createMutantWithMessageHandlers,
 } from './mutants';
 
 /** The fault statistics of a run without faults. */
@@ -47,8 +47,8 @@ function evaluateProperty(id: string, scenario: Scenario, algorithm: Algorithm, 
   const spec = buildRunSpec(scenario, algorithm);
   const property = properties.find((one) => one.id === id);
   if (property === undefined) throw new Error(`No property ${id}`);
-  const checker = property.start(createRunFacts(spec));
-  const run = runWithCheckers(spec, [{ id, checker }]).to(untilMs);
+  const checker = property.start(createRunInfo(spec));
+  const run = runWithPropertyCheckers(spec, [{ id, checker }]).to(untilMs);
   const { view } = run.kernel;
   return {
     found: run.found.map((one) => one.why),
@@ -74,7 +74,7 @@ describe('R11', () => {
   });
 
   it('detects that no leader is elected when servers never vote', () => {
-    const neverVotes = withMessageHandlers({ RequestVote: () => undefined });
+    const neverVotes = createMutantWithMessageHandlers({ RequestVote: () => undefined });
 
     expect(evaluateProperty('R11', quiet, neverVotes, 14_000).breach).toBeNull();
     expect(evaluateProperty('R11', quiet, neverVotes, 16_000).breach?.why).toMatch(
@@ -93,7 +93,7 @@ describe('R11', () => {
   });
 
   it('detects that a leader that ignores replies never commits', () => {
-    const ignoresReplies = withMessageHandlers({ AppendEntriesReply: () => undefined });
+    const ignoresReplies = createMutantWithMessageHandlers({ AppendEntriesReply: () => undefined });
 
     expect(evaluateProperty('R11', request, ignoresReplies, 5000).breach?.why).toMatch(
       /has still not committed entry 1/,
@@ -121,8 +121,8 @@ describe('R11', () => {
     });
     const property = properties.find(({ id }) => id === 'R11');
     const spec = buildRunSpec(quiet, raft);
-    const checker = property?.start(createRunFacts(spec));
-    const { view } = runWithCheckers(spec, []).to(1000).kernel;
+    const checker = property?.start(createRunInfo(spec));
+    const { view } = runWithPropertyCheckers(spec, []).to(1000).kernel;
     const byHand = { ...NO_FAULTS, byHand: 1 };
     expect(checker?.assumed?.(byHand, view)).toEqual({
       held: false,
@@ -199,7 +199,7 @@ describe('R13', () => {
         },
       }),
     ],
-    ['does not reply', withMessageHandlers({ RequestVote: () => undefined })],
+    ['does not reply', createMutantWithMessageHandlers({ RequestVote: () => undefined })],
     [
       'skips a follower',
       createRaftMutant({
@@ -219,14 +219,14 @@ describe('R13', () => {
 
 describe('mark and rewind', () => {
   it('every checker reports the same violations after being rewound to an earlier event', () => {
-    const buggyRaft = withMessageHandlers({
+    const buggyRaft = createMutantWithMessageHandlers({
       RequestVote: (s, m, ctx) =>
         part.on.RequestVote(
           s,
           { ...m, lastLogIndex: 1000, lastLogTerm: 1000 },
-          withoutPersistence(ctx),
+          createContextWithoutPersistence(ctx),
         ),
-      AppendEntries: (s, m, ctx) => part.on.AppendEntries(s, m, withoutPersistence(ctx)),
+      AppendEntries: (s, m, ctx) => part.on.AppendEntries(s, m, createContextWithoutPersistence(ctx)),
     });
     const scenario: Scenario = {
       v: 2,
@@ -245,19 +245,19 @@ describe('mark and rewind', () => {
       ],
     };
     const spec = buildRunSpec(scenario, buggyRaft);
-    const fullRun = runWithCheckers(spec).to(2500);
+    const fullRun = runWithPropertyCheckers(spec).to(2500);
     expect(fullRun.found.length).toBeGreaterThanOrEqual(3);
 
     for (const at of [0, 200, 500, 900, 1250, 1600]) {
-      const checkers = startCheckers(spec);
-      const run = runWithCheckers(spec, checkers).to(at);
+      const checkers = startPropertyCheckers(spec);
+      const run = runWithPropertyCheckers(spec, checkers).to(at);
       const marks = checkers.map(({ checker }) => checker.mark());
       run.to(2500);
       expect(run.found).toEqual(fullRun.found);
 
       checkers.forEach(({ checker }, i) => checker.rewind(marks[i]));
       // Replay the same events to the rewound checkers, from a separate run.
-      const replay = runWithCheckers(spec, []).to(at);
+      const replay = runWithPropertyCheckers(spec, []).to(at);
       replay.watch(checkers);
       replay.to(2500);
       expect(replay.found).toEqual(fullRun.found.filter((one) => one.us > at * 1000));

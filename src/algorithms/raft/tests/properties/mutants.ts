@@ -5,7 +5,7 @@
 import { algorithm as raft } from '../../index';
 import { raftLayer as part } from '../../protocol/layer';
 import { runRaftScenario } from '../runScenario';
-import type { RaftContext } from '../../protocol/types';
+import type { RaftHandlerContext } from '../../protocol/types';
 import type { Algorithm } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 
@@ -17,12 +17,12 @@ export function createRaftMutant(changes: Partial<RaftLayer>): Algorithm {
   return { ...raft, kinds: { replica: { parts, order: ['raft'] } } };
 }
 
-export function withMessageHandlers(on: Partial<RaftLayer['on']>): Algorithm {
+export function createMutantWithMessageHandlers(on: Partial<RaftLayer['on']>): Algorithm {
   return createRaftMutant({ on: { ...part.on, ...on } });
 }
 
 /** Returns the same context with `persist` disabled. */
-export function withoutPersistence<C extends RaftContext>(ctx: C): C {
+export function createContextWithoutPersistence<C extends RaftHandlerContext>(ctx: C): C {
   return Object.create(ctx, { persist: { value: () => undefined } }) as C;
 }
 

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
 import { raftLayer as part } from '../../protocol/layer';
-import type { RaftContext } from '../../protocol/types';
+import type { RaftHandlerContext } from '../../protocol/types';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { findViolatedProperties, createRaftMutant, createPutCommand } from './mutants';
 
@@ -42,7 +42,7 @@ function createStaleReadScenario(params: NonNullable<Scenario['params']>): Scena
 const skipsLeadershipCheck = createRaftMutant({
   onRequest: (s, op, ctx) => {
     const params = { value: { ...ctx.params, reads: 'leader' } };
-    part.onRequest?.(s, op, Object.create(ctx, { params }) as RaftContext);
+    part.onRequest?.(s, op, Object.create(ctx, { params }) as RaftHandlerContext);
   },
 });
 

@@ -4,9 +4,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
-import { getLastLogIndex, getTermAt } from '../../protocol/log';
+import { getLastLogIndex, getLogTermAt } from '../../protocol/log';
 import { raftLayer as part } from '../../protocol/layer';
-import { commitUpTo } from '../../protocol/stateMachine';
+import { commitAndApplyUpTo } from '../../protocol/stateMachine';
 import { becomeLeader } from '../../protocol/leaderReplication';
 import { createLogFromTerms } from '../testServer';
 import { runRaftScenario } from '../runScenario';
@@ -16,12 +16,12 @@ import type { Scenario } from '../../../../scenario/types';
 import {
   createHeartbeatCommand,
   findViolatedProperties,
-  withoutPersistence,
+  createContextWithoutPersistence,
   createElectionTimeoutCommand,
   createRaftMutant,
   createPutCommand,
   createScriptedScenario,
-  withMessageHandlers,
+  createMutantWithMessageHandlers,
 } from './mutants';
 import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
@@ -102,8 +102,8 @@ const SPLIT_VOTE_SCENARIO = getAlgorithmPresets(raft).find((preset) => preset.id
 
 describe('R1 and R6', () => {
   it('detect two leaders in one term when a vote is not persisted', () => {
-    const forgetsVotes = withMessageHandlers({
-      RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, withoutPersistence(ctx)),
+    const forgetsVotes = createMutantWithMessageHandlers({
+      RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, createContextWithoutPersistence(ctx)),
     });
 
     const ids = findViolatedProperties(DOUBLE_VOTE_SCENARIO, forgetsVotes, 100);
@@ -114,7 +114,7 @@ describe('R1 and R6', () => {
   });
 
   it('detect two leaders in one term, as does R10, when the majority is one vote too small', () => {
-    const countsWrong = withMessageHandlers({
+    const countsWrong = createMutantWithMessageHandlers({
       RequestVoteReply: (s, m, ctx) => {
         part.on.RequestVoteReply(s, m, ctx);
         const yes = ctx.all.filter((voter) => s.votes[voter] === true).length;
@@ -184,10 +184,10 @@ describe('R2', () => {
 
 describe('R3', () => {
   it('detects a follower that skips the consistency check', () => {
-    const skipsConsistencyCheck = withMessageHandlers({
+    const skipsConsistencyCheck = createMutantWithMessageHandlers({
       AppendEntries: (s, m, ctx) => {
         const prevIndex = Math.min(m.prevIndex, getLastLogIndex(s.stable.log));
-        const prevTerm = getTermAt(s.stable.log, prevIndex);
+        const prevTerm = getLogTermAt(s.stable.log, prevIndex);
         part.on.AppendEntries(s, { ...m, prevIndex, prevTerm }, ctx);
       },
     });
@@ -199,7 +199,7 @@ describe('R3', () => {
 
 describe('R4 and R5', () => {
   it('detect a leader that lacks a committed entry when voters do not compare logs', () => {
-    const skipsLogCheck = withMessageHandlers({
+    const skipsLogCheck = createMutantWithMessageHandlers({
       RequestVote: (s, m, ctx) =>
         part.on.RequestVote(s, { ...m, lastLogIndex: 1000, lastLogTerm: 1000 }, ctx),
     });
@@ -211,13 +211,13 @@ describe('R4 and R5', () => {
   });
 
   it('detect the Figure 8 bug, after R8 reports a commit by counting replicas of an old entry', () => {
-    const countsAll = withMessageHandlers({
+    const countsAll = createMutantWithMessageHandlers({
       AppendEntriesReply: (s, m, ctx: RaftMessageContext) => {
         part.on.AppendEntriesReply(s, m, ctx);
         if (s.role !== 'leader') return;
         const reached = ctx.peers.map((peer) => s.matchIndex[peer] ?? 0);
         const index = getHighestReachedByMajority([...reached, getLastLogIndex(s.stable.log)]);
-        if (index > s.commitIndex) commitUpTo(s, index);
+        if (index > s.commitIndex) commitAndApplyUpTo(s, index);
       },
     });
 
@@ -268,7 +268,7 @@ describe('R7', () => {
     ['beyond the log', 5],
     ['back', -1],
   ])('detects a follower that moves its commit index %s', (_, by) => {
-    const drifts = withMessageHandlers({
+    const drifts = createMutantWithMessageHandlers({
       AppendEntries: (s, m, ctx) => {
         part.on.AppendEntries(s, m, ctx);
         if (s.commitIndex > 0) s.commitIndex += by;
@@ -290,8 +290,8 @@ describe('R9', () => {
   });
 
   it('detects a follower that replies without persisting', () => {
-    const volatile = withMessageHandlers({
-      AppendEntries: (s, m, ctx) => part.on.AppendEntries(s, m, withoutPersistence(ctx)),
+    const volatile = createMutantWithMessageHandlers({
+      AppendEntries: (s, m, ctx) => part.on.AppendEntries(s, m, createContextWithoutPersistence(ctx)),
     });
 
     expect(findViolatedProperties(commits, volatile, 100)).toContain('R9');
@@ -300,7 +300,7 @@ describe('R9', () => {
 
   it('detects a leader that commits before persisting its own copy', () => {
     const commitsBeforePersisting = createRaftMutant({
-      onRequest: (s, op, ctx) => part.onRequest?.(s, op, withoutPersistence(ctx)),
+      onRequest: (s, op, ctx) => part.onRequest?.(s, op, createContextWithoutPersistence(ctx)),
     });
 
     expect(findViolatedProperties(commits, commitsBeforePersisting, 100)).toContain('R9');

@@ -1,7 +1,7 @@
 /** Tests that letting the checkers skip idle heartbeats changes no property result. */
 import { describe, expect, it } from 'vitest';
-import { generateTrial } from '../../../../fuzz/generateTrial';
-import { runTrial } from '../../../../fuzz/runTrial';
+import { generateFuzzTrial } from '../../../../fuzz/generateTrial';
+import { runFuzzTrial } from '../../../../fuzz/runTrial';
 import { mutants } from '../../fuzz/mutants';
 import { algorithm as raft } from '../../index';
 import { properties } from '../../properties/index';
@@ -12,9 +12,9 @@ describe('the checkers find the same with and without their subscription', () =>
   it.each(mutants.map((mutant, index) => [mutant.id, mutant, index + 1] as const))(
     'for mutant %s',
     (_id, mutant, seed) => {
-      const trial = generateTrial(raft, String(seed));
-      mutant.exhibit(raft, (broken) => {
-        expect(runTrial(trial, broken, properties)).toEqual(runTrial(trial, broken, unfiltered));
+      const trial = generateFuzzTrial(raft, String(seed));
+      mutant.runWithBug(raft, (broken) => {
+        expect(runFuzzTrial(trial, broken, properties)).toEqual(runFuzzTrial(trial, broken, unfiltered));
       });
     },
   );

@@ -1,11 +1,11 @@
 /** Test checks that verify the ring elections' captions against IDs, messages and timeouts. */
-import type { RingParams, RingState } from '../../protocol/types';
+import type { RingParams, RingNodeState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   getNodeSnapshot,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
@@ -16,38 +16,38 @@ const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 const TOKENS = ['ELECTION', 'ELECTED', 'COORDINATOR', 'PROBE', 'REPLY'];
 
-const self = ({ step }: ClaimContext): string => step?.node ?? '';
-const from = ({ step }: ClaimContext): string => step?.from ?? '';
-const params = ({ step }: ClaimContext): RingParams => step?.params as RingParams;
-const before = ({ step }: ClaimContext): RingState => step?.before as RingState;
-const after = ({ step }: ClaimContext): RingState => step?.after as RingState;
-const ownId = (context: ClaimContext): number => context.rank(self(context));
-const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
+const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
+const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
+const params = ({ step }: CaptionCheckContext): RingParams => step?.params as RingParams;
+const before = ({ step }: CaptionCheckContext): RingNodeState => step?.before as RingNodeState;
+const after = ({ step }: CaptionCheckContext): RingNodeState => step?.after as RingNodeState;
+const ownId = (context: CaptionCheckContext): number => context.rank(self(context));
+const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
 
-function carriesId(context: ClaimContext, id: string): boolean {
+function carriesId(context: CaptionCheckContext, id: string): boolean {
   return receivedMessage(context)?.['id'] === Number(id);
 }
 
-function outranks(context: ClaimContext, a: string | number, b: string | number): boolean {
+function outranks(context: CaptionCheckContext, a: string | number, b: string | number): boolean {
   const difference = Number(a) - Number(b);
   return params(context).winner === 'max' ? difference > 0 : difference < 0;
 }
 
 /** True if `word` is the comparison that the `winner` parameter favors, and it holds for `a` against `b`. */
-function isBetter(context: ClaimContext, a: string, word: string, b: string): boolean {
+function isBetter(context: CaptionCheckContext, a: string, word: string, b: string): boolean {
   return word === getComparison(context) && outranks(context, a, b);
 }
 
-function getComparison(context: ClaimContext): string {
+function getComparison(context: CaptionCheckContext): string {
   return params(context).winner === 'max' ? 'higher' : 'lower';
 }
 
 /** Returns true if the step sends any of the circulating election messages to this node. */
-function forwardsTo(context: ClaimContext, to: string): boolean {
-  return TOKENS.some((type) => getRecipients(context, type).includes(to));
+function forwardsTo(context: CaptionCheckContext, to: string): boolean {
+  return TOKENS.some((type) => getMessageRecipients(context, type).includes(to));
 }
 
-function isParticipant({ status }: RingState): boolean {
+function isParticipant({ status }: RingNodeState): boolean {
   return status === 'running' || status === 'outbid';
 }
 
@@ -67,18 +67,18 @@ const startClaims: readonly CaptionClaim[] = [
     words: globalRegex(`sends ELECTION\\(${ID}\\) to its successor, ${N}`),
     holds: (context, id, to = '') =>
       ownId(context) === Number(id) &&
-      getRecipients(context, 'ELECTION', (message) => message['id'] === Number(id)).includes(to),
+      getMessageRecipients(context, 'ELECTION', (message) => message['id'] === Number(id)).includes(to),
   },
   {
     words: globalRegex(`sends ELECTION to ${N}, with only itself on the list`),
     holds: (context, to = '') =>
-      getRecipients(context, 'ELECTION', ({ list }) => String(list) === self(context)).includes(to),
+      getMessageRecipients(context, 'ELECTION', ({ list }) => String(list) === self(context)).includes(to),
   },
   {
     words: globalRegex(`sends PROBE\\(${ID}\\) to both of its neighbors`),
     holds: (context, id) =>
       ownId(context) === Number(id) &&
-      getRecipients(context, 'PROBE', (message) => message['hopsLeft'] === 1).length ===
+      getMessageRecipients(context, 'PROBE', (message) => message['hopsLeft'] === 1).length ===
         Math.min(2, Math.max(1, context.ids.length - 1)),
   },
   {
@@ -97,7 +97,7 @@ const startClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex('is not an initiator, so it waits'),
-    holds: (context) => !TOKENS.some((type) => getRecipients(context, type).length > 0),
+    holds: (context) => !TOKENS.some((type) => getMessageRecipients(context, type).length > 0),
   },
   {
     words: globalRegex('is already a participant'),
@@ -159,18 +159,18 @@ const deliveryClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} sends PING to its coordinator, ${N}`),
     holds: (context, node = '', leader = '') =>
       getNodeSnapshot(context.now, node).leader === leader &&
-      getRecipients(context, 'PING').includes(leader),
+      getMessageRecipients(context, 'PING').includes(leader),
   },
   {
     words: globalRegex(`^${N} replies to ${N} with PONG`),
-    holds: (context, _node, whom = '') => getRecipients(context, 'PONG').includes(whom),
+    holds: (context, _node, whom = '') => getMessageRecipients(context, 'PONG').includes(whom),
   },
   {
     words: globalRegex(`^${N} ignores the PING from ${N}, because it now follows ${N}`),
     holds: (context, node = '', whom, leader) =>
       from(context) === whom &&
       getNodeSnapshot(context.now, node).leader === leader &&
-      getRecipients(context, 'PONG').length === 0,
+      getMessageRecipients(context, 'PONG').length === 0,
   },
   {
     words: globalRegex(`^${N} receives PONG from its coordinator, ${N}`),
@@ -244,7 +244,7 @@ const comparisonClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`(?:sends|forwards) (${TOKENS.join('|')})(?:\\(${ID}\\))? to ${N}`),
     holds: (context, type = '', id = '', to = '') =>
-      getRecipients(context, type, (message) => id === '' || message['id'] === Number(id)).includes(
+      getMessageRecipients(context, type, (message) => id === '' || message['id'] === Number(id)).includes(
         to,
       ),
   },
@@ -272,7 +272,7 @@ const listClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} adds itself to the list started by ${N}`),
     holds: (context, node = '', initiator) =>
       receivedMessage(context)?.['initiator'] === initiator &&
-      getRecipients(context, 'ELECTION', ({ list }) => (list as readonly string[]).at(-1) === node)
+      getMessageRecipients(context, 'ELECTION', ({ list }) => (list as readonly string[]).at(-1) === node)
         .length === 1,
   },
   {
@@ -300,7 +300,7 @@ const phaseClaims: readonly CaptionClaim[] = [
     holds: (context, node, whom = '') =>
       self(context) === node &&
       Number(receivedMessage(context)?.['hopsLeft']) <= 1 &&
-      getRecipients(context, 'REPLY', ({ id }) => id === context.rank(whom)).includes(
+      getMessageRecipients(context, 'REPLY', ({ id }) => id === context.rank(whom)).includes(
         from(context),
       ),
   },
@@ -316,11 +316,11 @@ const phaseClaims: readonly CaptionClaim[] = [
     words: globalRegex(`doubles the distance and sends PROBE ${ID} hops each way`),
     holds: (context, hops = '') =>
       after(context).phase === before(context).phase + 1 &&
-      getRecipients(context, 'PROBE', ({ hopsLeft }) => hopsLeft === Number(hops)).length > 0,
+      getMessageRecipients(context, 'PROBE', ({ hopsLeft }) => hopsLeft === Number(hops)).length > 0,
   },
   {
     words: globalRegex('message, which it was not expecting'),
-    holds: (context) => !TOKENS.some((type) => getRecipients(context, type).length > 0),
+    holds: (context) => !TOKENS.some((type) => getMessageRecipients(context, type).length > 0),
   },
   {
     words: globalRegex(

@@ -2,25 +2,25 @@
  * Test helpers that read states, messages and transactions from a step, for checking the captions
  * of ZooKeeper's Fast Leader Election.
  */
-import type { FleParams, FleState } from '../../protocol/types';
+import type { FleParams, FleServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { ClaimContext } from '../../../../narration/testing/captionClaim';
-import { getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
+import type { CaptionCheckContext } from '../../../../narration/testing/captionClaim';
+import { getNodeSnapshot, getMessageRecipients } from '../../../../narration/testing/captionClaim';
 
-export const NODE_PATTERN = String.raw`(n\d+)`;
+export const NODE_ID_PATTERN = String.raw`(n\d+)`;
 export const NUMBER_PATTERN = String.raw`(\d+)`;
 export const ZXID_PATTERN = String.raw`(\d+\.\d+|none)`;
-export const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
+export const createGlobalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-export const getSteppingNode = ({ step }: ClaimContext): string => step?.node ?? '';
-export const getSender = ({ step }: ClaimContext): string => step?.from ?? '';
-export const getFleParams = ({ step }: ClaimContext): FleParams => step?.params as FleParams;
-export const getStateBefore = ({ step }: ClaimContext): FleState =>
-  (step?.before ?? step?.after) as FleState;
-export const getStateAfter = ({ step }: ClaimContext): FleState => step?.after as FleState;
-export const getReceivedMessage = ({ step }: ClaimContext): AnyMessage | null =>
+export const getNodeOfStep = ({ step }: CaptionCheckContext): string => step?.node ?? '';
+export const getMessageSender = ({ step }: CaptionCheckContext): string => step?.from ?? '';
+export const getFleParams = ({ step }: CaptionCheckContext): FleParams => step?.params as FleParams;
+export const getStateBeforeStep = ({ step }: CaptionCheckContext): FleServerState =>
+  (step?.before ?? step?.after) as FleServerState;
+export const getStateAfterStep = ({ step }: CaptionCheckContext): FleServerState => step?.after as FleServerState;
+export const getReceivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null =>
   step?.message ?? null;
-export const isReceivedMessageType = (context: ClaimContext, type: string): boolean =>
+export const isReceivedMessageType = (context: CaptionCheckContext, type: string): boolean =>
   getReceivedMessage(context)?.type === type;
 
 /** Formats a transaction ID as captions do: "epoch.counter", or "none". */
@@ -29,11 +29,11 @@ export function formatZxid(zxid: number): string {
   return zxid === 0 ? 'none' : `${epoch}.${zxid % 4_294_967_296}`;
 }
 
-export function formatLastZxid({ stable }: FleState): string {
+export function formatLastZxid({ stable }: FleServerState): string {
   return formatZxid(stable.log.chunks.at(-1)?.at(-1)?.zxid ?? 0);
 }
 
 /** Returns true if the stepping node asks to join this leader by sending FOLLOWERINFO. */
-export const isJoiningLeader = (context: ClaimContext, leader: string): boolean =>
-  getNodeSnapshot(context.now, getSteppingNode(context)).role === 'joining' &&
-  getRecipients(context, 'FOLLOWERINFO').includes(leader);
+export const isJoiningLeader = (context: CaptionCheckContext, leader: string): boolean =>
+  getNodeSnapshot(context.now, getNodeOfStep(context)).role === 'joining' &&
+  getMessageRecipients(context, 'FOLLOWERINFO').includes(leader);

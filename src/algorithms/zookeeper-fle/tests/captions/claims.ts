@@ -2,38 +2,38 @@
  * Test checks that verify the captions of ZooKeeper's Fast Leader Election against votes, epochs
  * and logs.
  */
-import type { FleState, ReceivedVote, Votes } from '../../protocol/types';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { FleServerState, ReceivedVote, VotesByServer } from '../../protocol/types';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   getMajoritySize,
   getNodeSnapshot,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
-import { servingClaims } from './servingClaims';
+import { syncAndBroadcastCaptionClaims } from './servingClaims';
 import {
-  NODE_PATTERN,
+  NODE_ID_PATTERN,
   NUMBER_PATTERN,
   ZXID_PATTERN,
-  globalRegex,
-  getSteppingNode,
-  getSender,
+  createGlobalRegex,
+  getNodeOfStep,
+  getMessageSender,
   getFleParams,
-  getStateBefore,
-  getStateAfter,
+  getStateBeforeStep,
+  getStateAfterStep,
   getReceivedMessage,
   isReceivedMessageType,
   formatLastZxid,
   isJoiningLeader,
 } from './claimHelpers';
 
-const isLookingInRound = (context: ClaimContext, round: string): boolean =>
-  getStateAfter(context).state === 'LOOKING' &&
-  getStateAfter(context).round === Number(round) &&
-  getStateAfter(context).vote.leader === getSteppingNode(context);
+const isLookingInRound = (context: CaptionCheckContext, round: string): boolean =>
+  getStateAfterStep(context).state === 'LOOKING' &&
+  getStateAfterStep(context).round === Number(round) &&
+  getStateAfterStep(context).vote.leader === getNodeOfStep(context);
 
 /** Counts the received votes that match the server's current vote. */
-function countMatchingVotes({ vote, round, recvset }: FleState): number {
+function countMatchingVotes({ vote, round, recvset }: FleServerState): number {
   return Object.values(recvset).filter(
     (one) =>
       one.leader === vote.leader &&
@@ -45,7 +45,7 @@ function countMatchingVotes({ vote, round, recvset }: FleState): number {
 
 /** Counts the votes for `leader`, including the one just received. */
 function countVotesFor(
-  votes: Votes,
+  votes: VotesByServer,
   received: ReceivedVote,
   sender: string,
   leader: string,
@@ -55,213 +55,213 @@ function countVotesFor(
 }
 
 /** Returns true if a quorum and the leader itself have confirmed the leader. */
-function isConfirmed(context: ClaimContext, leader: string): boolean {
+function isConfirmed(context: CaptionCheckContext, leader: string): boolean {
   const received = getReceivedMessage(context) as unknown as ReceivedVote;
-  const { recvset, outofelection } = getStateBefore(context);
+  const { recvset, outofelection } = getStateBeforeStep(context);
   const known = [recvset, outofelection].map((votes) =>
-    countVotesFor(votes, received, getSender(context), leader),
+    countVotesFor(votes, received, getMessageSender(context), leader),
   );
   if (Math.max(...known) < getMajoritySize(context)) return false;
-  if (leader === getSteppingNode(context)) return received.round === getStateBefore(context).round;
+  if (leader === getNodeOfStep(context)) return received.round === getStateBeforeStep(context).round;
   const leaderVotes = [
     recvset[leader],
     outofelection[leader],
-    getSender(context) === leader ? received : undefined,
+    getMessageSender(context) === leader ? received : undefined,
   ];
   return leaderVotes.some((vote) => vote?.state === 'LEADING');
 }
 
-const isElected = (context: ClaimContext, node: string): boolean =>
-  getSteppingNode(context) === node &&
+const isElected = (context: CaptionCheckContext, node: string): boolean =>
+  getNodeOfStep(context) === node &&
   getNodeSnapshot(context.now, node).role === 'elected' &&
   !believesItIsLeader(context.now, node);
 
 const lookingClaims: readonly CaptionClaim[] = [
   {
-    words: globalRegex(`^${NODE_PATTERN} (starts|restarts) in the LOOKING state`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} (starts|restarts) in the LOOKING state`),
     holds: (context, node, how) =>
-      getSteppingNode(context) === node &&
+      getNodeOfStep(context) === node &&
       context.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
   },
   {
-    words: globalRegex(`in the LOOKING state and votes for itself in round ${NUMBER_PATTERN}`),
+    words: createGlobalRegex(`in the LOOKING state and votes for itself in round ${NUMBER_PATTERN}`),
     holds: (context, round = '') => isLookingInRound(context, round),
   },
   {
-    words: globalRegex(`returns to LOOKING in round ${NUMBER_PATTERN}\\.`),
+    words: createGlobalRegex(`returns to LOOKING in round ${NUMBER_PATTERN}\\.`),
     holds: (context, round = '') => isLookingInRound(context, round),
   },
   {
-    words: globalRegex(`last zxid on disk: ${ZXID_PATTERN}\\)\\.$`),
-    holds: (context, zxid) => formatLastZxid(getStateAfter(context)) === zxid,
+    words: createGlobalRegex(`last zxid on disk: ${ZXID_PATTERN}\\)\\.$`),
+    holds: (context, zxid) => formatLastZxid(getStateAfterStep(context)) === zxid,
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} times out waiting to hear from ${NODE_PATTERN}`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} times out waiting to hear from ${NODE_ID_PATTERN}`),
     holds: (context, node = '', leader) =>
-      getStateBefore(context).vote.leader === leader &&
+      getStateBeforeStep(context).vote.leader === leader &&
       getNodeSnapshot(context.was, node).role !== 'looking' &&
       context.step?.event.timer?.name === 'syncLimit',
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} stops following ${NODE_PATTERN} and`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} stops following ${NODE_ID_PATTERN} and`),
     holds: (context, _node, leader) =>
-      getStateBefore(context).state === 'FOLLOWING' &&
-      getStateBefore(context).vote.leader === leader,
+      getStateBeforeStep(context).state === 'FOLLOWING' &&
+      getStateBeforeStep(context).vote.leader === leader,
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} times out while trying to join ${NODE_PATTERN}`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} times out while trying to join ${NODE_ID_PATTERN}`),
     holds: (context, node = '', leader) =>
       getNodeSnapshot(context.was, node).role === 'joining' &&
-      getStateBefore(context).vote.leader === leader,
+      getStateBeforeStep(context).vote.leader === leader,
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} was elected, but too few`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} was elected, but too few`),
     holds: (context, node = '') => getNodeSnapshot(context.was, node).role === 'elected',
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} has closed the connection, so ${NODE_PATTERN}`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} has closed the connection, so ${NODE_ID_PATTERN}`),
     holds: (context, leader, node) =>
       isReceivedMessageType(context, 'CLOSE') &&
-      getSender(context) === leader &&
-      getSteppingNode(context) === node,
+      getMessageSender(context) === leader &&
+      getNodeOfStep(context) === node,
   },
   {
-    words: globalRegex(
+    words: createGlobalRegex(
       `has lost contact with a quorum \\(${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers\\), so it steps down`,
     ),
     holds: (context, needed, voters) =>
-      getNodeSnapshot(context.was, getSteppingNode(context)).role === 'leading' &&
+      getNodeSnapshot(context.was, getNodeOfStep(context)).role === 'leading' &&
       getMajoritySize(context) === Number(needed) &&
       context.ids.length === Number(voters),
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} proposes epoch ${NUMBER_PATTERN}, but ${NODE_PATTERN} has already accepted epoch ${NUMBER_PATTERN}`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} proposes epoch ${NUMBER_PATTERN}, but ${NODE_ID_PATTERN} has already accepted epoch ${NUMBER_PATTERN}`,
     ),
     holds: (context, leader, epoch, _node, accepted) =>
-      getSender(context) === leader &&
+      getMessageSender(context) === leader &&
       getReceivedMessage(context)?.['epoch'] === Number(epoch) &&
-      getStateBefore(context).stable.acceptedEpoch === Number(accepted) &&
+      getStateBeforeStep(context).stable.acceptedEpoch === Number(accepted) &&
       Number(epoch) < Number(accepted),
   },
   {
-    words: globalRegex(`^An earlier message from ${NODE_PATTERN} never reached ${NODE_PATTERN}`),
+    words: createGlobalRegex(`^An earlier message from ${NODE_ID_PATTERN} never reached ${NODE_ID_PATTERN}`),
     holds: (context, leader, node) =>
-      getSender(context) === leader && getSteppingNode(context) === node,
+      getMessageSender(context) === leader && getNodeOfStep(context) === node,
   },
 ];
 
 const votes: readonly CaptionClaim[] = [
   {
-    words: globalRegex(
-      `is already in round ${NUMBER_PATTERN}, so ${NODE_PATTERN} discards .* votes for ${NODE_PATTERN}\\.$`,
+    words: createGlobalRegex(
+      `is already in round ${NUMBER_PATTERN}, so ${NODE_ID_PATTERN} discards .* votes for ${NODE_ID_PATTERN}\\.$`,
     ),
     holds: (context, round, _node, leader) =>
-      getStateBefore(context).round < Number(round) &&
-      getStateAfter(context).round === Number(round) &&
-      getStateAfter(context).vote.leader === leader,
+      getStateBeforeStep(context).round < Number(round) &&
+      getStateAfterStep(context).round === Number(round) &&
+      getStateAfterStep(context).vote.leader === leader,
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} sends a better vote, so ${NODE_PATTERN} now votes for ${NODE_PATTERN}`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} sends a better vote, so ${NODE_ID_PATTERN} now votes for ${NODE_ID_PATTERN}`,
     ),
     holds: (context, sender, node = '', leader = '') =>
-      getSender(context) === sender &&
-      getStateAfter(context).vote.leader === leader &&
+      getMessageSender(context) === sender &&
+      getStateAfterStep(context).vote.leader === leader &&
       getReceivedMessage(context)?.['leader'] === leader &&
-      getRecipients(context, 'NOTIFICATION', (message) => message['leader'] === leader).length >=
+      getMessageRecipients(context, 'NOTIFICATION', (message) => message['leader'] === leader).length >=
         context.ids.filter((id) => id !== node).length,
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} counts its own vote for ${NODE_PATTERN}`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} counts its own vote for ${NODE_ID_PATTERN}`),
     holds: (context, node, leader) =>
-      getSender(context) === node && getReceivedMessage(context)?.['leader'] === leader,
+      getMessageSender(context) === node && getReceivedMessage(context)?.['leader'] === leader,
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} votes for ${NODE_PATTERN}, which matches ${NODE_PATTERN}’s vote`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} votes for ${NODE_ID_PATTERN}, which matches ${NODE_ID_PATTERN}’s vote`,
     ),
     holds: (context, sender, leader) =>
-      getSender(context) === sender &&
+      getMessageSender(context) === sender &&
       getReceivedMessage(context)?.['leader'] === leader &&
-      getStateAfter(context).vote.leader === leader,
+      getStateAfterStep(context).vote.leader === leader,
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} votes for ${NODE_PATTERN}, but ${NODE_PATTERN} keeps its vote for ${NODE_PATTERN}`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} votes for ${NODE_ID_PATTERN}, but ${NODE_ID_PATTERN} keeps its vote for ${NODE_ID_PATTERN}`,
     ),
     holds: (context, sender, leader, node, own) =>
-      getSender(context) === sender &&
+      getMessageSender(context) === sender &&
       getReceivedMessage(context)?.['leader'] === leader &&
-      getSteppingNode(context) === node &&
-      getStateAfter(context).vote.leader === own,
+      getNodeOfStep(context) === node &&
+      getStateAfterStep(context).vote.leader === own,
   },
   {
-    words: globalRegex(
-      `^${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers vote for ${NODE_PATTERN}, forming a quorum`,
+    words: createGlobalRegex(
+      `^${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers vote for ${NODE_ID_PATTERN}, forming a quorum`,
     ),
     holds: (context, count, voters, leader) =>
-      countMatchingVotes(getStateAfter(context)) === Number(count) &&
+      countMatchingVotes(getStateAfterStep(context)) === Number(count) &&
       Number(count) >= getMajoritySize(context) &&
       context.ids.length === Number(voters) &&
-      getStateAfter(context).vote.leader === leader,
+      getStateAfterStep(context).vote.leader === leader,
   },
   {
-    words: globalRegex(`waits (?:another )?${NUMBER_PATTERN} ms(?: for a better|\\.)`),
+    words: createGlobalRegex(`waits (?:another )?${NUMBER_PATTERN} ms(?: for a better|\\.)`),
     holds: (context, ms) =>
-      getStateAfter(context).finalizing &&
+      getStateAfterStep(context).finalizing &&
       Math.round(getFleParams(context).finalizeWaitUs / 1000) === Number(ms),
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} also votes for ${NODE_PATTERN}, which already has a quorum`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} also votes for ${NODE_ID_PATTERN}, which already has a quorum`,
     ),
     holds: (context, node, leader) =>
-      getSender(context) === node &&
+      getMessageSender(context) === node &&
       getReceivedMessage(context)?.['leader'] === leader &&
-      countMatchingVotes(getStateAfter(context)) >= getMajoritySize(context),
+      countMatchingVotes(getStateAfterStep(context)) >= getMajoritySize(context),
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} receives its own vote for ${NODE_PATTERN}`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} receives its own vote for ${NODE_ID_PATTERN}`),
     holds: (context, node, leader) =>
-      getSender(context) === node && getReceivedMessage(context)?.['leader'] === leader,
+      getMessageSender(context) === node && getReceivedMessage(context)?.['leader'] === leader,
   },
   {
-    words: globalRegex(
-      `still in round ${NUMBER_PATTERN}, so ${NODE_PATTERN} replies with its own vote from round ${NUMBER_PATTERN}`,
+    words: createGlobalRegex(
+      `still in round ${NUMBER_PATTERN}, so ${NODE_ID_PATTERN} replies with its own vote from round ${NUMBER_PATTERN}`,
     ),
     holds: (context, asked, _node, round) =>
       getReceivedMessage(context)?.['round'] === Number(asked) &&
       Number(asked) < Number(round) &&
-      getRecipients(
+      getMessageRecipients(
         context,
         'NOTIFICATION',
         (message) => message['round'] === Number(round),
-      ).includes(getSender(context)),
+      ).includes(getMessageSender(context)),
   },
   {
-    words: globalRegex(
-      `resends its vote for ${NODE_PATTERN}\\. The next timeout is ${NUMBER_PATTERN} ms`,
+    words: createGlobalRegex(
+      `resends its vote for ${NODE_ID_PATTERN}\\. The next timeout is ${NUMBER_PATTERN} ms`,
     ),
     holds: (context, leader, ms) =>
-      getStateAfter(context).vote.leader === leader &&
-      getRecipients(context, 'NOTIFICATION').length > 0 &&
-      Math.round(getStateAfter(context).notTimeoutUs / 1000) === Number(ms),
+      getStateAfterStep(context).vote.leader === leader &&
+      getMessageRecipients(context, 'NOTIFICATION').length > 0 &&
+      Math.round(getStateAfterStep(context).notTimeoutUs / 1000) === Number(ms),
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} reports that it (is the leader|follows)`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} reports that it (is the leader|follows)`),
     holds: (context, sender, how) =>
-      getSender(context) === sender &&
+      getMessageSender(context) === sender &&
       getReceivedMessage(context)?.['state'] === (how === 'follows' ? 'FOLLOWING' : 'LEADING') &&
-      getStateAfter(context).state === 'LOOKING',
+      getStateAfterStep(context).state === 'LOOKING',
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} is LOOKING, so n\\d+ replies that it (is the leader|follows n\\d+)`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} is LOOKING, so n\\d+ replies that it (is the leader|follows n\\d+)`,
     ),
     holds: (context, whom = '', how = '') =>
       getReceivedMessage(context)?.['state'] === 'LOOKING' &&
-      getRecipients(context, 'NOTIFICATION', ({ state, leader }) =>
+      getMessageRecipients(context, 'NOTIFICATION', ({ state, leader }) =>
         how.startsWith('is ') ? state === 'LEADING' : how === `follows ${String(leader)}`,
       ).includes(whom),
   },
@@ -269,111 +269,111 @@ const votes: readonly CaptionClaim[] = [
 
 const decisionClaims: readonly CaptionClaim[] = [
   {
-    words: globalRegex('^No better vote arrived in time'),
+    words: createGlobalRegex('^No better vote arrived in time'),
     holds: (context) =>
-      getStateBefore(context).finalizing && context.step?.event.timer?.name === 'finalize',
+      getStateBeforeStep(context).finalizing && context.step?.event.timer?.name === 'finalize',
   },
   {
-    words: globalRegex(`settles on ${NODE_PATTERN} and sends it FOLLOWERINFO`),
+    words: createGlobalRegex(`settles on ${NODE_ID_PATTERN} and sends it FOLLOWERINFO`),
     holds: (context, leader = '') =>
-      isJoiningLeader(context, leader) && getStateBefore(context).vote.leader === leader,
+      isJoiningLeader(context, leader) && getStateBeforeStep(context).vote.leader === leader,
   },
   {
-    words: globalRegex(`so ${NODE_PATTERN} sends FOLLOWERINFO to join ${NODE_PATTERN}\\.`),
+    words: createGlobalRegex(`so ${NODE_ID_PATTERN} sends FOLLOWERINFO to join ${NODE_ID_PATTERN}\\.`),
     holds: (context, node, leader = '') =>
-      getSteppingNode(context) === node && isJoiningLeader(context, leader),
+      getNodeOfStep(context) === node && isJoiningLeader(context, leader),
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} is connected to ${NODE_PATTERN} and is waiting to synchronize`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} is connected to ${NODE_ID_PATTERN} and is waiting to synchronize`,
     ),
     holds: (context, node, leader) =>
-      getSteppingNode(context) === node &&
-      getStateAfter(context).vote.leader === leader &&
-      getStateAfter(context).zab === 'SYNCHRONIZATION',
+      getNodeOfStep(context) === node &&
+      getStateAfterStep(context).vote.leader === leader &&
+      getStateAfterStep(context).zab === 'SYNCHRONIZATION',
   },
   {
-    words: globalRegex('is elected, but becomes the leader only after a quorum joins it'),
-    holds: (context) => isElected(context, getSteppingNode(context)),
+    words: createGlobalRegex('is elected, but becomes the leader only after a quorum joins it'),
+    holds: (context) => isElected(context, getNodeOfStep(context)),
   },
   {
-    words: globalRegex(`^A quorum has elected ${NODE_PATTERN}`),
+    words: createGlobalRegex(`^A quorum has elected ${NODE_ID_PATTERN}`),
     holds: (context, leader = '') => isConfirmed(context, leader),
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} sends FOLLOWERINFO, but ${NODE_PATTERN} has not been elected`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} sends FOLLOWERINFO, but ${NODE_ID_PATTERN} has not been elected`,
     ),
     holds: (context, sender = '', node = '') =>
       !['elected', 'leading'].includes(getNodeSnapshot(context.was, node).role) &&
-      getRecipients(context, 'CLOSE').includes(sender),
+      getMessageRecipients(context, 'CLOSE').includes(sender),
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} counts itself toward the quorum`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} counts itself toward the quorum`),
     holds: (context, node = '') =>
-      getSender(context) === node && getStateAfter(context).learners[node] !== undefined,
+      getMessageSender(context) === node && getStateAfterStep(context).learners[node] !== undefined,
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} has connected to ${NODE_PATTERN}`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} has connected to ${NODE_ID_PATTERN}`),
     holds: (context, sender = '') =>
       isReceivedMessageType(context, 'FOLLOWERINFO') &&
-      getStateAfter(context).learners[sender] !== undefined,
+      getStateAfterStep(context).learners[sender] !== undefined,
   },
   {
-    words: globalRegex(`replies with LEADERINFO for epoch ${NUMBER_PATTERN}`),
+    words: createGlobalRegex(`replies with LEADERINFO for epoch ${NUMBER_PATTERN}`),
     holds: (context, epoch) =>
-      getRecipients(
+      getMessageRecipients(
         context,
         'LEADERINFO',
         (message) => message['epoch'] === Number(epoch),
-      ).includes(getSender(context)),
+      ).includes(getMessageSender(context)),
   },
   {
-    words: globalRegex(
+    words: createGlobalRegex(
       `^With ${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers connected, .* proposes epoch ${NUMBER_PATTERN}`,
     ),
     holds: (context, needed, voters, epoch) =>
       Number(needed) === getMajoritySize(context) &&
       Number(voters) === context.ids.length &&
-      Object.keys(getStateAfter(context).learners).length >= getMajoritySize(context) &&
-      Object.values(getStateAfter(context).learners).every(
+      Object.keys(getStateAfterStep(context).learners).length >= getMajoritySize(context) &&
+      Object.values(getStateAfterStep(context).learners).every(
         (one) => one.acceptedEpoch < Number(epoch),
       ) &&
-      getStateAfter(context).stable.acceptedEpoch === Number(epoch),
+      getStateAfterStep(context).stable.acceptedEpoch === Number(epoch),
   },
   {
-    words: globalRegex(`accepts epoch ${NUMBER_PATTERN} from ${NODE_PATTERN}`),
+    words: createGlobalRegex(`accepts epoch ${NUMBER_PATTERN} from ${NODE_ID_PATTERN}`),
     holds: (context, epoch, leader) =>
-      getSender(context) === leader &&
-      getStateBefore(context).stable.acceptedEpoch < Number(epoch) &&
-      getStateAfter(context).stable.acceptedEpoch === Number(epoch),
+      getMessageSender(context) === leader &&
+      getStateBeforeStep(context).stable.acceptedEpoch < Number(epoch) &&
+      getStateAfterStep(context).stable.acceptedEpoch === Number(epoch),
   },
   {
-    words: globalRegex(`has already accepted epoch ${NUMBER_PATTERN}, so its ACKEPOCH`),
-    holds: (context, epoch) => getStateBefore(context).stable.acceptedEpoch === Number(epoch),
+    words: createGlobalRegex(`has already accepted epoch ${NUMBER_PATTERN}, so its ACKEPOCH`),
+    holds: (context, epoch) => getStateBeforeStep(context).stable.acceptedEpoch === Number(epoch),
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} (?:has|had already) accepted epoch ${NUMBER_PATTERN}(?: from|, so) ${NODE_PATTERN}`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} (?:has|had already) accepted epoch ${NUMBER_PATTERN}(?: from|, so) ${NODE_ID_PATTERN}`,
     ),
     holds: (context, sender, epoch, node) =>
-      getSender(context) === sender &&
-      getSteppingNode(context) === node &&
-      getStateAfter(context).epoch === Number(epoch),
+      getMessageSender(context) === sender &&
+      getNodeOfStep(context) === node &&
+      getStateAfterStep(context).epoch === Number(epoch),
   },
   {
-    words: globalRegex(`^${NODE_PATTERN}’s log is ahead of ${NODE_PATTERN}’s, so`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN}’s log is ahead of ${NODE_ID_PATTERN}’s, so`),
     holds: (context, sender = '') =>
       isReceivedMessageType(context, 'ACKEPOCH') &&
-      getRecipients(context, 'CLOSE').includes(sender),
+      getMessageRecipients(context, 'CLOSE').includes(sender),
   },
   {
-    words: globalRegex(
+    words: createGlobalRegex(
       `^${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers have accepted epoch ${NUMBER_PATTERN}`,
     ),
     holds: (context, needed, _voters, epoch) =>
       Number(needed) === getMajoritySize(context) &&
-      getStateAfter(context).stable.currentEpoch === Number(epoch),
+      getStateAfterStep(context).stable.currentEpoch === Number(epoch),
   },
 ];
 
@@ -381,5 +381,5 @@ export const claims: readonly CaptionClaim[] = [
   ...lookingClaims,
   ...votes,
   ...decisionClaims,
-  ...servingClaims,
+  ...syncAndBroadcastCaptionClaims,
 ];

@@ -7,59 +7,59 @@ import {
   believesItIsLeader,
   getMajoritySize,
   getNodeSnapshot,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
 import {
-  NODE_PATTERN,
+  NODE_ID_PATTERN,
   NUMBER_PATTERN,
   ZXID_PATTERN,
-  globalRegex,
-  getSteppingNode,
-  getSender,
+  createGlobalRegex,
+  getNodeOfStep,
+  getMessageSender,
   getFleParams,
-  getStateBefore,
-  getStateAfter,
+  getStateBeforeStep,
+  getStateAfterStep,
   getReceivedMessage,
   isReceivedMessageType,
   formatZxid,
   formatLastZxid,
 } from './claimHelpers';
 
-export const servingClaims: readonly CaptionClaim[] = [
+export const syncAndBroadcastCaptionClaims: readonly CaptionClaim[] = [
   {
-    words: globalRegex(
-      `sends NEWLEADER to ${NODE_PATTERN} to synchronize its log for epoch ${NUMBER_PATTERN}`,
+    words: createGlobalRegex(
+      `sends NEWLEADER to ${NODE_ID_PATTERN} to synchronize its log for epoch ${NUMBER_PATTERN}`,
     ),
     holds: (context, whom = '', epoch) =>
-      getRecipients(context, 'NEWLEADER', (message) => message['epoch'] === Number(epoch)).includes(
+      getMessageRecipients(context, 'NEWLEADER', (message) => message['epoch'] === Number(epoch)).includes(
         whom,
       ),
   },
   {
-    words: globalRegex(
-      `with ${NODE_PATTERN}’s log, receiving ${NUMBER_PATTERN} transactions?, and enters epoch ${NUMBER_PATTERN}`,
+    words: createGlobalRegex(
+      `with ${NODE_ID_PATTERN}’s log, receiving ${NUMBER_PATTERN} transactions?, and enters epoch ${NUMBER_PATTERN}`,
     ),
     holds: (context, leader, count, epoch) =>
-      getSender(context) === leader &&
+      getMessageSender(context) === leader &&
       (getReceivedMessage(context)!['entries'] as readonly unknown[]).length === Number(count) &&
-      getStateAfter(context).stable.currentEpoch === Number(epoch),
+      getStateAfterStep(context).stable.currentEpoch === Number(epoch),
   },
   {
-    words: globalRegex(`in epoch ${NUMBER_PATTERN} \\(last zxid: ${ZXID_PATTERN}\\)\\.`),
+    words: createGlobalRegex(`in epoch ${NUMBER_PATTERN} \\(last zxid: ${ZXID_PATTERN}\\)\\.`),
     holds: (context, epoch, zxid) =>
-      getStateAfter(context).epoch === Number(epoch) &&
+      getStateAfterStep(context).epoch === Number(epoch) &&
       formatZxid(Number(getReceivedMessage(context)?.['zxid'])) === zxid,
   },
   {
-    words: globalRegex(
-      `servers have synchronized, so ${NODE_PATTERN} becomes the leader in epoch ${NUMBER_PATTERN}`,
+    words: createGlobalRegex(
+      `servers have synchronized, so ${NODE_ID_PATTERN} becomes the leader in epoch ${NUMBER_PATTERN}`,
     ),
     holds: (context, node = '', epoch = '') =>
       believesItIsLeader(context.now, node, epoch) && !believesItIsLeader(context.was, node),
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} (?:has joined ${NODE_PATTERN}|has caught up with ${NODE_PATTERN} and follows it) in epoch ${NUMBER_PATTERN}`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} (?:has joined ${NODE_ID_PATTERN}|has caught up with ${NODE_ID_PATTERN} and follows it) in epoch ${NUMBER_PATTERN}`,
     ),
     holds: (context, node = '', _leader, _other, epoch) => {
       const { leader, attempt } = getNodeSnapshot(context.now, node);
@@ -67,13 +67,13 @@ export const servingClaims: readonly CaptionClaim[] = [
       // The follower may have changed state since it sent its acknowledgment.
       return (
         !isMoved ||
-        (getSteppingNode(context) !== node && getStateAfter(context).epoch === Number(epoch))
+        (getNodeOfStep(context) !== node && getStateAfterStep(context).epoch === Number(epoch))
       );
     },
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} starts as (?:the leader|a follower of (n\\d+)) in epoch ${NUMBER_PATTERN}`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} starts as (?:the leader|a follower of (n\\d+)) in epoch ${NUMBER_PATTERN}`,
     ),
     holds: (context, node = '', leader, epoch) => {
       const nodeState = getNodeSnapshot(context.now, node);
@@ -84,82 +84,82 @@ export const servingClaims: readonly CaptionClaim[] = [
     },
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} starts with its initial log`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} starts with its initial log`),
     holds: (context, node) =>
-      getSteppingNode(context) === node && context.step?.event.kind === 'start',
+      getNodeOfStep(context) === node && context.step?.event.kind === 'start',
   },
   {
-    words: globalRegex(`request as transaction ${ZXID_PATTERN} and proposes it`),
+    words: createGlobalRegex(`request as transaction ${ZXID_PATTERN} and proposes it`),
     holds: (context, zxid) =>
-      formatLastZxid(getStateAfter(context)) === zxid &&
-      formatLastZxid(getStateBefore(context)) !== zxid,
+      formatLastZxid(getStateAfterStep(context)) === zxid &&
+      formatLastZxid(getStateBeforeStep(context)) !== zxid,
   },
   {
-    words: globalRegex(
-      `is not the leader, so it rejects the request and refers the client to ${NODE_PATTERN}`,
+    words: createGlobalRegex(
+      `is not the leader, so it rejects the request and refers the client to ${NODE_ID_PATTERN}`,
     ),
     holds: (context, leader) =>
-      getNodeSnapshot(context.was, getSteppingNode(context)).leader === leader &&
-      leader !== getSteppingNode(context),
+      getNodeSnapshot(context.was, getNodeOfStep(context)).leader === leader &&
+      leader !== getNodeOfStep(context),
   },
   {
-    words: globalRegex('is not serving yet, so it rejects the request'),
-    holds: (context) => getNodeSnapshot(context.was, getSteppingNode(context)).role !== 'leading',
+    words: createGlobalRegex('is not serving yet, so it rejects the request'),
+    holds: (context) => getNodeSnapshot(context.was, getNodeOfStep(context)).role !== 'leading',
   },
   {
-    words: globalRegex(`appends transaction ${ZXID_PATTERN} from ${NODE_PATTERN}`),
+    words: createGlobalRegex(`appends transaction ${ZXID_PATTERN} from ${NODE_ID_PATTERN}`),
     holds: (context, zxid, leader) =>
-      formatLastZxid(getStateAfter(context)) === zxid && getSender(context) === leader,
+      formatLastZxid(getStateAfterStep(context)) === zxid && getMessageSender(context) === leader,
   },
   {
-    words: globalRegex(
+    words: createGlobalRegex(
       `^${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers have stored transaction ${ZXID_PATTERN}`,
     ),
     holds: (context, needed, _voters, zxid) =>
       Number(needed) === getMajoritySize(context) &&
-      formatZxid(getStateAfter(context).committed) === zxid &&
-      getStateAfter(context).committed > getStateBefore(context).committed,
+      formatZxid(getStateAfterStep(context).committed) === zxid &&
+      getStateAfterStep(context).committed > getStateBeforeStep(context).committed,
   },
   {
-    words: globalRegex(`learns from ${NODE_PATTERN} that transaction ${ZXID_PATTERN} is committed`),
+    words: createGlobalRegex(`learns from ${NODE_ID_PATTERN} that transaction ${ZXID_PATTERN} is committed`),
     holds: (context, leader, zxid) =>
-      getSender(context) === leader && formatZxid(getStateAfter(context).committed) === zxid,
+      getMessageSender(context) === leader && formatZxid(getStateAfterStep(context).committed) === zxid,
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} sends PING to its followers`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} sends PING to its followers`),
     holds: (context, node = '') =>
-      believesItIsLeader(context.now, node) || getRecipients(context, 'PING').length > 0,
+      believesItIsLeader(context.now, node) || getMessageRecipients(context, 'PING').length > 0,
   },
   {
-    words: globalRegex(`receives PING from ${NODE_PATTERN} and replies`),
-    holds: (context, leader = '') => getRecipients(context, 'PING').includes(leader),
+    words: createGlobalRegex(`receives PING from ${NODE_ID_PATTERN} and replies`),
+    holds: (context, leader = '') => getMessageRecipients(context, 'PING').includes(leader),
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} receives a reply to its PING, which confirms that ${NODE_PATTERN} is still following`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} receives a reply to its PING, which confirms that ${NODE_ID_PATTERN} is still following`,
     ),
     holds: (context, node, sender) =>
-      getSender(context) === sender && getSteppingNode(context) === node,
+      getMessageSender(context) === sender && getNodeOfStep(context) === node,
   },
   {
-    words: globalRegex(`^${NODE_PATTERN} is no longer following ${NODE_PATTERN}`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} is no longer following ${NODE_ID_PATTERN}`),
     holds: (context, sender = '') =>
       isReceivedMessageType(context, 'CLOSE') &&
-      getStateAfter(context).learners[sender] === undefined,
+      getStateAfterStep(context).learners[sender] === undefined,
   },
   {
-    words: globalRegex(
-      `^${NODE_PATTERN} refuses the connection, so ${NODE_PATTERN} will retry in ${NUMBER_PATTERN} ms`,
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} refuses the connection, so ${NODE_ID_PATTERN} will retry in ${NUMBER_PATTERN} ms`,
     ),
     holds: (context, leader, node, ms) =>
       isReceivedMessageType(context, 'CLOSE') &&
-      getStateAfter(context).vote.leader === leader &&
-      getSteppingNode(context) === node &&
+      getStateAfterStep(context).vote.leader === leader &&
+      getNodeOfStep(context) === node &&
       Math.round(getFleParams(context).connectUs / 1000) === Number(ms),
   },
   {
-    words: globalRegex(`tries again to join ${NODE_PATTERN} by resending FOLLOWERINFO`),
+    words: createGlobalRegex(`tries again to join ${NODE_ID_PATTERN} by resending FOLLOWERINFO`),
     holds: (context, leader = '') =>
-      getStateAfter(context).tries > 1 && getRecipients(context, 'FOLLOWERINFO').includes(leader),
+      getStateAfterStep(context).tries > 1 && getMessageRecipients(context, 'FOLLOWERINFO').includes(leader),
   },
 ];

@@ -2,16 +2,16 @@
  * Test checks that verify the ZooKeeper election recipe's captions against the znode queue,
  * sessions and messages.
  */
-import type { ClientState, ServerState, ZooKeeperParams } from '../../protocol/types';
+import type { ZooKeeperClientState, ZooKeeperServerState, ZooKeeperParams } from '../../protocol/types';
 import { FLE_EMBEDDING } from '../../presentation/visuals';
-import { getEmbeddedStep, getEmbeddedWorld } from '../../../../engine/embeddedView';
+import { projectStepOntoEmbeddedLayer, getEmbeddedLayerWorldView } from '../../../../engine/embeddedView';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   getNodeSnapshot,
   haveSameMembers,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../narration/testing/captionClaim';
 import { claims as claimsOfElection } from '../../../zookeeper-fle/tests/captions/claims';
 import type { ClusterSnapshot } from '../../../../narration/testing/independentRunRecord';
@@ -21,32 +21,32 @@ const S = String.raw`(s\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
-const isReceived = (context: ClaimContext, type: string): boolean =>
+const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
+const isReceived = (context: CaptionCheckContext, type: string): boolean =>
   receivedMessage(context)?.type === type;
-const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
-const clientAfter = ({ step }: ClaimContext): ClientState => step?.after as ClientState;
-const clientBefore = ({ step }: ClaimContext): ClientState => step?.before as ClientState;
-const serverAfter = ({ step }: ClaimContext): ServerState => step?.after as unknown as ServerState;
-const serverBefore = ({ step }: ClaimContext): ServerState =>
-  step?.before as unknown as ServerState;
-const params = ({ step }: ClaimContext): ZooKeeperParams => step?.params as ZooKeeperParams;
-const kind = ({ step }: ClaimContext): string => step?.event.kind ?? '';
-const timerName = ({ step }: ClaimContext): string => step?.event.timer?.name ?? '';
+const field = (context: CaptionCheckContext, name: string): unknown => receivedMessage(context)?.[name];
+const clientAfter = ({ step }: CaptionCheckContext): ZooKeeperClientState => step?.after as ZooKeeperClientState;
+const clientBefore = ({ step }: CaptionCheckContext): ZooKeeperClientState => step?.before as ZooKeeperClientState;
+const serverAfter = ({ step }: CaptionCheckContext): ZooKeeperServerState => step?.after as unknown as ZooKeeperServerState;
+const serverBefore = ({ step }: CaptionCheckContext): ZooKeeperServerState =>
+  step?.before as unknown as ZooKeeperServerState;
+const params = ({ step }: CaptionCheckContext): ZooKeeperParams => step?.params as ZooKeeperParams;
+const kind = ({ step }: CaptionCheckContext): string => step?.event.kind ?? '';
+const timerName = ({ step }: CaptionCheckContext): string => step?.event.timer?.name ?? '';
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
-const isStepOf = ({ step }: ClaimContext, node: string, from?: string): boolean =>
+const isStepOf = ({ step }: CaptionCheckContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
 const recipientsOf = (
-  context: ClaimContext,
+  context: CaptionCheckContext,
   type: string,
   fields: object = {},
 ): readonly string[] =>
-  getRecipients(context, type, (message) =>
+  getMessageRecipients(context, type, (message) =>
     Object.entries(fields).every(([name, value]) => message[name] === value),
   );
 
 /** Maps the sequence number of each znode in the message to its owner. */
-function getZnodeOwners(context: ClaimContext): ReadonlyMap<number, string> {
+function getZnodeOwners(context: CaptionCheckContext): ReadonlyMap<number, string> {
   const children = (field(context, 'children') ?? []) as readonly { node: number; owner: string }[];
   return new Map(children.map(({ node, owner }) => [node, owner]));
 }
@@ -352,7 +352,7 @@ const serverClaims: readonly CaptionClaim[] = [
     ),
     holds: (context, node = '', to = '', _again = '', ms = '') =>
       isStepOf(context, node) &&
-      getRecipients(context, 'ConnectReply', ({ session }) => session !== null).includes(to) &&
+      getMessageRecipients(context, 'ConnectReply', ({ session }) => session !== null).includes(to) &&
       params(context).sessionTimeoutUs === parseMsToUs(ms),
   },
   {
@@ -464,11 +464,11 @@ const serverClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const getSessionClient = (context: ClaimContext, session: number): string | undefined =>
+const getSessionClient = (context: CaptionCheckContext, session: number): string | undefined =>
   serverBefore(context).tree.sessions.find((one) => one.session === session)?.client;
 
 /** Returns true if the session has timed out on the server and is closed or closing. */
-function isSessionExpired(context: ClaimContext, session: number): boolean {
+function isSessionExpired(context: CaptionCheckContext, session: number): boolean {
   const { world, node } = context.step ?? {};
   const { localUs = 0, wallUs = 0 } = world?.node(node ?? '').clock ?? {};
   const nowUs = params(context).wallClock ? wallUs : localUs;
@@ -485,12 +485,12 @@ function isSessionExpired(context: ClaimContext, session: number): boolean {
  */
 function withEnsembleBeliefs(
   snapshot: ClusterSnapshot,
-  context: ClaimContext,
+  context: CaptionCheckContext,
   isNow: boolean,
 ): ClusterSnapshot {
   const { step } = context;
   if (step === null) return snapshot;
-  const world = getEmbeddedWorld(step.world, FLE_EMBEDDING);
+  const world = getEmbeddedLayerWorldView(step.world, FLE_EMBEDDING);
   const nodes = new Map(snapshot.nodes);
   for (const id of world.candidates) {
     const nodeState = nodes.get(id);
@@ -514,8 +514,8 @@ function adaptEnsembleClaim({ words, holds }: CaptionClaim): CaptionClaim {
       if (step === null) return true;
       const within = {
         ...context,
-        step: getEmbeddedStep(step, FLE_EMBEDDING),
-        ids: getEmbeddedWorld(step.world, FLE_EMBEDDING).candidates,
+        step: projectStepOntoEmbeddedLayer(step, FLE_EMBEDDING),
+        ids: getEmbeddedLayerWorldView(step.world, FLE_EMBEDDING).candidates,
         was: withEnsembleBeliefs(context.was, context, false),
         now: withEnsembleBeliefs(context.now, context, true),
       };

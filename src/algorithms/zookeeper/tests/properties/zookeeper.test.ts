@@ -4,24 +4,24 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import { startRunFromDocument } from '../runScenario';
-import type { ServerState, DataTree } from '../../protocol/types';
+import type { ZooKeeperServerState, DataTree } from '../../protocol/types';
 import type { Fact, LayerState, Step } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
 import { buildRunSummary } from '../../../../session/summary';
-import type { Property, RunInfo } from '../../../../properties/types';
+import type { Property, CheckerRunInfo } from '../../../../properties/types';
 import { loadProperties } from '../../../../properties/registry';
 import { properties } from '../../properties/index';
 import {
-  noSplitBrain,
-  readsQueueBeforeLeading,
-  stepsDownOnSessionLoss,
+  noSplitBrainProperty,
+  readsQueueBeforeLeadingProperty,
+  stepsDownOnSessionLossProperty,
 } from '../../properties/clients';
 import {
-  oneZnodePerSession,
-  serversAgreeOnQueue,
-  notifiesOnlySuccessor,
-  fencingTokensIncrease,
+  oneZnodePerSessionProperty,
+  serversAgreeOnQueueProperty,
+  notifiesOnlySuccessorProperty,
+  fencingTokensIncreaseProperty,
 } from '../../properties/service';
 import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
@@ -35,7 +35,7 @@ const played = startRunFromDocument({
   commands: [{ atMs: 500, do: 'crash', node: 'leader' }],
 }).to(2500);
 
-const run: RunInfo = {
+const run: CheckerRunInfo = {
   algorithm: 'zookeeper',
   candidates: ['n1', 'n2', 'n3'],
   params: played.kernel.view.params,
@@ -68,8 +68,8 @@ function withTree(
 ): (step: Step) => Step | null {
   return (step) => {
     if (step.node !== 's1' || step.after === null || step.before === null) return null;
-    const after = step.after as ServerState;
-    const { tree } = step.before as ServerState;
+    const after = step.after as ZooKeeperServerState;
+    const { tree } = step.before as ZooKeeperServerState;
     if (after.tree === tree || after.tree.nodes.length === 0) return null;
     return { ...step, after: { ...after, tree: change(after.tree, tree) } as LayerState };
   };
@@ -83,13 +83,13 @@ describe('property checkers', () => {
 
   it('Z1: detects a znode of a closed session, unordered sequence numbers and divergent queues', () => {
     const orphan = withTree((tree) => ({ ...tree, sessions: [] }));
-    expect(findViolations(serversAgreeOnQueue, orphan)[0]).toMatch(
+    expect(findViolations(serversAgreeOnQueueProperty, orphan)[0]).toMatch(
       /belongs to session \d+, which is closed/,
     );
     const twice = withTree((tree) => ({ ...tree, nodes: [...tree.nodes, ...tree.nodes] }));
-    expect(findViolations(serversAgreeOnQueue, twice)[0]).toMatch(/comes after/);
+    expect(findViolations(serversAgreeOnQueueProperty, twice)[0]).toMatch(/comes after/);
     const stuck = withTree((tree) => ({ ...tree, zxid: 1 }));
-    expect(findViolations(serversAgreeOnQueue, stuck)[0]).toMatch(/another server had/);
+    expect(findViolations(serversAgreeOnQueueProperty, stuck)[0]).toMatch(/another server had/);
   });
 
   it('Z2: detects a candidate that leads without reading that it is first', () => {
@@ -97,7 +97,7 @@ describe('property checkers', () => {
       step.message?.type === 'GetChildrenReply'
         ? { ...step, message: { ...step.message, children: [] } }
         : null;
-    expect(findViolations(readsQueueBeforeLeading, withEmptyQueue)[0]).toMatch(
+    expect(findViolations(readsQueueBeforeLeadingProperty, withEmptyQueue)[0]).toMatch(
       /became the leader without reading/,
     );
   });
@@ -110,10 +110,10 @@ describe('property checkers', () => {
         if (!isClient || !(step.after as unknown as { leads: boolean }).leads) return null;
         return { ...step, after: { ...step.after, ...more } as LayerState };
       };
-    expect(findViolations(stepsDownOnSessionLoss, corrupt({ link: 'apart' }))[0]).toMatch(
+    expect(findViolations(stepsDownOnSessionLossProperty, corrupt({ link: 'apart' }))[0]).toMatch(
       /as leader while disconnected/,
     );
-    expect(findViolations(stepsDownOnSessionLoss, corrupt({ session: null }))[0]).toMatch(
+    expect(findViolations(stepsDownOnSessionLossProperty, corrupt({ session: null }))[0]).toMatch(
       /as leader without a session/,
     );
   });
@@ -136,7 +136,7 @@ describe('property checkers', () => {
         world: { ...step.world, ids: step.world.ids, params: run.params, node },
       };
     };
-    expect(findViolations(notifiesOnlySuccessor, watching)[0]).toMatch(
+    expect(findViolations(notifiesOnlySuccessorProperty, watching)[0]).toMatch(
       /notified several candidates/,
     );
   });
@@ -146,7 +146,7 @@ describe('property checkers', () => {
       ...tree,
       nodes: tree.nodes.map((node) => ({ ...node, session: tree.nodes[0]?.session ?? 0 })),
     }));
-    expect(findViolations(oneZnodePerSession, doubled)[0]).toMatch(/owns both znode/);
+    expect(findViolations(oneZnodePerSessionProperty, doubled)[0]).toMatch(/owns both znode/);
   });
 
   it('Z6: detects a decreasing fencing token', () => {
@@ -154,7 +154,7 @@ describe('property checkers', () => {
       ...tree,
       nodes: tree.nodes.map((child) => ({ ...child, czxid: 100 - tree.zxid })),
     }));
-    expect(findViolations(fencingTokensIncrease, older)[0]).toMatch(/lower than the earlier token/);
+    expect(findViolations(fencingTokensIncreaseProperty, older)[0]).toMatch(/lower than the earlier token/);
   });
 });
 
@@ -188,7 +188,7 @@ describe('property verdicts', () => {
       verdict: 'lesson',
       assumed: false,
     });
-    expect(noSplitBrain.kind).toBe('IF');
+    expect(noSplitBrainProperty.kind).toBe('IF');
   });
 
   it('checks the FLE properties when there are several servers', async () => {

@@ -1,12 +1,12 @@
 /** Test checks that verify the captions of PaxosLease against ballots, timers and messages. */
-import type { LeaseParams, LeaseState } from '../../../protocol/types';
+import type { LeaseParams, PaxosLeaseNodeState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from '../../../../../narration/testing/captionClaim';
 import {
   believesItIsLeader,
   getMajoritySize,
   getNodeSnapshot,
-  getRecipients,
+  getMessageRecipients,
 } from '../../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+|itself)`;
@@ -14,17 +14,17 @@ const COUNT = String.raw`(\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const self = ({ step }: ClaimContext): string => step?.node ?? '';
-const from = ({ step }: ClaimContext): string => step?.from ?? '';
-const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
-const before = ({ step }: ClaimContext): LeaseState => step?.before as LeaseState;
-const after = ({ step }: ClaimContext): LeaseState => step?.after as LeaseState;
-const params = ({ step }: ClaimContext): LeaseParams => step?.params as LeaseParams;
-const kind = ({ step }: ClaimContext): string => step?.event.kind ?? '';
-const timer = ({ step }: ClaimContext): string => step?.event.timer?.name ?? '';
+const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
+const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
+const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
+const before = ({ step }: CaptionCheckContext): PaxosLeaseNodeState => step?.before as PaxosLeaseNodeState;
+const after = ({ step }: CaptionCheckContext): PaxosLeaseNodeState => step?.after as PaxosLeaseNodeState;
+const params = ({ step }: CaptionCheckContext): LeaseParams => step?.params as LeaseParams;
+const kind = ({ step }: CaptionCheckContext): string => step?.event.kind ?? '';
+const timer = ({ step }: CaptionCheckContext): string => step?.event.timer?.name ?? '';
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
 
-function isHolder(context: ClaimContext, node: string): boolean {
+function isHolder(context: CaptionCheckContext, node: string): boolean {
   return believesItIsLeader(context.now, node);
 }
 
@@ -35,7 +35,7 @@ const startClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex('sends Prepare to all acceptors'),
-    holds: (context) => getRecipients(context, 'Prepare').length === context.ids.length,
+    holds: (context) => getMessageRecipients(context, 'Prepare').length === context.ids.length,
   },
   {
     words: globalRegex(`^${N} starts and will request the lease in ${MS}`),
@@ -115,7 +115,7 @@ const proposerClaims: readonly CaptionClaim[] = [
     ),
     holds: (context, node = '', ms = '') =>
       after(context).open.length >= getMajoritySize(context) &&
-      getRecipients(
+      getMessageRecipients(
         context,
         'Propose',
         ({ owner, forUs }) => owner === node && forUs === parseMsToUs(ms),
@@ -165,7 +165,7 @@ const proposerClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} ignores a late PrepareReply from ${N}`),
     holds: (context, _node, whom) =>
-      from(context) === whom && getRecipients(context, 'Propose').length === 0,
+      from(context) === whom && getMessageRecipients(context, 'Propose').length === 0,
   },
   {
     words: globalRegex(
@@ -253,7 +253,7 @@ const leaseEndClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') =>
       believesItIsLeader(context.was, node) &&
       !isHolder(context, node) &&
-      getRecipients(context, 'Release').length === context.ids.length,
+      getMessageRecipients(context, 'Release').length === context.ids.length,
   },
   {
     words: globalRegex(`^${N} has no lease to release`),
@@ -267,21 +267,21 @@ const acceptorClaims: readonly CaptionClaim[] = [
     holds: (context, node, whom = '') =>
       self(context) === node &&
       before(context).accepted === null &&
-      getRecipients(context, 'PrepareReply').includes(whom),
+      getMessageRecipients(context, 'PrepareReply').includes(whom),
   },
   {
     words: globalRegex(`^${N} does not reply to ${N} because it has promised a higher ballot`),
     holds: (context, _node, whom) =>
       from(context) === whom &&
       before(context).promised > Number(receivedMessage(context)?.['b']) &&
-      getRecipients(context, 'Nack').length === 0,
+      getMessageRecipients(context, 'Nack').length === 0,
   },
   {
     words: globalRegex(`^${N} accepts ${N} as the leaseholder for the next ${MS}`),
     holds: (context, _node, owner = '', ms = '') =>
       after(context).accepted?.owner === owner &&
       receivedMessage(context)?.['forUs'] === parseMsToUs(ms) &&
-      getRecipients(context, 'ProposeReply').includes(owner),
+      getMessageRecipients(context, 'ProposeReply').includes(owner),
   },
   {
     words: globalRegex(`^The lease that ${N} granted to ${N} expires`),
