@@ -3,7 +3,7 @@ import { algorithm as raft } from '../src/algorithms/raft/index';
 import { Kernel } from '../src/engine/kernel';
 import type { RunSpec } from '../src/engine/runSpec';
 import { createTestRunSpec } from '../src/engine/testing/clusterDriver';
-import { Trace } from '../src/engine/trace';
+import { Trace } from '../src/engine/packedTrace';
 import { measureBestRate } from './measure';
 import type { Bench, BenchResult } from './types';
 

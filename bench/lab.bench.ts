@@ -5,9 +5,9 @@
 import { availableParallelism } from 'node:os';
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { runJobsInWorkerPool, startWorker } from '../src/cli/workerPool';
-import { runScenarioBatch } from '../src/lab/batch';
-import type { BatchResult } from '../src/lab/batch';
-import { runBatchExperiment } from '../src/lab/runLab';
+import { runScenarioBatch } from '../src/lab/batchRunner';
+import type { BatchResult } from '../src/lab/batchRunner';
+import { runBatchExperiment } from '../src/lab/runBatchExperiment';
 import type { Scenario } from '../src/scenario/types';
 import { measureSeconds } from './measure';
 import type { Bench, BenchResult } from './types';

@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { defineConfig } from 'playwright/test';
 import type { PlaywrightTestConfig } from 'playwright/test';
-import type { ConclaveFixtures } from '../e2e/support/fixtures';
+import type { ConclaveFixtures } from '../e2e/support/playwrightFixtures';
 import { findBrowser, CHROMIUM_MISSING_MESSAGE, LAUNCH_ARGS } from '../scripts/lib/findBrowser.mjs';
 import { ROOT } from '../scripts/lib/project.mjs';
 

@@ -3,10 +3,10 @@
  * reduced motion, and the light and dark themes.
  */
 import type { Page } from 'playwright/test';
-import { ConclavePage } from './support/conclavePage';
+import { ConclavePage } from './support/conclavePageObject';
 import { PHONE_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
-import { findMomentInClusterState } from './support/clusterStates';
-import { expect, SLOW, test } from './support/fixtures';
+import { findMomentInClusterState } from './support/findClusterState';
+import { expect, SLOW, test } from './support/playwrightFixtures';
 
 /** Doubles the root font size before the first render, like the browser's text size setting. */
 async function enableLargeText(page: Page): Promise<void> {
@@ -103,7 +103,9 @@ for (const [how, prepare] of [
       await prepare(page);
       const conclave = new ConclavePage(page);
       for (const state of ['rest', 'two-leaders'] as const) {
-        await conclave.openWithFullLoad((await findMomentInClusterState(state, 'raft', 5)).fragment);
+        await conclave.openWithFullLoad(
+          (await findMomentInClusterState(state, 'raft', 5)).fragment,
+        );
         const close = conclave.notices.getByRole('button', { name: 'Close' });
         while ((await close.count()) > 0) await close.first().click();
         const { faults } = await findPageLayoutProblems(page, { ...PHONE_MIN_SIZES, caption: 15 });

@@ -2,10 +2,10 @@
 import { readFile } from 'node:fs/promises';
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
-import { createShareLink } from './support/runMoments';
-import { findMomentInClusterState } from './support/clusterStates';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { createShareLink } from './support/findRunMoment';
+import { findMomentInClusterState } from './support/findClusterState';
 
 async function openBatchRunDialog(page: Page): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);

@@ -4,9 +4,9 @@
  */
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator } from 'playwright/test';
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
-import { createShareLink, findFirstMatchingMoment } from './support/runMoments';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { createShareLink, findFirstMatchingMoment } from './support/findRunMoment';
 import type { Scenario } from '../src/scenario/types';
 
 const CRASH: Scenario = {

@@ -2,8 +2,8 @@
  * Tests that an invalid link shows a clear error, offers a way to continue and does not lose the
  * user's work.
  */
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
 import { createBrokenLinks } from './support/brokenLinks';
 
 /** The limit on the length of an error message. */

@@ -5,9 +5,13 @@
 import type { Locator, Page } from 'playwright/test';
 import { scenarios } from '../src/algorithms/bully/scenarios';
 import type { Command, Scenario } from '../src/scenario/types';
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
-import { getSelfDeclaredLeaders, createShareLink, findFirstMatchingMoment } from './support/runMoments';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import {
+  getSelfDeclaredLeaders,
+  createShareLink,
+  findFirstMatchingMoment,
+} from './support/findRunMoment';
 
 /** The visible caption, as opposed to the live region that screen readers announce. */
 const getVisibleCaption = (page: Page): Locator => page.locator('[data-caption]');
@@ -146,7 +150,10 @@ test.describe('a stuck run is explained and offers a remedy', () => {
   for (const { name, scenario, us, says, way: remedy } of deadEnds) {
     test(name, async ({ page }) => {
       const conclave = new ConclavePage(page);
-      const { fragment } = await findFirstMatchingMoment(scenario, (at) => at.us >= us || at.us === us);
+      const { fragment } = await findFirstMatchingMoment(
+        scenario,
+        (at) => at.us >= us || at.us === us,
+      );
       await conclave.open(fragment);
       await expect(getVisibleCaption(page)).toContainText(says);
       await conclave.button(remedy).click();
@@ -194,7 +201,10 @@ for (const [width, height, lines] of [
       PARTITIONED,
       ({ world }) => getSelfDeclaredLeaders(world).length === 2 && ++after > 40,
     );
-    const healed = await findFirstMatchingMoment(getTwoLeadersScenario(), ({ us }) => us > 5_000_000);
+    const healed = await findFirstMatchingMoment(
+      getTwoLeadersScenario(),
+      ({ us }) => us > 5_000_000,
+    );
     for (const { fragment } of [partitioned, healed]) {
       await conclave.openWithFullLoad(fragment);
       if (width > 640) await conclave.openPanel('Why');

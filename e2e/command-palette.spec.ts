@@ -1,9 +1,9 @@
 /** Tests the command palette by keyboard and by mouse. */
 import type { Locator } from 'playwright/test';
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
-import { expectUrlReplaysRun } from './support/expectReplay';
-import { findMomentInClusterState } from './support/clusterStates';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { expectUrlReplaysRun } from './support/expectUrlReplaysRun';
+import { findMomentInClusterState } from './support/findClusterState';
 
 function getSearchField({ dialog }: ConclavePage): Locator {
   return dialog.getByRole('combobox', { name: 'Command' });

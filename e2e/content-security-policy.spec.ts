@@ -3,7 +3,7 @@
  * fails on a violation, so these tests cause violations on purpose.
  */
 import { buildPagePolicy } from '../scripts/lib/csp.mjs';
-import { expect, test } from './support/fixtures';
+import { expect, test } from './support/playwrightFixtures';
 
 test.describe('the Content Security Policy', () => {
   test.use({ tolerated: [/^(policy|console|uncaught): /] });

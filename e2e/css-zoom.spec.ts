@@ -3,9 +3,9 @@
  * such elements in two different ways, and both are covered.
  */
 import type { Locator, Page } from 'playwright/test';
-import { ConclavePage } from './support/conclavePage';
-import { findFirstMatchingMoment } from './support/runMoments';
-import { expect, SLOW, tagSlowUnless, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { findFirstMatchingMoment } from './support/findRunMoment';
+import { expect, SLOW, tagSlowUnless, test } from './support/playwrightFixtures';
 
 test.use({ viewport: { width: 1024, height: 768 } });
 

@@ -6,10 +6,10 @@ import type { FrameLocator, Page } from 'playwright/test';
 import { algorithmRegistry } from '../src/algorithms/registry';
 import type { Scenario } from '../src/scenario/types';
 import { workloadKinds } from '../src/workloads/registry';
-import { ConclavePage } from './support/conclavePage';
-import { createShareLink, findFirstMatchingMoment } from './support/runMoments';
+import { ConclavePage } from './support/conclavePageObject';
+import { createShareLink, findFirstMatchingMoment } from './support/findRunMoment';
 import { serveHtmlPage, serveBuiltApp } from './support/testServers';
-import { expect, LONG, SLOW, test } from './support/fixtures';
+import { expect, LONG, SLOW, test } from './support/playwrightFixtures';
 
 /** These tests start two more local servers on other ports. */
 test.use({ tolerated: [/^request left: http:\/\/127\.0\.0\.1:/] });

@@ -5,22 +5,25 @@
  */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright/test';
-import type { InjectedRenderError } from './support/errorInjection';
+import type { InjectedRenderError } from './support/renderErrorInjection';
 import {
   INJECTED_ERROR_PATTERN,
   injectRenderError,
   installErrorInjection,
   injectRenderErrorOnLoad,
   clearRenderError,
-} from './support/errorInjection';
-import { ConclavePage } from './support/conclavePage';
-import { findMomentInClusterState } from './support/clusterStates';
-import { expect, SLOW, test } from './support/fixtures';
+} from './support/renderErrorInjection';
+import { ConclavePage } from './support/conclavePageObject';
+import { findMomentInClusterState } from './support/findClusterState';
+import { expect, SLOW, test } from './support/playwrightFixtures';
 
 test.use({ tolerated: [INJECTED_ERROR_PATTERN] });
 
 const matchClassName = (name: string): RegExp => new RegExp(`(^| )${name}( |$)`);
-const failOnClass = (name: string): InjectedRenderError => ({ name: 'class', value: matchClassName(name) });
+const failOnClass = (name: string): InjectedRenderError => ({
+  name: 'class',
+  value: matchClassName(name),
+});
 
 interface SectionCase {
   readonly called: string;

@@ -4,9 +4,9 @@
  */
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
-import { getSelfDeclaredLeaders, findFirstMatchingMoment } from './support/runMoments';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { getSelfDeclaredLeaders, findFirstMatchingMoment } from './support/findRunMoment';
 
 /** Opens a run with two leaders, whose caption contains glossary terms. */
 async function openPartitionedRun(

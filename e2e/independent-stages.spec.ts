@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
 import { build } from 'vite';
-import { parseNodeIdFromAriaLabel } from './support/conclavePage';
-import { expect, SLOW, test } from './support/fixtures';
+import { parseNodeIdFromAriaLabel } from './support/conclavePageObject';
+import { expect, SLOW, test } from './support/playwrightFixtures';
 
 const ROOT = join(import.meta.dirname, '..');
 const BUILT = join(ROOT, 'node_modules/.cache/conclave-stages');

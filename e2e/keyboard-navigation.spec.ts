@@ -1,9 +1,9 @@
 /** Tests keyboard-only use of nodes, menus, dialogs and panels. */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, tagSlowUnless, test } from './support/fixtures';
-import { ConclavePage, parseNodeIdFromAriaLabel } from './support/conclavePage';
-import { createShareLink } from './support/runMoments';
-import { findMomentInClusterState } from './support/clusterStates';
+import { expect, SLOW, tagSlowUnless, test } from './support/playwrightFixtures';
+import { ConclavePage, parseNodeIdFromAriaLabel } from './support/conclavePageObject';
+import { createShareLink } from './support/findRunMoment';
+import { findMomentInClusterState } from './support/findClusterState';
 
 const FOCUSED = ':focus';
 
@@ -60,7 +60,9 @@ for (const nodes of [1, 5, 9, 25]) {
       await tabTo(page, /^n\d+: /);
       const reached = new Set<string>();
       for (let presses = 0; presses < nodes; presses += 1) {
-        reached.add(parseNodeIdFromAriaLabel(await page.locator(FOCUSED).getAttribute('aria-label')));
+        reached.add(
+          parseNodeIdFromAriaLabel(await page.locator(FOCUSED).getAttribute('aria-label')),
+        );
         await page.keyboard.press('ArrowRight');
       }
       expect(reached.size).toBe(nodes);

@@ -1,8 +1,8 @@
 /** Tests the lesson editor: autosave, preview, saving as a file and opening hosted lessons. */
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
-import { expect, LONG, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
+import { expect, LONG, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
 
 const getEditorPanel = (page: Page): Locator =>
   page.getByRole('complementary', { name: 'Create a lesson' });

@@ -1,9 +1,9 @@
 /** Tests the focused lesson layout, and the pauses that give time to read a caption. */
 import type { Page } from 'playwright/test';
 import { getReadingTimeMs } from '../src/narration/readingTime';
-import { ConclavePage } from './support/conclavePage';
+import { ConclavePage } from './support/conclavePageObject';
 import { dropFile } from './support/dropFile';
-import { expect, SLOW, test } from './support/fixtures';
+import { expect, SLOW, test } from './support/playwrightFixtures';
 
 const PARTITION = {
   v: 2,

@@ -5,9 +5,9 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import type { Page } from 'playwright/test';
 import type { Lesson, LessonScene } from '../src/lessons/types';
-import { ConclavePage } from './support/conclavePage';
+import { ConclavePage } from './support/conclavePageObject';
 import { dropFile } from './support/dropFile';
-import { expect, SLOW, test } from './support/fixtures';
+import { expect, SLOW, test } from './support/playwrightFixtures';
 import type { MinTextAndTargetSizes } from './support/layoutChecks';
 import { findPageLayoutProblems, DESKTOP_MIN_SIZES } from './support/layoutChecks';
 

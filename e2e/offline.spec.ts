@@ -5,10 +5,10 @@
 import { readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright/test';
-import { ConclavePage } from './support/conclavePage';
+import { ConclavePage } from './support/conclavePageObject';
 import type { TestSite } from './support/testServers';
 import { serveBuiltApp } from './support/testServers';
-import { expect, LONG, SLOW, test } from './support/fixtures';
+import { expect, LONG, SLOW, test } from './support/playwrightFixtures';
 
 /** These tests use their own origin, and update checks fail once its server has stopped. */
 const TOLERATED = [

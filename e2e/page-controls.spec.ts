@@ -1,10 +1,10 @@
 /** Tests the controls of the first screen: how many there are, the fault buttons and the menus. */
 import type { Page } from 'playwright/test';
 import { pageActionList, pageActionTexts } from '../src/ui/state/actions/pageActions';
-import { findMomentInClusterState } from './support/clusterStates';
-import { ConclavePage } from './support/conclavePage';
-import { expect, SLOW, tagSlowUnless, test } from './support/fixtures';
-import { createShareLink } from './support/runMoments';
+import { findMomentInClusterState } from './support/findClusterState';
+import { ConclavePage } from './support/conclavePageObject';
+import { expect, SLOW, tagSlowUnless, test } from './support/playwrightFixtures';
+import { createShareLink } from './support/findRunMoment';
 
 const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 844 };

@@ -2,13 +2,13 @@
 import type { Page } from 'playwright/test';
 import { loadAlgorithm } from '../src/algorithms/registry';
 import type { Algorithm } from '../src/engine/protocol';
-import { buildRunSummary } from '../src/session/summary';
+import { buildRunSummary } from '../src/session/runSummary';
 import { runToEnd } from '../src/session/runToEnd';
 import type { Scenario } from '../src/scenario/types';
-import { ConclavePage } from './support/conclavePage';
-import { expect, SLOW, test } from './support/fixtures';
-import { findFirstMatchingMoment } from './support/runMoments';
-import { TimelinePage } from './support/timelinePage';
+import { ConclavePage } from './support/conclavePageObject';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { findFirstMatchingMoment } from './support/findRunMoment';
+import { TimelinePage } from './support/timelinePageObject';
 
 const FAILOVER: Scenario = {
   v: 2,
@@ -31,7 +31,9 @@ test('shows the leader, each election and the nodes at the playhead', async ({ p
   const { elections } = buildRunSummary(runToEnd({ ...FAILOVER, untilMs: 2000 }, raft, () => []));
   const [first, second] = elections;
   const conclave = new ConclavePage(page);
-  await conclave.open((await findFirstMatchingMoment(FAILOVER, ({ us }) => us > 2_000_000)).fragment);
+  await conclave.open(
+    (await findFirstMatchingMoment(FAILOVER, ({ us }) => us > 2_000_000)).fragment,
+  );
   const panel = page.getByRole('tabpanel', { name: 'Overview' });
   await expect(panel).toContainText(`Leader: ${second?.winner} (term 2)`);
   await expect(panel).toContainText('Election 2 of 2');

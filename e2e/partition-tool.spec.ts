@@ -1,8 +1,8 @@
 /** Tests creating a partition with the Partition tool by mouse and keyboard, and healing it. */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
-import { findMomentInClusterState } from './support/clusterStates';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { findMomentInClusterState } from './support/findClusterState';
 
 /** Drags a line between the node and the cluster's center. Leaves the mouse button pressed. */
 async function dragToIsolate(page: Page, conclave: ConclavePage, id: string): Promise<void> {

@@ -1,10 +1,10 @@
 /** Tests holding events and choosing which one happens next, by mouse and by keyboard. */
 import type { Locator, Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
-import { expectUrlReplaysRun } from './support/expectReplay';
-import { findMomentInClusterState } from './support/clusterStates';
+import { expectUrlReplaysRun } from './support/expectUrlReplaysRun';
+import { findMomentInClusterState } from './support/findClusterState';
 
 function getPendingList(page: Page): Locator {
   return page.getByRole('list', { name: 'Pending events, earliest first' });
@@ -45,9 +45,9 @@ test('holds, chooses and releases events by mouse', SLOW, async ({ page }) => {
   await expect(lines.first()).toContainText('overdue');
   const at = await conclave.ms();
   expect(name).not.toBe('');
-  expect((await findPageLayoutProblems(page, { ...DESKTOP_MIN_SIZES, clearOfPills: false })).faults).toEqual(
-    [],
-  );
+  expect(
+    (await findPageLayoutProblems(page, { ...DESKTOP_MIN_SIZES, clearOfPills: false })).faults,
+  ).toEqual([]);
 
   // An overdue event runs without advancing the time.
   const overdue = await getItemLabel(lines.first());

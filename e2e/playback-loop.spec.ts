@@ -1,10 +1,10 @@
 /**
  * Tests setting the loop by keyboard, mouse and buttons, and that looping does not change the run.
  */
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
-import { findMomentInClusterState } from './support/clusterStates';
-import { TimelinePage } from './support/timelinePage';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { findMomentInClusterState } from './support/findClusterState';
+import { TimelinePage } from './support/timelinePageObject';
 
 /** Waits for `laps` repetitions and returns the earliest and latest time seen. */
 async function watchLoop(

@@ -1,9 +1,9 @@
 /** Tests playback: play and pause, stepping, key events and scrubbing the leader bar. */
 import AxeBuilder from '@axe-core/playwright';
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
-import { findFirstMatchingMoment } from './support/runMoments';
-import { findMomentInClusterState } from './support/clusterStates';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { findFirstMatchingMoment } from './support/findRunMoment';
+import { findMomentInClusterState } from './support/findClusterState';
 
 test('Space starts and stops the clock', async ({ page }) => {
   const conclave = new ConclavePage(page);
@@ -124,7 +124,9 @@ test(
     await expect(pace).toContainText(/20× slower$/);
     await conclave.button('Play').click();
     await expect(pace).toContainText(/slower\s*(quiet|slow)/);
-    await conclave.openWithFullLoad((await findMomentInClusterState('election', 'raft', 5)).fragment);
+    await conclave.openWithFullLoad(
+      (await findMomentInClusterState('election', 'raft', 5)).fragment,
+    );
     await expect(pace).toContainText(/130× slower$/);
   },
 );

@@ -4,14 +4,14 @@
  */
 import type { Locator, Page } from 'playwright/test';
 import { countUserActions } from './support/countUserActions';
-import { ConclavePage } from './support/conclavePage';
+import { ConclavePage } from './support/conclavePageObject';
 import {
   formatSceneAnswerLabel,
   LESSON_END_HEADING,
   openSpeakerNotes,
   presentLessonToEnd,
-} from './support/lessonPresentation';
-import { expect, SLOW, test } from './support/fixtures';
+} from './support/presentLessonHelpers';
+import { expect, SLOW, test } from './support/playwrightFixtures';
 
 interface SceneSpec {
   /** The search query that finds the scenario in the library. */

@@ -10,8 +10,8 @@ import {
   openSpeakerNotes,
   MAX_LESSON_KEY_PRESSES,
   presentLessonToEnd,
-} from './support/lessonPresentation';
-import { expect, LONG, SLOW, test } from './support/fixtures';
+} from './support/presentLessonHelpers';
+import { expect, LONG, SLOW, test } from './support/playwrightFixtures';
 
 test(
   'Page Down and Page Up drive a lesson, and the speaker notes stay in sync',

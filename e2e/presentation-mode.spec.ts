@@ -2,10 +2,10 @@
  * Tests presentation mode: what is shown, how it is controlled and that it does not affect the run.
  */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, tagSlowUnless, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
+import { expect, SLOW, tagSlowUnless, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
-import { findMomentInClusterState } from './support/clusterStates';
+import { findMomentInClusterState } from './support/findClusterState';
 
 const PRESENTATION_SIZES = { ...DESKTOP_MIN_SIZES, names: 28, pills: 22, caption: 36 };
 
@@ -35,7 +35,9 @@ for (const [width, height] of [
           [9, 'rest'],
           [25, 'rest'],
         ] as const) {
-          await conclave.openWithFullLoad((await findMomentInClusterState(state, 'raft', nodes)).fragment);
+          await conclave.openWithFullLoad(
+            (await findMomentInClusterState(state, 'raft', nodes)).fragment,
+          );
           await enterPresentationMode(page);
           const { faults, names, pills } = await findPageLayoutProblems(
             page,
@@ -68,7 +70,9 @@ for (const [width, height, nodes, minShare] of [
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const conclave = new ConclavePage(page);
-      await conclave.openWithFullLoad((await findMomentInClusterState('election', 'raft', nodes)).fragment);
+      await conclave.openWithFullLoad(
+        (await findMomentInClusterState('election', 'raft', nodes)).fragment,
+      );
       await enterPresentationMode(page);
       await expect.poll(async () => (await getMessageLabels(page)).some(isFullLabel)).toBe(true);
       const texts = await getMessageLabels(page);
@@ -86,7 +90,9 @@ test(
     await page.setViewportSize({ width: 1920, height: 1080 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const conclave = new ConclavePage(page);
-    await conclave.openWithFullLoad((await findMomentInClusterState('election', 'raft', 9)).fragment);
+    await conclave.openWithFullLoad(
+      (await findMomentInClusterState('election', 'raft', 9)).fragment,
+    );
     await enterPresentationMode(page);
     await expect.poll(async () => (await getMessageLabels(page)).length).toBeGreaterThan(3);
     const texts = await getMessageLabels(page);

@@ -1,7 +1,7 @@
 /** Tests printing: the cluster, caption, title and link fit on one page in the light theme. */
 import { decodeShareLink } from '../src/scenario/shareLink';
-import { ConclavePage } from './support/conclavePage';
-import { expect, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { expect, test } from './support/playwrightFixtures';
 
 test.use({ colorScheme: 'dark', runsIdleCallbacks: true });
 

@@ -1,9 +1,9 @@
 /**
  * Tests node animation with and without reduced motion, and which regions screen readers announce.
  */
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
-import { findMomentInClusterState } from './support/clusterStates';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { findMomentInClusterState } from './support/findClusterState';
 
 test.describe('with reduced motion', () => {
   test.use({ reducedMotion: 'reduce' });

@@ -9,11 +9,11 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { loadAlgorithm } from '../src/algorithms/registry';
-import { getCurrentVersions } from '../src/scenario/versions';
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
-import { createShareLink, findFirstMatchingMoment } from './support/runMoments';
-import { findMomentInClusterState } from './support/clusterStates';
+import { getCurrentVersions } from '../src/scenario/simulatorVersions';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { createShareLink, findFirstMatchingMoment } from './support/findRunMoment';
+import { findMomentInClusterState } from './support/findClusterState';
 
 const execFileAsync = promisify(execFile);
 

@@ -2,9 +2,9 @@
  * Tests that on small screens, controls are large enough and labeled, and that nothing overlaps.
  */
 import type { Page } from 'playwright/test';
-import { expect, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
-import { createShareLink } from './support/runMoments';
+import { expect, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
+import { createShareLink } from './support/findRunMoment';
 
 /** Excludes glossary terms in running text, which are only one line high. */
 const CONTROLS = 'button, select, input, [role=tab], [role=menuitem]';

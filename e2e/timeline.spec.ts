@@ -3,11 +3,11 @@
  * output.
  */
 import AxeBuilder from '@axe-core/playwright';
-import { expect, SLOW, test } from './support/fixtures';
-import { ConclavePage } from './support/conclavePage';
+import { expect, SLOW, test } from './support/playwrightFixtures';
+import { ConclavePage } from './support/conclavePageObject';
 import { DESKTOP_MIN_SIZES, PHONE_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
-import { findMomentInClusterState } from './support/clusterStates';
-import { TimelinePage } from './support/timelinePage';
+import { findMomentInClusterState } from './support/findClusterState';
+import { TimelinePage } from './support/timelinePageObject';
 
 /** Extracts the time from a text such as "n1. 1,086.1 ms: n1 receives AppendEntries from n3". */
 function parseTimeMs(text: string): number {

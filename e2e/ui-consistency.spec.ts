@@ -6,22 +6,28 @@
  */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
-import { ConclavePage } from './support/conclavePage';
-import type { MomentPredicateInput } from './support/runMoments';
-import { getSelfDeclaredLeaders, findFirstMatchingMoment } from './support/runMoments';
-import { expect, tagSlowUnless, test } from './support/fixtures';
-import { TimelinePage } from './support/timelinePage';
+import { ConclavePage } from './support/conclavePageObject';
+import type { MomentPredicateInput } from './support/findRunMoment';
+import { getSelfDeclaredLeaders, findFirstMatchingMoment } from './support/findRunMoment';
+import { expect, tagSlowUnless, test } from './support/playwrightFixtures';
+import { TimelinePage } from './support/timelinePageObject';
 import { recordCanvasCalls } from './support/truth/canvasRecorder';
-import type { InjectedSnapshotError } from './support/truth/injectedErrors';
-import { injectGeneralSnapshotErrors } from './support/truth/injectedErrors';
-import { injectLeaderDisplayErrors, injectVoteDisplayErrors } from './support/truth/injectedLeadershipErrors';
-import { injectWrongRingIds, injectWrongNodeKinds } from './support/truth/injectedAlgorithmErrors';
-import { findUiMismatchesInPlayback, capturePageDuringPlayback } from './support/truth/checkDuringPlayback';
+import type { InjectedSnapshotError } from './support/truth/injectSnapshotErrors';
+import { injectGeneralSnapshotErrors } from './support/truth/injectSnapshotErrors';
+import {
+  injectLeaderDisplayErrors,
+  injectVoteDisplayErrors,
+} from './support/truth/leadershipSnapshotErrors';
+import { injectWrongRingIds, injectWrongNodeKinds } from './support/truth/algorithmSnapshotErrors';
+import {
+  findUiMismatchesInPlayback,
+  capturePageDuringPlayback,
+} from './support/truth/checkDuringPlayback';
 import type { PageSnapshot } from './support/truth/pageSnapshot';
 import { capturePageSnapshot } from './support/truth/pageSnapshot';
-import { readAllUiClaims, findUiMismatches } from './support/truth/findMismatches';
+import { readAllUiClaims, findUiMismatches } from './support/truth/findUiMismatches';
 import { CaptionVerifier, findCaptionErrors } from './support/truth/captionVerifier';
-import { ReferenceSimulation } from './support/truth/referenceRun';
+import { ReferenceSimulation } from './support/truth/referenceSimulation';
 import type { RandomRun } from './support/truth/randomRuns';
 import {
   CHECKPOINTS_PER_RANDOM_RUN,
@@ -139,7 +145,11 @@ for (let share = 0; share < SHARDS; share += 1) {
       const randomRun = await generateRandomRun(number);
       if (randomRun === null) continue;
       await openRandomRun(conclave, randomRun);
-      for (let instant = 0; instant < CHECKPOINTS_PER_RANDOM_RUN && pairs < SAMPLES_PER_SHARD; instant += 1) {
+      for (
+        let instant = 0;
+        instant < CHECKPOINTS_PER_RANDOM_RUN && pairs < SAMPLES_PER_SHARD;
+        instant += 1
+      ) {
         const snapshot: PageSnapshot = await capturePageSnapshot(page);
         const known = told.get(randomRun.form) ?? { pairs: 0, claims: 0 };
         const claims = known.claims + readAllUiClaims(snapshot).length;
@@ -174,7 +184,10 @@ const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
       const isSettled = seat !== undefined && us > seat.sinceUs + 20_000 && us > 1_200_000;
       return isSettled && getSelfDeclaredLeaders(world).length > 1 && flights().length > 1;
     },
-    lies: (snapshot) => [...injectGeneralSnapshotErrors(snapshot), ...injectLeaderDisplayErrors(snapshot)],
+    lies: (snapshot) => [
+      ...injectGeneralSnapshotErrors(snapshot),
+      ...injectLeaderDisplayErrors(snapshot),
+    ],
   },
   'a vote refused': {
     scenario: SPLIT_VOTE,

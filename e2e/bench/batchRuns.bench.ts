@@ -1,7 +1,7 @@
 /** Measures the longest main-thread block while 1,000 runs are simulated and plotted. */
-import { ConclavePage } from '../support/conclavePage';
-import { createShareLink } from '../support/runMoments';
-import { expect, test } from '../support/fixtures';
+import { ConclavePage } from '../support/conclavePageObject';
+import { createShareLink } from '../support/findRunMoment';
+import { expect, test } from '../support/playwrightFixtures';
 import { reportBenchmarkResult } from './frameTiming';
 
 const MAX_BLOCKED_MS = 50;

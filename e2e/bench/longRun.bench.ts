@@ -3,14 +3,14 @@
  * five-node run.
  */
 import type { Page } from 'playwright/test';
-import { ConclavePage } from '../support/conclavePage';
+import { ConclavePage } from '../support/conclavePageObject';
 import {
   measureHeapMb,
   createOneHourRunLink,
   timeLeaderBarSeeks,
   seekToEndOfHour,
-} from '../support/longRun';
-import { expect, test } from '../support/fixtures';
+} from '../support/oneHourRunHelpers';
+import { expect, test } from '../support/playwrightFixtures';
 import { reportBenchmarkResult } from './frameTiming';
 
 /** Starts recording tasks longer than 50 ms. */

@@ -7,12 +7,12 @@ import type { JsEngineCheckRequest } from './answer';
 import { answer } from './answer';
 
 export { answer };
-export { describeCheckpointMismatch } from '../../src/tests/golden/checkpoints';
+export { describeCheckpointMismatch } from '../../src/tests/golden/hashCheckpoints';
 export {
   toComparableRecording,
   formatRunDivergence,
   findFirstDivergence,
-} from '../../src/session/divergence';
+} from '../../src/session/findRunDivergence';
 
 /** The `workerData` value that identifies the script's worker thread. */
 const WORKER_DATA = 'conclave:engines';

@@ -1,7 +1,7 @@
 /** The images in docs/images: the README's animation, made by the page's own exporter, and the tutorial's screenshots. */
 import type { Locator, Page } from 'playwright/test';
-import { ConclavePage } from '../support/conclavePage';
-import { expect, test } from '../support/fixtures';
+import { ConclavePage } from '../support/conclavePageObject';
+import { expect, test } from '../support/playwrightFixtures';
 import { openPageInClusterState, emulateTheme } from './picture';
 
 const FOLDER = 'docs/images';

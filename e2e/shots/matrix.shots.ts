@@ -1,5 +1,5 @@
 /** Takes screenshots of every algorithm and state at every screen size, in both themes. */
-import { test } from '../support/fixtures';
+import { test } from '../support/playwrightFixtures';
 import {
   SCREENSHOT_ALGORITHM_IDS,
   getScreenshotPath,

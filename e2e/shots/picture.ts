@@ -3,18 +3,23 @@
  * screenshot matrix and the docs images.
  */
 import type { Page } from 'playwright/test';
-import { expect } from '../support/fixtures';
-import { ConclavePage } from '../support/conclavePage';
-import type { TestClusterStateName } from '../support/clusterStates';
-import type { RunMoment } from '../support/runMoments';
-import { tryFindMomentInClusterState, findMomentInClusterState } from '../support/clusterStates';
+import { expect } from '../support/playwrightFixtures';
+import { ConclavePage } from '../support/conclavePageObject';
+import type { TestClusterStateName } from '../support/findClusterState';
+import type { RunMoment } from '../support/findRunMoment';
+import { tryFindMomentInClusterState, findMomentInClusterState } from '../support/findClusterState';
 import { algorithmRegistry } from '../../src/algorithms/registry';
 
 export const SCREENSHOT_FOLDER = 'shots';
 
 /** Every algorithm, in its default variant. */
 export const SCREENSHOT_ALGORITHM_IDS: readonly string[] = algorithmRegistry.map(({ id }) => id);
-export const SCREENSHOT_CLUSTER_STATES = ['rest', 'election', 'partitioned', 'two-leaders'] as const;
+export const SCREENSHOT_CLUSTER_STATES = [
+  'rest',
+  'election',
+  'partitioned',
+  'two-leaders',
+] as const;
 export const SCREENSHOT_NODE_COUNTS = [5, 9, 25] as const;
 export const SCREENSHOT_THEMES = ['paper', 'night'] as const;
 export const SCREENSHOT_VIEWPORTS = [

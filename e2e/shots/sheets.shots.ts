@@ -57,7 +57,10 @@ for (const algorithm of SCREENSHOT_ALGORITHM_IDS) {
       }) => {
         const cells = await loadCells(algorithm, size, theme);
         const wide = size.width < 600 ? 390 : 860;
-        await page.setViewportSize({ width: SCREENSHOT_NODE_COUNTS.length * (wide + 16) + 16, height: 1000 });
+        await page.setViewportSize({
+          width: SCREENSHOT_NODE_COUNTS.length * (wide + 16) + 16,
+          height: 1000,
+        });
         await page.evaluate(
           async ({ all, columns, width }) => {
             document.body.style.cssText = `margin:16px;display:grid;gap:16px;grid-template-columns:repeat(${columns},${width}px);font:14px sans-serif;background:#888;color:#000`;

@@ -2,10 +2,10 @@
  * Takes screenshots of the timeline in a steady state, an election and a partition, at several
  * sizes.
  */
-import { ConclavePage } from '../support/conclavePage';
-import { TimelinePage } from '../support/timelinePage';
-import { test } from '../support/fixtures';
-import type { TestClusterStateName } from '../support/clusterStates';
+import { ConclavePage } from '../support/conclavePageObject';
+import { TimelinePage } from '../support/timelinePageObject';
+import { test } from '../support/playwrightFixtures';
+import type { TestClusterStateName } from '../support/findClusterState';
 import type { ScreenshotViewport } from './picture';
 import {
   SCREENSHOT_ALGORITHM_IDS,

@@ -3,8 +3,8 @@
  * different.
  */
 import { loadAlgorithm } from '../../src/algorithms/registry';
-import { findMomentInClusterState } from '../support/clusterStates';
-import { test } from '../support/fixtures';
+import { findMomentInClusterState } from '../support/findClusterState';
+import { test } from '../support/playwrightFixtures';
 import type { ScreenshotViewport } from './picture';
 import {
   SCREENSHOT_ALGORITHM_IDS,
@@ -35,7 +35,10 @@ for (const { id, variant } of VARIANTS) {
     test(`${id}, ${variant}, ${nodes} nodes, ${formatViewport(size)}`, async ({ page }) => {
       await page.setViewportSize(size);
       await emulateTheme(page, 'paper');
-      await openPageAtMoment(page, await findMomentInClusterState('election', id, nodes, { params: { variant } }));
+      await openPageAtMoment(
+        page,
+        await findMomentInClusterState('election', id, nodes, { params: { variant } }),
+      );
       for (const theme of SCREENSHOT_THEMES) {
         await emulateTheme(page, theme);
         await page.screenshot({

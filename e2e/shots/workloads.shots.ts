@@ -2,9 +2,9 @@
  * Takes screenshots of every workload, with its extra nodes and messages, in a steady state and
  * during an election.
  */
-import { WORKLOAD_ALGORITHM_PAIRS } from '../support/serviceScenarios';
-import { findMomentInClusterState } from '../support/clusterStates';
-import { test } from '../support/fixtures';
+import { WORKLOAD_ALGORITHM_PAIRS } from '../support/serviceTestSettings';
+import { findMomentInClusterState } from '../support/findClusterState';
+import { test } from '../support/playwrightFixtures';
 import {
   getScreenshotPath,
   openPageAtMoment,
@@ -20,7 +20,10 @@ for (const [kind, algorithm] of WORKLOAD_ALGORITHM_PAIRS) {
       test(`${kind} on ${algorithm}, ${state}, ${formatViewport(size)}`, async ({ page }) => {
         await page.setViewportSize(size);
         await emulateTheme(page, 'paper');
-        await openPageAtMoment(page, await findMomentInClusterState(state, algorithm, 5, { workload: { kind } }));
+        await openPageAtMoment(
+          page,
+          await findMomentInClusterState(state, algorithm, 5, { workload: { kind } }),
+        );
         for (const theme of SCREENSHOT_THEMES) {
           await emulateTheme(page, theme);
           await page.screenshot({ path: getScreenshotPath(kind, state, 5, size, theme) });

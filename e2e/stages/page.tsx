@@ -7,13 +7,13 @@ import { createRoot } from 'react-dom/client';
 import { narrationTexts } from '../../src/narration/narrationTexts';
 import type { Scenario } from '../../src/scenario/types';
 import { createSession } from '../../src/session/createSession';
-import type { App } from '../../src/ui/state/context/app';
-import { AppContext } from '../../src/ui/state/context/app';
+import type { App } from '../../src/ui/state/context/appContext';
+import { AppContext } from '../../src/ui/state/context/appContext';
 import { PlaybackBar } from '../../src/ui/features/playback/PlaybackBar';
 import { composeApp } from '../../src/ui/app/composeApp';
 import { loadAlgorithmWithProperties } from '../../src/ui/state/persistence/loadAlgorithm';
 import { initPageTranslations } from '../../src/ui/app/i18nSetup';
-import { seekToFirstLeader } from '../../src/ui/state/persistence/createRunAccess';
+import { seekToFirstLeader } from '../../src/ui/state/persistence/openAndSaveRuns';
 import { ClusterStage } from '../../src/ui/features/stage/Stage';
 import { LeaderBar } from '../../src/ui/features/leader-bar/LeaderBar';
 

@@ -1,7 +1,7 @@
 /** Builds one invalid share link for each kind of defect that the page must reject. */
 import { deflateSync } from 'fflate';
 import { toBase64url } from '../../src/lib/base64url';
-import { createShareLink } from './runMoments';
+import { createShareLink } from './findRunMoment';
 
 /** An invalid link and its expected error message. */
 export interface BrokenLink {

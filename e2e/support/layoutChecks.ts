@@ -38,7 +38,10 @@ export interface LayoutProblemReport {
   readonly controls: number;
 }
 
-export function findPageLayoutProblems(page: Page, sizes: MinTextAndTargetSizes): Promise<LayoutProblemReport> {
+export function findPageLayoutProblems(
+  page: Page,
+  sizes: MinTextAndTargetSizes,
+): Promise<LayoutProblemReport> {
   return page.evaluate(inspectLayout, sizes);
 }
 

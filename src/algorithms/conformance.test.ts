@@ -3,10 +3,16 @@
  * their conditions have a separate suite.
  */
 import { describe, expect, it } from 'vitest';
-import type { AnyMessage, MessageFieldKind, ProtocolLayer, LayerState, Step } from '../engine/protocol';
+import type {
+  AnyMessage,
+  MessageFieldKind,
+  ProtocolLayer,
+  LayerState,
+  Step,
+} from '../engine/protocol';
 import { freezeDeep } from '../engine/testing/freezeDeep';
 import { sampleTestCases } from '../lib/testing/testDepth';
-import { getPropertyCategory } from '../properties/category';
+import { getPropertyCategory } from '../properties/propertyCategory';
 import { loadProperties } from '../properties/registry';
 import { isFullFeaturedAlgorithm } from './testing/completeAlgorithms';
 import {

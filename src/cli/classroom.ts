@@ -12,7 +12,7 @@ import { findLibraryEntry, loadScenarioLibrary } from '../scenario/scenarioLibra
 import { encodeShareLink } from '../scenario/shareLink';
 import { looksLikeScenarioLink } from '../scenario/loadScenario';
 import type { Result, Scenario } from '../scenario/types';
-import { getCurrentVersions } from '../scenario/versions';
+import { getCurrentVersions } from '../scenario/simulatorVersions';
 import { createInvalidInputError } from './exitCodes';
 import type { CliIo } from './io';
 import {
@@ -20,7 +20,7 @@ import {
   loadLessonInput,
   loadScenarioInput,
   readFileIfExists,
-} from './inputSource';
+} from './loadInput';
 
 export { createProcessIo } from './io';
 
@@ -125,7 +125,10 @@ function isLesson(text: string): boolean {
  * Resolves a built-in scenario (`raft/split-vote`), a built-in lesson (`course/1-why`, `raft`), a
  * file or a share link. Throws `CliError` if the name is none of these.
  */
-export async function resolveStartContent(name: string, io: CliIo): Promise<StartupScenarioOrLesson> {
+export async function resolveStartContent(
+  name: string,
+  io: CliIo,
+): Promise<StartupScenarioOrLesson> {
   if (looksLikeLessonLink(name)) return createLessonContent(await loadLessonInput(name, io));
   if (looksLikeScenarioLink(name))
     return createScenarioContent(await loadScenarioInput(name, io), 'The scenario');

@@ -4,8 +4,8 @@
  */
 import { open } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
-import type { OutputConflictGuard, OutputFileOptions } from './fileGuard';
-import { createOutputConflictGuard } from './fileGuard';
+import type { OutputConflictGuard, OutputFileOptions } from './outputConflicts';
+import { createOutputConflictGuard } from './outputConflicts';
 import type { LineWriter } from './atomicFileWriter';
 import { openAtomicWriter } from './atomicFileWriter';
 
@@ -50,7 +50,11 @@ async function readStdin(bytesMax: number, guard: OutputConflictGuard): Promise<
 }
 
 /** Reads at most `bytesMax` bytes, however large the file is. */
-async function readFile(path: string, bytesMax: number, guard: OutputConflictGuard): Promise<Uint8Array> {
+async function readFile(
+  path: string,
+  bytesMax: number,
+  guard: OutputConflictGuard,
+): Promise<Uint8Array> {
   const file = await open(path, 'r');
   try {
     guard.addInput(file.fd, path);

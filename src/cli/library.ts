@@ -3,7 +3,7 @@
  * without the CLI.
  */
 import type { Problem, Scenario } from '../scenario/types';
-import type { Summary } from '../session/summary';
+import type { Summary } from '../session/runSummary';
 import { loadProperties } from '../properties/registry';
 import {
   loadScenarioDocument,
@@ -13,10 +13,10 @@ import {
 } from '../scenario/loadScenario';
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
-import { buildRunSummary } from '../session/summary';
+import { buildRunSummary } from '../session/runSummary';
 import { formatValidationProblem } from './exitCodes';
-import type { TraceEvent } from '../session/traceEvents';
-import { iterateTraceEvents } from '../session/traceEvents';
+import type { TraceEvent } from '../session/traceJsonExport';
+import { iterateTraceEvents } from '../session/traceJsonExport';
 
 export type { Problem, Scenario, Summary, TraceEvent };
 

@@ -14,7 +14,7 @@ if (isWorkerThread()) {
   // Imported lazily, because worker threads do not need the subcommands and would start more
   // slowly.
   const [{ runCommandLine }, { createProcessIo }] = await Promise.all([
-    import('./program'),
+    import('./commandLineProgram'),
     import('./io'),
   ]);
   // The bundle is built into a direct subdirectory of the project root.

@@ -1,6 +1,6 @@
 /** Opens and writes the CLI's output files, and reports failures as usage errors. */
 import { createUsageError } from './exitCodes';
-import type { OutputFileOptions } from './fileGuard';
+import type { OutputFileOptions } from './outputConflicts';
 import type { CliIo, LineWriter } from './io';
 
 /** Opens an output file. One that cannot be written, or that is also an input, is a usage error. */

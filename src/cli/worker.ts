@@ -3,11 +3,11 @@
  * depends only on its job, so it does not matter which thread runs it or when.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import type { BatchJobHandler } from '../lab/jobHandlers';
-import type { SwarmFuzzJob } from '../fuzz/swarm';
-import { BATCH_JOB_HANDLERS } from '../lab/jobHandlers';
+import type { BatchJobHandler } from '../lab/batchJobHandlers';
+import type { SwarmFuzzJob } from '../fuzz/swarmFuzzing';
+import { BATCH_JOB_HANDLERS } from '../lab/batchJobHandlers';
 import { buildCoverageReport } from '../fuzz/coverageReport';
-import { runSwarmFuzzJob } from '../fuzz/swarm';
+import { runSwarmFuzzJob } from '../fuzz/swarmFuzzing';
 import { loadProperties } from '../properties/registry';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 
@@ -31,7 +31,11 @@ export interface FuzzCoverageJob {
   readonly seedsASide: number;
 }
 
-const JOB_HANDLERS: { readonly [kind: string]: BatchJobHandler } = { ...BATCH_JOB_HANDLERS, swarm, teach };
+const JOB_HANDLERS: { readonly [kind: string]: BatchJobHandler } = {
+  ...BATCH_JOB_HANDLERS,
+  swarm,
+  teach,
+};
 
 /** Runs one job in the current thread. Rejects if the job throws. */
 export async function performWorkerJob(kind: string, job: object): Promise<unknown> {

@@ -2,11 +2,11 @@
  * Resolves a command's targets: node IDs, or roles that are looked up when the command is executed.
  */
 import { RandomStream } from '../lib/random';
-import type { Actor } from './actor';
+import type { Actor } from './simulatedNode';
 import type { CommandSkipReason } from './skipReasons';
 import type { CommandSpec } from './runSpec';
 import type { CommandTarget, CommandTargets } from '../scenario/types';
-import type { World } from './world';
+import type { World } from './simulationState';
 
 /**
  * The actors (and the send index of the message) that a command affected, or the reason it was

@@ -58,7 +58,9 @@ describe('a process crash', () => {
       { do: 'crash', node: 'n1', how: 'power' } as const,
       { do: 'wipe', node: 'n1' } as const,
     ]) {
-      const driver = new TestClusterDriver(greeterAlgorithm, { nodes: 2 }).fire('n1', 'hello').settle();
+      const driver = new TestClusterDriver(greeterAlgorithm, { nodes: 2 })
+        .fire('n1', 'hello')
+        .settle();
       driver.do(command).settle();
       expect(getReceived(driver, 'n2')).toEqual(['hello n1']);
     }
@@ -111,7 +113,9 @@ describe('a new connection', () => {
   });
 
   it('follows a crash, while the close notification still uses the old connection', () => {
-    const driver = new TestClusterDriver(greeterAlgorithm, { nodes: 2 }).fire('n1', 'hello').settle();
+    const driver = new TestClusterDriver(greeterAlgorithm, { nodes: 2 })
+      .fire('n1', 'hello')
+      .settle();
     driver.do({ do: 'crash', node: 'n1' }).settle().do({ do: 'restart', node: 'n1' });
     driver.fire('n1', 'hello').settle();
     expect(getReceived(driver, 'n2')).toEqual(['hello n1', 'gone n1', 'new n1', 'hello n1']);

@@ -1,6 +1,6 @@
 /**
  * Tests embedded layers: their messages, timers and rules carry the layer name, and
- * `getEmbeddedStep` removes it again.
+ * `projectStepOntoEmbeddedLayer` removes it again.
  */
 import { describe, expect, it } from 'vitest';
 import type { EmbeddedLayerSpec } from './embeddedView';
@@ -8,7 +8,7 @@ import { projectStepOntoEmbeddedLayer, getEmbeddedLayerWorldView } from './embed
 import { Kernel } from './kernel';
 import type { Algorithm, ProtocolLayer, Step } from './protocol';
 import { createTestRunSpec } from './testing/clusterDriver';
-import { Trace } from './trace';
+import { Trace } from './packedTrace';
 
 interface CounterState {
   stable: { readonly id: string };
@@ -145,7 +145,9 @@ describe('an embedded layer', () => {
       'H1',
     ]);
     expect(projectStepOntoEmbeddedLayer(step, embedding)).toBe(embeddedStep);
-    expect(getEmbeddedLayerWorldView(step.world, embedding).node('n1')).toMatchObject({ role: 'greeter' });
+    expect(getEmbeddedLayerWorldView(step.world, embedding).node('n1')).toMatchObject({
+      role: 'greeter',
+    });
   });
 
   it('handles a timeout for store-leader if the outer layer has no failure detection timer', () => {

@@ -36,7 +36,10 @@ export interface EmbeddedLayerSpec {
 }
 
 /** Returns the nodes that host the embedded layer, in list order. */
-export function getNodesHostingLayer(world: WorldView, { kind }: EmbeddedLayerSpec): readonly NodeId[] {
+export function getNodesHostingLayer(
+  world: WorldView,
+  { kind }: EmbeddedLayerSpec,
+): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === kind);
 }
 
@@ -180,7 +183,10 @@ const embeddedWorldCache = new WeakMap<WorldView, Map<EmbeddedLayerSpec, WorldVi
  * Returns the world from the embedded layer's perspective. The view is live, so one is cached per
  * run.
  */
-export function getEmbeddedLayerWorldView(world: WorldView, embedding: EmbeddedLayerSpec): WorldView {
+export function getEmbeddedLayerWorldView(
+  world: WorldView,
+  embedding: EmbeddedLayerSpec,
+): WorldView {
   let found = embeddedWorldCache.get(world);
   if (found === undefined) embeddedWorldCache.set(world, (found = new Map()));
   let seen = found.get(embedding);
@@ -211,7 +217,10 @@ function copyNodeView(node: NodeView): NodeView {
   };
 }
 
-function stripLayerPrefix(message: AnyMessage | null, { part }: EmbeddedLayerSpec): AnyMessage | null {
+function stripLayerPrefix(
+  message: AnyMessage | null,
+  { part }: EmbeddedLayerSpec,
+): AnyMessage | null {
   if (message === null || !message.type.startsWith(`${part}/`)) return null;
   return { ...message, type: message.type.slice(part.length + 1) };
 }
@@ -273,7 +282,10 @@ function getEmbeddedEventKind(
 }
 
 /** The last projected step for each embedding. Many checkers ask for the same step in a row. */
-const lastProjection = new WeakMap<EmbeddedLayerSpec, { readonly step: Step; readonly seen: Step }>();
+const lastProjection = new WeakMap<
+  EmbeddedLayerSpec,
+  { readonly step: Step; readonly seen: Step }
+>();
 
 /**
  * Returns a step from the embedded layer's perspective. If the layer was not involved, its states

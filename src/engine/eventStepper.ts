@@ -2,7 +2,7 @@
  * Handles due items: delivers, drops or queues a message, fires a timer, or completes a disk write.
  * Each method handles at most one event.
  */
-import { isActorBusy } from './actor';
+import { isActorBusy } from './simulatedNode';
 import type {
   Actor,
   ExternalNodeRequest,
@@ -10,14 +10,14 @@ import type {
   InboxItem,
   ProtocolLayerInstance,
   TimerSlot,
-} from './actor';
+} from './simulatedNode';
 import type { LayerHandlerContext } from './handlerContext';
 import { EffectExecutor } from './handlerEffects';
 import { hashTextCached } from './messageHashing';
 import type { NodeId, ProtocolLayer, LayerState, Step } from './protocol';
-import { findLeadershipChanges } from './leadership';
-import { MESSAGE_STATUS_CODES, EVENT_KIND_CODES } from './trace';
-import type { EventQueueItem, World } from './world';
+import { findLeadershipChanges } from './leadershipTracking';
+import { MESSAGE_STATUS_CODES, EVENT_KIND_CODES } from './packedTrace';
+import type { EventQueueItem, World } from './simulationState';
 
 /** The states of an actor's layers, outermost first; null if no observer needs them. */
 type LayerStates = readonly LayerState[] | null;
@@ -161,13 +161,16 @@ export class EventStepper {
   }
 
   /** Runs a handler of the outermost layer as the current event's step. */
-  private handle(actor: Actor, invoke: (runtime: ProtocolLayerInstance, ctx: LayerHandlerContext) => void): void {
+  private handle(
+    actor: Actor,
+    invoke: (runtime: ProtocolLayerInstance, ctx: LayerHandlerContext) => void,
+  ): void {
     const before = this.open(actor);
     invoke(actor.parts[0] as ProtocolLayerInstance, this.effects.contextOf(actor, 0));
     this.close(actor, before, null);
   }
 
-  /** Handles an item that `DueItemFilter` accepted, as one event. */
+  /** Handles an item that `StaleEventFilter` accepted, as one event. */
   handleItem(item: EventQueueItem): void {
     const actor = this.world.actors[item.actor] as Actor;
     switch (item.due) {
@@ -237,7 +240,8 @@ export class EventStepper {
   private arrive(actor: Actor, flying: MessageEnvelope): void {
     const { world } = this;
     if (flying.plannedFate !== 0) return this.drop(actor, flying, flying.plannedFate);
-    if (world.links.isCut(flying.from, flying.to)) return this.drop(actor, flying, MESSAGE_STATUS_CODES.cut);
+    if (world.links.isCut(flying.from, flying.to))
+      return this.drop(actor, flying, MESSAGE_STATUS_CODES.cut);
     if (world.links.isBlocked(flying.from, flying.to, flying.type.wire)) {
       return this.drop(actor, flying, MESSAGE_STATUS_CODES.blocked);
     }
@@ -274,7 +278,8 @@ export class EventStepper {
     this.endMessage(flying, fate);
     // A message that was already marked to be dropped reached the inbox before the crash, so its
     // connection is closed rather than refused.
-    const isRefused = fate === MESSAGE_STATUS_CODES.crashed && flying.plannedFate === 0 && actor.isHostUp;
+    const isRefused =
+      fate === MESSAGE_STATUS_CODES.crashed && flying.plannedFate === 0 && actor.isHostUp;
     if (isRefused) this.effects.refuseConnection(actor, flying);
     this.finish(actor, flying);
   }

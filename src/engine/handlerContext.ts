@@ -1,9 +1,9 @@
 /**
  * The `ctx` object passed to handlers, created once per layer of each actor. It only forwards calls
- * to the kernel's `HandlerHost`.
+ * to the kernel's `KernelHandlerApi`.
  */
-import { getLocalTime } from './actor';
-import type { Actor, ProtocolLayerInstance } from './actor';
+import { getLocalTime } from './simulatedNode';
+import type { Actor, ProtocolLayerInstance } from './simulatedNode';
 import type {
   AnyMessage,
   Attempt,
@@ -134,7 +134,12 @@ export class LayerHandlerContext implements MessageContext {
     if (this.host.wantsReasons) this.reason(id, 'given', holds, values);
     return holds;
   }
-  private reason(rule: string, as: RuleConditionResult['as'], holds: boolean, values = NO_VALUES): void {
+  private reason(
+    rule: string,
+    as: RuleConditionResult['as'],
+    holds: boolean,
+    values = NO_VALUES,
+  ): void {
     this.host.reason(this.actor, this.part, { rule, as, holds, values });
   }
   note(text: string): void {

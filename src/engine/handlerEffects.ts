@@ -2,7 +2,7 @@
  * Applies the effects that handlers request: sends, timers, disk writes, roles and beliefs. After a
  * `persist()` with nonzero latency, all further effects are deferred until the write completes.
  */
-import { getLocalTime, createUnarmedTimer } from './actor';
+import { getLocalTime, createUnarmedTimer } from './simulatedNode';
 import type {
   Actor,
   DeferredEffect,
@@ -11,15 +11,23 @@ import type {
   ProtocolLayerInstance,
   PendingDiskWrite,
   TimerSlot,
-} from './actor';
-import { toSimulationDueTime } from './clock';
+} from './simulatedNode';
+import { toSimulationDueTime } from './nodeClock';
 import { LayerHandlerContext } from './handlerContext';
 import type { LayerRuleDecision, KernelHandlerApi } from './handlerContext';
 import { sampleNetworkDelay } from './networkDelay';
 import { hashMessageFields, hashTextCached } from './messageHashing';
-import type { AnyMessage, Attempt, Json, CommandSkipReason, NodeId, InterLayerCall, Micros } from './protocol';
-import { MESSAGE_STATUS_CODES } from './trace';
-import type { World } from './world';
+import type {
+  AnyMessage,
+  Attempt,
+  Json,
+  CommandSkipReason,
+  NodeId,
+  InterLayerCall,
+  Micros,
+} from './protocol';
+import { MESSAGE_STATUS_CODES } from './packedTrace';
+import type { World } from './simulationState';
 
 /** Tags that identify each kind of effect in the trace hash. Append only. */
 const EFFECT_HASH_TAGS = {
@@ -75,7 +83,10 @@ function createEnvelope(
   };
 }
 
-function findMessageType({ types }: ProtocolLayerInstance, name: string): CompiledMessageType | undefined {
+function findMessageType(
+  { types }: ProtocolLayerInstance,
+  name: string,
+): CompiledMessageType | undefined {
   for (const type of types) if (type.name === name) return type;
   return undefined;
 }
@@ -109,7 +120,9 @@ export class EffectExecutor implements KernelHandlerApi {
   }
 
   contextOf(actor: Actor, part: number): LayerHandlerContext {
-    return (this.contexts[actor.index] as readonly LayerHandlerContext[])[part] as LayerHandlerContext;
+    return (this.contexts[actor.index] as readonly LayerHandlerContext[])[
+      part
+    ] as LayerHandlerContext;
   }
 
   /**
@@ -326,7 +339,9 @@ export class EffectExecutor implements KernelHandlerApi {
     const { sentUs, arrivesUs, from, to, type, number, copy } = flying;
     const receiver = world.actors[to] as Actor;
     const endsUs =
-      flying.plannedFate === MESSAGE_STATUS_CODES.lost ? sentUs + Math.floor((arrivesUs - sentUs) / 2) : arrivesUs;
+      flying.plannedFate === MESSAGE_STATUS_CODES.lost
+        ? sentUs + Math.floor((arrivesUs - sentUs) / 2)
+        : arrivesUs;
     world.scheduleMessage(endsUs, receiver, flying);
     world.inFlight++;
     world.observer?.trace?.addSend(from, to, type.wire, number, copy, arrivesUs);

@@ -3,7 +3,7 @@
  * them. The hold commands decide what releasing does.
  */
 import type { HeldEventKind } from '../scenario/types';
-import type { EventQueueItem } from './world';
+import type { EventQueueItem } from './simulationState';
 
 /** The events that a hold covers. `nodes` lists actor indices; null means all nodes. */
 export interface EventHoldFilter {

@@ -2,13 +2,13 @@
  * The `hold`, `choose` and `unhold` commands, which let the user control the order of events. A
  * chosen event happens now or at its due time, whichever is later.
  */
-import type { Actor, MessageEnvelope, TimerSlot } from './actor';
+import type { Actor, MessageEnvelope, TimerSlot } from './simulatedNode';
 import { findDiskWriteQueueEntry } from './pendingEvents';
 import { findMessageInFlight } from './messageCommands';
 import type { CommandAction, HeldEventKind, MessageSelector } from '../scenario/types';
 import type { CommandSkipReason } from './skipReasons';
 import type { CommandResult, CommandTargetResolver } from './commandTargets';
-import type { EventQueueItem, World } from './world';
+import type { EventQueueItem, World } from './simulationState';
 
 type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
 

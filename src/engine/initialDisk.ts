@@ -2,10 +2,10 @@
  * Sets up the disk of a node that crashes at 0 ms, before its start handler has written the
  * scenario's `initial.logs`.
  */
-import type { Actor, ProtocolLayerInstance } from './actor';
+import type { Actor, ProtocolLayerInstance } from './simulatedNode';
 import { LayerHandlerContext } from './handlerContext';
 import type { KernelHandlerApi } from './handlerContext';
-import type { World } from './world';
+import type { World } from './simulationState';
 
 const ignore = (): null => null;
 

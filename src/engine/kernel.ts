@@ -2,8 +2,8 @@
  * The simulation kernel, which runs one scenario event by event. Start reading at `step`. It uses
  * only virtual time, so when and how often it is called has no effect on the run.
  */
-import { CommandExecutor } from './commands';
-import { StaleEventFilter } from './dueItemFilter';
+import { CommandExecutor } from './commandExecutor';
+import { StaleEventFilter } from './staleEventFilter';
 import { RUN_LIMITS } from './runLimits';
 import type { RunLimitReason } from './runLimits';
 import { listInFlightMessages, findOldestSendTime, listPendingEvents } from './pendingEvents';
@@ -11,8 +11,8 @@ import type { InFlightMessage, PendingEvent, Micros, WorldView } from './protoco
 import type { CommandSpec, RunSpec } from './runSpec';
 import { EventStepper } from './eventStepper';
 import { createCommandRandomStream } from './commandTargets';
-import { World } from './world';
-import type { EventQueueItem, RunObserver, WorldSnapshot } from './world';
+import { World } from './simulationState';
+import type { EventQueueItem, RunObserver, WorldSnapshot } from './simulationState';
 
 /** The reason and time at which the kernel stopped handling events. */
 export interface SimulationEnd {

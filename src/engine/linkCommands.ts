@@ -1,11 +1,11 @@
 /** Commands that act on network links: partitions, cuts, message blocks and link settings. */
-import type { Actor } from './actor';
+import type { Actor } from './simulatedNode';
 import { getDelayBounds } from './networkDelay';
-import type { MessageDropFilter } from './links';
+import type { MessageDropFilter } from './networkLinks';
 import type { NetworkLinkSpec } from './runSpec';
 import type { CommandAction, LinkSettingsChange, NetworkLinkSettings } from '../scenario/types';
 import type { CommandResult, CommandTargetResolver } from './commandTargets';
-import type { World } from './world';
+import type { World } from './simulationState';
 
 type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
 /** A `set` command that changes network or link settings. */
@@ -14,7 +14,10 @@ type LinkSettingsCommand = Exclude<CommandOf<'set'>, { params: object } | { disk
 export class LinkCommands {
   constructor(private readonly world: World) {}
 
-  partition(groups: CommandOf<'partition'>['groups'], finder: CommandTargetResolver): CommandResult {
+  partition(
+    groups: CommandOf<'partition'>['groups'],
+    finder: CommandTargetResolver,
+  ): CommandResult {
     const { world } = this;
     // Candidates not named in any group form one additional group. Other unnamed nodes can reach
     // every group.
@@ -88,7 +91,11 @@ export class LinkCommands {
   private linksChanged(): void {
     const { world } = this;
     world.leadershipDirty = true;
-    world.fact({ fact: 'links', groups: world.links.groups(), cuts: world.links.getCutLinkNames() });
+    world.fact({
+      fact: 'links',
+      groups: world.links.groups(),
+      cuts: world.links.getCutLinkNames(),
+    });
   }
 
   block(command: CommandOf<'block' | 'unblock'>, finder: CommandTargetResolver): CommandResult {

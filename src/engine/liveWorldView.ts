@@ -2,10 +2,10 @@
  * Live, read-only views of the kernel's world and nodes. They copy nothing, so they are free until
  * read and always show the current state.
  */
-import { getLocalTime } from './actor';
-import type { Actor, ProtocolLayerInstance } from './actor';
+import { getLocalTime } from './simulatedNode';
+import type { Actor, ProtocolLayerInstance } from './simulatedNode';
 import type { HeldEvents } from './heldEvents';
-import type { NetworkLinks } from './links';
+import type { NetworkLinks } from './networkLinks';
 import type {
   Attempt,
   NodeId,

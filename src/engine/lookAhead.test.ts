@@ -8,7 +8,7 @@ import type { RunSpec } from './runSpec';
 import { createTestRunSpec } from './testing/clusterDriver';
 import { createTimedCommands, createFaultyToySpec } from './testing/toyRuns';
 import { toyAlgorithm } from './testing/toyAlgorithm';
-import { Trace } from './trace';
+import { Trace } from './packedTrace';
 
 /** Creates a single-node run, whose only events between commands come from its timer. */
 function createSingleNodeSpec(list: Parameters<typeof createTimedCommands>[0]): RunSpec {

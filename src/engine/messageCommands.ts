@@ -1,13 +1,13 @@
 /** Commands that drop, duplicate, delay or deliver a single message in flight. */
-import type { Actor, MessageEnvelope } from './actor';
+import type { Actor, MessageEnvelope } from './simulatedNode';
 import { sampleNetworkDelay } from './networkDelay';
 import type { EffectExecutor } from './handlerEffects';
 import { forEachInFlightMessage } from './pendingEvents';
 import type { CommandAction, MessageSelector } from '../scenario/types';
 import type { CommandSkipReason } from './skipReasons';
 import type { CommandResult, CommandTargetResolver } from './commandTargets';
-import { MESSAGE_STATUS_CODES, formatMessageName } from './trace';
-import type { EventQueueItem, World } from './world';
+import { MESSAGE_STATUS_CODES, formatMessageName } from './packedTrace';
+import type { EventQueueItem, World } from './simulationState';
 
 type MessageCommand = Extract<CommandAction, { do: 'drop' | 'duplicate' | 'delay' | 'deliver' }>;
 
@@ -74,7 +74,11 @@ export class MessageCommands {
           (one) => one.what !== 'message' || one.flying !== flying,
         );
       } else this.cancelEntry(item);
-      world.releaseMessage(receiver, { ...flying, plannedFate: MESSAGE_STATUS_CODES.byHand, byHand: true });
+      world.releaseMessage(receiver, {
+        ...flying,
+        plannedFate: MESSAGE_STATUS_CODES.byHand,
+        byHand: true,
+      });
       return null;
     }
     if (item === null) return 'waiting';
@@ -103,7 +107,10 @@ export class MessageCommands {
    * Duplicates a message as the network would. The copy's delay comes from the command's random
    * stream.
    */
-  private duplicate(flying: MessageEnvelope, finder: CommandTargetResolver): CommandSkipReason | null {
+  private duplicate(
+    flying: MessageEnvelope,
+    finder: CommandTargetResolver,
+  ): CommandSkipReason | null {
     if (flying.copy) return 'alreadyCopied';
     const { world } = this;
     const from = world.actors[flying.from]?.id ?? '';

@@ -87,7 +87,10 @@ function createFieldHasher(kind: MessageFieldKind | MessageSchema): FieldHasher 
   if (kind === 'bool') return hashBool;
   if (kind === 'json') return hashJson;
   if (kind === 'text' || kind === 'id') return hashTextField;
-  const { maybe, list } = kind as { maybe?: MessageFieldKind; list?: MessageFieldKind | MessageSchema };
+  const { maybe, list } = kind as {
+    maybe?: MessageFieldKind;
+    list?: MessageFieldKind | MessageSchema;
+  };
   if (maybe !== undefined) return createOptionalHasher(maybe);
   if (list !== undefined) return createListHasher(list);
   const compiled = compileMessageSchema(kind as MessageSchema);

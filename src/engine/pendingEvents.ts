@@ -2,10 +2,10 @@
  * Read-only queries for in-flight messages and upcoming events, used by the cluster view and the
  * list of pending events.
  */
-import type { Actor, MessageEnvelope } from './actor';
+import type { Actor, MessageEnvelope } from './simulatedNode';
 import type { InFlightMessage, PendingEvent, TimerView, Micros } from './protocol';
-import { formatMessageName } from './trace';
-import type { EventQueueItem, World } from './world';
+import { formatMessageName } from './packedTrace';
+import type { EventQueueItem, World } from './simulationState';
 
 function toInFlightMessage(
   world: World,

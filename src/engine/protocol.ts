@@ -6,16 +6,16 @@
  * UI.
  */
 
-import type { NullableFieldBrand } from '../lib/nullableFields';
-import type { Presentation } from './presentation';
+import type { NullableFieldBrand } from '../lib/nullableMessageFields';
+import type { Presentation } from './presentationTypes';
 import type { CommandSkipReason } from './skipReasons';
 import type { ParamSpec } from './paramSpec';
-import type { Fact, Step, RuleConditionValues, WorldView } from './runRecords';
+import type { Fact, Step, RuleConditionValues, WorldView } from './runRecordTypes';
 
-export type * from './presentation';
+export type * from './presentationTypes';
 export type { CommandSkipReason };
 export type * from './paramSpec';
-export type * from './runRecords';
+export type * from './runRecordTypes';
 
 /** A whole number of microseconds of virtual time, or of a node's local clock. */
 export type Micros = number;
@@ -486,7 +486,7 @@ export interface Algorithm {
   readonly variantNames: readonly string[];
   /**
    * Overrides by variant name. A variant that is a different protocol brings its own layers and
-   * rules. `applyVariant` applies the overrides before a run. The algorithm's own `params` lists
+   * rules. `applyAlgorithmVariant` applies the overrides before a run. The algorithm's own `params` lists
    * the parameters of all variants.
    */
   readonly variants?: { readonly [variant: string]: VariantOverrides };

@@ -65,7 +65,11 @@ describe('clock', () => {
 
   it("applies a rate change after a jump to the timer's remaining time", () => {
     const kernel = new Kernel({
-      ...createTestRunSpec(toyAlgorithm, { nodes: 1, params: { waitMs: [100, 100] }, timers: true }),
+      ...createTestRunSpec(toyAlgorithm, {
+        nodes: 1,
+        params: { waitMs: [100, 100] },
+        timers: true,
+      }),
       commands: createTimedCommands([
         { atMs: 20, do: 'clock', node: 'n1', jumpMs: -500 },
         { atMs: 40, do: 'clock', node: 'n1', ppm: 500_000 },
@@ -194,7 +198,10 @@ describe('act', () => {
   });
 
   it('is queued until a paused node resumes', () => {
-    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 2 }).do({ do: 'pause', node: 'n2' });
+    const driver = new TestClusterDriver(toyAlgorithm, { nodes: 2 }).do({
+      do: 'pause',
+      node: 'n2',
+    });
     driver.do({ do: 'act', node: 'n2', action: 'shout', args: null });
     expect(driver.state<ToyState>('n2').heard).toBe(0);
     driver.do({ do: 'resume', node: 'n2' });

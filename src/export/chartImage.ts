@@ -1,5 +1,5 @@
 /** Exports the app's charts as one SVG image, with a title and an explanatory note. */
-import { wrapBalancedLines } from './caption';
+import { wrapBalancedLines } from './imageCaption';
 import type { SvgDrawing, ImageExportStyle } from './svgDocument';
 import { centerSvgDrawing, renderSvgDocument } from './svgDocument';
 import { SvgNode, appendSvgNode } from './svgTree';

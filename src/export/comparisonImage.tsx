@@ -6,10 +6,10 @@ import { LeaderBarPatterns } from '../render/leader-bar/LeaderBarPatterns';
 import { TALL_LEADER_BAR_ROWS } from '../render/leader-bar/LeaderBarBody';
 import { estimateTextWidth } from '../scene/fontMetrics';
 import type { RunView } from '../session/types';
-import { buildImageCaption, wrapBalancedLines } from './caption';
+import { buildImageCaption, wrapBalancedLines } from './imageCaption';
 import { renderReactToSvgTree } from './reactToSvg';
 import type { SvgDrawing } from './svgDocument';
-import { createExportTextFormatter } from './formatter';
+import { createExportTextFormatter } from './exportTextFormatter';
 import type { StageExportOptions } from './stageImage';
 import { paintStageToSvg, createStaticSceneOptions } from './stageImage';
 import { drawLeaderBar, drawLeaderBarLegend } from './leaderBarImage';
@@ -74,7 +74,13 @@ export function drawComparison(
   const leaderBarPx = width - 2 * MARGIN - namesPx;
   const spanUs = Math.max(1, ...runs.map(({ run }) => run.frontier.us));
   const leaderBars = runs.map(({ run }, index) =>
-    drawLeaderBar(run, createExportTextFormatter(run.algorithm), leaderBarPx, spanUs, `strip${index}`),
+    drawLeaderBar(
+      run,
+      createExportTextFormatter(run.algorithm),
+      leaderBarPx,
+      spanUs,
+      `strip${index}`,
+    ),
   );
   const legend = drawLeaderBarLegend(leaderBars, formatter, width - 2 * MARGIN);
   const rowPx = TALL_LEADER_BAR_ROWS.height + LEADER_BAR_GAP;

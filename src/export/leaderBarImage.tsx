@@ -10,7 +10,7 @@ import {
   TALL_LEADER_BAR_ROWS,
 } from '../render/leader-bar/LeaderBarBody';
 import { getKeyEventMarkers } from '../scene/leader-bar/keyEventMarkers';
-import { isSplitBrain } from '../narration/leaderConflict';
+import { isSplitBrain } from '../narration/leaderConflictCaptions';
 import { buildLeaderBarLayout } from '../scene/leader-bar/leaderBarLayout';
 import type { LeaderBarLayout } from '../scene/leader-bar/leaderBarTypes';
 import { getRunMetricsEndUs } from '../session/runEnd';
@@ -19,7 +19,7 @@ import { renderReactToSvgTree } from './reactToSvg';
 import type { SvgDrawing } from './svgDocument';
 import type { SymbolLegend } from './symbolLegend';
 import { drawSymbolLegend } from './symbolLegend';
-import type { ExportTextFormatter } from './formatter';
+import type { ExportTextFormatter } from './exportTextFormatter';
 import { SvgNode } from './svgTree';
 
 const MARGIN = 24;

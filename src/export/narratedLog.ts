@@ -1,11 +1,11 @@
 /** A run as plain text: one line per event, with its time and caption. */
 import type { KeyEventKind } from '../narration/keyEvent';
 import { getKeyEvents } from '../narration/keyEventList';
-import { describeEvent } from '../narration/stepSentence';
+import { describeEvent } from '../narration/stepCaptions';
 import { isNotableEvent } from '../narration/notableEvents';
 import type { RunView } from '../session/types';
-import type { ExportTimeRange } from './eventLog';
-import { createExportTextFormatter } from './formatter';
+import type { ExportTimeRange } from './eventLogExport';
+import { createExportTextFormatter } from './exportTextFormatter';
 
 /** Key events that describe the whole cluster, and so add something to the caption of a single node's step. */
 const CLUSTER_EVENTS: ReadonlySet<KeyEventKind> = new Set([

@@ -4,8 +4,8 @@
  */
 import font from '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?inline';
 import { prepend } from 'domutils';
-import type { ExportTheme } from './inlineStyles';
-import { inlineSvgStyles, getThemeCssVariables } from './inlineStyles';
+import type { ExportTheme } from './inlineSvgStyles';
+import { inlineSvgStyles, getThemeCssVariables } from './inlineSvgStyles';
 import { SvgNode, appendSvgNode, serializeSvg } from './svgTree';
 
 export interface ImageExportStyle {

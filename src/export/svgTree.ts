@@ -6,7 +6,7 @@ import { render } from 'dom-serializer';
 import type { ChildNode } from 'domhandler';
 import { Element, Text, isTag } from 'domhandler';
 import { appendChild, removeElement, textContent } from 'domutils';
-import type { SvgElementFactory } from '../render/svgElements';
+import type { SvgElementFactory } from '../render/cachedSvgElements';
 
 /** Characters that XML forbids even when escaped: control characters and unpaired surrogates. */
 const INVALID_XML_CHARACTERS =

@@ -4,7 +4,7 @@ import type { EventSymbol } from '../narration/keyEvent';
 import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../narration/keyEvent';
 import { KeyEventIcon } from '../render/leader-bar/KeyEventIcon';
 import { estimateTextWidth } from '../scene/fontMetrics';
-import type { ExportTextFormatter } from './formatter';
+import type { ExportTextFormatter } from './exportTextFormatter';
 
 const TEXT_PX = 14;
 const LINE_PX = 24;

@@ -2,7 +2,7 @@
  * Exports the timeline as an image by running the app's canvas painter on a context that produces
  * SVG.
  */
-import { getCaptionTermLabelKey } from '../narration/attemptPhrase';
+import { getCaptionTermLabelKey } from '../narration/termLabels';
 import { KEY_EVENT_KINDS } from '../narration/keyEvent';
 import { getKeyEvents } from '../narration/keyEventList';
 import { TimelinePainter } from '../render/timeline/timelinePainter';
@@ -15,12 +15,12 @@ import type { TimelineScene, TimelineView } from '../scene/timeline/types';
 import type { TimeWindow } from '../scene/timeline/timeWindow';
 import type { RunView } from '../session/types';
 import { renderReactToSvgTree } from './reactToSvg';
-import type { ExportTheme } from './inlineStyles';
-import { getThemeCssVariables } from './inlineStyles';
-import { SvgPath2D, SvgCanvasContext } from './svgCanvas';
+import type { ExportTheme } from './inlineSvgStyles';
+import { getThemeCssVariables } from './inlineSvgStyles';
+import { SvgPath2D, SvgCanvasContext } from './svgCanvasContext';
 import type { SvgDrawing } from './svgDocument';
 import { drawSymbolLegend } from './symbolLegend';
-import type { ExportTextFormatter } from './formatter';
+import type { ExportTextFormatter } from './exportTextFormatter';
 import { SvgNode, appendSvgNode } from './svgTree';
 
 const ID = 'timeline';

@@ -2,7 +2,7 @@
  * The classes of faults and commands in a fuzz trial. Each class is enabled or disabled for the
  * whole trial.
  */
-import { listAlgorithmVariants } from '../engine/variants';
+import { listAlgorithmVariants } from '../engine/algorithmVariants';
 import type { Algorithm } from '../engine/protocol';
 import {
   getActionNames,
@@ -49,7 +49,8 @@ export function listFaultClasses(
     if (one === 'wipe') return allowsDiskLoss;
     if (one === 'request') return variants.some(supportsClientRequests);
     if (one === 'act') return variants.some((variant) => getActionNames(variant).length > 0);
-    if (one === 'params') return variants.some((variant) => getParamsChangeableDuringRun(variant).length > 0);
+    if (one === 'params')
+      return variants.some((variant) => getParamsChangeableDuringRun(variant).length > 0);
     return true;
   });
 }

@@ -8,7 +8,7 @@ import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties, getLoadedProperties } from '../properties/registry';
 import { encodeShareLink } from '../scenario/shareLink';
-import { getCurrentVersions } from '../scenario/versions';
+import { getCurrentVersions } from '../scenario/simulatorVersions';
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
 import { FAULT_CLASSES, listFaultClasses } from './faultClasses';
@@ -38,14 +38,18 @@ describe.each(IDS)('trials of %s', (id) => {
       const { scenario } = generateFuzzTrial(algorithm, seed);
       const checked = validateScenario(scenario, algorithm, 'link');
       expect(checked.ok ? [] : checked.problems, seed).toEqual([]);
-      expect(encodeShareLink({ scenario, made: getCurrentVersions(algorithm) }).ok, seed).toBe(true);
+      expect(encodeShareLink({ scenario, made: getCurrentVersions(algorithm) }).ok, seed).toBe(
+        true,
+      );
     }
   });
 
   it('are the same for the same seed and differ between seeds', () => {
     const algorithm = getAlgorithm(id);
     const documents = SEEDS.map((seed) => JSON.stringify(generateFuzzTrial(algorithm, seed)));
-    expect(SEEDS.map((seed) => JSON.stringify(generateFuzzTrial(algorithm, seed)))).toEqual(documents);
+    expect(SEEDS.map((seed) => JSON.stringify(generateFuzzTrial(algorithm, seed)))).toEqual(
+      documents,
+    );
     expect(new Set(documents).size).toBe(SEEDS.length);
   });
 
@@ -62,10 +66,8 @@ describe.each(IDS)('trials of %s', (id) => {
   it('end with a healthy core, which is a majority if the algorithm needs one', () => {
     const algorithm = getAlgorithm(id);
     for (const seed of SEEDS) {
-      const { core, scenario, faultsEndUs, progressRequiredUs, deadlineUs, endUs } = generateFuzzTrial(
-        algorithm,
-        seed,
-      );
+      const { core, scenario, faultsEndUs, progressRequiredUs, deadlineUs, endUs } =
+        generateFuzzTrial(algorithm, seed);
       const { nodes } = scenario;
       const size = typeof nodes === 'number' ? nodes : nodes.length;
       if (algorithm.leadershipRule === 'majority') expect(core.length * 2).toBeGreaterThan(size);
@@ -120,7 +122,9 @@ describe('fault classes', () => {
     const done = new Map<string, number>();
     for (const seed of SEEDS) {
       const { scenario, classes, faultsEndUs } = generateFuzzTrial(algorithm, seed);
-      const faults = (scenario.commands ?? []).filter(({ atMs }) => Number(atMs) * 1000 < faultsEndUs);
+      const faults = (scenario.commands ?? []).filter(
+        ({ atMs }) => Number(atMs) * 1000 < faultsEndUs,
+      );
       for (const [name, commandNames] of COMMANDS_BY_CLASS) {
         const count = faults.filter((command) => commandNames.includes(command.do)).length;
         if (!classes.includes(name)) expect(count, `${name} in ${seed}`).toBe(0);

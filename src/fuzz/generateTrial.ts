@@ -3,7 +3,7 @@
  * result is an ordinary scenario, so a share link or one command replays it. Start at
  * `generateTrial`.
  */
-import { selectAlgorithmVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, NodeId, Micros } from '../engine/protocol';
 import { buildRunSpec } from '../scenario/buildRunSpec';
@@ -15,7 +15,7 @@ import type { FaultClass } from './faultClasses';
 import { listFaultClasses, pickFaultClasses } from './faultClasses';
 import { MAX_TIMEOUT_SCALE, generateDiskFaults, generateRandomFaults } from './randomFaults';
 import type { FaultGenerationContext } from './randomFaults';
-import { addSimulatedUserCommands } from './messageFaults';
+import { addSimulatedUserCommands } from './simulatedUserCommands';
 import { generateClusterSetup } from './randomCluster';
 import type { RandomClusterSetup } from './randomCluster';
 
@@ -147,7 +147,8 @@ export function generateFuzzTrial(
   options: FuzzTrialOptions = {},
 ): FuzzTrial {
   const draws = new FuzzTrialRandom(`trial/${baseAlgorithm.id}/${seed}`);
-  const classes = options.classes ?? listFaultClasses(baseAlgorithm, isDisklessAlgorithm(baseAlgorithm));
+  const classes =
+    options.classes ?? listFaultClasses(baseAlgorithm, isDisklessAlgorithm(baseAlgorithm));
   const picked = pickFaultClasses(classes, draws);
   const on = options.exactly === undefined ? picked : new Set(options.exactly);
   const setting = generateClusterSetup(baseAlgorithm, seed, on, draws, options.nodes);
@@ -183,7 +184,10 @@ export function generateFuzzTrial(
   };
   return {
     seed,
-    scenario: { ...script, commands: addSimulatedUserCommands(script, algorithm, manualPlan, draws) },
+    scenario: {
+      ...script,
+      commands: addSimulatedUserCommands(script, algorithm, manualPlan, draws),
+    },
     classes: [...on].filter((one) => possible.has(one)),
     core: plan.core,
     faultsEndUs: msToUs(plan.calmMs),

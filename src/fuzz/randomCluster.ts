@@ -4,9 +4,9 @@
  */
 import type { Algorithm, Json, NodeId, ParamSpec } from '../engine/protocol';
 import { getNonCandidateIds } from '../engine/nonCandidateNodes';
-import { applyAlgorithmVariant } from '../engine/variants';
+import { applyAlgorithmVariant } from '../engine/algorithmVariants';
 import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
-import { getCandidateIds, getCandidatePriorities } from '../scenario/nodeList';
+import { getCandidateIds, getCandidatePriorities } from '../scenario/expandNodeList';
 import type {
   NetworkDelay,
   InitialStateConfig,
@@ -131,7 +131,10 @@ function generateNodes(random: FuzzTrialRandom, nodes: number | undefined): Scen
  * earlier log, and each node holds a prefix of one of those logs. The first node has the most
  * up-to-date log.
  */
-function generateLogs(ids: readonly NodeId[], random: FuzzTrialRandom): Map<NodeId, readonly number[]> {
+function generateLogs(
+  ids: readonly NodeId[],
+  random: FuzzTrialRandom,
+): Map<NodeId, readonly number[]> {
   const histories: (readonly number[])[] = [[]];
   const terms = random.integer(1, 4);
   for (let term = 1; term <= terms; term++) {

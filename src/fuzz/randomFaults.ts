@@ -72,7 +72,11 @@ function getBaselineRules({ setting }: FaultGenerationContext): NetworkLinkSetti
 }
 
 /** Applies the link rules and usually restores the defaults later. */
-function withTemporaryRules(context: FaultGenerationContext, atMs: number, rules: NetworkLinkSettings): FaultCommands {
+function withTemporaryRules(
+  context: FaultGenerationContext,
+  atMs: number,
+  rules: NetworkLinkSettings,
+): FaultCommands {
   const baseline = getBaselineRules(context);
   return withRecovery(
     context,
@@ -83,13 +87,19 @@ function withTemporaryRules(context: FaultGenerationContext, atMs: number, rules
 }
 
 /** Half of the time, the delay is so short that a disk write may still be in progress. */
-function pickTimeSoonAfter({ draws, setting, untilMs }: FaultGenerationContext, atMs: number): number {
+function pickTimeSoonAfter(
+  { draws, setting, untilMs }: FaultGenerationContext,
+  atMs: number,
+): number {
   const spanMs = setting.shortestMs / draws.pick([1, 80]);
   return Math.min(draws.ms(atMs, atMs + spanMs), untilMs);
 }
 
 /** Crashes the process. For algorithms with connections, half of the crashes are power failures. */
-function createCrash({ algorithm, draws }: FaultGenerationContext, node: CommandTargets): CommandAction {
+function createCrash(
+  { algorithm, draws }: FaultGenerationContext,
+  node: CommandTargets,
+): CommandAction {
   const isPower = usesNetworkConnections(algorithm) && draws.chance(1, 2);
   return { do: 'crash', node, ...(isPower && { how: 'power' }) };
 }

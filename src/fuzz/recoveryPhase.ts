@@ -60,7 +60,10 @@ function buildUnblockCommands(commands: readonly Command[], atMs: number): reado
 }
 
 /** Returns the nodes of the coordination service, without which no candidate can become leader. */
-function getServiceNodes(algorithm: Algorithm, { scenario }: RandomClusterSetup): readonly NodeId[] {
+function getServiceNodes(
+  algorithm: Algorithm,
+  { scenario }: RandomClusterSetup,
+): readonly NodeId[] {
   const { kinds = {} } = algorithm.presentation;
   const otherNodes = algorithm.otherNodes?.(scenario.params ?? {}) ?? [];
   return otherNodes.filter(({ kind }) => kinds[kind]?.place === 'service').map(({ id }) => id);
@@ -165,7 +168,9 @@ export function buildRecoveryCommands(
     ...excludeNonCoreNodes(plan, ids, getServiceNodes(algorithm, setup), random),
     ...forceLeaderDiscovery(algorithm, setup, plan, random),
     { atMs: demandMs, do: 'set', network: recoveryLinkRules, id: LIVENESS_START_COMMAND_ID },
-    ...(leaderCrashMs === null ? [] : [{ atMs: leaderCrashMs, do: 'crash' as const, node: 'leader' }]),
+    ...(leaderCrashMs === null
+      ? []
+      : [{ atMs: leaderCrashMs, do: 'crash' as const, node: 'leader' }]),
     ...requests,
     ...triggerFaultFreeElections(algorithm, plan, longestMs, random),
   ];

@@ -2,13 +2,13 @@
  * Runs fault experiments (`TEACH` rows in reports). The expected effect must appear in at least a
  * fifth of the runs with the fault, and in none without it.
  */
-import { findModuleByFolderId } from '../lib/findInFolder';
+import { findModuleByFolderId } from '../lib/findGlobbedModule';
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
 import type { FaultExperiment, CoverageReportRow, CoverageVerdict } from './coverage/types';
-import { PropertyCheckedRun } from './observedRun';
+import { PropertyCheckedRun } from './propertyCheckedRun';
 
 /** The effect must appear in at least one faulty run in this many. */
 const MIN_EFFECT_ONE_IN = 5;

@@ -7,11 +7,17 @@ import { RUN_LIMIT_TEXT, isRunLimitReason } from '../engine/runLimits';
 import { Kernel } from '../engine/kernel';
 import type { PropertyResult, Property } from '../properties/types';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import { PropertyCheckedRun } from './observedRun';
+import { PropertyCheckedRun } from './propertyCheckedRun';
 import type { FuzzTrial } from './generateTrial';
 
 /** The verdict of a trial is the first of these that applies. */
-export type FuzzTrialVerdict = 'crash' | 'budget' | 'nondeterminism' | 'safety' | 'liveness' | 'fine';
+export type FuzzTrialVerdict =
+  | 'crash'
+  | 'budget'
+  | 'nondeterminism'
+  | 'safety'
+  | 'liveness'
+  | 'fine';
 
 /**
  * A run that reaches a resource limit is blamed on message duplication only if it has at least this
@@ -252,7 +258,10 @@ function decideVerdict(
 /**
  * Lists the coverage items that the run reached. `asked:` marks a property whose assumptions held.
  */
-function collectCoverage(run: PropertyCheckedRun, findings: readonly PropertyResult[]): readonly string[] {
+function collectCoverage(
+  run: PropertyCheckedRun,
+  findings: readonly PropertyResult[],
+): readonly string[] {
   const seen = new Set<string>();
   for (const { id, assumed } of findings) if (assumed) seen.add(`asked:${id}`);
   for (const rule of run.rules) seen.add(`rule:${rule}`);
@@ -270,7 +279,10 @@ function collectCoverage(run: PropertyCheckedRun, findings: readonly PropertyRes
  * True if a workload restarted a node that the trial left down, which invalidates checks of the
  * repaired nodes alone.
  */
-function hasNonCoreNodeUp({ kernel: { spec, view } }: PropertyCheckedRun, { core }: FuzzTrial): boolean {
+function hasNonCoreNodeUp(
+  { kernel: { spec, view } }: PropertyCheckedRun,
+  { core }: FuzzTrial,
+): boolean {
   if (spec.algorithm.workload === undefined) return false;
   return view.candidates.some((id) => view.node(id).up && !core.includes(id));
 }

@@ -1,5 +1,5 @@
 /** Formats durations that are read side by side, such as a chart's axis or a table's column, in one unit. */
-import { formatNumber, SECONDS_FROM_US } from './format';
+import { formatNumber, SECONDS_FROM_US } from './formatNumbersAndTimes';
 
 export type DurationUnit = 'ms' | 's';
 

@@ -16,17 +16,17 @@ import { swapNodesInCommands } from '../scenario/swapNodes';
 import type { Command, Scenario } from '../scenario/types';
 import { findLeaderSwapBetweenClusters } from '../session/comparisonSetup';
 import type { Property } from '../properties/types';
-import type { ElectionResultRow, RunStoppedAtLimit } from './batch';
-import { BatchRunner } from './batch';
-import { buildPropertyReports } from './propertyChecks';
-import type { PropertyViolationWithSeed } from './propertyChecks';
-import type { JobRunner } from './runLab';
-import { splitSeedRange } from './runLab';
+import type { ElectionResultRow, RunStoppedAtLimit } from './batchRunner';
+import { BatchRunner } from './batchRunner';
+import { buildPropertyReports } from './batchPropertyChecks';
+import type { PropertyViolationWithSeed } from './batchPropertyChecks';
+import type { JobRunner } from './runBatchExperiment';
+import { splitSeedRange } from './runBatchExperiment';
 import type { BatchStatisticsReport } from './statistics';
 import { buildBatchStatisticsReport } from './statistics';
 import type { ElectionToMeasure } from './electionSelection';
 import { getDefaultElectionToMeasure } from './electionSelection';
-import { getHeartbeatAndDetectionMs, withRandomFaultOffset } from './faultOffset';
+import { getHeartbeatAndDetectionMs, withRandomFaultOffset } from './randomFaultOffset';
 
 /** A range of consecutive seeds for the compared clusters. Must be serializable. */
 export interface ClusterComparisonJob {

@@ -4,8 +4,8 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { KEY_EVENT_KINDS } from '../narration/keyEvent';
 import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
 import type { Command, Scenario } from '../scenario/types';
-import { runScenarioBatch } from './batch';
-import type { ElectionResultRow } from './batch';
+import { runScenarioBatch } from './batchRunner';
+import type { ElectionResultRow } from './batchRunner';
 import { buildBatchStatisticsReport } from './statistics';
 import { FAULT_COMMANDS, getDefaultElectionToMeasure } from './electionSelection';
 import type { ElectionToMeasure } from './electionSelection';
@@ -18,7 +18,11 @@ const withCommands = (...commands: readonly Command[]): Scenario => ({
   untilMs: 4000,
 });
 
-function rows(scenario: Scenario, election: ElectionToMeasure, runs = 20): readonly ElectionResultRow[] {
+function rows(
+  scenario: Scenario,
+  election: ElectionToMeasure,
+  runs = 20,
+): readonly ElectionResultRow[] {
   return runScenarioBatch({ scenario, firstSeed: 1, runs, election }, raft).rows;
 }
 

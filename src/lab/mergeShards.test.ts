@@ -6,10 +6,10 @@ import { expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { loadProperties } from '../properties/registry';
 import type { Scenario } from '../scenario/types';
-import type { BatchRunJob } from './batch';
-import { runScenarioBatch } from './batch';
-import { runBatchExperiment } from './runLab';
-import type { JobRunner } from './runLab';
+import type { BatchRunJob } from './batchRunner';
+import { runScenarioBatch } from './batchRunner';
+import { runBatchExperiment } from './runBatchExperiment';
+import type { JobRunner } from './runBatchExperiment';
 import type { ReportShard } from './mergeShards';
 import { mergeReportShards } from './mergeShards';
 
@@ -63,5 +63,8 @@ it('explains why gaps, overlaps and mismatched shards are rejected', () => {
 it('merges shards that have no outcomes, and counts those rows as unknown', () => {
   const perRun = a.file.perRun.map(({ outcome: _, neverRecovered: _cut, ...row }) => row);
   const old = { name: 'old', file: { ...a.file, perRun } as unknown as ReportShard['file'] };
-  expect(mergeReportShards([old, b])).toMatchObject({ runs: 9, outcomes: { unknown: perRun.length } });
+  expect(mergeReportShards([old, b])).toMatchObject({
+    runs: 9,
+    outcomes: { unknown: perRun.length },
+  });
 });

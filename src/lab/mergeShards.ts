@@ -3,9 +3,9 @@
  * the result equals the report of an unsharded run.
  */
 import type { Scenario, SimulatorVersions } from '../scenario/types';
-import type { ElectionResultRow } from './batch';
-import { ELECTION_METRIC_NAMES } from './censoring';
-import type { PropertyReport } from './propertyChecks';
+import type { ElectionResultRow } from './batchRunner';
+import { ELECTION_METRIC_NAMES } from './unfinishedMetrics';
+import type { PropertyReport } from './batchPropertyChecks';
 import type { BatchStatisticsReport } from './statistics';
 import { buildBatchStatisticsReport } from './statistics';
 import type { ElectionToMeasure } from './electionSelection';
@@ -70,7 +70,9 @@ function mergePropertyReports(
 }
 
 /** Rows from older versions have no outcome. They show an open election, but not how the run ended. */
-function upgradeRow(row: Omit<ElectionResultRow, 'outcome'> & Partial<ElectionResultRow>): ElectionResultRow {
+function upgradeRow(
+  row: Omit<ElectionResultRow, 'outcome'> & Partial<ElectionResultRow>,
+): ElectionResultRow {
   if (row.outcome !== undefined) return { ...row, outcome: row.outcome };
   const isOpen = row.startMs !== null && row.endMs === null;
   return { ...row, outcome: 'unknown', ...(isOpen && { neverRecovered: ELECTION_METRIC_NAMES }) };

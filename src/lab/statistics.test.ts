@@ -2,8 +2,8 @@
  * Tests percentiles against hand-computed values, and the handling of runs that never recovered.
  */
 import { describe, expect, it } from 'vitest';
-import type { ElectionResultRow } from './batch';
-import { ELECTION_METRIC_NAMES } from './censoring';
+import type { ElectionResultRow } from './batchRunner';
+import { ELECTION_METRIC_NAMES } from './unfinishedMetrics';
 import { computeDistribution, computePercentile, buildBatchStatisticsReport } from './statistics';
 
 const hundred = Array.from({ length: 100 }, (_, n) => n + 1);

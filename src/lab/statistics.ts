@@ -2,10 +2,10 @@
  * Statistics over the rows of many runs. A run that never recovered ranks above every run that did, so it neither
  * counts as finished nor improves a percentile by being left out. Nothing is rounded.
  */
-import type { ClusterComparisonMetrics, ElectionResultRow } from './batch';
-import type { ElectionOutcome } from './censoring';
-import { isMetricCutOffByRunEnd, ELECTION_OUTCOMES } from './censoring';
-import type { PropertyReport } from './propertyChecks';
+import type { ClusterComparisonMetrics, ElectionResultRow } from './batchRunner';
+import type { ElectionOutcome } from './unfinishedMetrics';
+import { isMetricCutOffByRunEnd, ELECTION_OUTCOMES } from './unfinishedMetrics';
+import type { PropertyReport } from './batchPropertyChecks';
 
 /** The distribution of a metric. A statistic is null if there is no data, or if it depends on a run that never recovered. */
 export interface MetricDistribution {
@@ -123,15 +123,23 @@ export function readRowMetric(row: ElectionResultRow, metric: BatchMetricName): 
   return isMetricCutOffByRunEnd(row, metric) ? Infinity : METRICS[metric](row);
 }
 
-/** Like `readMetric`, for a metric of the workload. */
+/** Like `readRowMetric`, for a metric of the workload. */
 export function readWorkloadMetric(row: ElectionResultRow, name: string): number {
   return isMetricCutOffByRunEnd(row, `workload.${name}`) ? Infinity : (row.workload?.[name] ?? 0);
 }
 
 /** Computes the statistics over all rows, which must be in seed order. */
-export function buildBatchStatisticsReport(rows: readonly ElectionResultRow[], runs: number): BatchStatisticsReport {
-  const measureRows = (some: readonly ElectionResultRow[], metric: BatchMetricName): MetricDistribution =>
-    computeDistribution(some.map((row) => readRowMetric(row, metric)).filter((one) => one !== null));
+export function buildBatchStatisticsReport(
+  rows: readonly ElectionResultRow[],
+  runs: number,
+): BatchStatisticsReport {
+  const measureRows = (
+    some: readonly ElectionResultRow[],
+    metric: BatchMetricName,
+  ): MetricDistribution =>
+    computeDistribution(
+      some.map((row) => readRowMetric(row, metric)).filter((one) => one !== null),
+    );
   // The rows of one run are adjacent and repeat its totals, so the totals are read from the first
   // row only.
   const firstOfRun = rows.filter((row, index) => row.seed !== rows[index - 1]?.seed);

@@ -1,6 +1,6 @@
 /** The parameters that can be swept, with suggested values around the scenario's own. */
 import type { Algorithm, Json } from '../engine/protocol';
-import { selectAlgorithmVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import { getParamsWithDefaults } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
 

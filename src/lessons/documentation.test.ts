@@ -12,8 +12,8 @@ import { RUN_METRICS, listMetricNames } from '../session/runMetrics';
 import { workloadKinds } from '../workloads/registry';
 import { BUILT_IN_PLACEHOLDER_NAMES } from './placeholders';
 import { readLesson } from './readLesson';
-import { createSceneCheckReport } from './sceneReport';
-import { readTaskSolutions } from './solutions';
+import { createSceneCheckReport } from './sceneCheckReport';
+import { readTaskSolutions } from './taskSolutions';
 import type { Lesson, LessonScene } from './types';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/lessons.md'), 'utf8');

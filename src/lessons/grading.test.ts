@@ -59,7 +59,7 @@ it('grades the submissions of an entire class', async () => {
   const results = answers.map(({ by, task, solved, acts }) => ({ by, task, solved, acts }));
   expect(results).toEqual(expected);
   expect(findLessonTitleInAnswers(text)).toBe(GRADING_TEST_LESSON.title);
-  expect({ found, isCut: isTruncated }).toEqual({ found: expected.length, isCut: false });
+  expect({ found, isTruncated: isTruncated }).toEqual({ found: expected.length, isCut: false });
   // Seven students submit no link, and eight sign off on the line below theirs.
   expect(skippedLines).toHaveLength(15);
   const damaged = answers.filter(({ why }) => why?.includes('corrupted'));
@@ -165,7 +165,7 @@ it('enforces the limits on events per run and on the number of answers', () => {
   const events = (gradeSingleLink(solved).event ?? 0) + 1;
   const grading = startGrading(lesson, links.join('\n'), { answers: 2, events });
   while (!grading.advance());
-  expect(grading).toMatchObject({ found: 2, isCut: true });
+  expect(grading).toMatchObject({ found: 2, isTruncated: true });
   expect(grading.answers.map(({ why }) => why)).toEqual([
     undefined,
     'The run is too long to grade.',

@@ -42,14 +42,19 @@ export {
   readLesson,
   readLessonText,
 } from './readLesson';
-export { loadSceneComparisonClusters } from './comparisonRuns';
+export { loadSceneComparisonClusters } from './comparisonClusters';
 export { encodeLessonLink, readLessonLink } from './lessonLink';
 export { parseLessonSchema } from './lessonSchema';
 export type { SceneDryRun, UnreachedSceneBoundary } from './sceneDryRun';
 export { startSceneDryRun } from './sceneDryRun';
-export type { GoalResult } from '../session/goals';
+export type { GoalResult } from '../session/goalEvaluation';
 export type { LessonTaskProgress } from './sceneProgress';
-export { evaluateAnswerOptions, findSceneEnd, seekToPosition, evaluateLessonTask } from './sceneProgress';
+export {
+  evaluateAnswerOptions,
+  findSceneEnd,
+  seekToPosition,
+  evaluateLessonTask,
+} from './sceneProgress';
 export {
   fillPlaceholders,
   getAvailablePlaceholders,

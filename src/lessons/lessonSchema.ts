@@ -2,7 +2,7 @@
  * The schema of a lesson document: its keys and their allowed values. Embedded scenarios are
  * checked by the scenario validator, and anything that needs a run by the semantic checks.
  */
-import { eventConditionSchemaFields, nodeOrNodeListSchema } from '../scenario/conditionSchema';
+import { eventConditionSchemaFields, nodeOrNodeListSchema } from '../scenario/eventConditionSchema';
 import { selectSchemaByValue, customSchema, listSchema } from '../scenario/schemaCombinators';
 import type { FieldSchema } from '../scenario/schemaCombinators';
 import {
@@ -32,7 +32,7 @@ import {
   createKeyCollectingSchemaFactory,
 } from '../scenario/sharedSchemas';
 import type { ObjectSchemaFactory } from '../scenario/sharedSchemas';
-import { isJsonObject, copyAsPlainJson } from '../scenario/plainJson';
+import { isJsonObject, copyAsPlainJson } from '../scenario/copyAsPlainJson';
 import { formatOrList, quoteValue, failWithProblem } from '../scenario/validationProblems';
 import { normalizeDocumentKeys } from '../scenario/normalizeSpelling';
 import type { Goal, StateCondition, Result, Scenario } from '../scenario/types';
@@ -96,10 +96,7 @@ function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): 
         kind === undefined
           ? `${quoteValue(value)} is not a valid condition.`
           : `A condition can have only one of ${given.join(' and ')}.`;
-      return report(
-        what,
-        `Use an object with one of these keys: ${formatOrList(GOAL_KEYS)}.`,
-      );
+      return report(what, `Use an object with one of these keys: ${formatOrList(GOAL_KEYS)}.`);
     }
     if (kind === 'figure') return simple.figure;
     if (kind === 'when') {

@@ -4,7 +4,7 @@
  */
 import type { Micros } from '../engine/protocol';
 import { listMetricNames, getMetricOverRange } from '../session/runMetrics';
-import type { RunDataForGoals } from '../session/goals';
+import type { RunDataForGoals } from '../session/goalEvaluation';
 import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderlessTime';
 import type { Playhead, LeadershipPeriod } from '../session/types';
 

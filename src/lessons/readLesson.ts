@@ -7,7 +7,7 @@ import { loadProperties } from '../properties/registry';
 import { parseJsonFile } from '../scenario/parseJsonText';
 import { findLibraryEntry } from '../scenario/scenarioLibrary';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { ValidationProblemCollector } from '../scenario/semanticChecks';
+import { ValidationProblemCollector } from '../scenario/semanticValidation';
 import {
   createValidationProblem,
   quoteValue,
@@ -20,9 +20,9 @@ import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import { msToUs } from '../scenario/timeUnits';
 import { findVersionWarning } from '../scenario/versionWarning';
 import { createSession } from '../session/createSession';
-import type { SceneComparisonCluster } from './comparisonRuns';
-import { loadSceneComparisonClusters } from './comparisonRuns';
-import { validateLessonClosingText, validateLessonScene } from './semanticChecks';
+import type { SceneComparisonCluster } from './comparisonClusters';
+import { loadSceneComparisonClusters } from './comparisonClusters';
+import { validateLessonClosingText, validateLessonScene } from './semanticValidation';
 import { parseLessonSchema } from './lessonSchema';
 import type { Lesson, LessonScene } from './types';
 

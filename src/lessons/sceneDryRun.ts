@@ -5,8 +5,8 @@
  */
 import { msToUs } from '../scenario/buildRunSpec';
 import { createSession } from '../session/createSession';
-import { evaluateGoalWatcher, createGoalWatcher } from '../session/goals';
-import type { GoalWatcher, GoalResult } from '../session/goals';
+import { evaluateGoalWatcher, createGoalWatcher } from '../session/goalEvaluation';
+import type { GoalWatcher, GoalResult } from '../session/goalEvaluation';
 import { describeRunEndReason } from '../session/runEnd';
 import type { Playhead, RunEndInfo, RunView, Session } from '../session/types';
 import { fillPlaceholders } from './placeholders';
@@ -105,7 +105,8 @@ export class SceneDryRun {
     const { scene } = this.scene;
     if (this.from === null) {
       this.from = position;
-      this.optionWatches = scene.ask?.options.map(({ right }) => createGoalWatcher(right, position)) ?? [];
+      this.optionWatches =
+        scene.ask?.options.map(({ right }) => createGoalWatcher(right, position)) ?? [];
       const lastUs = getSceneDeadlineUs(scene, this.session, position);
       const { until } = scene;
       this.search = createSearch(until ?? { atMs: lastUs / 1000 }, position, lastUs);

@@ -3,7 +3,12 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { createSession } from '../session/createSession';
 import type { Playhead, Session } from '../session/types';
 import { formatRoundedDuration, fillPlaceholders } from './placeholders';
-import { evaluateAnswerOptions, findSceneEnd, seekToPosition, evaluateLessonTask } from './sceneProgress';
+import {
+  evaluateAnswerOptions,
+  findSceneEnd,
+  seekToPosition,
+  evaluateLessonTask,
+} from './sceneProgress';
 import { readLesson } from './readLesson';
 import type { LoadedLessonScene } from './readLesson';
 import { startSceneDryRun } from './sceneDryRun';
@@ -79,7 +84,11 @@ describe('a task', () => {
     session.act({ do: 'partition', groups: [['n5'], ['rest']] });
     session.seekUs(from.us + 5_000_000);
     session.act({ do: 'heal' });
-    expect(evaluateLessonTask(session, task, from)).toMatchObject({ solved: false, met: true, acts: 2 });
+    expect(evaluateLessonTask(session, task, from)).toMatchObject({
+      solved: false,
+      met: true,
+      acts: 2,
+    });
   });
 
   it('ends when its "until" condition is met, or after one minute', () => {

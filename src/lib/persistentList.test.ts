@@ -1,7 +1,14 @@
 /** Tests the persistent list against plain arrays, and that older versions never change. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { appendToList, getListItem, emptyList, sliceList, listToArray, truncateList } from './persistentList';
+import {
+  appendToList,
+  getListItem,
+  emptyList,
+  sliceList,
+  listToArray,
+  truncateList,
+} from './persistentList';
 import type { PersistentList } from './persistentList';
 
 it('behaves like an array that is copied on every change', () => {

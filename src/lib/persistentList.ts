@@ -47,7 +47,10 @@ export function discardListPrefix<T>(list: PersistentList<T>, count: number): Pe
 }
 
 /** Returns a new list with the items added at the end. */
-export function appendToList<T>(list: PersistentList<T>, ...items: readonly T[]): PersistentList<T> {
+export function appendToList<T>(
+  list: PersistentList<T>,
+  ...items: readonly T[]
+): PersistentList<T> {
   if (items.length === 0) return list;
   const chunks = list.chunks.slice();
   const last = chunks[chunks.length - 1];

@@ -16,7 +16,7 @@ import {
   createTrialSeeds,
   verifyCaptionsOfRandomRuns,
 } from './testing/captionAccuracySuite';
-import { verifyCaptionClaims } from './testing/captionClaim';
+import { verifyCaptionClaims } from './testing/captionClaimHelpers';
 import { generalCaptionClaims } from './testing/generalCaptionClaims';
 import { IndependentRunRecord } from './testing/independentRunRecord';
 import { RecordedRun } from './testing/recordedRun';

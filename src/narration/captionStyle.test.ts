@@ -1,7 +1,7 @@
 /** Style rules for the caption templates of narration, every algorithm and every workload. */
 import { expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
-import { listAlgorithmVariants } from '../engine/variants';
+import { listAlgorithmVariants } from '../engine/algorithmVariants';
 import { workloadRegistry } from '../workloads/registry';
 import { splitSentences } from './currentCaption';
 import { narrationTexts } from './narrationTexts';

@@ -7,9 +7,9 @@ import type { RunView } from '../session/types';
 import type { KeyEvent } from './keyEvent';
 import { scenarioHighlightHooks } from './keyEventList';
 import { getPlaybackCaption } from './playbackCaption';
-import { describeLeaderConflict, describeLeaderConflictBriefly } from './leaderConflict';
+import { describeLeaderConflict, describeLeaderConflictBriefly } from './leaderConflictCaptions';
 import { describeInitialLeader, explainLeadershipStatus } from './leadershipStatus';
-import { describeEvent } from './stepSentence';
+import { describeEvent } from './stepCaptions';
 import { isNotableEvent, isNotableMessage } from './notableEvents';
 import { createNarrationPhrase as plain } from './phraseFormat';
 
@@ -25,7 +25,10 @@ export interface CurrentCaption {
   /** The key event that the caption describes during playback. */
   readonly keyEvent: KeyEvent | null;
   /** Full and brief descriptions of conflicting leaders. Set only while paused. */
-  readonly leaderConflict: { readonly full: TranslatablePhrase; readonly brief: TranslatablePhrase } | null;
+  readonly leaderConflict: {
+    readonly full: TranslatablePhrase;
+    readonly brief: TranslatablePhrase;
+  } | null;
   /**
    * The leader and the reason for it, or why there is no leader. Null during playback, or if the
    * main sentence already covers it.
@@ -44,7 +47,8 @@ export function getCurrentCaption(
   pace: number | 'auto',
 ): CurrentCaption | null {
   const { event, us } = run.playhead;
-  if (playing) return { ...getPlaybackCaption(run, us, pace), leaderConflict: null, leadershipStatus: null };
+  if (playing)
+    return { ...getPlaybackCaption(run, us, pace), leaderConflict: null, leadershipStatus: null };
   if (event === 0) return null;
   const highlight = scenarioHighlightHooks.getPhrase?.(run, event) ?? describeInitialLeader(run);
   const phrase = highlight ?? describeEvent(run, event - 1);

@@ -8,7 +8,7 @@ import type { RunView } from '../session/types';
 import type { KeyEvent, KeyEventKind } from './keyEvent';
 import { HIGHLIGHT_PHRASE_KEY } from './keyEventList';
 import { getRunHistory } from './runHistory';
-import { describeEvent } from './stepSentence';
+import { describeEvent } from './stepCaptions';
 import { NARRATION_NAMESPACE } from './phraseFormat';
 
 export interface KeyEventCaption {

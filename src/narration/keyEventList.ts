@@ -9,9 +9,9 @@ import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEvent, KeyEventDescription } from './keyEvent';
 import { countSortedValuesAtMost } from '../lib/countAtMost';
 import { getRunHistory } from './runHistory';
-import { describeCommand } from './commandPhrase';
+import { describeCommand } from './commandCaptions';
 import { summarizeSimultaneousFacts } from './factSummary';
-import { describeElectionEvent } from './electionPhrase';
+import { describeElectionEvent } from './electionCaptions';
 import { createNarrationPhrase } from './phraseFormat';
 
 type PropertyResult = ReturnType<RunView['findings']>[number];
@@ -45,7 +45,7 @@ interface HighlightHooks {
 export const HIGHLIGHT_PHRASE_KEY = 'narration:point';
 
 /**
- * Hooks that add scenario highlights to the key events. They do nothing until `installHighlights`
+ * Hooks that add scenario highlights to the key events. They do nothing until `enableScenarioHighlights`
  * is called.
  */
 export const scenarioHighlightHooks: HighlightHooks = { mark: (_run, keyEvents) => keyEvents };
@@ -212,7 +212,13 @@ export class KeyEventList {
   private describeGroup(group: FactGroup): KeyEvent | null {
     const { run } = this;
     const until = group.last + 1;
-    const summary = summarizeSimultaneousFacts(run, group.event, until, group.facts, group.election);
+    const summary = summarizeSimultaneousFacts(
+      run,
+      group.event,
+      until,
+      group.facts,
+      group.election,
+    );
     const { command } = summary;
     const description =
       command === null
@@ -242,7 +248,9 @@ export class KeyEventList {
 
   private merge(): void {
     const { grouped, extra } = this;
-    this.merged = [...grouped, ...extra].sort((a, b) => a.event - b.event || a.priority - b.priority);
+    this.merged = [...grouped, ...extra].sort(
+      (a, b) => a.event - b.event || a.priority - b.priority,
+    );
   }
 }
 
@@ -261,7 +269,10 @@ function keyEvent(
  * concern a count or a condition that is still unmet, because other captions describe those better.
  */
 function isReportable({ breach, verdict, kind, describesCurrentState }: PropertyResult): boolean {
-  return breach !== null && (verdict !== 'lesson' || (kind !== 'COUNT' && describesCurrentState !== true));
+  return (
+    breach !== null &&
+    (verdict !== 'lesson' || (kind !== 'COUNT' && describesCurrentState !== true))
+  );
 }
 
 /**

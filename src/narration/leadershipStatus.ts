@@ -4,10 +4,10 @@
  */
 import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createPhraseWithTerm } from './attemptPhrase';
+import { createPhraseWithTerm } from './termLabels';
 import { getRunHistory } from './runHistory';
-import { describeLeadershipObstacle } from './obstaclePhrase';
-import { describeClusterState } from './statePhrase';
+import { describeLeadershipObstacle } from './leadershipObstacleCaptions';
+import { describeClusterState } from './clusterStateCaptions';
 import { NARRATION_NAMESPACE, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
 
 /** Describes the state of the cluster at the playhead, including the reason for it. */

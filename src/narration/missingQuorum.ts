@@ -5,7 +5,7 @@
  */
 import type { NodeId, TranslatablePhrase, VoterGroups } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { canNodesCommunicate, getCoordinationServers } from './coordinationService';
+import { canNodesCommunicate, getCoordinationServers } from './coordinationServiceCaptions';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 import type { PhrasePlaceholderValues } from './phraseFormat';
 
@@ -146,7 +146,10 @@ function findMissingServerQuorum(run: RunView): StuckClusterDiagnosis | null {
   if (ids.length === 0) return null;
   const { total, needed, down, live, paused } = getQuorumStatus(run, ids);
   const leader = findClaimedLeader(run);
-  const phraseWithLeader = (key: string, values: PhrasePlaceholderValues = {}): TranslatablePhrase =>
+  const phraseWithLeader = (
+    key: string,
+    values: PhrasePlaceholderValues = {},
+  ): TranslatablePhrase =>
     leader === undefined
       ? createNarrationPhrase(key, values)
       : createNarrationPhrase(`${key}Led`, { ...values, leader });
@@ -169,7 +172,9 @@ function findMissingServerQuorum(run: RunView): StuckClusterDiagnosis | null {
   if (!hasConnectedQuorum(run, live, needed))
     return { phrase: phraseWithLeader('endServersTorn'), remedy: 'heal' };
   const { candidates } = world;
-  const isReached = candidates.some((id) => live.some((server) => canNodesCommunicate(run, id, server)));
+  const isReached = candidates.some((id) =>
+    live.some((server) => canNodesCommunicate(run, id, server)),
+  );
   if (isReached || !candidates.some((id) => world.node(id).up)) return null;
   return { phrase: phraseWithLeader('endServersCut'), remedy: 'heal' };
 }

@@ -4,11 +4,11 @@
  * a fault.
  */
 import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
-import { commandCaptionTexts } from './commandTexts';
-import { stuckClusterTexts } from './deadEndTexts';
+import { commandCaptionTexts } from './commandCaptionTexts';
+import { stuckClusterTexts } from './stuckClusterTexts';
 import { leaderConflictTexts } from './leaderConflictTexts';
-import { stepCaptionTexts } from './stepTexts';
-import { electionTexts } from './electionPhrase';
+import { stepCaptionTexts } from './stepCaptionTexts';
+import { electionTexts } from './electionCaptions';
 
 /**
  * An expected violation states only what happened. An unexpected one, which indicates a bug, also

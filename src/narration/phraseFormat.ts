@@ -16,7 +16,10 @@ export type PhrasePlaceholderValues = { readonly [name: string]: string | number
 export type TranslateFn = (key: string, values: PhrasePlaceholderValues) => string;
 
 /** Creates a phrase whose key is in the narration namespace. */
-export function createNarrationPhrase(key: string, values: PhrasePlaceholderValues = {}): TranslatablePhrase {
+export function createNarrationPhrase(
+  key: string,
+  values: PhrasePlaceholderValues = {},
+): TranslatablePhrase {
   return { key: `${NARRATION_NAMESPACE}:${key}`, values };
 }
 

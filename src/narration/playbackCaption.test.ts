@@ -4,8 +4,8 @@ import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Command } from '../scenario/types';
 import { getPlaybackCaption } from './playbackCaption';
-import { describeNode, describeClusterState } from './statePhrase';
-import { describeEvent } from './stepSentence';
+import { describeNode, describeClusterState } from './clusterStateCaptions';
+import { describeEvent } from './stepCaptions';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatNameList, formatPhrase } from './phraseFormat';
@@ -82,7 +82,7 @@ describe('getPlaybackCaption', () => {
   });
 
   it('describes the cluster state between key events', () => {
-    expect(getPlaybackCaption(run, 9e5, 50)).toMatchObject({ us: null, beat: null });
+    expect(getPlaybackCaption(run, 9e5, 50)).toMatchObject({ us: null, keyEvent: null });
     expect(formatPhrase(getPlaybackCaption(run, 9e5, 50).phrase, translate)).toBe(
       `${first?.leader} is the leader for term 1, and all nodes agree.`,
     );

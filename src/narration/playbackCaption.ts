@@ -8,10 +8,10 @@ import type { KeyEvent } from './keyEvent';
 import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from './keyEventList';
 import { getRunHistory } from './runHistory';
 import { getKeyEventCaption } from './keyEventCaption';
-import { describeLeadershipObstacle } from './obstaclePhrase';
+import { describeLeadershipObstacle } from './leadershipObstacleCaptions';
 import { findSimulationTimeSecondsEarlier } from './playbackSpeed';
-import { describeClusterState } from './statePhrase';
-import { countFollowers } from './electionPhrase';
+import { describeClusterState } from './clusterStateCaptions';
+import { countFollowers } from './electionCaptions';
 
 /** How long a key event stays in the caption, in wall-clock seconds. */
 export const CAPTION_DISPLAY_SECONDS = 1.8;

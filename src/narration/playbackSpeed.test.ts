@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Command, Scenario } from '../scenario/types';
-import { advanceAutoPlayback } from './autoPlayback';
+import { advanceAutoPlayback } from './autoSpeedPlayback';
 import {
   computeAutoPlaybackSpeed,
   easePlaybackSpeed,
@@ -55,7 +55,10 @@ describe('computeAutoSpeed', () => {
   });
 
   it('plays the longest detection timeout in 8 s while there is no leader', () => {
-    expect(computeAutoPlaybackSpeed(run, 1.05e6)).toEqual({ msPerSecond: 300 / 8, why: 'paceElection' });
+    expect(computeAutoPlaybackSpeed(run, 1.05e6)).toEqual({
+      msPerSecond: 300 / 8,
+      why: 'paceElection',
+    });
     expect(computeAutoPlaybackSpeed(run, 100_000).why).toBe('paceElection');
   });
 

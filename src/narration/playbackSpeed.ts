@@ -59,7 +59,8 @@ export function computeAutoPlaybackSpeed(run: RunView, us: Micros): AutoPlayback
   const flight = clampSpeed(getShortestFlightUs(run) / 1000 / PLAYBACK_SECONDS_PER_MESSAGE);
   const history = getRunHistory(run);
   const isHeld = history.holding.at(us).length > 0;
-  const shouldSlowForMessages = history.futileAttempts.at(us) <= MAX_FAILED_ELECTIONS_IN_SLOW_MOTION;
+  const shouldSlowForMessages =
+    history.futileAttempts.at(us) <= MAX_FAILED_ELECTIONS_IN_SLOW_MOTION;
   if (
     flight < slowest &&
     shouldSlowForMessages &&
@@ -121,7 +122,11 @@ const MAX_LOOKBACK_JUMPS = 4;
  * of wall-clock time to reach `us`. The result never decreases as `us` grows, so an expired caption
  * never reappears.
  */
-export function findSimulationTimeSecondsEarlier(run: RunView, us: Micros, seconds: number): Micros {
+export function findSimulationTimeSecondsEarlier(
+  run: RunView,
+  us: Micros,
+  seconds: number,
+): Micros {
   let at = us;
   let left = seconds;
   for (let seen = 1; seen <= LOOKBACK_EVENTS_PER_JUMP * MAX_LOOKBACK_JUMPS; seen++) {

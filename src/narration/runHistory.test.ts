@@ -46,7 +46,9 @@ describe('TimeSeries', () => {
   });
 
   it('counts the sorted numbers up to a limit', () => {
-    expect([0, 1, 2, 3, 4].map((limit) => countSortedValuesAtMost([1, 1, 3], limit))).toEqual([0, 2, 2, 3, 3]);
+    expect([0, 1, 2, 3, 4].map((limit) => countSortedValuesAtMost([1, 1, 3], limit))).toEqual([
+      0, 2, 2, 3, 3,
+    ]);
   });
 });
 

@@ -7,8 +7,8 @@ import type { Attempt, Fact, LinkName, NodeId, Leadership, Micros } from '../eng
 import { countSortedValuesAtMost } from '../lib/countAtMost';
 import type { HeldEventKind } from '../scenario/types';
 import type { RunView } from '../session/types';
-import type { NetworkSettingsState } from './networkRules';
-import { INITIAL_NETWORK_SETTINGS, applyLinkSettingsChange } from './networkRules';
+import type { NetworkSettingsState } from './networkSettingsState';
+import { INITIAL_NETWORK_SETTINGS, applyLinkSettingsChange } from './networkSettingsState';
 
 /** A value that changes during a run, searchable by time or by event count. */
 export class TimeSeries<T> {

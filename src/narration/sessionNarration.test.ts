@@ -12,10 +12,10 @@ import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
 import { getKeyEvents } from './keyEventList';
 import { getPlaybackCaption } from './playbackCaption';
-import { findWhyRunIsStuck } from './deadEnd';
+import { findWhyRunIsStuck } from './stuckClusterDetection';
 import { computeAutoPlaybackSpeed } from './playbackSpeed';
 import { findNextNotableEvent, findPreviousNotableEvent } from './notableEvents';
-import { describeEvent } from './stepSentence';
+import { describeEvent } from './stepCaptions';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
 
@@ -31,7 +31,11 @@ const formatText = (run: Session, phrase: { key: string }): string =>
 
 /** Returns the caption, Auto speed and dead end at a time. */
 function getNarrationAt(run: Session, us: number): unknown {
-  return [getPlaybackCaption(run, us, 'auto').phrase, computeAutoPlaybackSpeed(run, us), findWhyRunIsStuck(run)];
+  return [
+    getPlaybackCaption(run, us, 'auto').phrase,
+    computeAutoPlaybackSpeed(run, us),
+    findWhyRunIsStuck(run),
+  ];
 }
 
 describe('narration of a session', () => {

@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest';
 import { algorithm as etcd } from '../algorithms/etcd/index';
-import { PropertyCheckedRun } from '../fuzz/observedRun';
+import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { createRaftEmbedding, adaptPropertiesToEmbeddedLayer } from './embeddedProperties';
-import { createStatefulChecker } from './rewindable';
+import { createStatefulChecker } from './rewindableState';
 import type { Property } from './types';
 
 it('passes the evaluation time to an embedded checker', () => {

@@ -2,7 +2,11 @@
  * Adapts an algorithm's properties for use when it runs as a protocol layer inside another
  * algorithm. The same checkers run on the layer's view of each step.
  */
-import { getNodesHostingLayer, projectStepOntoEmbeddedLayer, getEmbeddedLayerWorldView } from '../engine/embeddedView';
+import {
+  getNodesHostingLayer,
+  projectStepOntoEmbeddedLayer,
+  getEmbeddedLayerWorldView,
+} from '../engine/embeddedView';
 import type { EmbeddedLayerSpec } from '../engine/embeddedView';
 import type { RaftState } from '../algorithms/raft/protocol/types';
 import type { Fact, WorldView } from '../engine/protocol';
@@ -47,11 +51,16 @@ function checker(property: Property, run: CheckerRunInfo, embedding: EmbeddedLay
     },
     ...(judge && {
       judge: (world, faultStats, us) =>
-        getChecker(world).judge?.(getEmbeddedLayerWorldView(world, embedding), faultStats, us) ?? null,
+        getChecker(world).judge?.(getEmbeddedLayerWorldView(world, embedding), faultStats, us) ??
+        null,
     }),
     ...(assumed && {
       assumed: (faultStats, world, us) =>
-        getChecker(world).assumed?.(faultStats, getEmbeddedLayerWorldView(world, embedding), us) ?? {
+        getChecker(world).assumed?.(
+          faultStats,
+          getEmbeddedLayerWorldView(world, embedding),
+          us,
+        ) ?? {
           held: true,
           why: '',
         },
@@ -59,7 +68,8 @@ function checker(property: Property, run: CheckerRunInfo, embedding: EmbeddedLay
     ...(occurred && { occurred: () => started?.occurred?.() === true }),
     ...(remark && {
       remark: (world, faultStats, us) =>
-        getChecker(world).remark?.(getEmbeddedLayerWorldView(world, embedding), faultStats, us) ?? '',
+        getChecker(world).remark?.(getEmbeddedLayerWorldView(world, embedding), faultStats, us) ??
+        '',
     }),
     mark: () => started?.mark() ?? null,
     rewind: (mark) => {
@@ -79,7 +89,8 @@ export function adaptPropertiesToEmbeddedLayer(
   const filters = new Map<StepFilter, StepFilter>();
   const embedFilter = (filter: StepFilter): StepFilter => {
     const outer =
-      filters.get(filter) ?? ((step, facts) => filter(projectStepOntoEmbeddedLayer(step, embedding), facts));
+      filters.get(filter) ??
+      ((step, facts) => filter(projectStepOntoEmbeddedLayer(step, embedding), facts));
     filters.set(filter, outer);
     return outer;
   };

@@ -7,7 +7,7 @@ import { Kernel } from '../engine/kernel';
 import type { Fact, Step } from '../engine/protocol';
 import { createTimedCommands, createFaultyToySpec } from '../engine/testing/toyRuns';
 import type { RunSpec } from '../engine/runSpec';
-import { Trace } from '../engine/trace';
+import { Trace } from '../engine/packedTrace';
 import { FaultStatsTracker } from './faultStats';
 
 interface TrackedRun {

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Fact } from '../engine/protocol';
-import type { FactWithoutTimestamp } from '../engine/world';
+import type { FactWithoutTimestamp } from '../engine/simulationState';
 import { TestClusterDriver } from '../engine/testing/clusterDriver';
 import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import { LeadershipHistory } from './leadershipHistory';

@@ -193,7 +193,6 @@ export class LeadershipHistory {
     }
   }
 
-
   private onBelief(node: NodeId, leader: NodeId | null, attempt: Attempt | null, us: Micros): void {
     const known = this.known.get(node);
     if (known === undefined) return;
@@ -201,7 +200,12 @@ export class LeadershipHistory {
     if (before === node) this.endSelfBelief(node, us);
     known.leader = leader;
     if (leader === node) {
-      const span: SelfDeclaredLeaderPeriod = { node, attempt: attempt ?? 0, fromUs: us, toUs: null };
+      const span: SelfDeclaredLeaderPeriod = {
+        node,
+        attempt: attempt ?? 0,
+        fromUs: us,
+        toUs: null,
+      };
       this.selfBeliefs.push(span);
       this.openSelfBeliefs.set(node, span);
     }
@@ -216,7 +220,6 @@ export class LeadershipHistory {
     span.toUs = us;
     this.openSelfBeliefs.delete(node);
   }
-
 
   private onLeaderEstablished(leader: NodeId, attempt: Attempt, event: number, us: Micros): void {
     const period: LeadershipPeriodRecord = {
@@ -294,7 +297,6 @@ export class LeadershipHistory {
       }
     }
   }
-
 
   private getOpenElection(): ElectionRecord | null {
     const last = this.elections.at(-1);

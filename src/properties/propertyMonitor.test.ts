@@ -6,9 +6,16 @@ import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Fact } from '../engine/protocol';
 import { createFaultyToySpec } from '../engine/testing/toyRuns';
-import { Trace } from '../engine/trace';
+import { Trace } from '../engine/packedTrace';
 import { PropertyMonitor } from './propertyMonitor';
-import type { Violation, Checker, PropertyResult, Property, PropertyKind, CheckerRunInfo } from './types';
+import type {
+  Violation,
+  Checker,
+  PropertyResult,
+  Property,
+  PropertyKind,
+  CheckerRunInfo,
+} from './types';
 
 const RUN: CheckerRunInfo = {
   algorithm: 'toy',

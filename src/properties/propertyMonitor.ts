@@ -3,7 +3,7 @@
  * violation of each property is kept, because it shows the cause.
  */
 import type { Fact, Step, Micros, WorldView } from '../engine/protocol';
-import { NO_OP_CHECKER } from './inactive';
+import { NO_OP_CHECKER } from './conditionalProperties';
 import { FaultStatsTracker } from './faultStats';
 import type { SentMessageLookup } from './faultStats';
 import type {
@@ -16,7 +16,7 @@ import type {
   CheckerRunInfo,
   StepFilter,
 } from './types';
-import { getPropertyVerdict } from './verdict';
+import { getPropertyVerdict } from './classifyViolation';
 
 interface RunningChecker {
   readonly property: Property;

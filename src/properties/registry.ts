@@ -1,6 +1,6 @@
 /** Loads each algorithm's properties by ID. The engine's self-checks are added to every run. */
 import { loadAlgorithm } from '../algorithms/registry';
-import { findModuleByFolderId } from '../lib/findInFolder';
+import { findModuleByFolderId } from '../lib/findGlobbedModule';
 import type { Property } from './types';
 
 /** The exports of an algorithm's or a workload's properties folder. */
@@ -37,7 +37,7 @@ const cache = new Map<string, readonly Property[]>();
  */
 async function loadWorkloadProperties(kind: string) {
   const [{ hideWorkloadFromProperties }, { properties, messages = [] }] = await Promise.all([
-    import('./hideWorkload'),
+    import('./hideWorkloadFromCheckers'),
     loadPropertiesModule(kind),
   ]);
   return {
@@ -55,7 +55,7 @@ export async function loadProperties(id: string, workload?: string): Promise<rea
   const known = cache.get(key);
   if (known !== undefined) return known;
   const [engine, own, generic, workloadProperties] = await Promise.all([
-    import('./engine'),
+    import('./engineSelfChecks'),
     loadPropertiesModule(id),
     loadGeneric(id),
     workload === undefined ? undefined : loadWorkloadProperties(workload),

@@ -3,8 +3,8 @@
  * Lines of one style share a path. A watch has an eye icon at the watcher's end.
  */
 import type { Point, RingSuccessorArrow, StageScene, ConnectionLineMark } from '../scene/types';
-import type { SvgElementFactory, CachedSvgElement } from './svgElements';
-import { appendSvgChild, roundToTenth } from './svgElements';
+import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
+import { appendSvgChild, roundToTenth } from './cachedSvgElements';
 
 const n = roundToTenth;
 /** Arrowhead length, in px. */

@@ -9,8 +9,8 @@ import {
   buildMessageTrailPath,
   buildMessageTickPath,
 } from './messageDotPaths';
-import type { SvgElementFactory, CachedSvgElement } from './svgElements';
-import { SvgElementPool, appendSvgChild, roundToTenth } from './svgElements';
+import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
+import { SvgElementPool, appendSvgChild, roundToTenth } from './cachedSvgElements';
 import { STATUS_ICON_PATHS, buildMessageDropPath } from './stageSvgPaths';
 import { buildMessagePillPath, buildPillIconPath, getPillTextOffset } from './messagePillPaths';
 
@@ -126,7 +126,11 @@ export class MessagePainter {
     const tail = shown > MAX_MESSAGES_WITH_FULL_TRAIL ? SHORT_TRAIL_LENGTH : Infinity;
     this.add(this.lines, `tail tone-${mark.color}`, buildMessageTrailPath(mark, tail));
     if (shown > MAX_MESSAGES_WITH_ROUTE) return;
-    this.add(this.lines, `tail tail--ahead tone-${mark.color}`, buildMessageRemainingRoutePath(mark));
+    this.add(
+      this.lines,
+      `tail tail--ahead tone-${mark.color}`,
+      buildMessageRemainingRoutePath(mark),
+    );
   }
 
   private paintPill(mark: MessageDrawingData): void {

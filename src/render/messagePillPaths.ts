@@ -4,7 +4,7 @@
  */
 import type { MessageShape } from '../engine/protocol';
 import type { MessageDrawingData, Point } from '../scene/types';
-import { roundToTenth } from './svgElements';
+import { roundToTenth } from './cachedSvgElements';
 
 const n = roundToTenth;
 

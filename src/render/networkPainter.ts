@@ -5,8 +5,8 @@
  */
 import { getMessageLaneNormal } from '../scene/messagePaths';
 import type { NetworkLinkMark, NodeDrawingData, Point, StageScene } from '../scene/types';
-import type { SvgElementFactory, CachedSvgElement } from './svgElements';
-import { SvgElementPool, appendSvgChild, roundToTenth } from './svgElements';
+import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
+import { SvgElementPool, appendSvgChild, roundToTenth } from './cachedSvgElements';
 import { buildPolylinePath, buildPartitionGapPaths } from './stageSvgPaths';
 
 const n = roundToTenth;

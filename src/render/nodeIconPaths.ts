@@ -3,7 +3,7 @@
  * the style sheet.
  */
 import type { NodeKindGlyph } from '../engine/protocol';
-import { roundToTenth } from './svgElements';
+import { roundToTenth } from './cachedSvgElements';
 
 const n = roundToTenth;
 

@@ -14,10 +14,16 @@ import {
 } from '../scene/boundingBoxes';
 import type { SceneElementBox } from '../scene/boundingBoxes';
 import { formatBelief, formatTally } from '../scene/labelTexts';
-import type { LogCellsMark, LabelChipMark, NodeDrawingData, StageScene, TallyMark } from '../scene/types';
+import type {
+  LogCellsMark,
+  LabelChipMark,
+  NodeDrawingData,
+  StageScene,
+  TallyMark,
+} from '../scene/types';
 import { buildBeliefArrowPath } from './nodeIconPaths';
-import type { SvgElementFactory, CachedSvgElement } from './svgElements';
-import { SvgElementPool, appendSvgChild, roundToTenth } from './svgElements';
+import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
+import { SvgElementPool, appendSvgChild, roundToTenth } from './cachedSvgElements';
 
 const n = roundToTenth;
 
@@ -210,7 +216,9 @@ export class NodeLabelPainter {
     if (box === undefined || belief === null) return;
     // The name's line is taller, and its baseline is lower.
     const baseline =
-      box.y + box.h / 2 + (box.h === NODE_NAME_LINE_HEIGHT ? NODE_NAME_FONT_PX : BADGE_FONT_PX) * 0.34;
+      box.y +
+      box.h / 2 +
+      (box.h === NODE_NAME_LINE_HEIGHT ? NODE_NAME_FONT_PX : BADGE_FONT_PX) * 0.34;
     if (isShort) parts.arrow.set('d', buildBeliefArrowPath(box.x, baseline - 4.5));
     parts.belief
       .set('class', belief.differs ? 'belief-word is-different' : 'belief-word')

@@ -4,8 +4,8 @@
  */
 import { MIN_RADIUS_FOR_ICON_AND_NUMBER, isNodeNumberVisible } from '../scene/nodeDecorations';
 import type { NodeDrawingData, StageScene } from '../scene/types';
-import type { SvgElementFactory, CachedSvgElement } from './svgElements';
-import { appendSvgChild, roundToTenth } from './svgElements';
+import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
+import { appendSvgChild, roundToTenth } from './cachedSvgElements';
 import { NODE_KIND_ICON_PATHS } from './nodeIconPaths';
 import { ROLE_ICON_PATHS, PAUSE_ICON_PATH, STATUS_ICON_PATHS } from './stageSvgPaths';
 import { TimerRingPainter } from './timerRingPainter';
@@ -252,7 +252,11 @@ function paintQueuePosition({ place, placeWord }: NodeElements, node: NodeDrawin
 }
 
 /** Paints the clock or disk badge at the lower left and the held-timer badge at the top. */
-function paintStatusBadges({ corner, held }: NodeElements, node: NodeDrawingData, outer: number): void {
+function paintStatusBadges(
+  { corner, held }: NodeElements,
+  node: NodeDrawingData,
+  outer: number,
+): void {
   const sign = node.wiped ? 'wiped' : node.diskStuck ? 'diskStuck' : node.clock;
   const scale = Math.max(0.6, Math.min(1.15, node.radius / 30));
   corner.root.show(sign !== null);

@@ -4,8 +4,8 @@
  * partition tool.
  */
 import type { StageScene } from '../scene/types';
-import type { SvgElementFactory } from './svgElements';
-import { CachedSvgElement, appendSvgChild } from './svgElements';
+import type { SvgElementFactory } from './cachedSvgElements';
+import { CachedSvgElement, appendSvgChild } from './cachedSvgElements';
 import { NetworkPainter } from './networkPainter';
 import { NodeLabelPainter } from './nodeLabelPainter';
 import { MessagePainter } from './messagePainter';

@@ -2,9 +2,9 @@
  * SVG path data for arcs, icons, message drops and the partition gap. Fills and colors come from
  * the style sheet.
  */
-import { buildJaggedLine } from '../scene/partitionGap';
+import { buildJaggedLine } from '../scene/partitionGapGeometry';
 import type { MessageDropKind, NodeRoleIcon, Point, PartitionGapMark } from '../scene/types';
-import { roundToTenth } from './svgElements';
+import { roundToTenth } from './cachedSvgElements';
 
 const n = roundToTenth;
 const formatPoint = (p: Point): string => `${n(p.x)} ${n(p.y)}`;

@@ -4,8 +4,8 @@
  * leader.
  */
 import type { NodeRingMark } from '../scene/types';
-import type { SvgElementFactory, CachedSvgElement } from './svgElements';
-import { appendSvgChild } from './svgElements';
+import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
+import { appendSvgChild } from './cachedSvgElements';
 import { buildArcPath } from './stageSvgPaths';
 
 const TOP_ANGLE = -Math.PI / 2;

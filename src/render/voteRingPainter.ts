@@ -3,8 +3,8 @@
  * that fills toward the quorum notch. The ring is rewritten only when a vote changes.
  */
 import type { NodeRingMark } from '../scene/types';
-import type { SvgElementFactory, CachedSvgElement } from './svgElements';
-import { appendSvgChild, roundToTenth } from './svgElements';
+import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
+import { appendSvgChild, roundToTenth } from './cachedSvgElements';
 import { buildQuorumNotchPath } from './nodeIconPaths';
 import { buildArcPath, buildRingSegmentPath, buildRingHatchPath } from './stageSvgPaths';
 

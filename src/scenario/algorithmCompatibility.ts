@@ -3,16 +3,16 @@
  * timers and actions named by commands, and support for an initial state and client requests.
  * Everything is read from the algorithm's definition, so no check is specific to one algorithm.
  */
-import { selectAlgorithmVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import type { Algorithm, Json, NodeId, ParamSpec, ProtocolLayer } from '../engine/protocol';
 import type { Command, ScenarioHighlight, Problem, Scenario, WorkloadConfig } from './types';
 import type { NumberBounds } from './valueSchemas';
 import type { ProblemReporter } from './schemaCombinators';
 import type { PathSegment } from './validationProblems';
-import type { ValidationProblemCollector } from './semanticChecks';
+import type { ValidationProblemCollector } from './semanticValidation';
 import { MAX_NODES, MAX_DOCUMENT_INTEGER, MAX_TIME_MS, MIN_TIME_MS } from './limits';
 import { parseBoundedNumber, parseBoundedRange } from './valueSchemas';
-import { getCandidateIds } from './nodeList';
+import { getCandidateIds } from './expandNodeList';
 import { formatDidYouMeanHint, matchIgnoringCase } from './fuzzyMatch';
 import { formatOrList, createValidationProblem, quoteValue } from './validationProblems';
 
@@ -136,10 +136,7 @@ function readParam(spec: ParamSpec, value: Json, report: ProblemReporter): Json 
       const choice = typeof value === 'string' ? matchIgnoringCase(value, choices) : null;
       return choice !== null
         ? choice
-        : report(
-            `${quoteValue(value)} is not a valid value.`,
-            `Use ${formatOrList(choices)}.`,
-          );
+        : report(`${quoteValue(value)} is not a valid value.`, `Use ${formatOrList(choices)}.`);
     }
     case 'range':
       return parseBoundedRange(value, getParamBounds(spec), report);
@@ -233,9 +230,7 @@ class ParamChecker {
         this.found.add(
           here,
           problem,
-          names.length === 0
-            ? 'Remove this command.'
-            : `You can change ${formatOrList(names)}.`,
+          names.length === 0 ? 'Remove this command.' : `You can change ${formatOrList(names)}.`,
         );
       } else {
         const read = readParam(spec, value, this.createReporter(here));

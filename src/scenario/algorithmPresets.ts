@@ -2,7 +2,7 @@
  * Loads each algorithm's preset scenarios and their texts. Presets are in a separate module in the
  * algorithm's folder because only the scenario library needs them.
  */
-import { findModuleByFolderId } from '../lib/findInFolder';
+import { findModuleByFolderId } from '../lib/findGlobbedModule';
 import type { Algorithm, ScenarioPreset } from '../engine/protocol';
 import { createDefaultScenarios } from './defaultScenarios';
 
@@ -16,7 +16,8 @@ interface PresetModule {
 
 const files = import.meta.glob<PresetModule>('../algorithms/*/scenarios.ts', { eager: true });
 
-export const hasOwnPresetScenarios = (id: string): boolean => findModuleByFolderId(files, id) !== undefined;
+export const hasOwnPresetScenarios = (id: string): boolean =>
+  findModuleByFolderId(files, id) !== undefined;
 
 /** Returns the algorithm's own built-in scenarios, or the default ones if it defines none. */
 export function getAlgorithmPresets(algorithm: Algorithm): readonly ScenarioPreset[] {

@@ -22,11 +22,11 @@ import {
   DEFAULT_SEED,
   DEFAULT_INITIAL_TIMER_MODE,
   DEFAULT_DISK_WRITE_MS,
-} from './defaults';
-import { selectAlgorithmVariant } from '../engine/variants';
+} from './defaultSettings';
+import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import { RandomStream } from '../lib/random';
 import { getNonCandidateIds, getNonCandidateSpecs } from '../engine/nonCandidateNodes';
-import { getCandidateIds, getCandidatePriorities } from './nodeList';
+import { getCandidateIds, getCandidatePriorities } from './expandNodeList';
 import { getCommandTimeShiftUs, getScenarioTimeShiftUs, getRunEndUs } from './commandTimeShift';
 import { rangeMsToUs, msToUs } from './timeUnits';
 
@@ -42,7 +42,12 @@ function toDelaySpec(delay: NetworkDelay): NetworkDelaySpec {
 }
 
 /** Converts only the link settings that are specified, without adding defaults. */
-function toPartialLinkSpec({ delayMs, loss, duplicate, fifo }: NetworkLinkSettings): Partial<NetworkLinkSpec> {
+function toPartialLinkSpec({
+  delayMs,
+  loss,
+  duplicate,
+  fifo,
+}: NetworkLinkSettings): Partial<NetworkLinkSpec> {
   return {
     ...(delayMs !== undefined && { delay: toDelaySpec(delayMs) }),
     ...(loss !== undefined && { loss }),
@@ -215,7 +220,10 @@ export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunS
     disk: toDiskSpec(disk?.writeMs ?? DEFAULT_DISK_WRITE_MS),
     disks,
     clocks: clockSpecs,
-    initial: { timers: initial?.timers ?? DEFAULT_INITIAL_TIMER_MODE, state: getInitialState(scenario) },
+    initial: {
+      timers: initial?.timers ?? DEFAULT_INITIAL_TIMER_MODE,
+      state: getInitialState(scenario),
+    },
     commands: buildCommandSpecs(commands ?? [], getScenarioTimeShiftUs(scenario)),
     untilUs: getRunEndUs(scenario),
   };

@@ -5,7 +5,7 @@
  */
 import type { Json } from '../engine/protocol';
 import type { Command, Scenario, WorkloadConfig } from './types';
-import { getCandidateIds } from './nodeList';
+import { getCandidateIds } from './expandNodeList';
 
 function sortKeys<T>(
   object: { readonly [key: string]: T },

@@ -10,7 +10,7 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import { createSession } from '../session/createSession';
 import { runToEnd } from '../session/runToEnd';
-import { buildRunSummary } from '../session/summary';
+import { buildRunSummary } from '../session/runSummary';
 import { buildRunSpec } from './buildRunSpec';
 import { validateScenario } from './validateScenario';
 import { getScenarioTimeShiftUs } from './commandTimeShift';

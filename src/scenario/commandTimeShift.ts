@@ -7,7 +7,7 @@
 import type { Micros } from '../engine/protocol';
 import type { Command, Scenario } from './types';
 import { RandomStream } from '../lib/random';
-import { DEFAULT_SEED } from './defaults';
+import { DEFAULT_SEED } from './defaultSettings';
 import { rangeMsToUs, msToUs } from './timeUnits';
 
 /**

@@ -1,7 +1,7 @@
 /** Tests that embed URLs round-trip and that invalid options are reported. */
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_EMBED_OPTIONS, formatEmbedLink, parseEmbedLink } from './embedLink';
-import { findFirstPastedLink } from './pastedLinks';
+import { findFirstPastedLink } from './findPastedLinks';
 import { encodeShareLink } from './shareLink';
 
 const LINK = '#s=abc-_1';
@@ -40,7 +40,10 @@ describe('an embed URL', () => {
 
   it('also opens as a regular share link', () => {
     const made = { engine: 1, algorithm: 1 };
-    const link = encodeShareLink({ scenario: { v: 2, algorithm: 'raft', nodes: 5, seed: '7' }, made });
+    const link = encodeShareLink({
+      scenario: { v: 2, algorithm: 'raft', nodes: 5, seed: '7' },
+      made,
+    });
     if (!link.ok) throw new Error('Failed to encode the link');
     const framed = formatEmbedLink(link.value, { ...DEFAULT_EMBED_OPTIONS, toMs: 900 });
     expect(findFirstPastedLink(`https://example.org/#${framed.slice(1)}`)?.fragment).toBe(

@@ -72,7 +72,9 @@ export function parseEmbedLink(fragment: string): Result<ParsedEmbedLink> {
   const [link = '', ...rest] = tryPercentDecode(fragment).split(/&(?:amp;)?/);
   if (link.length <= 1) {
     const hint = 'In Conclave, select Share and copy the code under “Embed”.';
-    return failWithProblems([createValidationProblem('link', 'The embed URL does not contain a run.', hint)]);
+    return failWithProblems([
+      createValidationProblem('link', 'The embed URL does not contain a run.', hint),
+    ]);
   }
   const given = new Map(rest.map((part) => [part.split('=')[0], part.replace(/^[^=]*=?/, '')]));
   const problems: Problem[] = [];
@@ -114,9 +116,9 @@ export function parseEmbedLink(fragment: string): Result<ParsedEmbedLink> {
   const { fromMs, toMs } = options;
   if (toMs !== null && toMs <= (fromMs ?? 0)) {
     const hint = 'Set "to" to a later time, or omit it.';
-    problems.push(createValidationProblem('to', 'The end time must be later than the start time.', hint));
+    problems.push(
+      createValidationProblem('to', 'The end time must be later than the start time.', hint),
+    );
   }
-  return problems.length > 0
-    ? failWithProblems(problems)
-    : { ok: true, value: { link, options } };
+  return problems.length > 0 ? failWithProblems(problems) : { ok: true, value: { link, options } };
 }

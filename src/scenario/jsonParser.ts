@@ -12,7 +12,12 @@ import {
   MAX_LIST_ITEMS,
   MAX_OBJECT_KEYS,
 } from './limits';
-import { formatJsonPath, createValidationProblem, quoteValue, failWithProblems } from './validationProblems';
+import {
+  formatJsonPath,
+  createValidationProblem,
+  quoteValue,
+  failWithProblems,
+} from './validationProblems';
 import type { PathSegment } from './validationProblems';
 import type { Problem, Result } from './types';
 
@@ -51,7 +56,9 @@ function buildValue(text: string, isLenient: boolean): Json {
 
   function failSyntax({ offset, message, hint }: JsonSyntaxError): never {
     const position = formatPosition(text, offset);
-    throw new ParseFailure(createValidationProblem('', `Invalid JSON at ${position}: ${message}`, hint));
+    throw new ParseFailure(
+      createValidationProblem('', `Invalid JSON at ${position}: ${message}`, hint),
+    );
   }
 
   function failAtToken(offset: number): never {
@@ -67,7 +74,9 @@ function buildValue(text: string, isLenient: boolean): Json {
     hint: string,
   ): never {
     const position = formatPosition(text, offset);
-    throw new ParseFailure(createValidationProblem(formatJsonPath(path), `${message} (${position})`, hint));
+    throw new ParseFailure(
+      createValidationProblem(formatJsonPath(path), `${message} (${position})`, hint),
+    );
   }
 
   function addValue(value: Json): void {

@@ -1,5 +1,5 @@
 /** Loads the `listing.ts` of every algorithm and workload that has one. */
-import { findModuleByFolderId } from '../lib/findInFolder';
+import { findModuleByFolderId } from '../lib/findGlobbedModule';
 import type { LibraryListing } from './types';
 
 const files = import.meta.glob<{ readonly listing: LibraryListing }>(

@@ -17,7 +17,7 @@ import {
   looksLikeScenarioLink,
 } from './loadScenario';
 import { SCHEMA_VERSION } from './migrations';
-import { hasDifferentVersions, getCurrentVersions } from './versions';
+import { hasDifferentVersions, getCurrentVersions } from './simulatorVersions';
 
 interface GoldenLink {
   /** The format version in which the link was created. */

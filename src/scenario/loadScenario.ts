@@ -5,7 +5,14 @@
  */
 import * as z from 'zod/mini';
 import type { Algorithm } from '../engine/protocol';
-import type { LessonAnswerMetadata, ShareLinkContent, Problem, SimulatorVersions, Result, Scenario } from './types';
+import type {
+  LessonAnswerMetadata,
+  ShareLinkContent,
+  Problem,
+  SimulatorVersions,
+  Result,
+  Scenario,
+} from './types';
 import type { ValidationMode } from './validateScenario';
 import { migrateBullyEventCounts } from './migrateBullyV1';
 import type { MigratableRun } from './migrateBullyV1';
@@ -22,10 +29,10 @@ import {
   validateDecodedLink,
 } from './shareLink';
 import { migrateAlgorithmVersion, migrateSchemaVersion } from './migrations';
-import { findFirstPastedLink, findPastedLinks } from './pastedLinks';
-import type { PastedLink } from './pastedLinks';
-import type { JsonObject } from './plainJson';
-import { isJsonObject, copyAsPlainJson } from './plainJson';
+import { findFirstPastedLink, findPastedLinks } from './findPastedLinks';
+import type { PastedLink } from './findPastedLinks';
+import type { JsonObject } from './copyAsPlainJson';
+import { isJsonObject, copyAsPlainJson } from './copyAsPlainJson';
 import { createValidationProblem, failWithProblem } from './validationProblems';
 import { versionsSchema } from './scenarioSchema';
 import { normalizeScenarioSpelling, normalizeParamNames } from './normalizeSpelling';
@@ -104,7 +111,10 @@ async function loadWithCorrections(
   if (known.length === 0) return read;
   // List dropped keys before corrected ones, because they matter more.
   if (read.ok)
-    return { ...read, notes: [...(read.notes ?? []), ...known].slice(0, MAX_REPORTED_VALIDATION_PROBLEMS) };
+    return {
+      ...read,
+      notes: [...(read.notes ?? []), ...known].slice(0, MAX_REPORTED_VALIDATION_PROBLEMS),
+    };
   // A corrected key may hold a value that is invalid for it. Retry without corrections, which drops
   // that key as unknown.
   const uncorrected = await loadAsWritten(document, 'file', made);
@@ -138,7 +148,11 @@ async function loadAsWritten(
  * Applies the algorithm's migrations, as for a link. An invalid `v` is left for `validateScenario`
  * to report.
  */
-function migrate(document: JsonObject, made: SimulatorVersions | null, { version }: Algorithm): JsonObject {
+function migrate(
+  document: JsonObject,
+  made: SimulatorVersions | null,
+  { version }: Algorithm,
+): JsonObject {
   if (made === null) return document;
   const current = migrateSchemaVersion(document);
   return current.ok ? migrateAlgorithmVersion(current.value, made.algorithm, version) : document;
@@ -231,7 +245,9 @@ export function failWithRunNotStoredLocally(): Result<never> {
 export async function loadScenarioLink(text: string): Promise<Result<LoadedScenario>> {
   const link = findFirstPastedLink(text);
   if (link === null)
-    return text.includes(LOCAL_RUN_LINK_PREFIX) ? failWithRunNotStoredLocally() : openFragment(text);
+    return text.includes(LOCAL_RUN_LINK_PREFIX)
+      ? failWithRunNotStoredLocally()
+      : openFragment(text);
   const opened = await openFragment(link.fragment);
   if (!opened.ok) return failWithLineNumber(opened.problems, text, link);
   const notes = warnAboutOtherLinks(text, link);
@@ -261,7 +277,11 @@ export async function loadScenarioFile(text: string): Promise<Result<LoadedScena
   );
   if (!read.ok) return read;
   const problem = 'This file is a report. Opened the scenario that it contains.';
-  const note = createValidationProblem('scenario', problem, 'The results in the report are ignored.');
+  const note = createValidationProblem(
+    'scenario',
+    problem,
+    'The results in the report are ignored.',
+  );
   return { ...read, notes: [note, ...(read.notes ?? [])] };
 }
 
@@ -276,7 +296,9 @@ function isDocument(text: string): boolean {
  */
 export async function loadScenarioText(text: string): Promise<Result<LoadedScenario>> {
   const isLink =
-    text.length <= MAX_SCENARIO_FILE_BYTES && !isDocument(text) && findFirstPastedLink(text) !== null;
+    text.length <= MAX_SCENARIO_FILE_BYTES &&
+    !isDocument(text) &&
+    findFirstPastedLink(text) !== null;
   return isLink ? loadScenarioLink(text) : loadScenarioFile(text);
 }
 

@@ -8,7 +8,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { Result, Scenario } from './types';
 import { buildRunSpec } from './buildRunSpec';
 import { parseJsonFile } from './parseJsonText';
-import { inflateWithLimit } from './inflate';
+import { inflateWithLimit } from './inflateWithLimit';
 import { MAX_INFLATED_BYTES } from './limits';
 import { decodeShareLink, validateDecodedLink } from './shareLink';
 import { validateScenario } from './validateScenario';

@@ -6,7 +6,7 @@
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, NodeId, Step } from '../engine/protocol';
-import { Trace } from '../engine/trace';
+import { Trace } from '../engine/packedTrace';
 import { buildRunSpec } from './buildRunSpec';
 import type { ShareLinkContent, SimulatorVersions } from './types';
 

@@ -4,8 +4,8 @@
  * validated afterward.
  */
 import type { Json } from '../engine/protocol';
-import type { JsonObject } from './plainJson';
-import { isJsonObject } from './plainJson';
+import type { JsonObject } from './copyAsPlainJson';
+import { isJsonObject } from './copyAsPlainJson';
 
 /**
  * In version 1, all unlisted nodes, including servers and users, formed an implicit partition

@@ -3,7 +3,7 @@
  * input and are idempotent.
  */
 import { describe, expect, it } from 'vitest';
-import type { JsonObject } from './plainJson';
+import type { JsonObject } from './copyAsPlainJson';
 import type { AlgorithmMigration, SchemaMigration } from './migrations';
 import { migrateAlgorithmVersion, migrateSchemaVersion, withDefaultParam } from './migrations';
 
@@ -56,7 +56,9 @@ describe('schema migrations', () => {
     for (const v of [0, -1, 1.5, '1', null, true]) {
       expect(migrateSchemaVersion({ v }, CHAIN, 3).ok).toBe(false);
     }
-    expect(migrateSchemaVersion({}, CHAIN, 3)).toMatchObject({ problems: [{ hint: 'Add "v": 3.' }] });
+    expect(migrateSchemaVersion({}, CHAIN, 3)).toMatchObject({
+      problems: [{ hint: 'Add "v": 3.' }],
+    });
   });
 
   it('fail if a migration step is missing', () => {

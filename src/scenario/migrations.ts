@@ -6,14 +6,14 @@
 import type { Json } from '../engine/protocol';
 import type { Result } from './types';
 import { migrateFormatV1ToV2 } from './migrateFormatV1';
-import type { JsonObject } from './plainJson';
-import { isJsonObject } from './plainJson';
+import type { JsonObject } from './copyAsPlainJson';
+import { isJsonObject } from './copyAsPlainJson';
 import { quoteValue, failWithProblem } from './validationProblems';
 
 /** The current scenario format version. */
 export const SCHEMA_VERSION = 2;
 
-/** Migrates from schema version `from` to the next. `migrateSchema` increments `v` itself. */
+/** Migrates from schema version `from` to the next. `migrateSchemaVersion` increments `v` itself. */
 export interface SchemaMigration {
   readonly from: number;
   readonly change: (document: JsonObject) => JsonObject;

@@ -5,14 +5,14 @@
  */
 import { algorithmRegistry } from '../algorithms/registry';
 import type { Algorithm, Json } from '../engine/protocol';
-import { selectAlgorithmVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import { workloadKinds } from '../workloads/registry';
 import { COMMAND_NAMES } from './commandSchema';
 import { COMMAND_TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
 import { MAX_NODES, MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
 import { matchIgnoringCase } from './fuzzyMatch';
-import type { JsonObject } from './plainJson';
-import { isJsonObject } from './plainJson';
+import type { JsonObject } from './copyAsPlainJson';
+import { isJsonObject } from './copyAsPlainJson';
 import type { PathSegment } from './validationProblems';
 import { createValidationProblem, quoteValue } from './validationProblems';
 import { SCENARIO_KEYS } from './scenarioSchema';

@@ -2,7 +2,7 @@
  * Warnings about parameter values that the real system would reject or that break its guarantees.
  * The scenario still runs, and the user sees the warnings on opening it.
  */
-import { selectAlgorithmVariant } from '../engine/variants';
+import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from './types';
 import { getParamsWithDefaults } from './buildRunSpec';

@@ -54,7 +54,10 @@ export function stripTextAroundJson(text: string): string {
  * duplicate keys.
  */
 export function parseJsonFile(text: string): Result<Json> {
-  if (text.length > MAX_SCENARIO_FILE_BYTES || countUtf8Bytes(text, MAX_SCENARIO_FILE_BYTES) > MAX_SCENARIO_FILE_BYTES) {
+  if (
+    text.length > MAX_SCENARIO_FILE_BYTES ||
+    countUtf8Bytes(text, MAX_SCENARIO_FILE_BYTES) > MAX_SCENARIO_FILE_BYTES
+  ) {
     const hint = 'Conclave files are much smaller. Check that you chose the right file.';
     return failWithProblem('', 'The file is larger than 2 MiB.', hint);
   }

@@ -2,7 +2,7 @@
  * Loads the highlights (the event each preset demonstrates) of every algorithm and workload. They
  * are in a separate module in each folder because only the scenario library needs them.
  */
-import { findModuleByFolderId } from '../lib/findInFolder';
+import { findModuleByFolderId } from '../lib/findGlobbedModule';
 import type { ScenarioHighlight, PresetHighlights } from './types';
 
 const files = import.meta.glob<{ readonly highlights: PresetHighlights }>(

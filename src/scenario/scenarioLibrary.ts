@@ -45,7 +45,11 @@ function loadPreset(
   return { ok: true, value: { scenario: scenario.value, algorithm } };
 }
 
-function createEntry(owner: string, preset: ScenarioPreset, algorithm: Algorithm): ScenarioLibraryEntry {
+function createEntry(
+  owner: string,
+  preset: ScenarioPreset,
+  algorithm: Algorithm,
+): ScenarioLibraryEntry {
   // Skip validation: a test loads every preset, and validating them all here would cause a
   // noticeable delay.
   const scenario = preset.scenario as unknown as Scenario;
@@ -83,7 +87,10 @@ export interface WorkloadScenarioCatalog {
   readonly entries: readonly ScenarioLibraryEntry[];
 }
 
-async function loadWorkloadCatalog({ kind, name }: WorkloadRegistryEntry): Promise<WorkloadScenarioCatalog> {
+async function loadWorkloadCatalog({
+  kind,
+  name,
+}: WorkloadRegistryEntry): Promise<WorkloadScenarioCatalog> {
   const { idea, presets } = await loadWorkload(kind);
   const entries: ScenarioLibraryEntry[] = [];
   let first: Algorithm | null = null;
@@ -151,7 +158,9 @@ function serializeRun(scenario: Scenario): string {
  * Finds the built-in scenario that produces the same run as `scenario`. Returns null if there is
  * none.
  */
-export async function findEquivalentLibraryEntry(scenario: Scenario): Promise<ScenarioLibraryEntry | null> {
+export async function findEquivalentLibraryEntry(
+  scenario: Scenario,
+): Promise<ScenarioLibraryEntry | null> {
   const { algorithm, workload, seed } = scenario;
   const owners = workload === undefined ? [algorithm] : [algorithm, workload.kind];
   for (const owner of owners) {

@@ -4,8 +4,14 @@
  * Command schemas and cross-field checks are in separate modules.
  */
 import * as z from 'zod/mini';
-import type { LessonAnswerMetadata, RunInShareLink, Scenario, SimulatorVersions, WorkloadConfig } from './types';
-import { highlightSchemaFields } from './conditionSchema';
+import type {
+  LessonAnswerMetadata,
+  RunInShareLink,
+  Scenario,
+  SimulatorVersions,
+  WorkloadConfig,
+} from './types';
+import { highlightSchemaFields } from './eventConditionSchema';
 import type { FieldSchema } from './schemaCombinators';
 import type { ObjectSchemaFactory } from './sharedSchemas';
 import {

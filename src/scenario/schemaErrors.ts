@@ -74,7 +74,9 @@ export function convertZodIssues(issues: readonly z.core.$ZodIssue[]): SchemaPro
     if (issue.code === 'unrecognized_keys') {
       for (const key of issue.keys.slice(0, MAX_REPORTED_VALIDATION_PROBLEMS)) {
         const hint = formatDidYouMeanHint(key, issue.message.split(' '), '') || UNKNOWN_KEY_HINT;
-        unknownKeys.push(createValidationProblem([...path, key], `Unknown key ${quoteValue(key)}.`, hint));
+        unknownKeys.push(
+          createValidationProblem([...path, key], `Unknown key ${quoteValue(key)}.`, hint),
+        );
       }
     } else if (issue.code === 'invalid_key') {
       // The key is already the last step of the path.

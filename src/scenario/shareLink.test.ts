@@ -6,7 +6,12 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ShareLinkContent, Result, Scenario } from './types';
-import { SHARE_LINK_PREFIX, decodeShareLink, encodeShareLink, validateDecodedLink } from './shareLink';
+import {
+  SHARE_LINK_PREFIX,
+  decodeShareLink,
+  encodeShareLink,
+  validateDecodedLink,
+} from './shareLink';
 import {
   arbitraryLinkContent,
   getPropertyTestRuns,
@@ -123,14 +128,20 @@ describe('length', () => {
   });
 
   it('recommends a file above 2,000 characters', () => {
-    const link = encodeShareLink({ scenario: { ...SMALL, commands: commands(350) }, made: VERSIONS });
+    const link = encodeShareLink({
+      scenario: { ...SMALL, commands: commands(350) },
+      made: VERSIONS,
+    });
     expect(link.ok && link.value.length).toBeGreaterThan(2000);
     expect(link.ok && link.notes?.[0]?.hint).toBe('Sharing a file is more reliable.');
     expect(encodeShareLink(CONTENT)).not.toHaveProperty('notes');
   });
 
   it('rejects links longer than 8,000 characters', () => {
-    const link = encodeShareLink({ scenario: { ...SMALL, commands: commands(2000) }, made: VERSIONS });
+    const link = encodeShareLink({
+      scenario: { ...SMALL, commands: commands(2000) },
+      made: VERSIONS,
+    });
     expect(link).toMatchObject({ ok: false, problems: [{ hint: 'Save a file instead.' }] });
   });
 

@@ -4,8 +4,14 @@
  */
 import * as z from 'zod/mini';
 import type { Algorithm, Json } from '../engine/protocol';
-import type { LessonAnswerMetadata, ShareLinkContent, SimulatorVersions, Problem, Result } from './types';
-import type { JsonObject } from './plainJson';
+import type {
+  LessonAnswerMetadata,
+  ShareLinkContent,
+  SimulatorVersions,
+  Problem,
+  Result,
+} from './types';
+import type { JsonObject } from './copyAsPlainJson';
 import type { ShareLinkKind } from './urlFragment';
 import {
   decodeJsonFragment,
@@ -50,7 +56,8 @@ export function encodeShareLink(content: ShareLinkContent): Result<string> {
 }
 
 /** Compresses text into a `#s=` fragment. Equal texts produce equal fragments. */
-export const packScenarioFragment = (text: string): string => compressToUrlFragment(SCENARIO_LINK, text);
+export const packScenarioFragment = (text: string): string =>
+  compressToUrlFragment(SCENARIO_LINK, text);
 
 /** Decompresses a `#s=` fragment to text, without parsing it as JSON. */
 export const unpackScenarioFragment = (fragment: string): Result<string> =>
@@ -116,8 +123,11 @@ export function decodeShareLink(url: string, known?: readonly string[]): Result<
   return plain.ok ? decodeLinkContent(plain.value, known) : plain;
 }
 
-/** Like `decodeLink`, for content that is already decompressed and parsed. */
-export function decodeLinkContent(content: Json, known?: readonly string[]): Result<DecodedShareLink> {
+/** Like `decodeShareLink`, for content that is already decompressed and parsed. */
+export function decodeLinkContent(
+  content: Json,
+  known?: readonly string[],
+): Result<DecodedShareLink> {
   const envelope = parseEnvelope(content);
   if (!envelope.ok) return envelope;
   const { beside = [], answer, ...first } = envelope.value;

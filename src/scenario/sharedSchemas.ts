@@ -104,7 +104,9 @@ export const messageNameSchema: FieldSchema<string> = customSchema((value, repor
 
 /** Creates the schema fields for a network link's settings, all optional. */
 export function createLinkSettingsSchemaFields(object: ObjectSchemaFactory): {
-  [K in keyof NetworkLinkSettings]-?: z.ZodMiniExactOptional<FieldSchema<NonNullable<NetworkLinkSettings[K]>>>;
+  [K in keyof NetworkLinkSettings]-?: z.ZodMiniExactOptional<
+    FieldSchema<NonNullable<NetworkLinkSettings[K]>>
+  >;
 } {
   const distribution = object({
     dist: enumSchema(['normal', 'longTail']),

@@ -9,14 +9,14 @@ import type { Json } from '../engine/protocol';
 import { fromBase64url, toBase64url } from '../lib/base64url';
 import { fromUtf8, toUtf8 } from '../lib/utf8';
 import { parseJson } from './parseJsonText';
-import { inflateWithLimit } from './inflate';
+import { inflateWithLimit } from './inflateWithLimit';
 import {
   MAX_ACCEPTED_FRAGMENT_LENGTH,
   MAX_INFLATED_BYTES,
   RECOMMENDED_MAX_LINK_LENGTH,
   MAX_ENCODED_LINK_LENGTH,
 } from './limits';
-import { copyAsPlainJson } from './plainJson';
+import { copyAsPlainJson } from './copyAsPlainJson';
 import { createValidationProblem, failWithProblems, failWithProblem } from './validationProblems';
 import type { Problem, Result } from './types';
 

@@ -12,11 +12,11 @@ import { getParamWarnings } from './paramWarnings';
 import { checkAlgorithmCompatibility } from './algorithmCompatibility';
 import { parseWithSchema } from './schemaErrors';
 import type { ValidationMode } from './schemaErrors';
-import { ValidationProblemCollector, checkScenarioSemantics } from './semanticChecks';
+import { ValidationProblemCollector, checkScenarioSemantics } from './semanticValidation';
 import { migrateSchemaVersion } from './migrations';
 import { formatDidYouMeanHint } from './fuzzyMatch';
-import { isJsonObject, copyAsPlainJson } from './plainJson';
-import { getCandidateIds } from './nodeList';
+import { isJsonObject, copyAsPlainJson } from './copyAsPlainJson';
+import { getCandidateIds } from './expandNodeList';
 import {
   formatOrList,
   createValidationProblem,
@@ -25,7 +25,7 @@ import {
   failWithProblem,
 } from './validationProblems';
 import { looseScenarioSchema, strictScenarioSchema } from './scenarioSchema';
-import { markCommandsWithUnsupportedTargets } from './unsupportedTargets';
+import { markCommandsWithUnsupportedTargets } from './unsupportedCommandTargets';
 
 export type { ValidationMode };
 

@@ -80,7 +80,7 @@ export function createValidationProblem(
   return { path: where, problem: truncateWithEllipsis(problem, remainingLength), hint: advice };
 }
 
-/** Returns a failed result with at most `MAX_REPORTED_PROBLEMS` problems. */
+/** Returns a failed result with at most `MAX_REPORTED_VALIDATION_PROBLEMS` problems. */
 export function failWithProblems<T>(problems: readonly Problem[]): Result<T> {
   return { ok: false, problems: problems.slice(0, MAX_REPORTED_VALIDATION_PROBLEMS) };
 }

@@ -4,7 +4,7 @@
  */
 import type { LoadedScenario } from './loadScenario';
 import type { Problem } from './types';
-import { getCurrentVersions } from './versions';
+import { getCurrentVersions } from './simulatorVersions';
 
 const MAY_DIFFER = 'so the run may differ from the one that was saved.';
 const SAVE_AGAIN = 'Check the run, then save it again.';

@@ -3,7 +3,7 @@
  * the right detail level.
  */
 import { describe, expect, it } from 'vitest';
-import { buildLegend } from './legend';
+import { buildLegend } from './buildLegend';
 import type { Session } from '../session/types';
 import { buildStageScene, createSceneCache } from './buildScene';
 import {

@@ -5,24 +5,24 @@
  */
 import type { NodeId, NodeView, NodeDecoration } from '../engine/protocol';
 import { getRunHistory } from '../narration/runHistory';
-import { getCoordinationServers } from '../narration/coordinationService';
+import { getCoordinationServers } from '../narration/coordinationServiceCaptions';
 import type { RunView } from '../session/types';
-import { getOwnProperty } from '../lib/getOwn';
-import { chooseNodeLayout, getClusterTopology } from './chooseLayout';
+import { getOwnProperty } from '../lib/getOwnProperty';
+import { chooseNodeLayout, getClusterTopology } from './chooseNodeLayout';
 import { buildMessageDropMarks } from './messageDropMarks';
-import type { MessageMarkCache } from './messageMarks';
-import { getCurrentNetworkRules } from './networkRules';
+import type { MessageMarkCache } from './inFlightMessageMarks';
+import { getCurrentNetworkRules } from './currentNetworkRules';
 import { placeNodeLabels } from './labelPlacement';
 import type { LabelPlacement } from './labelPlacement';
 import { MessagePathCache } from './messagePaths';
-import { appendConnectionLines, buildRingEdges } from './connectionMarks';
-import { buildNetworkLinkMarks } from './linkMarks';
-import { buildMessageMarks } from './messageMarks';
-import { createNodeMarkContext, buildNodeMark, getNodeDecorations } from './nodeMarks';
-import type { NodeMarkContext } from './nodeMarks';
+import { appendConnectionLines, buildRingEdges } from './connectionLines';
+import { buildNetworkLinkMarks } from './networkLinkMarks';
+import { buildMessageMarks } from './inFlightMessageMarks';
+import { createNodeMarkContext, buildNodeMark, getNodeDecorations } from './buildNodeMarks';
+import type { NodeMarkContext } from './buildNodeMarks';
 import { interpolateNodePositions } from './nodeLayout';
 import type { ClusterTopology, NodeLayout } from './nodeLayout';
-import { previewPartitionStroke } from './partitionTool';
+import { previewPartitionStroke } from './partitionToolGeometry';
 import { chooseSteadyLayout } from './steadyLayout';
 import type {
   PartitionTintMark,
@@ -184,7 +184,12 @@ function getLinkMarks(
   const areClients = algorithm.workload === undefined && getCoordinationServers(run).length > 0;
   const strangers = (a: NodeId, b: NodeId): boolean =>
     areClients && world.node(a).candidate && world.node(b).candidate;
-  const marks = buildNetworkLinkMarks(world, plan, positions, { idle, strangers, networkRules, picked });
+  const marks = buildNetworkLinkMarks(world, plan, positions, {
+    idle,
+    strangers,
+    networkRules,
+    picked,
+  });
   cache.links = { key, positions, cuts, networkRules, marks };
   return marks;
 }

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../engine/protocol';
 import { distanceToBox } from './geometry';
-import { chooseNodeLayout } from './chooseLayout';
+import { chooseNodeLayout } from './chooseNodeLayout';
 import { placeNodeLabels } from './labelPlacement';
 import type { ClusterTopology } from './nodeLayout';
 

@@ -3,7 +3,7 @@
  * for its leadership rule.
  */
 import type { Algorithm } from '../engine/protocol';
-import type { LegendContent } from './legend';
+import type { LegendContent } from './buildLegend';
 import type { LegendKey } from './legendKey';
 import type { SceneViewOptions } from './types';
 

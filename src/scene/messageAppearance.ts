@@ -54,7 +54,10 @@ function getRunCache(run: RunView): Map<number, MessageAppearance> {
 }
 
 /** Returns an in-flight message's appearance and caches it for use after delivery. */
-export function getInFlightMessageAppearance(run: RunView, flight: InFlightMessage): MessageAppearance {
+export function getInFlightMessageAppearance(
+  run: RunView,
+  flight: InFlightMessage,
+): MessageAppearance {
   const found = getMessageAppearance(run, flight.message);
   getRunCache(run).set(flight.sent, found);
   return found;

@@ -72,7 +72,8 @@ function findOverlapInterval(
 /** True if two pills overlap at any time when both are scheduled to be in flight. */
 export function doMessagesCollide(a: RoutedMessage, b: RoutedMessage): boolean {
   // A moving message stops behind held messages on its own path, so it cannot collide with them.
-  const isEitherHeld = a.member.dueUs === HELD_MESSAGE_DUE_US || b.member.dueUs === HELD_MESSAGE_DUE_US;
+  const isEitherHeld =
+    a.member.dueUs === HELD_MESSAGE_DUE_US || b.member.dueUs === HELD_MESSAGE_DUE_US;
   if (isEitherHeld && a.member.from === b.member.from && a.member.to === b.member.to) return false;
   const from = Math.max(a.member.sentUs, b.member.sentUs);
   const to = Math.min(a.member.dueUs, b.member.dueUs);

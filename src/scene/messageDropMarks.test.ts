@@ -30,7 +30,10 @@ function findDropMark(scene: StageScene, sent: SentMessageRecord): MessageDropMa
   return scene.breaks.find((one) => one.sent === sent.index);
 }
 
-function findMessageMark(scene: StageScene, sent: SentMessageRecord): MessageDrawingData | undefined {
+function findMessageMark(
+  scene: StageScene,
+  sent: SentMessageRecord,
+): MessageDrawingData | undefined {
   return scene.messages.find((one) => one.sent === sent.index);
 }
 
@@ -202,7 +205,9 @@ describe('other message drops', () => {
     const mark = findMessageMark(buildSceneAt(session, us), sent)!;
     session.act({ do: 'drop', message: sent.name });
     session.seekUs(us + 1);
-    const drop = buildStageScene(session, VIEW, cache).breaks.find((one) => one.sent === sent.index)!;
+    const drop = buildStageScene(session, VIEW, cache).breaks.find(
+      (one) => one.sent === sent.index,
+    )!;
     expect(drop.kind).toBe('loss');
     expect(distanceBetween(drop, mark)).toBeLessThan(60);
   });

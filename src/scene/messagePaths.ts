@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../engine/protocol';
 import type { NodeLayout } from './nodeLayout';
-import { getStopBeforePartitionGap } from './partitionGap';
+import { getStopBeforePartitionGap } from './partitionGapGeometry';
 import type { Point } from './types';
 
 /**

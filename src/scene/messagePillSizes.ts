@@ -58,7 +58,11 @@ export function formatMessagePillText(
   return `${labelOptions.words(face.word)} ${payload}`.trimEnd();
 }
 
-export function measureMessagePill(shape: MessageShape, text: string, detail: PillDetailLevel): Size {
+export function measureMessagePill(
+  shape: MessageShape,
+  text: string,
+  detail: PillDetailLevel,
+): Size {
   const h = PILL_HEIGHT[detail];
   return {
     w: Math.max(

@@ -4,10 +4,14 @@
  * stage and label size, and transitions are applied afterward.
  */
 import type { Presentation, NodeKindPlacement, NodeId } from '../engine/protocol';
-import { getOwnProperty } from '../lib/getOwn';
+import { getOwnProperty } from '../lib/getOwnProperty';
 import { getPartitionSides } from '../lib/partitionSides';
 import type { NodeLabelSize } from './labelSizes';
-import { MIN_NODES_FOR_COMPACT_LAYOUT, NARROW_STAGE_WIDTH_PX, getDetailLevelForNodeCount } from './labelSizes';
+import {
+  MIN_NODES_FOR_COMPACT_LAYOUT,
+  NARROW_STAGE_WIDTH_PX,
+  getDetailLevelForNodeCount,
+} from './labelSizes';
 import { TAU, getPointOnEllipse } from './geometry';
 import {
   getDefaultNodeAngle,
@@ -27,7 +31,7 @@ import {
   layoutNodeTier,
 } from './rowLayout';
 import type { RowLayout } from './rowLayout';
-import { distributePointsOnEllipse } from './connectionMarks';
+import { distributePointsOnEllipse } from './connectionLines';
 import type {
   Box,
   LabelDetailLevel,
@@ -346,7 +350,9 @@ export function computeNodeLayout(
   const groupOf = new Map<NodeId, number>();
   const { sides, between } = getPartitionSides(topology.groups);
   sides.forEach((members, group) => members.forEach((id) => groupOf.set(id, group)));
-  const hasManualPositions = topology.ids.some((id) => getOwnProperty(stage.positions, id) !== undefined);
+  const hasManualPositions = topology.ids.some(
+    (id) => getOwnProperty(stage.positions, id) !== undefined,
+  );
   const indexed = sides.map((members) => members.map((id) => indexOf.get(id) ?? 0));
   const keepsOrder =
     topology.layout === 'ring' ? arePartitionGroupsContiguous(indexed, topology.main.length) : true;

@@ -6,7 +6,7 @@
 import type { NodeView, NodeDecoration, TimerView, Micros } from '../engine/protocol';
 import { getRemainingUs, findNodeTimer } from '../narration/remainingTime';
 import { TAU } from './geometry';
-import type { NodeMarkContext } from './nodeMarks';
+import type { NodeMarkContext } from './buildNodeMarks';
 import type { NodeRingMark, VoteSegmentMark } from './types';
 
 const TOP_ANGLE = -0.25 * TAU;

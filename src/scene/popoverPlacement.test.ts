@@ -62,13 +62,18 @@ describe('placePopover', () => {
         for (const node of picture.nodes) {
           const box = {
             w: MENU.w,
-            ...placeScrollablePopover(picture, createNodePopoverAnchor(picture, node.id), MENU, bounds),
+            ...placeScrollablePopover(
+              picture,
+              createNodePopoverAnchor(picture, node.id),
+              MENU,
+              bounds,
+            ),
           };
           expect(covers(box, node), node.id).toBe(false);
           expect(getGapToNode(box, node), node.id).toBeLessThanOrEqual(POPOVER_GAP_PX + 20);
-          expect(isPopoverPositionValid(createNodePopoverAnchor(picture, node.id), box, bounds)).toBe(
-            true,
-          );
+          expect(
+            isPopoverPositionValid(createNodePopoverAnchor(picture, node.id), box, bounds),
+          ).toBe(true);
         }
       });
     }

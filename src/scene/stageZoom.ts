@@ -3,7 +3,11 @@
  * same size, so that a large cluster gets more space. Positions scale exactly, so the point under
  * the pointer stays in place. Gestures and easing are handled in the UI.
  */
-import { LABEL_SIZE_BY_DETAIL, NARROW_STAGE_WIDTH_PX, getDetailLevelForNodeCount } from './labelSizes';
+import {
+  LABEL_SIZE_BY_DETAIL,
+  NARROW_STAGE_WIDTH_PX,
+  getDetailLevelForNodeCount,
+} from './labelSizes';
 import { getNodeRadiusWithRing } from './circleLayout';
 import type { NodeLayout } from './nodeLayout';
 import { MIN_RADIUS_FOR_MESSAGE_LABELS_PX } from './nodeLayout';

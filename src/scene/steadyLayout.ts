@@ -3,8 +3,12 @@
  * enough to tap on a phone, even if that leaves less space for labels and messages.
  */
 import type { NodeId } from '../engine/protocol';
-import { chooseNodeLayout } from './chooseLayout';
-import { arePartitionGroupsContiguous, getDefaultNodeAngle, getNodeRadiusWithRing } from './circleLayout';
+import { chooseNodeLayout } from './chooseNodeLayout';
+import {
+  arePartitionGroupsContiguous,
+  getDefaultNodeAngle,
+  getNodeRadiusWithRing,
+} from './circleLayout';
 import { getPointOnEllipse } from './geometry';
 import { countLabelConflicts, placeNodeLabels } from './labelPlacement';
 import { getLabelSizesToTry } from './labelSizes';

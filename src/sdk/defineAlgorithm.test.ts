@@ -4,16 +4,16 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Json, NodeId, Step } from '../engine/protocol';
-import { describeEvent } from '../narration/stepSentence';
+import { describeEvent } from '../narration/stepCaptions';
 import { createTestTranslator } from '../narration/testing/testTranslator';
 import { formatPhrase } from '../narration/phraseFormat';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import { buildRunSummary } from '../session/summary';
+import { buildRunSummary } from '../session/runSummary';
 import type { Session } from '../session/types';
 import { defineAlgorithm } from './defineAlgorithm';
-import { algorithm as heartbeat } from './testing/heartbeat';
+import { algorithm as heartbeat } from './testing/heartbeatAlgorithm';
 import { listViolations, runScenario } from './testing/runScenario';
-import { algorithm as voting } from './testing/voting';
+import { algorithm as voting } from './testing/votingAlgorithm';
 
 const listSteps = (session: Session): readonly Step[] =>
   Array.from({ length: session.trace.length }, (_, event) => session.step(event));

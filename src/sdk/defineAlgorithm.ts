@@ -7,9 +7,13 @@ import type {
   Step,
 } from '../engine/protocol';
 import { findEffectiveLeader } from './effectiveLeader';
-import { createParamResolver, createParamSpecs, inferHeartbeatAndDetectionTimes } from './params';
-import { createDefaultPresentation } from './presentation';
-import { createProtocolLayer, mapValues } from './protocolLayer';
+import {
+  createParamResolver,
+  createParamSpecs,
+  inferHeartbeatAndDetectionTimes,
+} from './paramSpecBuilders';
+import { createDefaultPresentation } from './defaultPresentation';
+import { createProtocolLayer, mapValues } from './createProtocolLayer';
 import { buildRuleConditionEvaluators, buildPseudocode } from './ruleTable';
 import type {
   AlgorithmDefinition,
@@ -25,7 +29,10 @@ export type { NodeContext, NodeState } from './types';
 const TIME_LIMIT_FACTOR = 10;
 
 /** The defaults are the properties that every election algorithm should have. */
-function createChecks({ checks }: AnyDefinition, periods: Presentation['periods']): ElectionPropertyChecks {
+function createChecks(
+  { checks }: AnyDefinition,
+  periods: Presentation['periods'],
+): ElectionPropertyChecks {
   return {
     properties: ['eventualLeader', 'agreement', 'stability'],
     timeLimitUs: (params) => TIME_LIMIT_FACTOR * periods(params).detectionUs,
@@ -77,7 +84,10 @@ export function defineAlgorithm<
     getParamWarnings,
   } = definition;
   const params = createParamSpecs(definition.params ?? {});
-  const presentation = createDefaultPresentation(definition, inferHeartbeatAndDetectionTimes(params));
+  const presentation = createDefaultPresentation(
+    definition,
+    inferHeartbeatAndDetectionTimes(params),
+  );
   return {
     id,
     version: definition.version ?? 1,

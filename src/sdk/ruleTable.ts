@@ -17,7 +17,7 @@ import type {
   Step,
   RuleConditionValues,
 } from '../engine/protocol';
-import { formatPseudocodeValue } from './conditions';
+import { formatPseudocodeValue } from './ruleConditionHelpers';
 
 /** The step in which a rule was applied, passed to functions that compute caption values. */
 export interface RuleCaptionContext<S, P> {
@@ -90,7 +90,9 @@ export interface RuleDefinition<S = object, P = object> {
    * Computes caption values that the handler cannot record, such as the state after the step, a
    * manual action or a reformatted value.
    */
-  readonly getValues?: { bivariant(context: RuleCaptionContext<S, P>): RuleConditionValues }['bivariant'];
+  readonly getValues?: {
+    bivariant(context: RuleCaptionContext<S, P>): RuleConditionValues;
+  }['bivariant'];
 }
 
 /** Use with `satisfies` to check a table while keeping its literal rule IDs. */
@@ -99,7 +101,6 @@ export type RuleTable = TypedRuleTable<never, never>;
 
 const toArray = <T extends RuleCondition>(items: T | readonly T[] = []): readonly T[] =>
   typeof items === 'object' ? items : [items];
-
 
 function buildPseudocodeLines({
   if: conditions,
@@ -121,12 +122,14 @@ export function buildPseudocode(table: RuleTable): readonly PseudocodeRule[] {
   });
 }
 
-
 /**
  * Returns the reasons recorded for a rule in a step: from the evaluation that applied it, or else
  * the last one. Null if the step never reached the rule or reasons were not recorded.
  */
-function findRuleReasons({ reasons = [] }: Step, id: string): readonly RuleConditionResult[] | null {
+function findRuleReasons(
+  { reasons = [] }: Step,
+  id: string,
+): readonly RuleConditionResult[] | null {
   let last: RuleConditionResult[] | null = null;
   let isOver = true;
   for (const reason of reasons) {
@@ -183,7 +186,11 @@ export function buildRuleConditionEvaluators(
   table: RuleTable,
   format: ValueFormatter = formatPseudocodeValue,
 ): RuleConditionTable {
-  const toGuard = (condition: RuleCondition, { holds, values }: RuleConditionResult, step: Step): Guard =>
+  const toGuard = (
+    condition: RuleCondition,
+    { holds, values }: RuleConditionResult,
+    step: Step,
+  ): Guard =>
     typeof condition === 'string'
       ? { text: condition, value: found(condition, values, format), holds }
       : { ...condition(values, step), holds };
@@ -228,7 +235,6 @@ export function buildRuleConditionEvaluators(
   );
 }
 
-
 /** Returns all caption templates by translation key. */
 export function buildCaptionTexts(table: RuleTable): { readonly [key: string]: string } {
   const texts: { [key: string]: string } = {};
@@ -258,7 +264,9 @@ function selectCaptionKey(
   return caption['other'] === undefined ? null : `say.${id}.other`;
 }
 
-function pickPlaceholderValues(values: RuleConditionValues): NonNullable<TranslatablePhrase['values']> {
+function pickPlaceholderValues(
+  values: RuleConditionValues,
+): NonNullable<TranslatablePhrase['values']> {
   const isPrintable = (value: Json): value is string | number =>
     typeof value === 'string' || typeof value === 'number';
   return Object.fromEntries(

@@ -7,14 +7,14 @@ import { expect, it } from 'vitest';
 import { measureCoverage } from '../fuzz/measureCoverage';
 import { defineCaptionAccuracyTest } from '../narration/testing/captionAccuracySuite';
 import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
-import { buildRunSummary } from '../session/summary';
-import { algorithm } from './testing/heartbeat';
+import { buildRunSummary } from '../session/runSummary';
+import { algorithm } from './testing/heartbeatAlgorithm';
 import { listViolations, runScenario } from './testing/runScenario';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 
 it('is printed in the tutorial, and has fewer than 80 lines', () => {
-  const source = read('./testing/heartbeat.ts');
+  const source = read('./testing/heartbeatAlgorithm.ts');
   expect(read('../../docs/adding-an-algorithm.md')).toContain(`\`\`\`ts\n${source}\`\`\``);
   expect(source.split('\n').length).toBeLessThan(80);
 });

@@ -5,7 +5,7 @@
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Micros, NodeId } from '../engine/protocol';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import { getCandidateIds } from '../scenario/nodeList';
+import { getCandidateIds } from '../scenario/expandNodeList';
 import type { NodeSwap } from '../scenario/swapNodes';
 import { swapNodesInCommands, swapNodesInSetup } from '../scenario/swapNodes';
 import type { Scenario } from '../scenario/types';
@@ -51,9 +51,12 @@ export function findElectableLeader(cluster: ComparedCluster): NodeId | undefine
 
 /**
  * The scenario of `other` with an initial leader that its algorithm can elect. The new leader takes over the log, clock,
- * disk and links of the old one. Commands are left to `findLeaderSwap`.
+ * disk and links of the old one. Commands are left to `findLeaderSwapBetweenClusters`.
  */
-export function withElectableInitialLeader(other: ComparedCluster, first: ComparedCluster): Scenario {
+export function withElectableInitialLeader(
+  other: ComparedCluster,
+  first: ComparedCluster,
+): Scenario {
   const { scenario } = other;
   const { leader, ...initial } = scenario.initial ?? {};
   if (leader === undefined) return scenario;
@@ -80,7 +83,10 @@ function findLeaderAt(cluster: ComparedCluster, us: Micros): NodeId | undefined 
  * The leaders of the two clusters when the first command of `first` fires. Swapping them in the commands of `other`
  * makes a fault hit the same role in both. Null if the commands need no change.
  */
-export function findLeaderSwapBetweenClusters(other: ComparedCluster, first: ComparedCluster): NodeSwap | null {
+export function findLeaderSwapBetweenClusters(
+  other: ComparedCluster,
+  first: ComparedCluster,
+): NodeSwap | null {
   const { commands = [], nodes } = other.scenario;
   const text = JSON.stringify(commands);
   const ids = getCandidateIds(nodes);
@@ -95,7 +101,10 @@ export function findLeaderSwapBetweenClusters(other: ComparedCluster, first: Com
 }
 
 /** The scenario of `other`, whose commands were written for `first`, with the two leaders swapped in them. */
-export function retargetFaultsToClusterLeader(other: ComparedCluster, first: ComparedCluster): Scenario {
+export function retargetFaultsToClusterLeader(
+  other: ComparedCluster,
+  first: ComparedCluster,
+): Scenario {
   const { scenario } = other;
   const swap = findLeaderSwapBetweenClusters(other, first);
   if (swap === null) return scenario;

@@ -18,7 +18,7 @@ import { LeadershipHistory } from '../properties/leadershipHistory';
 import type { PropertyResult, Property } from '../properties/types';
 import { buildRunSpec, buildCommandSpecs } from '../scenario/buildRunSpec';
 import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
-import { getCurrentVersions } from '../scenario/versions';
+import { getCurrentVersions } from '../scenario/simulatorVersions';
 import type { Command, CommandAction, ShareLinkContent, Scenario } from '../scenario/types';
 import {
   CommandLog,
@@ -27,10 +27,10 @@ import {
   countScriptedCommands,
   splitCommandsAtEvent,
 } from './commandLog';
-import { StepDetailsCache } from './stepDetails';
+import { StepDetailsCache } from './stepDetailsCache';
 import { RunRecorder, getRunDelayBounds } from './runRecorder';
 import { findQueueOrder } from './queueOrder';
-import { ReplayKernel } from './replay';
+import { ReplayKernel } from './replayKernel';
 import type {
   UserActionResult,
   UndoableChange,

@@ -4,7 +4,7 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { loadProperties } from '../properties/registry';
 import type { Command, CommandAction, Scenario } from '../scenario/types';
 import { runToEnd } from './runToEnd';
-import { buildRunSummary } from './summary';
+import { buildRunSummary } from './runSummary';
 
 const BASE: Scenario = {
   v: 2,

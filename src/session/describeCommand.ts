@@ -3,7 +3,12 @@
  * action and its targets, but not its consequences.
  */
 import type { Fact, Json, NodeId } from '../engine/protocol';
-import type { Command, CommandAction, NetworkLinkSettings, CommandTargets } from '../scenario/types';
+import type {
+  Command,
+  CommandAction,
+  NetworkLinkSettings,
+  CommandTargets,
+} from '../scenario/types';
 import { getPartitionSides } from '../lib/partitionSides';
 import type { CommandRecord, Session } from './types';
 

@@ -5,7 +5,7 @@
  */
 import type { EventKind, Fact, NodeId } from '../engine/protocol';
 import type { EventConditionName } from '../scenario/types';
-import { hasVoteGrantMessages, isVoteGrantMessage } from './grantMessages';
+import { hasVoteGrantMessages, isVoteGrantMessage } from './voteGrantMessages';
 import type { RunView } from './types';
 
 /** The run data needed to search for event conditions. */
@@ -33,7 +33,12 @@ interface EventFilter {
 }
 
 /** Returns the first matching event in [from, to), or -1 if there is none. */
-type EventFinder = (run: RunDataForConditions, filter: EventFilter, from: number, to: number) => number;
+type EventFinder = (
+  run: RunDataForConditions,
+  filter: EventFilter,
+  from: number,
+  to: number,
+) => number;
 
 interface EventConditionKind {
   /** Label for the condition on any node. */
@@ -111,7 +116,10 @@ function createNodeFactFinder(
 const CANDIDATE_GLYPHS: ReadonlySet<string> = new Set(['hand', 'electing']);
 
 /** True if another running node believed it was the leader before this node did, and still does. */
-function hasConflictingLeader({ selfBeliefs }: RunDataForConditions, { node, us }: NodeFact): boolean {
+function hasConflictingLeader(
+  { selfBeliefs }: RunDataForConditions,
+  { node, us }: NodeFact,
+): boolean {
   const own = selfBeliefs.findLastIndex((one) => one.node === node && one.fromUs <= us);
   return selfBeliefs.some(
     (one, at) => at < own && one.node !== node && (one.toUs === null || one.toUs > us),
@@ -164,7 +172,8 @@ const findGrant: EventFinder = (run, filter, from, to) => {
   for (let event = from; event < to; event++) {
     const [first, end] = run.trace.event(event).sends;
     for (let sent = first; sent < end; sent++) {
-      if (matchesNode(filter, run.trace.sent(sent).from) && isVoteGrantMessage(run, sent)) return event;
+      if (matchesNode(filter, run.trace.sent(sent).from) && isVoteGrantMessage(run, sent))
+        return event;
     }
   }
   return -1;

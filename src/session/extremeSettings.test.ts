@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { getNonCandidateNodeIds } from '../scenario/buildRunSpec';
 import { MAX_NODES, MIN_TIME_MS } from '../scenario/limits';
-import { loadAllAlgorithmVariants, openScenarioDocument } from './testing/runDocument';
+import { loadAllAlgorithmVariants, openScenarioDocument } from './testing/runScenarioDocument';
 
 /** A few seconds of work with all properties checked. */
 const MAX_EVENTS = 200_000;
@@ -27,7 +27,8 @@ const FAILOVER = [
 ];
 
 describe.each(await loadAllAlgorithmVariants())('$name', ({ base, algorithm }) => {
-  const nodesMax = MAX_NODES - getNonCandidateNodeIds({ v: 2, ...base, nodes: 1 }, algorithm).length;
+  const nodesMax =
+    MAX_NODES - getNonCandidateNodeIds({ v: 2, ...base, nodes: 1 }, algorithm).length;
 
   it.each([1, 2, 5, nodesMax])(
     'with %i nodes ends or stops at a limit',

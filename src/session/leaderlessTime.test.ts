@@ -11,8 +11,8 @@ import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Scenario } from '../scenario/types';
 import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
 import { runToEnd } from './runToEnd';
-import { buildRunSummary } from './summary';
-import type { Summary } from './summary';
+import { buildRunSummary } from './runSummary';
+import type { Summary } from './runSummary';
 
 const runAndSummarize = (scenario: Scenario, algorithm: Algorithm): Summary =>
   buildRunSummary(runToEnd(scenario, algorithm, () => []));

@@ -2,8 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import type { CountsByType } from './liveMessageCounts';
 import { LiveMessageCounts } from './liveMessageCounts';
-import { buildRunSummary, countSendsBetween } from './summary';
-import { loadAllAlgorithmVariants, openScenarioDocument, runScenarioDocument } from './testing/runDocument';
+import { buildRunSummary, countSendsBetween } from './runSummary';
+import {
+  loadAllAlgorithmVariants,
+  openScenarioDocument,
+  runScenarioDocument,
+} from './testing/runScenarioDocument';
 import type { Session } from './types';
 
 const toObject = (counts: CountsByType): object => Object.fromEntries(counts);

@@ -1,6 +1,6 @@
 /** Flags election messages while a run is computed. The algorithm's `electionMessages` defines which types count. */
 import type { Algorithm, Step } from '../engine/protocol';
-import type { Trace } from '../engine/trace';
+import type { Trace } from '../engine/packedTrace';
 import type { TraceView } from './types';
 
 /** The index of the send that an event responds to, even after a disk write; -1 if there is none. */

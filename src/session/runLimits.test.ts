@@ -5,14 +5,14 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { RUN_LIMITS, RUN_LIMIT_TEXT } from '../engine/runLimits';
-import { runScenarioBatch } from '../lab/batch';
-import { findWhyRunIsStuck } from '../narration/deadEnd';
+import { runScenarioBatch } from '../lab/batchRunner';
+import { findWhyRunIsStuck } from '../narration/stuckClusterDetection';
 import { narrationTexts } from '../narration/narrationTexts';
 import { loadProperties } from '../properties/registry';
 import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';
-import { getSummaryExitCode, buildRunSummary } from './summary';
-import { runScenarioDocument } from './testing/runDocument';
+import { getSummaryExitCode, buildRunSummary } from './runSummary';
+import { runScenarioDocument } from './testing/runScenarioDocument';
 import type { Session } from './types';
 
 const DEFAULT_LIMITS = { ...RUN_LIMITS };
@@ -152,7 +152,10 @@ describe('the limit on messages in flight', () => {
   it('is reported for each seed of a batch', async () => {
     Object.assign(RUN_LIMITS, { messagesInFlight: 200 });
     const { scenario, algorithm } = await runScenarioDocument(STORM);
-    const { stopped } = runScenarioBatch({ scenario, firstSeed: 1, runs: 2, election: 'last' }, algorithm);
+    const { stopped } = runScenarioBatch(
+      { scenario, firstSeed: 1, runs: 2, election: 'last' },
+      algorithm,
+    );
     expect(stopped).toEqual(['1', '2'].map((seed) => ({ seed, reason: 'guardMessages' })));
   });
 });

@@ -4,7 +4,7 @@
  */
 import type { Micros } from '../engine/protocol';
 import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
-import { computeMultipleEffectiveLeadersUs, computeSplitBrainUs } from './summary';
+import { computeMultipleEffectiveLeadersUs, computeSplitBrainUs } from './runSummary';
 import type { Playhead, RunView, TraceView } from './types';
 
 /** The run data needed to compute metrics. */
@@ -88,7 +88,8 @@ export const RUN_METRICS = {
     words: 'time during which two or more leaders could both act',
     amount: 'with two active leaders',
     at: ({ reigns, algorithm }, { us }) =>
-      computeMultipleEffectiveLeadersUs(clipRecordsTo(reigns, us), algorithm.leadershipRule, us) / 1000,
+      computeMultipleEffectiveLeadersUs(clipRecordsTo(reigns, us), algorithm.leadershipRule, us) /
+      1000,
   },
   elections: {
     words: 'elections started',
@@ -135,7 +136,11 @@ export function listMetricNames(run: RunDataForMetrics): readonly string[] {
 /**
  * Returns a metric's value from the start of the run to a position, or null for an unknown name.
  */
-export function getMetricAt(run: RunDataForMetrics, name: string, position: Playhead): number | null {
+export function getMetricAt(
+  run: RunDataForMetrics,
+  name: string,
+  position: Playhead,
+): number | null {
   if (isRunMetric(name)) return RUN_METRICS[name].at(run, position);
   const metrics = getWorkloadMetricsAt(run, position);
   return Object.hasOwn(metrics, name) ? (metrics[name] ?? null) : null;

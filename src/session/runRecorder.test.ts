@@ -6,12 +6,12 @@ import { createTestRunSpec } from '../engine/testing/clusterDriver';
 import { createFaultyToySpec } from '../engine/testing/toyRuns';
 import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import type { ToyState } from '../engine/testing/toyAlgorithm';
-import { Trace } from '../engine/trace';
+import { Trace } from '../engine/packedTrace';
 import { PropertyMonitor } from '../properties/propertyMonitor';
 import type { Property } from '../properties/types';
 import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';
-import { MAX_KEYFRAMES, KeyframeStore, INITIAL_KEYFRAME_SPACING } from './keyframes';
+import { MAX_KEYFRAMES, KeyframeStore, INITIAL_KEYFRAME_SPACING } from './keyframeStore';
 import { RunRecorder, buildCheckerRunInfo } from './runRecorder';
 import { runFromStart, serializeWorld, serializeKernelWorld } from './testing/freshRunOracle';
 

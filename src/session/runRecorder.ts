@@ -6,10 +6,10 @@ import { Kernel } from '../engine/kernel';
 import type { Fact, Micros, Step } from '../engine/protocol';
 import type { CommandSpec, RunSpec } from '../engine/runSpec';
 import { getDelayBounds } from '../engine/networkDelay';
-import { Trace } from '../engine/trace';
+import { Trace } from '../engine/packedTrace';
 import { PropertyMonitor } from '../properties/propertyMonitor';
 import type { PropertyResult, Property, CheckerRunInfo } from '../properties/types';
-import { KeyframeStore } from './keyframes';
+import { KeyframeStore } from './keyframeStore';
 import { markElectionMessages } from './markElectionMessages';
 import type { TriggeredModelDeviation, RunEndInfo } from './types';
 

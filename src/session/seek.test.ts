@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Fact, InFlightMessage, PendingEvent } from '../engine/protocol';
 import type { RunSpec } from '../engine/runSpec';
-import { Trace } from '../engine/trace';
+import { Trace } from '../engine/packedTrace';
 import { GOLDEN_SCENARIOS } from '../tests/golden/scenarios';
 import { RandomStream } from '../lib/random';
 import { buildRunSpec } from '../scenario/buildRunSpec';

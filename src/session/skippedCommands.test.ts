@@ -5,8 +5,8 @@ import type { CommandSkipReason } from '../engine/skipReasons';
 import { getKeyEvents } from '../narration/keyEventList';
 import { getActionNames, supportsClientRequests } from '../scenario/algorithmCompatibility';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { buildRunSummary } from './summary';
-import { loadAllAlgorithmVariants, runScenarioDocument } from './testing/runDocument';
+import { buildRunSummary } from './runSummary';
+import { loadAllAlgorithmVariants, runScenarioDocument } from './testing/runScenarioDocument';
 
 const variants = await loadAllAlgorithmVariants();
 const RAFT = { algorithm: 'raft', nodes: 4, initial: { leader: 'n1' }, untilMs: 300 };
@@ -123,9 +123,9 @@ describe('a command with an unsupported target key', () => {
 
   it('still runs if the unknown key is only a comment', async () => {
     const commands = at100([{ do: 'set', params, comment: 'n3', reason: 'faster failover' }]);
-    expect(buildRunSummary(await runScenarioDocument({ ...RAFT, commands })).commands[0]?.effect).toBe(
-      'done',
-    );
+    expect(
+      buildRunSummary(await runScenarioDocument({ ...RAFT, commands })).commands[0]?.effect,
+    ).toBe('done');
   });
 });
 

@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
-import { listAlgorithmVariants } from '../engine/variants';
+import { listAlgorithmVariants } from '../engine/algorithmVariants';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, TranslatablePhrase } from '../engine/protocol';
 import type { RunSpec } from '../engine/runSpec';
 import { freezeDeep } from '../engine/testing/freezeDeep';
-import { Trace } from '../engine/trace';
+import { Trace } from '../engine/packedTrace';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { listMessageTypeNames } from '../scenario/algorithmCompatibility';
 import { loadScenarioDocument } from '../scenario/loadScenario';
@@ -44,7 +44,10 @@ async function createRunSpec(algorithm: string, kind: string, rest: object = {})
   return buildRunSpec(loaded.value.scenario, loaded.value.algorithm);
 }
 
-function play(spec: RunSpec, see: (kernel: Kernel, phrases: readonly TranslatablePhrase[]) => void): Kernel {
+function play(
+  spec: RunSpec,
+  see: (kernel: Kernel, phrases: readonly TranslatablePhrase[]) => void,
+): Kernel {
   const kernel = new Kernel(spec);
   const facts: Fact[] = [];
   const trace = new Trace(spec.actors.map(({ id }) => id));
@@ -124,7 +127,9 @@ describe.each(workloadKinds)('%s', (kind) => {
         expect(taken).toEqual([]);
       }
     }
-    expect(addWorkloadToAlgorithm(algorithm, workload)).toBe(addWorkloadToAlgorithm(algorithm, workload));
+    expect(addWorkloadToAlgorithm(algorithm, workload)).toBe(
+      addWorkloadToAlgorithm(algorithm, workload),
+    );
   });
 
   it('lists all its message types for hiding from the algorithm’s checkers', async () => {

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RuleConditionTable, Step } from '../engine/protocol';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
-import { doesRuleApply } from '../sdk/conditions';
+import { doesRuleApply } from '../sdk/ruleConditionHelpers';
 import { loadWorkload, workloadKinds } from './registry';
 import { runScenarioDocument } from './testing/workloadTrace';
 

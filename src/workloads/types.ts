@@ -44,12 +44,20 @@ export interface WorkloadPresentation {
   /** Captions by engine rule ID: `app:PY1` on candidates, `PB1` on the workload's own nodes. */
   readonly sentences: Presentation['sentences'];
   /** Returns the decorations shown on a candidate in addition to the algorithm's. */
-  readonly onCandidate: (app: LayerState, world: WorldView, node: NodeId) => readonly NodeDecoration[];
+  readonly onCandidate: (
+    app: LayerState,
+    world: WorldView,
+    node: NodeId,
+  ) => readonly NodeDecoration[];
   /**
    * Describes an unusual situation under the current leader. Takes precedence over the algorithm's
    * caption.
    */
-  readonly underLeader?: (app: LayerState, world: WorldView, leader: NodeId) => TranslatablePhrase | null;
+  readonly underLeader?: (
+    app: LayerState,
+    world: WorldView,
+    leader: NodeId,
+  ) => TranslatablePhrase | null;
   /**
    * Returns the text key for what a paused candidate will do when it resumes, or null if nothing.
    */

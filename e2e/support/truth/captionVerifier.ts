@@ -7,11 +7,14 @@ import { existsSync } from 'node:fs';
 import { isFullFeaturedAlgorithm } from '../../../src/algorithms/testing/completeAlgorithms';
 import { Kernel } from '../../../src/engine/kernel';
 import type { Algorithm, Fact, Step } from '../../../src/engine/protocol';
-import { Trace } from '../../../src/engine/trace';
-import { selectAlgorithmVariant } from '../../../src/engine/variants';
-import type { CaptionClaim, CaptionCheckContext } from '../../../src/narration/testing/captionClaim';
-import { verifyCaptionClaims } from '../../../src/narration/testing/captionClaim';
-import { createGenericStepCaptionClaims } from '../../../src/narration/testing/genericStepClaims';
+import { Trace } from '../../../src/engine/packedTrace';
+import { selectAlgorithmVariant } from '../../../src/engine/algorithmVariants';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../src/narration/testing/captionClaimHelpers';
+import { verifyCaptionClaims } from '../../../src/narration/testing/captionClaimHelpers';
+import { createGenericStepCaptionClaims } from '../../../src/narration/testing/genericStepCaptionClaims';
 import { generalCaptionClaims } from '../../../src/narration/testing/generalCaptionClaims';
 import { IndependentRunRecord } from '../../../src/narration/testing/independentRunRecord';
 import { buildRunSpec } from '../../../src/scenario/buildRunSpec';
@@ -163,7 +166,9 @@ export class CaptionVerifier {
       ids: view.candidates,
       rank: (id) => view.node(id).priority,
     };
-    const single = createGenericStepCaptionClaims(() => this.trace.sent(step?.event.message ?? 0).fate);
+    const single = createGenericStepCaptionClaims(
+      () => this.trace.sent(step?.event.message ?? 0).fate,
+    );
     const results = [generalCaptionClaims, ...(step === null ? [] : [single, this.own])]
       .map((claims) => verifyCaptionClaims(claims, text, context))
       .filter(({ found }) => found > 0);
@@ -186,6 +191,8 @@ export function findCaptionErrors(
   if (events === 0 || events > MAX_CAPTION_VERIFIED_EVENTS) return [];
   return [
     ...verifier.findErrors(caption.text, events).map((error) => `caption: ${error}`),
-    ...(marks.why === '' ? [] : verifier.findErrors(marks.why, events).map((error) => `why: ${error}`)),
+    ...(marks.why === ''
+      ? []
+      : verifier.findErrors(marks.why, events).map((error) => `why: ${error}`)),
   ];
 }

@@ -7,15 +7,15 @@ import { findTimeMs } from '../displayedTime';
 import { capturePageSnapshot } from './pageSnapshot';
 import type { PageSnapshot } from './pageSnapshot';
 import type { Page } from 'playwright/test';
-import { findFalseUiClaims } from './checkClaims';
-import type { UiClaimMismatch } from './checkClaims';
-import { readStageLeadershipClaims } from './readLeadership';
-import { readNodeAriaLabelClaims, readStageClaims } from './readStage';
+import { findFalseUiClaims } from './findFalseUiClaims';
+import type { UiClaimMismatch } from './findFalseUiClaims';
+import { readStageLeadershipClaims } from './readLeadershipClaims';
+import { readNodeAriaLabelClaims, readStageClaims } from './readStageClaims';
 import type { CaptionVerifier } from './captionVerifier';
 import { MAX_CAPTION_VERIFIED_EVENTS } from './captionVerifier';
-import { readNodeStateListClaims, readRunSummaryClaims } from './readTexts';
+import { readNodeStateListClaims, readRunSummaryClaims } from './readTextClaims';
 import { readCaptionLeaderClaims } from './readCaptionLeaders';
-import type { ReferenceSimulation, ExpectedRunState } from './referenceRun';
+import type { ReferenceSimulation, ExpectedRunState } from './referenceSimulation';
 
 /** Wall-clock playback time before the snapshot is taken. */
 const PLAYBACK_MS = 700;
@@ -42,12 +42,18 @@ export function findUiMismatchesInPlayback(
   const { when, text } = snapshot.caption;
   const frame = findFewestMismatches(run.at(snapshot.us), (state) =>
     findFalseUiClaims(
-      [readStageClaims, readNodeAriaLabelClaims, readStageLeadershipClaims].flatMap((read) => read(snapshot)),
+      [readStageClaims, readNodeAriaLabelClaims, readStageLeadershipClaims].flatMap((read) =>
+        read(snapshot),
+      ),
       state,
     ),
   );
   const standing = when === '' ? readCaptionLeaderClaims(snapshot) : [];
-  const words = [...readNodeStateListClaims(snapshot), ...readRunSummaryClaims(snapshot), ...standing];
+  const words = [
+    ...readNodeStateListClaims(snapshot),
+    ...readRunSummaryClaims(snapshot),
+    ...standing,
+  ];
   const tick = findFalseUiClaims(words, stateAtTick);
   const since = findTimeMs(when);
   const captionErrors =

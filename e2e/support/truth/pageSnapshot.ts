@@ -4,8 +4,8 @@
  */
 import type { Page } from 'playwright/test';
 import type { CanvasCall } from './canvasRecorder';
-import type { StageMarksSnapshot } from './captureMarks';
-import { captureStageMarks } from './captureMarks';
+import type { StageMarksSnapshot } from './captureStageMarks';
+import { captureStageMarks } from './captureStageMarks';
 
 export interface HorizontalSpan {
   readonly x: number;
@@ -89,7 +89,9 @@ export interface PageSnapshot {
 
 /** The run must be paused, or the frame loop stopped. */
 export async function capturePageSnapshot(page: Page): Promise<PageSnapshot> {
-  return page.evaluate<PageSnapshot>(`({ ...(${capturePage})(), marks: (${captureStageMarks})() })`);
+  return page.evaluate<PageSnapshot>(
+    `({ ...(${capturePage})(), marks: (${captureStageMarks})() })`,
+  );
 }
 
 /** Runs in the page and reads only what is rendered. */

@@ -9,14 +9,14 @@ import type { FuzzTrial } from '../../../src/fuzz/generateTrial';
 import { generateFuzzTrial as drawTrial } from '../../../src/fuzz/generateTrial';
 import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
 import type { Scenario } from '../../../src/scenario/types';
-import type { ConclavePage } from '../conclavePage';
-import { createShareLink } from '../runMoments';
-import { WORKLOAD_ALGORITHM_PAIRS } from '../serviceScenarios';
-import { expect } from '../fixtures';
+import type { ConclavePage } from '../conclavePageObject';
+import { createShareLink } from '../findRunMoment';
+import { WORKLOAD_ALGORITHM_PAIRS } from '../serviceTestSettings';
+import { expect } from '../playwrightFixtures';
 import type { PageSnapshot } from './pageSnapshot';
 import { capturePageSnapshot } from './pageSnapshot';
 import { CaptionVerifier } from './captionVerifier';
-import { ReferenceSimulation } from './referenceRun';
+import { ReferenceSimulation } from './referenceSimulation';
 
 /**
  * The number of points in time checked in each random run. The share link opens at the first, and

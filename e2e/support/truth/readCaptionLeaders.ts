@@ -2,7 +2,7 @@
  * Extracts the leader statuses that a caption implies, so that they can be checked like the leader
  * icons in the cluster view. `CaptionVerifier` checks the same sentences against the run's history.
  */
-import type { UiClaim } from './uiClaims';
+import type { UiClaim } from './uiClaimTypes';
 import type { PageSnapshot } from './pageSnapshot';
 import type { LeaderStatus } from './expectedLeadership';
 

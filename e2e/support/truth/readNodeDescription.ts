@@ -1,5 +1,5 @@
 /** Extracts claims from a node description such as `n1: follower, term 1, follows n3, paused`. */
-import type { UiClaim, UiArea } from './uiClaims';
+import type { UiClaim, UiArea } from './uiClaimTypes';
 
 type Phrases = readonly (readonly [
   RegExp,

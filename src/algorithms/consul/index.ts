@@ -6,7 +6,7 @@
 import type { Algorithm } from '../../engine/protocol';
 import { getEmbeddedRaftRuleConditions, embeddedRaftLayer } from '../raft/embedded';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { RAFT_EMBEDDING, findLockHolder, findRaftLeader } from './protocol/authority';
+import { RAFT_EMBEDDING, findLockHolder, findRaftLeader } from './protocol/effectiveLeader';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import {
@@ -41,5 +41,8 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules: consulPseudocodeRules,
   presentation,
-  guards: { ...buildRuleConditionEvaluators(consulRuleTable), ...getEmbeddedRaftRuleConditions(RAFT_EMBEDDING) },
+  guards: {
+    ...buildRuleConditionEvaluators(consulRuleTable),
+    ...getEmbeddedRaftRuleConditions(RAFT_EMBEDDING),
+  },
 };

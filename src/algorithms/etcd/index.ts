@@ -5,7 +5,7 @@
  */
 import type { Algorithm } from '../../engine/protocol';
 import { getEmbeddedRaftRuleConditions, embeddedRaftLayer } from '../raft/embedded';
-import { RAFT_EMBEDDING, findElectionLeader, findRaftLeader } from './protocol/authority';
+import { RAFT_EMBEDDING, findElectionLeader, findRaftLeader } from './protocol/effectiveLeader';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { createServerNodes, etcdParamSpecs, resolveParams } from './protocol/params';
@@ -37,5 +37,8 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules: etcdPseudocodeRules,
   presentation,
-  guards: { ...buildRuleConditionEvaluators(etcdRuleTable), ...getEmbeddedRaftRuleConditions(RAFT_EMBEDDING) },
+  guards: {
+    ...buildRuleConditionEvaluators(etcdRuleTable),
+    ...getEmbeddedRaftRuleConditions(RAFT_EMBEDDING),
+  },
 };

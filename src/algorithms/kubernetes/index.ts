@@ -4,10 +4,15 @@
  * protocol layers, then the candidate's handlers. README.md lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findLeaseHolder } from './protocol/authority';
+import { findLeaseHolder } from './protocol/effectiveLeader';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
-import { getParamWarnings, createApiServerNodes, paramSpecs, resolveParams } from './protocol/params';
+import {
+  getParamWarnings,
+  createApiServerNodes,
+  paramSpecs,
+  resolveParams,
+} from './protocol/params';
 import { candidateLayer, apiServerLayer } from './protocol/layers';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { pseudocodeRules, kubernetesRuleTable } from './presentation/rules';

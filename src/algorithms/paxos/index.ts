@@ -8,9 +8,9 @@ import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { leaseRuleTable } from './presentation/lease/rules';
 import { multiPaxosRuleTable } from './presentation/multi/rules';
 import { singleDecreeRuleTable } from './presentation/single/rules';
-import { paxosLeaseVariant } from './variants/lease';
-import { multiPaxosVariant } from './variants/multi';
-import { singleDecreeVariant } from './variants/single';
+import { paxosLeaseVariant } from './variants/paxosLease';
+import { multiPaxosVariant } from './variants/multiPaxos';
+import { singleDecreeVariant } from './variants/singleDecree';
 
 /**
  * `recovers: false` applies only to single-decree Paxos, so the other variants must not inherit it.
@@ -25,5 +25,9 @@ export const algorithm: Algorithm = {
   variants: { single: singleDecreeVariant, multi: multiPaxosVariant, lease: paxosLeaseVariant },
   ...shared,
   candidates: 'replica',
-  guards: buildRuleConditionEvaluators({ ...singleDecreeRuleTable, ...multiPaxosRuleTable, ...leaseRuleTable }),
+  guards: buildRuleConditionEvaluators({
+    ...singleDecreeRuleTable,
+    ...multiPaxosRuleTable,
+    ...leaseRuleTable,
+  }),
 };

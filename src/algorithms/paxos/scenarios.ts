@@ -1,8 +1,8 @@
 /** The built-in scenarios of all Paxos variants. */
 import type { ScenarioPreset } from '../../engine/protocol';
-import { paxosLeaseScenarios } from './scenarios/lease';
-import { multiPaxosScenarios } from './scenarios/multi';
-import { singleDecreeScenarios } from './scenarios/single';
+import { paxosLeaseScenarios } from './scenarios/paxosLease';
+import { multiPaxosScenarios } from './scenarios/multiPaxos';
+import { singleDecreeScenarios } from './scenarios/singleDecree';
 
 export { scenarioTexts } from './presentation/scenarioTexts';
 

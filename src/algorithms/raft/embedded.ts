@@ -28,7 +28,10 @@ import { qualifyRaftLeaderInCaption } from '../shared/raftLeaderCaptions';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { pseudocodeRules, raftRuleTable } from './presentation/rules';
 import { snapshotMessageStyles, snapshotRules } from './presentation/snapshotRules';
-import { leadershipTransferMessageStyles, leadershipTransferRules } from './presentation/transferRules';
+import {
+  leadershipTransferMessageStyles,
+  leadershipTransferRules,
+} from './presentation/leadershipTransferRules';
 import type { RaftHandlerContext, RaftState } from './protocol/types';
 
 /**
@@ -168,7 +171,10 @@ export function createRaftEmbedding(kind: string): EmbeddedLayerSpec {
 /**
  * Returns the leader of the embedded Raft cluster, or null if no replica is followed by a majority.
  */
-export function findEmbeddedRaftLeader(world: WorldView, embedding: EmbeddedLayerSpec): NodeId | null {
+export function findEmbeddedRaftLeader(
+  world: WorldView,
+  embedding: EmbeddedLayerSpec,
+): NodeId | null {
   let best: { readonly node: NodeId; readonly attempt: number } | null = null;
   for (const leadership of getEmbeddedLayerWorldView(world, embedding).leaderships) {
     if (best === null || leadership.attempt > best.attempt) best = leadership;
@@ -183,7 +189,12 @@ const PREFIX = 'raft:';
  * changes, log compaction, Raft reads or leader leases.
  */
 const UNUSED_RULES: ReadonlySet<string> = new Set([
-  ...Object.keys({ ...leadershipTransferRules, ...clientReadRules, ...membershipRules, ...snapshotRules }),
+  ...Object.keys({
+    ...leadershipTransferRules,
+    ...clientReadRules,
+    ...membershipRules,
+    ...snapshotRules,
+  }),
   'ST2',
   'CR2',
   'CR3',
@@ -209,7 +220,8 @@ export function getEmbeddedRaftRuleConditions(embedding: EmbeddedLayerSpec): Rul
       .filter(([id]) => !UNUSED_RULES.has(id))
       .map(([id, evaluate]) => [
         PREFIX + id,
-        (step: Parameters<typeof evaluate>[0]) => evaluate(projectStepOntoEmbeddedLayer(step, embedding)),
+        (step: Parameters<typeof evaluate>[0]) =>
+          evaluate(projectStepOntoEmbeddedLayer(step, embedding)),
       ]),
   );
 }

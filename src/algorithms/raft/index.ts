@@ -4,7 +4,7 @@
  * protocol layer, then the election handlers. README.md lists the guarantees and omissions.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findEffectiveLeader, getVoterGroups } from './protocol/authority';
+import { findEffectiveLeader, getVoterGroups } from './protocol/effectiveLeader';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { paramSpecs, resolveParams } from './protocol/params';

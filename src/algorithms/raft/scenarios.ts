@@ -9,8 +9,8 @@ import { checkQuorumScenarios } from './scenarios/checkQuorum';
 import { diskFaultScenarios } from './scenarios/diskFaults';
 import { membershipScenarios } from './scenarios/membership';
 import { preVoteScenarios } from './scenarios/preVote';
-import { staleReadScenarios } from './scenarios/reads';
-import { tickTimerScenarios } from './scenarios/ticks';
+import { staleReadScenarios } from './scenarios/staleReads';
+import { tickTimerScenarios } from './scenarios/tickTimers';
 import { leadershipTransferScenarios } from './scenarios/leadershipTransfer';
 
 const ALL_NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];

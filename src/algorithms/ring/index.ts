@@ -63,8 +63,18 @@ export const algorithm: Algorithm = {
   variantNames: ['chang-roberts', 'passive', 'list', 'hirschberg-sinclair', 'peterson'],
   variants: {
     'chang-roberts': changRoberts,
-    passive: createVariant(changRobertsLayer, passiveChangRobertsRules, passiveChangRobertsPresentation, 'can'),
-    list: createVariant(circulatingListLayer, circulatingListRules, circulatingListPresentation, 'always'),
+    passive: createVariant(
+      changRobertsLayer,
+      passiveChangRobertsRules,
+      passiveChangRobertsPresentation,
+      'can',
+    ),
+    list: createVariant(
+      circulatingListLayer,
+      circulatingListRules,
+      circulatingListPresentation,
+      'always',
+    ),
     'hirschberg-sinclair': createVariant(
       hirschbergSinclairLayer,
       hirschbergSinclairRules,

@@ -2,9 +2,9 @@
  * The rule table of the ping-based failure detector. Each algorithm supplies its own pseudocode and
  * caption for the rule that sends a ping (PI1).
  */
-import { formatPseudocodeValue } from '../../sdk/conditions';
+import { formatPseudocodeValue } from '../../sdk/ruleConditionHelpers';
 import type { RuleCondition, RuleDefinition } from '../../sdk/ruleTable';
-import { createRuleCondition } from './ruleConditions';
+import { createRuleCondition } from './ruleTableConditions';
 
 const DETECTOR = {
   group: 'Failure detection',

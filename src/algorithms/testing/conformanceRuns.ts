@@ -2,7 +2,7 @@
  * Test helpers for the conformance suites: every variant of every registered algorithm, and runs
  * with crashes, restarts, pauses, partitions, message loss and slow disks.
  */
-import { selectAlgorithmVariant, applyAlgorithmVariant } from '../../engine/variants';
+import { selectAlgorithmVariant, applyAlgorithmVariant } from '../../engine/algorithmVariants';
 import { Kernel } from '../../engine/kernel';
 import type {
   Algorithm,
@@ -14,7 +14,7 @@ import type {
 } from '../../engine/protocol';
 import type { CommandSpec, RunSpec } from '../../engine/runSpec';
 import { createTestRunSpec } from '../../engine/testing/clusterDriver';
-import { Trace } from '../../engine/trace';
+import { Trace } from '../../engine/packedTrace';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { validateScenario } from '../../scenario/validateScenario';
 import type { CommandAction } from '../../scenario/types';

@@ -23,7 +23,7 @@ import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { presentation } from './presentation/visuals';
 import { fleLayer } from './protocol/layer';
 import { flePseudocodeRules, fleRuleTable } from './presentation/rules';
-import { proposeTransactions } from './protocol/serving';
+import { proposeTransactions } from './protocol/requestAndPingHandlers';
 import type {
   FleHandlerContext,
   FleMessages,
@@ -129,34 +129,35 @@ function onSize(s: FleServerState): Json {
  * The `fle` layer for use below another layer. It omits `onRequest` because the upper layer handles
  * requests.
  */
-export const embeddedFleLayer: ProtocolLayer<FleServerState, FleMessages, FleTimerName, FleParams> = {
-  messages: fleLayer.messages,
-  timers: fleLayer.timers,
-  suspect: fleLayer.suspect,
-  ordered: true,
-  init: fleLayer.init,
-  copyState: fleLayer.copyState,
-  onStart: fleLayer.onStart,
-  onRestart: fleLayer.onRestart,
-  ...(fleLayer.connection && { connection: fleLayer.connection }),
-  ...(fleLayer.refuse && { refuse: fleLayer.refuse }),
-  ...(fleLayer.onConnect && { onConnect: fleLayer.onConnect }),
-  on: wrapHandlers(fleLayer.on, 1),
-  timeouts: wrapHandlers(fleLayer.timeouts, 0),
-  calls: {
-    start: (s, _call, ctx) => {
-      fleLayer.onStart(s, ctx);
-      return null;
+export const embeddedFleLayer: ProtocolLayer<FleServerState, FleMessages, FleTimerName, FleParams> =
+  {
+    messages: fleLayer.messages,
+    timers: fleLayer.timers,
+    suspect: fleLayer.suspect,
+    ordered: true,
+    init: fleLayer.init,
+    copyState: fleLayer.copyState,
+    onStart: fleLayer.onStart,
+    onRestart: fleLayer.onRestart,
+    ...(fleLayer.connection && { connection: fleLayer.connection }),
+    ...(fleLayer.refuse && { refuse: fleLayer.refuse }),
+    ...(fleLayer.onConnect && { onConnect: fleLayer.onConnect }),
+    on: wrapHandlers(fleLayer.on, 1),
+    timeouts: wrapHandlers(fleLayer.timeouts, 0),
+    calls: {
+      start: (s, _call, ctx) => {
+        fleLayer.onStart(s, ctx);
+        return null;
+      },
+      restart: (s, _call, ctx) => {
+        fleLayer.onRestart(s, ctx);
+        return null;
+      },
+      propose: onPropose,
+      read: onRead,
+      size: onSize,
     },
-    restart: (s, _call, ctx) => {
-      fleLayer.onRestart(s, ctx);
-      return null;
-    },
-    propose: onPropose,
-    read: onRead,
-    size: onSize,
-  },
-};
+  };
 
 /** Describes `fle` as the second layer in nodes of the given kind. */
 export function createFleEmbedding(kind: string): EmbeddedLayerSpec {

@@ -1,10 +1,10 @@
 /**
  * ZooKeeper's Fast Leader Election (FLE), with leader activation and a simple broadcast (Apache
  * ZooKeeper: FastLeaderElection.java, Leader.java, Learner.java, and the "Internals" page). Start
- * reading at the `fle` layer, then `onNotification`. README.md lists the guarantees.
+ * reading at the `fle` layer, then `onVoteNotification`. README.md lists the guarantees.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findEffectiveLeader } from './protocol/authority';
+import { findEffectiveLeader } from './protocol/effectiveLeader';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { paramSpecs, resolveParams } from './protocol/params';

@@ -1,18 +1,22 @@
 /**
  * ZooKeeper's leader election recipe. Candidates are clients of a standalone server or of an
  * ensemble that runs its own election (the embedded `zookeeper-fle`). Start reading at
- * `clientLayer` and `serverLayer`, then `volunteer`. README.md lists the guarantees and their
+ * `clientLayer` and `zooKeeperServerLayer`, then `volunteer`. README.md lists the guarantees and their
  * limits.
  */
 import type { Algorithm } from '../../engine/protocol';
 import { embeddedFleLayer, createEmbeddedFleRuleConditions } from '../zookeeper-fle/embedded';
-import { findEffectiveLeader, findEnsembleLeader } from './protocol/authority';
+import { findEffectiveLeader, findEnsembleLeader } from './protocol/effectiveLeader';
 import { FLE_EMBEDDING, presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { createServerNodes, paramSpecs, resolveParams } from './protocol/params';
 import { zooKeeperClientLayer, zooKeeperServerLayer } from './protocol/layers';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { UNREACHABLE_FLE_RULES, zooKeeperPseudocodeRules, zooKeeperRuleTable } from './presentation/rules';
+import {
+  UNREACHABLE_FLE_RULES,
+  zooKeeperPseudocodeRules,
+  zooKeeperRuleTable,
+} from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'zookeeper',

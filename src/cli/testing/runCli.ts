@@ -1,5 +1,5 @@
 /** Runs the CLI in this thread, with its input files in memory. For tests only. */
-import { runCommandLine } from '../program';
+import { runCommandLine } from '../commandLineProgram';
 import type { CliIo } from '../io';
 
 export interface CliResult {

@@ -5,7 +5,7 @@
  */
 import type { CommandAction } from '../../scenario/types';
 import { getNonCandidateSpecs } from '../nonCandidateNodes';
-import { selectAlgorithmVariant } from '../variants';
+import { selectAlgorithmVariant } from '../algorithmVariants';
 import { Kernel } from '../kernel';
 import type {
   Algorithm,
@@ -18,7 +18,7 @@ import type {
   Step,
 } from '../protocol';
 import type { CommandSpec, NetworkLinkSpec, RunSpec } from '../runSpec';
-import { Trace } from '../trace';
+import { Trace } from '../packedTrace';
 import { freezeDeep } from './freezeDeep';
 
 /** Options for a test cluster. Times in `params` are in milliseconds, as in a scenario. */

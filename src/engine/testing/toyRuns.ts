@@ -2,7 +2,7 @@
 import { Kernel } from '../kernel';
 import type { Fact, Step } from '../protocol';
 import type { CommandSpec, RunSpec } from '../runSpec';
-import { Trace } from '../trace';
+import { Trace } from '../packedTrace';
 import type { CommandAction } from '../../scenario/types';
 import { createTestRunSpec } from './clusterDriver';
 import { toyAlgorithm } from './toyAlgorithm';

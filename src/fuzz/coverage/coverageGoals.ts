@@ -2,11 +2,11 @@
  * The coverage goals that fuzzing must reach at least once: every rule, message and timer, a
  * restart from every role, and each algorithm's own goals.
  */
-import { findModuleByFolderId } from '../../lib/findInFolder';
+import { findModuleByFolderId } from '../../lib/findGlobbedModule';
 import type { Algorithm } from '../../engine/protocol';
-import { listAlgorithmVariants } from '../../engine/variants';
+import { listAlgorithmVariants } from '../../engine/algorithmVariants';
 import { getTimerNames, listMessageTypeNames } from '../../scenario/algorithmCompatibility';
-import { NodeRoleTracker, createCoverageGoal } from './observers';
+import { NodeRoleTracker, createCoverageGoal } from './coverageObservers';
 import type { CoverageObserver, CoverageGoal, AlgorithmCoverageGoals } from './types';
 
 const files = import.meta.glob<{ readonly coverageGoals: AlgorithmCoverageGoals }>(

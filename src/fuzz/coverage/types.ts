@@ -5,7 +5,7 @@
 import type { Fact, Step } from '../../engine/protocol';
 import type { CheckerRunInfo } from '../../properties/types';
 import type { Scenario } from '../../scenario/types';
-import type { PropertyCheckedRun } from '../observedRun';
+import type { PropertyCheckedRun } from '../propertyCheckedRun';
 
 /**
  * A fault and its expected effect, which must appear in the faulty runs and never in the control

@@ -30,7 +30,7 @@ export function withMutatedLayer(algorithm: Algorithm, mutate: LayerMutation): A
 }
 
 /** Turns a mutation of the election layer into the function with which a mutant injects its bug. */
-export function mutateElectionLayer(mutate: LayerMutation): Mutant['exhibit'] {
+export function mutateElectionLayer(mutate: LayerMutation): Mutant['runWithBug'] {
   return (algorithm, play) => play(withMutatedLayer(algorithm, mutate));
 }
 
@@ -104,7 +104,10 @@ export function castLayerState<S extends LayerState>(state: LayerState): S {
 }
 
 /** Mutates the election layer of the named variants only. */
-export function mutateAlgorithmVariants(names: readonly string[], mutate: LayerMutation): Mutant['exhibit'] {
+export function mutateAlgorithmVariants(
+  names: readonly string[],
+  mutate: LayerMutation,
+): Mutant['runWithBug'] {
   return (algorithm, play) => {
     const variants = { ...algorithm.variants };
     for (const name of names) {

@@ -2,7 +2,7 @@
  * A minimal MIME parser (RFC 2045 to 2047), sufficient to get the sender and the text of an email.
  */
 import { fromBase64url } from '../../lib/base64url';
-import { decodeCharset } from './encoding';
+import { decodeCharset } from './textEncoding';
 
 export interface MimePart {
   /** Header values by lowercase header name. */

@@ -3,19 +3,28 @@
  * text. Used by the web app and the CLI.
  */
 import { parseDelimitedTable } from './delimitedTable';
-import { containsHtml, convertHtmlToText, parseHtmlToTextAndTables, startsWithHtml } from './html';
-import { readPlainTextSubmissions } from './plainText';
+import {
+  containsHtml,
+  convertHtmlToText,
+  parseHtmlToTextAndTables,
+  startsWithHtml,
+} from './htmlToText';
+import { readPlainTextSubmissions } from './plainTextSubmissions';
 import {
   collapseSpaces,
   findSubmittedLinks,
   hasAlphanumeric,
   restoreLinksRewrittenByEmailGateway,
 } from './findLinks';
-import { readEmailSubmissions, splitEmails } from './mail';
-import { readTableSubmissions } from './table';
+import { readEmailSubmissions, splitEmails } from './emailSubmissions';
+import { readTableSubmissions } from './tableSubmissions';
 import type { LinkScanGenerator, ParsedSubmissions } from './types';
 
-function* readHtml(html: string, keepsLineBreaks: boolean, found: ParsedSubmissions): LinkScanGenerator<void> {
+function* readHtml(
+  html: string,
+  keepsLineBreaks: boolean,
+  found: ParsedSubmissions,
+): LinkScanGenerator<void> {
   for (const block of parseHtmlToTextAndTables(html, keepsLineBreaks)) {
     if (typeof block !== 'string') {
       yield* readTableSubmissions(block, found);

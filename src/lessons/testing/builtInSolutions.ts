@@ -3,8 +3,8 @@
  * `course/1-start-here`. Only tests use them, so the app never loads them.
  */
 import type { LoadedLesson } from '../readLesson';
-import { readTaskSolutions } from '../solutions';
-import type { TaskSolutions } from '../solutions';
+import { readTaskSolutions } from '../taskSolutions';
+import type { TaskSolutions } from '../taskSolutions';
 
 const files = import.meta.glob<object>(
   ['./solutions/course/*.json', '../../algorithms/*/tests/lessonSolutions.json'],

@@ -9,7 +9,7 @@ import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
 import type { LoadedLesson, LoadedLessonScene } from '../readLesson';
 import { startSceneDryRun } from '../sceneDryRun';
-import { playSceneWithCommands } from '../sceneReport';
+import { playSceneWithCommands } from '../sceneCheckReport';
 import type { Lesson } from '../types';
 
 /** Plays a task to the end of its scene with `commands` as user actions. */

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import type { AlgorithmRegistryEntry } from '../../algorithms/registry';
 import { isFullFeaturedAlgorithm } from '../../algorithms/testing/completeAlgorithms';
 import type { Algorithm } from '../../engine/protocol';
-import { countProtocolVariants, doCaptionClaimsCoverEmbeddedLayers } from './algorithmClaims';
+import { countProtocolVariants, doCaptionClaimsCoverEmbeddedLayers } from './loadCaptionClaims';
 import type { CaptionTransform } from './verifyTrialCaptions';
 import { verifyTrialCaptions } from './verifyTrialCaptions';
 import { isDeepTestRun, isFullTestRun } from '../../lib/testing/testDepth';
@@ -46,7 +46,11 @@ export function defineCaptionAccuracyTest(
   transform?: CaptionTransform,
 ): void {
   it(`${name}, in ${runs} random runs`, { timeout: 240_000 }, () => {
-    const { wrong, unchecked, sentences, claims } = verifyCaptionsOfRandomRuns(algorithm, runs, transform);
+    const { wrong, unchecked, sentences, claims } = verifyCaptionsOfRandomRuns(
+      algorithm,
+      runs,
+      transform,
+    );
     expect(wrong.slice(0, 20)).toEqual([]);
     expect([...unchecked].slice(0, 20)).toEqual([]);
     expect(sentences).toBeGreaterThan(runs * 200);

@@ -3,7 +3,7 @@
  * commands.
  */
 import { COMMAND_SKIP_REASONS } from '../../engine/skipReasons';
-import type { CaptionClaim, CaptionCheckContext } from './captionClaim';
+import type { CaptionClaim, CaptionCheckContext } from './captionClaimHelpers';
 import type { NodeSnapshot } from './independentRunRecord';
 import {
   NODE_LIST_PATTERN,
@@ -16,7 +16,7 @@ import {
   countReachableNodes,
   haveSameMembers,
   isEstablishedLeader,
-} from './captionClaim';
+} from './captionClaimHelpers';
 
 const N = String.raw`([ncs]\d+)`;
 const L = `(${NODE_LIST_PATTERN}(?: and [ncs]\\d+)?)`;
@@ -202,7 +202,10 @@ const leadershipClaims: readonly CaptionClaim[] = [
     words: globalRegex(`${N} has stepped down, although`),
     holds: ({ record, events }, node = '') => (record.claimedAt.get(node)?.[0] ?? events) < events,
   },
-  { words: globalRegex('there is no valid leader'), holds: ({ now }) => now.leaderships.length === 0 },
+  {
+    words: globalRegex('there is no valid leader'),
+    holds: ({ now }) => now.leaderships.length === 0,
+  },
   {
     words: globalRegex(`${N} (?:is paused and )?has not noticed that it lost leadership`),
     holds: ({ now }, node = '') => !isEstablishedLeader(now, node),
@@ -396,7 +399,8 @@ const stateClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`but ${L} (?:is|are) trying to get elected`),
-    holds: (context, list = '') => holdsForEveryListedNode(list, (id) => isCampaigning(context, id)),
+    holds: (context, list = '') =>
+      holdsForEveryListedNode(list, (id) => isCampaigning(context, id)),
   },
   {
     words: globalRegex('no node has started an election'),
@@ -479,7 +483,10 @@ const stateClaims: readonly CaptionClaim[] = [
       `${N} has [^.]*\\. Its requests reach ${L}, but the replies cannot get back`,
     ),
     holds: (context, node = '', list = '') =>
-      holdsForEveryListedNode(list, (id) => getCutDirections(context, node, id).join() === 'false,true'),
+      holdsForEveryListedNode(
+        list,
+        (id) => getCutDirections(context, node, id).join() === 'false,true',
+      ),
   },
   {
     words: globalRegex(`${N} is due to start it in`),
@@ -622,7 +629,8 @@ const deadEndClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`[Ww]ith ${L} down[,.]`),
-    holds: ({ now }, list = '') => holdsForEveryListedNode(list, (id) => !getNodeSnapshot(now, id).up),
+    holds: ({ now }, list = '') =>
+      holdsForEveryListedNode(list, (id) => !getNodeSnapshot(now, id).up),
   },
   {
     words: globalRegex(`With ${L} (?:unavailable|paused),`),
@@ -723,7 +731,10 @@ const commandClaims: readonly CaptionClaim[] = [
       `^${L}(?:, the leader${FOR},|, which believed it was the leader,)? (?:crash(?:es)?|loses? power)`,
     ),
     holds: ({ was, now }, list = '') =>
-      holdsForEveryListedNode(list, (id) => getNodeSnapshot(was, id).up && !getNodeSnapshot(now, id).up),
+      holdsForEveryListedNode(
+        list,
+        (id) => getNodeSnapshot(was, id).up && !getNodeSnapshot(now, id).up,
+      ),
   },
   {
     words: globalRegex(`^${N}, the leader${FOR},`),
@@ -752,7 +763,8 @@ const commandClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${L} (?:is|are) paused`),
-    holds: ({ now }, list = '') => holdsForEveryListedNode(list, (id) => getNodeSnapshot(now, id).paused),
+    holds: ({ now }, list = '') =>
+      holdsForEveryListedNode(list, (id) => getNodeSnapshot(now, id).paused),
   },
   {
     words: globalRegex(`^${L} resumes?\\b`),
@@ -828,7 +840,8 @@ const commandClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${L} (?:is|are) forced to suspect`),
-    holds: ({ now }, list = '') => holdsForEveryListedNode(list, (id) => getNodeSnapshot(now, id).up),
+    holds: ({ now }, list = '') =>
+      holdsForEveryListedNode(list, (id) => getNodeSnapshot(now, id).up),
   },
   {
     words: globalRegex(`${N} (?:.*starts an election${FOR}|tries to become the leader)`),
@@ -850,7 +863,10 @@ const commandClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^The request to ${L} has no effect because (it is not the leader)?`),
     holds: ({ was, now }, nodes = '', notLeader) =>
       notLeader === '' ||
-      holdsForEveryListedNode(nodes, (id) => !believesItIsLeader(was, id) || !believesItIsLeader(now, id)),
+      holdsForEveryListedNode(
+        nodes,
+        (id) => !believesItIsLeader(was, id) || !believesItIsLeader(now, id),
+      ),
   },
   {
     words: globalRegex(

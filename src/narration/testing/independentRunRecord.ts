@@ -11,7 +11,7 @@ import type {
   Micros,
   WorldView,
 } from '../../engine/protocol';
-import type { Trace } from '../../engine/trace';
+import type { Trace } from '../../engine/packedTrace';
 
 /** The state of one node between two events. */
 export interface NodeSnapshot {

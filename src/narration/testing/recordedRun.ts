@@ -2,7 +2,7 @@
  * Test helper that runs a scenario on the kernel and exposes the recording as a `RunView` with a
  * movable playhead. `world` always shows the last simulated event, not the playhead.
  */
-import { selectAlgorithmVariant } from '../../engine/variants';
+import { selectAlgorithmVariant } from '../../engine/algorithmVariants';
 import { Kernel } from '../../engine/kernel';
 import type {
   Algorithm,
@@ -13,7 +13,7 @@ import type {
   Step,
   Micros,
 } from '../../engine/protocol';
-import { Trace } from '../../engine/trace';
+import { Trace } from '../../engine/packedTrace';
 import type { PropertyResult } from '../../properties/types';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import type { Scenario } from '../../scenario/types';

@@ -2,26 +2,26 @@
  * Test helper that generates all captions of one random run (event sentences, key events, cluster
  * state and dead ends) and verifies them against an independent record of the run.
  */
-import { selectAlgorithmVariant } from '../../engine/variants';
+import { selectAlgorithmVariant } from '../../engine/algorithmVariants';
 import type { Algorithm, TranslatablePhrase, Step } from '../../engine/protocol';
 import type { FuzzTrial } from '../../fuzz/generateTrial';
 import { generateFuzzTrial } from '../../fuzz/generateTrial';
-import { getCandidateIds } from '../../scenario/nodeList';
+import { getCandidateIds } from '../../scenario/expandNodeList';
 import { getKeyEvents } from '../keyEventList';
-import { findWhyRunIsStuck } from '../deadEnd';
-import { describeLeadershipObstacle } from '../obstaclePhrase';
-import { describeLeaderConflict } from '../leaderConflict';
+import { findWhyRunIsStuck } from '../stuckClusterDetection';
+import { describeLeadershipObstacle } from '../leadershipObstacleCaptions';
+import { describeLeaderConflict } from '../leaderConflictCaptions';
 import { describeInitialLeader, explainLeadershipStatus } from '../leadershipStatus';
-import { describeClusterState } from '../statePhrase';
-import { describeStep } from '../stepSentence';
+import { describeClusterState } from '../clusterStateCaptions';
+import { describeStep } from '../stepCaptions';
 import { createTestTranslator } from './testTranslator';
 import { formatPhrase } from '../phraseFormat';
-import type { CaptionCheckContext } from './captionClaim';
-import { verifyCaptionClaims } from './captionClaim';
-import { createGenericStepCaptionClaims } from './genericStepClaims';
+import type { CaptionCheckContext } from './captionClaimHelpers';
+import { verifyCaptionClaims } from './captionClaimHelpers';
+import { createGenericStepCaptionClaims } from './genericStepCaptionClaims';
 import { generalCaptionClaims } from './generalCaptionClaims';
-import { getAlgorithmCaptionClaims } from './algorithmClaims';
-import { CaptionPredictionChecker } from './predictionChecker';
+import { getAlgorithmCaptionClaims } from './loadCaptionClaims';
+import { CaptionPredictionChecker } from './captionPredictionChecker';
 import { RecordedRun } from './recordedRun';
 import { IndependentRunRecord } from './independentRunRecord';
 
@@ -81,9 +81,17 @@ export function verifyTrialCaptions(
   let claims = 0;
   const getMessageFate = ({ step }: CaptionCheckContext): string =>
     step === null ? '' : run.trace.sent(step.event.message ?? 0).fate;
-  const algorithmChecks = getAlgorithmCaptionClaims(algorithm.id, String(scenario.params?.['variant']));
+  const algorithmChecks = getAlgorithmCaptionClaims(
+    algorithm.id,
+    String(scenario.params?.['variant']),
+  );
   const stepChecks = createGenericStepCaptionClaims(getMessageFate);
-  const verify = (sentence: TranslatablePhrase, from: number, events: number, step: Step | null): void => {
+  const verify = (
+    sentence: TranslatablePhrase,
+    from: number,
+    events: number,
+    step: Step | null,
+  ): void => {
     const was = record.after[from];
     const now = record.after[events];
     if (was === undefined || now === undefined) throw new Error(`No snapshot for event ${from}`);

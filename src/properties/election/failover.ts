@@ -6,7 +6,7 @@
  */
 import type { Micros, NodeId, WorldView } from '../../engine/protocol';
 import { losesMessage } from '../livenessAssumptions';
-import { createRewindableValue, createStatefulChecker } from '../rewindable';
+import { createRewindableValue, createStatefulChecker } from '../rewindableState';
 import type { FaultStats, Property } from '../types';
 
 /** `P` is the type of the algorithm's resolved parameters. */

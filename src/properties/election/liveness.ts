@@ -5,10 +5,10 @@
  * hide a later bug.
  */
 import type { Fact, Micros, NodeView, Step, WorldView } from '../../engine/protocol';
-import { createRewindableValue, createStatefulChecker } from '../rewindable';
+import { createRewindableValue, createStatefulChecker } from '../rewindableState';
 import type { Violation, Checker, FaultStats, Property, CheckerRunInfo } from '../types';
-import { FaultFreePeriodTracker } from './quietPeriod';
-import type { LivenessAssumptions } from './quietPeriod';
+import { FaultFreePeriodTracker } from './faultFreePeriod';
+import type { LivenessAssumptions } from './faultFreePeriod';
 
 /** Replaces the ID or the texts of a generic property. */
 export type PropertyTextOverrides = Partial<Pick<Property, 'id' | 'claim' | 'assumes' | 'source'>>;
@@ -100,7 +100,10 @@ function createChecker(
   });
 }
 
-function formatAssumptions({ needsMajority = false, recovers = true }: LivenessAssumptions): string {
+function formatAssumptions({
+  needsMajority = false,
+  recovers = true,
+}: LivenessAssumptions): string {
   const majority = needsMajority ? 'a majority of the nodes is up, ' : '';
   const period = recovers ? 'For the length of the time limit' : 'Throughout the run';
   return `${period}, ${majority}no node crashes or pauses, the network is not partitioned, no message is lost or late, and no clock drifts.`;

@@ -1,6 +1,6 @@
 /** The generic safety property for algorithms with terms. */
 import type { NodeId } from '../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindable';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindableState';
 import type { Property } from '../types';
 import type { PropertyTextOverrides } from './liveness';
 

@@ -5,10 +5,10 @@ import {
   createRewindableValue,
   createRewindableMap,
   createStatefulChecker,
-} from '../rewindable';
+} from '../rewindableState';
 import type { Violation, Property } from '../types';
-import { createInboxTracker } from './sendLog';
-import { createLinkSettingsTracker } from './linkRules';
+import { createInboxTracker } from './pendingSendLog';
+import { createLinkSettingsTracker } from './linkSettingsTracker';
 
 export const monotonicTimeProperty: Property = {
   id: 'E1',

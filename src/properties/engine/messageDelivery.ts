@@ -4,10 +4,10 @@
  * checked for messages that the user manipulated.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../engine/protocol';
-import { createViolation, createRewindableValue, createStatefulChecker } from '../rewindable';
+import { createViolation, createRewindableValue, createStatefulChecker } from '../rewindableState';
 import type { Violation, Property } from '../types';
-import { PendingSendLog, createInboxTracker } from './sendLog';
-import { createLinkSettingsTracker } from './linkRules';
+import { PendingSendLog, createInboxTracker } from './pendingSendLog';
+import { createLinkSettingsTracker } from './linkSettingsTracker';
 
 function isNetworkMessageEvent(
   step: Step,

@@ -7,7 +7,7 @@ import { algorithm as raft } from '../../algorithms/raft/index';
 import type { Scenario } from '../../scenario/types';
 import { getRunMetricsEndUs } from '../../session/runEnd';
 import { runToEnd } from '../../session/runToEnd';
-import { buildRunSummary } from '../../session/summary';
+import { buildRunSummary } from '../../session/runSummary';
 import type { LeadershipPeriod, LeadershipClaim } from '../../session/types';
 import { placeSelfDeclaredLeaderLabels } from './selfDeclaredLeaders';
 import {

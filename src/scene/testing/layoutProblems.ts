@@ -1,7 +1,7 @@
 /** A test helper that finds layout problems in a scene. */
 import { distanceToBox, isBoxWithinBounds, doBoxesOverlap } from '../geometry';
 import { getSceneBoundingBoxes } from '../boundingBoxes';
-import { buildJaggedLine } from '../partitionGap';
+import { buildJaggedLine } from '../partitionGapGeometry';
 import type { StageScene } from '../types';
 
 /**

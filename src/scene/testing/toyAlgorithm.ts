@@ -144,7 +144,11 @@ const toy: ProtocolLayer<ToyState, ToyMessages, ToyTimer> = {
   },
 };
 
-function getClientDecorations(s: ToyState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
+function getClientDecorations(
+  s: ToyState,
+  world: WorldView,
+  node: NodeId,
+): readonly NodeDecoration[] {
   if (s.role === 'asking' && node === 'n5') {
     return [{ kind: 'window', timer: 'answer', label: 'wait.answer' }];
   }
@@ -179,7 +183,11 @@ function getClientDecorations(s: ToyState, world: WorldView, node: NodeId): read
   ];
 }
 
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
+function getDecorations(
+  state: LayerState,
+  world: WorldView,
+  node: NodeId,
+): readonly NodeDecoration[] {
   const s = state as ToyState;
   if (TOY_CLIENT_IDS.includes(node)) return getClientDecorations(s, world, node);
   if (node === TOY_BANK_ID) {

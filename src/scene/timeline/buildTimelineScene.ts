@@ -108,7 +108,10 @@ export function buildTimelineScene(sources: TimelineSources, view: TimelineView)
   const { words: messageLabels, room } = placeMessageLabels(lines, plot, view, (sent) =>
     kinds.label(sent),
   );
-  const words = [...messageLabels, ...placeTimelineTermLabels(sources.spans, run, plot, view, room)];
+  const words = [
+    ...messageLabels,
+    ...placeTimelineTermLabels(sources.spans, run, plot, view, room),
+  ];
   const unknown: number[] = [];
   for (const sent of shown ?? []) if (kinds.getKindId(sent) === 0) unknown.push(sent);
   const rows = ids.map((_, lane) => laneToY(plot, lane));

@@ -5,8 +5,8 @@
 import type { RunView } from '../../session/types';
 import { estimateTextWidth } from '../fontMetrics';
 import { LANE_LABEL_OFFSET_PX, TIMELINE_FONT_PX, LABEL_LINE_HEIGHT_PX } from './messageLabels';
-import type { LabelObstacleMap } from './obstacleMap';
-import { createCenteredBox } from './obstacleMap';
+import type { LabelObstacleMap } from './labelObstacleMap';
+import { createCenteredBox } from './labelObstacleMap';
 import type { NodeStatusHistory } from './nodeStatusHistory';
 import type { TimelineView, TimelinePlotArea, TimelineLabel } from './types';
 

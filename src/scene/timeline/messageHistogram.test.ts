@@ -3,7 +3,11 @@
  * the run grows.
  */
 import { describe, expect, it } from 'vitest';
-import { MessageHistogram, getHistogramBinLevel, HISTOGRAM_BINS_PER_TILE } from './messageHistogram';
+import {
+  MessageHistogram,
+  getHistogramBinLevel,
+  HISTOGRAM_BINS_PER_TILE,
+} from './messageHistogram';
 import { TimelineMessageIndex } from './messageIndex';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 

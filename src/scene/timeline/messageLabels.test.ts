@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { estimateTextWidth } from '../fontMetrics';
 import type { TimelineMessageKind } from './messageKinds';
 import { LABEL_LINE_HEIGHT_PX, placeMessageLabels } from './messageLabels';
-import { createCenteredBox, LabelObstacleMap } from './obstacleMap';
+import { createCenteredBox, LabelObstacleMap } from './labelObstacleMap';
 import type { TimelineView, TimelineMessageLine, TimelinePlotArea, TimelineLabel } from './types';
 
 const ROW = 40;

@@ -5,8 +5,8 @@
  * label that fits nowhere is omitted, never shrunk.
  */
 import { estimateTextWidth } from '../fontMetrics';
-import type { BoxEdges } from './obstacleMap';
-import { createCenteredBox, LabelObstacleMap } from './obstacleMap';
+import type { BoxEdges } from './labelObstacleMap';
+import { createCenteredBox, LabelObstacleMap } from './labelObstacleMap';
 import type { TimelineView, TimelineMessageLine, TimelinePlotArea, TimelineLabel } from './types';
 
 export const TIMELINE_FONT_PX = 13;

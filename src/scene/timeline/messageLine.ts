@@ -7,7 +7,7 @@ import type { TimelineMessageIndex } from './messageIndex';
 import type { MessageKindRegistry } from './messageKinds';
 import type { TimelineMessageLine, MessageLineEnd, TimelinePlotArea } from './types';
 import type { RunView } from '../../session/types';
-import { DEFAULT_LINK_CUT_FRACTION } from '../partitionGap';
+import { DEFAULT_LINK_CUT_FRACTION } from '../partitionGapGeometry';
 import type { CutLinksChange } from '../messageProgress';
 import { computeMessageProgress } from '../messageProgress';
 

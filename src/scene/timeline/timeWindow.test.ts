@@ -43,10 +43,15 @@ describe('window presets', () => {
     ['chubby', 4000, 12_000_000],
     ['kubernetes', 2000, 30_000_000],
   ])('election leaves out the long wait until %s detects a crash', async (algorithm, atMs, us) => {
-    const run = await createTestSession({ algorithm, commands: [{ atMs, do: 'crash', node: 'leader' }] });
+    const run = await createTestSession({
+      algorithm,
+      commands: [{ atMs, do: 'crash', node: 'leader' }],
+    });
     run.seekUs(us);
     const window = getPresetTimeWindow('election', run, us);
-    const attempt = getKeyEvents(run).all.find((one) => one.kind === 'attempt' && one.us > atMs * 1000);
+    const attempt = getKeyEvents(run).all.find(
+      (one) => one.kind === 'attempt' && one.us > atMs * 1000,
+    );
     const first = getFractionOfTimeWindow(window, attempt?.us ?? NaN);
     const last = getFractionOfTimeWindow(window, run.elections.at(-1)?.endUs ?? NaN);
     expect(first).toBeGreaterThan(0);

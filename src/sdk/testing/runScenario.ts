@@ -1,7 +1,7 @@
 /** Runs an algorithm that is not in the registry, with its generic properties. */
 import type { Algorithm } from '../../engine/protocol';
 import { createElectionProperties } from '../../properties/election/index';
-import { properties as engineProperties } from '../../properties/engine';
+import { properties as engineProperties } from '../../properties/engineSelfChecks';
 import type { Property } from '../../properties/types';
 import type { Scenario } from '../../scenario/types';
 import { runToEnd } from '../../session/runToEnd';

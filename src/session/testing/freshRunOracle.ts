@@ -4,7 +4,7 @@
  */
 import { Kernel } from '../../engine/kernel';
 import type { Fact, Step } from '../../engine/protocol';
-import { Trace } from '../../engine/trace';
+import { Trace } from '../../engine/packedTrace';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import type { Session } from '../types';
 

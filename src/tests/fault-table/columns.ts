@@ -1,8 +1,8 @@
 /** Builds the columns of the fault table from the algorithm registry. For tests only. */
 import { loadAlgorithm, algorithmRegistry } from '../../algorithms/registry';
-import { properties as engineProperties } from '../../properties/engine';
+import { properties as engineProperties } from '../../properties/engineSelfChecks';
 import { loadProperties } from '../../properties/registry';
-import type { FaultTableColumn } from './measure';
+import type { FaultTableColumn } from './measureCell';
 
 /** One column for each variant of each algorithm, in the order of the registry. */
 export async function loadFaultTableColumns(): Promise<readonly FaultTableColumn[]> {

@@ -6,13 +6,22 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { isFullFeaturedAlgorithm } from '../../algorithms/testing/completeAlgorithms';
-import { matchesExpectedResult, getExpectedResult, findUnexpectedResultExplanation, allDeviationReasons } from './expected';
-import { formatFaultResultCode, measureFaultTableCell } from './measure';
-import type { FaultTableColumn, FaultMeasurement } from './measure';
-import { FAULT_TABLE_ROWS } from '../../lab/faultRows';
-import type { FaultTableRow } from '../../lab/faultRows';
-import { GENERATED_TABLE_MARKER, parseFaultTable, getFaultTableCellKey } from '../../lab/faultTable';
-import type { FaultTableCells } from '../../lab/faultTable';
+import {
+  matchesExpectedResult,
+  getExpectedResult,
+  findUnexpectedResultExplanation,
+  allDeviationReasons,
+} from './expectedResults';
+import { formatFaultResultCode, measureFaultTableCell } from './measureCell';
+import type { FaultTableColumn, FaultMeasurement } from './measureCell';
+import { FAULT_TABLE_ROWS } from '../../lab/faultTableRows';
+import type { FaultTableRow } from '../../lab/faultTableRows';
+import {
+  GENERATED_TABLE_MARKER,
+  parseFaultTable,
+  getFaultTableCellKey,
+} from '../../lab/parseFaultTable';
+import type { FaultTableCells } from '../../lab/parseFaultTable';
 import { formatFaultTable } from './markdownTable';
 import { loadFaultTableColumns } from './columns';
 import { isDeepTestRun, sampleTestCases } from '../../lib/testing/testDepth';
@@ -63,7 +72,9 @@ beforeAll(() => {
 
 describe('fault table', () => {
   it('has a row for every class and a column for every variant of every algorithm', () => {
-    const wanted = all.flatMap(({ id }) => FAULT_TABLE_ROWS.map((row) => getFaultTableCellKey(id, row.id)));
+    const wanted = all.flatMap(({ id }) =>
+      FAULT_TABLE_ROWS.map((row) => getFaultTableCellKey(id, row.id)),
+    );
     expect([...shown.keys()].sort()).toEqual(wanted.sort());
     for (const shownLetters of shown.values()) expect(shownLetters).toMatch(/^([HBbV]( [Sf])?|X)$/);
   });
@@ -126,7 +137,7 @@ describe('fault table', () => {
 
 describe('result codes', () => {
   const run = { brokenMust: [], brokenIf: [], bugs: [], led: 1, reigns: 1 };
-  const baseline = { ...run, seatedTogether: false, believedTogether: false };
+  const baseline = { ...run, establishedTogether: false, believedTogether: false };
   const getCode = (...outcomes: readonly object[]): string =>
     formatFaultResultCode({
       refused: false,
@@ -138,7 +149,7 @@ describe('result codes', () => {
   it('report the worst safety result and the majority liveness result', () => {
     expect(getCode({}, {})).toBe('H');
     expect(getCode({}, { believedTogether: true })).toBe('b');
-    expect(getCode({}, { believedTogether: true, seatedTogether: true })).toBe('B');
+    expect(getCode({}, { believedTogether: true, establishedTogether: true })).toBe('B');
     // A conditional property that is violated without split brain does not count as a violation.
     expect(getCode({ brokenIf: ['G2'] }, {})).toBe('H');
     expect(getCode({ brokenIf: ['B3'], believedTogether: true }, {})).toBe('V');

@@ -2,10 +2,14 @@
  * Formats the measured fault table as Markdown, with notes on the differences from theory, and
  * parses it back.
  */
-import { matchesExpectedResult, getExpectedResult, findUnexpectedResultExplanation } from './expected';
-import { FAULT_TABLE_ROWS } from '../../lab/faultRows';
-import { GENERATED_TABLE_MARKER, getFaultTableCellKey } from '../../lab/faultTable';
-import type { FaultTableCells } from '../../lab/faultTable';
+import {
+  matchesExpectedResult,
+  getExpectedResult,
+  findUnexpectedResultExplanation,
+} from './expectedResults';
+import { FAULT_TABLE_ROWS } from '../../lab/faultTableRows';
+import { GENERATED_TABLE_MARKER, getFaultTableCellKey } from '../../lab/parseFaultTable';
+import type { FaultTableCells } from '../../lab/parseFaultTable';
 
 /** Returns the generated part of the document, starting at the marker. */
 export function formatFaultTable(names: readonly string[], cells: FaultTableCells): string {

@@ -9,27 +9,31 @@ import type { Fact } from '../../engine/protocol';
 import { Kernel } from '../../engine/kernel';
 import { ENGINE_VERSION } from '../../engine/runSpec';
 import type { RunSpec } from '../../engine/runSpec';
-import { Trace } from '../../engine/trace';
-import type { RunObserver } from '../../engine/world';
+import { Trace } from '../../engine/packedTrace';
+import type { RunObserver } from '../../engine/simulationState';
 import { RandomStream } from '../../lib/random';
 import { loadProperties } from '../../properties/registry';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { encodeShareLink } from '../../scenario/shareLink';
 import { loadScenarioLink } from '../../scenario/loadScenario';
-import { getCurrentVersions as versionsNow } from '../../scenario/versions';
+import { getCurrentVersions as versionsNow } from '../../scenario/simulatorVersions';
 import { createSession } from '../../session/createSession';
 import {
   toComparableRecording,
   formatRunDivergence,
   findFirstDivergence,
   recordRunHashes,
-} from '../../session/divergence';
-import type { RecordedRun } from '../../session/divergence';
+} from '../../session/findRunDivergence';
+import type { RecordedRun } from '../../session/findRunDivergence';
 import type { Session } from '../../session/types';
-import { IDS_REQUIRING_GOLDEN_RUNS } from '../testTargets';
+import { IDS_REQUIRING_GOLDEN_RUNS } from '../algorithmAndWorkloadIds';
 import { loadGoldenSpec } from './goldenRuns';
-import type { HashCheckpoints } from './checkpoints';
-import { describeCheckpointMismatch, getCheckpointEvents, computeHashCheckpoints } from './checkpoints';
+import type { HashCheckpoints } from './hashCheckpoints';
+import {
+  describeCheckpointMismatch,
+  getCheckpointEvents,
+  computeHashCheckpoints,
+} from './hashCheckpoints';
 import { GOLDEN_SCENARIOS } from './scenarios';
 import { sampleTestCases } from '../../lib/testing/testDepth';
 

@@ -5,10 +5,10 @@
 import type { RunSpec } from '../../engine/runSpec';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
-import type { RecordedRun } from '../../session/divergence';
-import { recordRunHashes } from '../../session/divergence';
-import type { HashCheckpoints } from './checkpoints';
-import { computeHashCheckpoints } from './checkpoints';
+import type { RecordedRun } from '../../session/findRunDivergence';
+import { recordRunHashes } from '../../session/findRunDivergence';
+import type { HashCheckpoints } from './hashCheckpoints';
+import { computeHashCheckpoints } from './hashCheckpoints';
 import type { GoldenScenario } from './scenarios';
 import { GOLDEN_SCENARIOS } from './scenarios';
 

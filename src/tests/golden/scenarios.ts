@@ -2,9 +2,9 @@
  * Collects the golden scenarios of every algorithm and workload. Their hashes are stored in
  * `golden-hashes.json`, and must be the same on every platform and in every release.
  */
-import { findModuleByFolderId } from '../../lib/findInFolder';
+import { findModuleByFolderId } from '../../lib/findGlobbedModule';
 import type { Scenario } from '../../scenario/types';
-import { ALGORITHM_AND_WORKLOAD_IDS } from '../testTargets';
+import { ALGORITHM_AND_WORKLOAD_IDS } from '../algorithmAndWorkloadIds';
 import type { GoldenScenarioTemplate } from './clusterScenarios';
 
 /** A scenario with a unique name, such as `raft: slow disks` or `payments on raft: a key`. */
@@ -23,8 +23,10 @@ const files = import.meta.glob<{ readonly goldenScenarios: readonly GoldenScenar
 /** Ordered by algorithm, followed by the workloads. */
 export const GOLDEN_SCENARIOS: readonly GoldenScenario[] = ALGORITHM_AND_WORKLOAD_IDS.flatMap(
   (id) =>
-    (findModuleByFolderId(files, id)?.goldenScenarios ?? []).map(({ algorithm = id, ...setup }) => ({
-      name: `${algorithm === id ? id : `${id} on ${algorithm}`}: ${setup.name}`,
-      scenario: { v: 2, algorithm, ...setup },
-    })),
+    (findModuleByFolderId(files, id)?.goldenScenarios ?? []).map(
+      ({ algorithm = id, ...setup }) => ({
+        name: `${algorithm === id ? id : `${id} on ${algorithm}`}: ${setup.name}`,
+        scenario: { v: 2, algorithm, ...setup },
+      }),
+    ),
 );

@@ -2,10 +2,10 @@
  * Collects all algorithm and engine mutants, and formats the table of how often fuzzing detects
  * each.
  */
-import { findModuleByFolderId } from '../../lib/findInFolder';
+import { findModuleByFolderId } from '../../lib/findGlobbedModule';
 import { algorithmRegistry } from '../../algorithms/registry';
 import { engineMutants } from './engineMutants';
-import type { MutantDetectionResult } from './mutantSearch';
+import type { MutantDetectionResult } from './fuzzMutant';
 import type { Mutant } from '../../fuzz/mutation/types';
 
 /** The exports of an algorithm's mutants module. */

@@ -2,15 +2,15 @@
  * Engine mutants. Each patches one bug into an engine method for the duration of a run, breaking a
  * guarantee that all algorithms and properties rely on.
  */
-import type { Actor, MessageEnvelope, TimerSlot } from '../../engine/actor';
-import { CommandExecutor } from '../../engine/commands';
-import { StaleEventFilter } from '../../engine/dueItemFilter';
+import type { Actor, MessageEnvelope, TimerSlot } from '../../engine/simulatedNode';
+import { CommandExecutor } from '../../engine/commandExecutor';
+import { StaleEventFilter } from '../../engine/staleEventFilter';
 import { EffectExecutor } from '../../engine/handlerEffects';
-import { NetworkLinks } from '../../engine/links';
+import { NetworkLinks } from '../../engine/networkLinks';
 import { EventStepper } from '../../engine/eventStepper';
-import { MESSAGE_STATUS_CODES } from '../../engine/trace';
-import { World } from '../../engine/world';
-import type { EventQueueItem } from '../../engine/world';
+import { MESSAGE_STATUS_CODES } from '../../engine/packedTrace';
+import { World } from '../../engine/simulationState';
+import type { EventQueueItem } from '../../engine/simulationState';
 import type { Mutant } from '../../fuzz/mutation/types';
 
 /** A buggy replacement that receives the object, the original method and its arguments. */
@@ -101,7 +101,10 @@ const deliversLostMessage = patchMethod<EventStepper, [Actor, MessageEnvelope], 
   EventStepper.prototype,
   'arrive',
   (_self, original, actor, flying) => {
-    original(actor, flying.plannedFate === MESSAGE_STATUS_CODES.lost ? { ...flying, plannedFate: 0 } : flying);
+    original(
+      actor,
+      flying.plannedFate === MESSAGE_STATUS_CODES.lost ? { ...flying, plannedFate: 0 } : flying,
+    );
   },
 );
 

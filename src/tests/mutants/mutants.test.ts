@@ -22,7 +22,7 @@ import {
   getMutantSeedBudget,
 } from './allMutants';
 import { engineMutants } from './engineMutants';
-import { FuzzTrialCache, fuzzMutant } from './mutantSearch';
+import { FuzzTrialCache, fuzzMutant } from './fuzzMutant';
 import type { Mutant } from '../../fuzz/mutation/types';
 import { isDeepTestRun, sampleTestCases } from '../../lib/testing/testDepth';
 

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { findModuleByFolderId } from '../../lib/findInFolder';
+import { findModuleByFolderId } from '../../lib/findGlobbedModule';
 import { loadProperties } from '../../properties/registry';
 import { loadAlgorithm } from '../../algorithms/registry';
 import { addWorkloadToAlgorithm } from '../../workloads/withWorkload';

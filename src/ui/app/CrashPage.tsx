@@ -5,7 +5,7 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useApp } from '../state/context/app';
+import { useApp } from '../state/context/appContext';
 import { Button } from '../components/Button';
 
 export interface CrashPageProps {

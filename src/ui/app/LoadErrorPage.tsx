@@ -6,9 +6,9 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LoadError } from '../state/stores/pageStore';
-import { useApp } from '../state/context/app';
+import { useApp } from '../state/context/appContext';
 import { loadErrorTexts } from '../../i18n/en/loadError';
-import { registerUiTranslations } from '../../i18n/translations';
+import { registerUiTranslations } from '../../i18n/initTranslations';
 import { Button } from '../components/Button';
 
 registerUiTranslations(loadErrorTexts);

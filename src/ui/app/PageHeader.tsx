@@ -7,13 +7,13 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../state/stores/pageStore';
-import { useApp } from '../state/context/app';
+import { useApp } from '../state/context/appContext';
 import { useLessonLayout } from '../state/context/lessonLayout';
 import { Button } from '../components/Button';
 import { ActionButton } from '../features/actions/ActionButton';
 import { MenuButton } from '../features/menus/MenuButton';
 import { MoreButton } from '../features/menus/MoreButton';
-import { AlgorithmPicker, NodeCountPicker } from '../features/settings/RunPickers';
+import { AlgorithmPicker, NodeCountPicker } from '../features/settings/RunSetupPickers';
 import { ScenarioTitle } from './ScenarioTitle';
 
 export function PageHeader(): ReactNode {

@@ -6,8 +6,8 @@ import type { ReactNode } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp } from '../state/context/app';
-import { openDialog } from '../features/settings/RunPickers';
+import { useApp } from '../state/context/appContext';
+import { openDialog } from '../features/settings/RunSetupPickers';
 
 export function ScenarioTitle(): ReactNode {
   const { t } = useTranslation();

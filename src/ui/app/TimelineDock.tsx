@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { Suspense, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp } from '../state/context/app';
+import { useApp } from '../state/context/appContext';
 import { SectionBoundary } from '../components/ErrorBoundary';
 import { LazyTimeline } from './lazyComponents';
 import './timelineDock.css';

@@ -5,29 +5,33 @@
 import { algorithmRegistry } from '../../algorithms/registry';
 import type { Session } from '../../session/types';
 import { pageStore } from '../state/stores/pageStore';
-import type { App, AppModeHandlers } from '../state/context/app';
-import { isLessonUrl, launchLatestOrFirstLesson, launchLessonFromUrl } from '../features/lesson/lessonLauncher';
+import type { App, AppModeHandlers } from '../state/context/appContext';
+import {
+  isLessonUrl,
+  launchLatestOrFirstLesson,
+  launchLessonFromUrl,
+} from '../features/lesson/lessonLauncher';
 import { runLessonEditorAction } from '../features/lesson-editor/openEditor';
 import { launchPresenterNotes, togglePresentation } from '../features/present/presentationLauncher';
 import { prefersReducedMotion } from '../state/persistence/theme';
 import { launchComparison } from '../features/compare/comparisonLauncher';
-import { watchModelDeviations } from '../features/notices/deviationNotices';
+import { watchModelDeviations } from '../features/notices/modelDeviationNotices';
 import type { FrameLoop } from '../lib/frameLoop';
 import { createBrowserFrameScheduler, createFrameLoop } from '../lib/frameLoop';
 import { restoreOriginalEndTime, isLessonInUrl } from '../state/stores/lessonStore';
 import { loadAlgorithmWithProperties } from '../state/persistence/loadAlgorithm';
 import { generateSeed } from '../lib/randomSeed';
-import type { RunOpenSaveApi } from '../state/context/runAccess';
-import { createRunOpenSaveApi, seekToFirstLeader } from '../state/persistence/createRunAccess';
+import type { RunOpenSaveApi } from '../state/context/runIoTypes';
+import { createRunOpenSaveApi, seekToFirstLeader } from '../state/persistence/openAndSaveRuns';
 import { createUrlSync } from '../state/player/urlSync';
-import type { RunControls } from '../state/player/controls';
-import { notifyOfScenarioEdit } from '../state/player/editNotices';
+import type { RunControls } from '../state/player/runControls';
+import { notifyOfScenarioEdit } from '../state/player/scenarioEditNotices';
 import { editScenario } from '../state/player/editScenario';
-import { createRunControls } from '../state/player/controls';
+import { createRunControls } from '../state/player/runControls';
 import { createPlaybackDriver } from '../state/player/player';
 import { createGestureState } from '../state/context/gestureState';
-import { saveUrlFragmentForReload, takeUrlFragmentForReload } from '../lib/storage';
-import { createRunStores } from '../state/stores/stores';
+import { saveUrlFragmentForReload, takeUrlFragmentForReload } from '../lib/browserStorage';
+import { createRunStores } from '../state/stores/createRunStores';
 
 /** Wall-clock delay between the first animated frame and the first URL write. */
 const FIRST_URL_WRITE_DELAY_MS = 400;

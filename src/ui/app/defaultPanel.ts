@@ -3,11 +3,11 @@
  * comparisons and returns afterward, unless the user has closed it.
  */
 import { getPageWidth, isSmallPage } from '../lib/pageWidth';
-import { readLocalStorage, writeLocalStorage } from '../lib/storage';
+import { readLocalStorage, writeLocalStorage } from '../lib/browserStorage';
 import { comparisonStore } from '../state/context/comparisonStore';
 import { isLessonPanelOpen } from '../state/stores/lessonStore';
 import { pageStore } from '../state/stores/pageStore';
-import type { RunStores } from '../state/stores/stores';
+import type { RunStores } from '../state/stores/createRunStores';
 
 /** On narrower pages the inspector would leave too little room for the cluster view. */
 const MIN_PAGE_WIDTH_PX = 1000;

@@ -1,11 +1,11 @@
 /** Initializes i18next with the texts of the main page. */
 import { pageActionTexts } from '../state/actions/pageActions';
 import { noticeTexts } from '../../i18n/en/notices';
-import { initialPageTexts } from '../../i18n/en/page';
+import { initialPageTexts } from '../../i18n/en/initialPage';
 import { iconLabelTexts } from '../../i18n/en/iconLabels';
 import { stageTexts } from '../../i18n/en/stage';
-import type { TranslationTable } from '../../i18n/translations';
-import { initTranslations } from '../../i18n/translations';
+import type { TranslationTable } from '../../i18n/initTranslations';
+import { initTranslations } from '../../i18n/initTranslations';
 
 /** The texts needed before any panel or dialog is opened. */
 const initialTexts: TranslationTable = {

@@ -2,14 +2,14 @@
  * Components that load on first use and are prefetched once the page is idle. A failed load is
  * retried on the next use and does not affect the run.
  */
-import type { App } from '../state/context/app';
-import { loadLinkCodec } from '../state/persistence/createRunAccess';
+import type { App } from '../state/context/appContext';
+import { loadLinkCodec } from '../state/persistence/openAndSaveRuns';
 import { loadLessonEditor } from '../features/lesson-editor/openEditor';
 import { loadComparisonPage } from '../features/compare/comparisonLauncher';
-import { createLazyComponent } from '../components/lazyComponent';
+import { createLazyComponent } from '../components/createLazyComponent';
 import { loadLessonPlayer } from '../features/lesson/lessonLauncher';
 import { loadPresentationMode } from '../features/present/presentationLauncher';
-import { prefetchChunks } from '../lib/staleChunks';
+import { prefetchChunks } from '../lib/reloadOnStaleChunk';
 import { loadPlaybackDialog } from '../features/playback/PlaybackBar';
 import { loadPageMenu } from '../features/menus/MenuButton';
 import { loadActionMenu } from '../features/stage/Stage';
@@ -19,14 +19,14 @@ const loaders = {
   pageMenu: loadPageMenu,
   panels: () => import('../features/inspector/InspectorPanels'),
   timeline: () => import('../features/timeline/Timeline'),
-  dialogs: () => import('./Dialogs'),
+  dialogs: () => import('./DialogHost'),
   time: loadPlaybackDialog,
   link: loadLinkCodec,
   present: loadPresentationMode,
   lesson: loadLessonPlayer,
   writing: loadLessonEditor,
   compare: loadComparisonPage,
-  atRest: () => import('./idleSetup'),
+  atRest: () => import('./printingAndOfflineSetup'),
   export: () => import('../features/export/ExportDialog'),
   charts: () => import('../features/export/exportCharts'),
   answers: () => import('../features/grading/GradingDialog'),
@@ -36,23 +36,31 @@ const loaders = {
 export const loadSpeakerNotesPage = () => import('../features/present/PresenterNotesPage');
 
 export const LazyTimeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);
-export const LazyInspectorPanels = createLazyComponent(async () => (await loaders.panels()).InspectorPanels);
+export const LazyInspectorPanels = createLazyComponent(
+  async () => (await loaders.panels()).InspectorPanels,
+);
 export const LazyDialogHost = createLazyComponent(async () => (await loaders.dialogs()).DialogHost);
 export const LazyPresentationToolbar = createLazyComponent(
   async () => (await loaders.present()).PresentationToolbar,
 );
-export const LazyLessonDock = createLazyComponent(async () => (await loaders.lesson()).LessonPlayerPanel);
+export const LazyLessonDock = createLazyComponent(
+  async () => (await loaders.lesson()).LessonPlayerPanel,
+);
 export const LazyLessonEditorDock = createLazyComponent(
   async () => (await loaders.writing()).LessonEditorDock,
 );
-export const LazyComparisonPage = createLazyComponent(async () => (await loaders.compare()).ComparisonPage);
+export const LazyComparisonPage = createLazyComponent(
+  async () => (await loaders.compare()).ComparisonPage,
+);
 export const LazyGuaranteesDialog = createLazyComponent(
   async () => (await loaders.compare()).GuaranteesDialog,
 );
 export const LazyGradingDialog = createLazyComponent(
   async () => (await loaders.answers()).GradingDialog,
 );
-export const LazyExportDialog = createLazyComponent(async () => (await loaders.export()).ExportDialog);
+export const LazyExportDialog = createLazyComponent(
+  async () => (await loaders.export()).ExportDialog,
+);
 
 /** Prefetches all lazy modules when the browser is idle. */
 export function prefetchLazyModulesWhenIdle(app: App): void {

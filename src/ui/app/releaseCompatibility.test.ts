@@ -5,14 +5,14 @@
 import { expect, it } from 'vitest';
 import { loadScenarioDocument, loadScenarioLink } from '../../scenario/loadScenario';
 import { findVersionWarning } from '../../scenario/versionWarning';
-import { addVersionsToScenario } from '../../scenario/versions';
+import { addVersionsToScenario } from '../../scenario/simulatorVersions';
 import { createSession } from '../../session/createSession';
-import { findLessonByTitle, findTaskByTitle } from '../../lessons/formerTitles';
+import { findLessonByTitle, findTaskByTitle } from '../../lessons/renamedLessonTitles';
 import { startGrading, findLessonTitleInAnswers } from '../../lessons/grading';
 import { loadLessonCatalog } from '../../lessons/lessonCatalog';
-import { readTaskSolutions } from '../../lessons/solutions';
+import { readTaskSolutions } from '../../lessons/taskSolutions';
 import { parseLessonProgress } from '../state/stores/lessonProgress';
-import { parseLessonDraft } from '../features/lesson-editor/draft';
+import { parseLessonDraft } from '../features/lesson-editor/lessonDraft';
 
 const lessons = await loadLessonCatalog();
 

@@ -4,7 +4,7 @@
  */
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode, Ref } from 'react';
-import type { Shortcut } from '../lib/shortcuts';
+import type { Shortcut } from '../lib/keyboardShortcuts';
 
 export interface ButtonProps {
   /** The accessible name. */

@@ -6,7 +6,7 @@
 import type { ReactNode } from 'react';
 import { Component, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { resetFailedLazyComponents } from './lazyComponent';
+import { resetFailedLazyComponents } from './createLazyComponent';
 import { Button } from './Button';
 
 interface Props {

@@ -18,7 +18,7 @@ import {
   Text,
 } from 'react-aria-components';
 import { getViewportRect } from '../lib/cssZoom';
-import { BOTTOM_SHEET_BREAKPOINT_PX } from './popoverPlacement';
+import { BOTTOM_SHEET_BREAKPOINT_PX } from './usePopoverPlacement';
 import './menu.css';
 
 export interface MenuProps {

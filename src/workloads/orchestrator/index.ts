@@ -8,7 +8,7 @@ import { computeOrchestratorMetrics, listStillGrowingMetrics } from './metrics';
 import { createApiServerNodes, paramSpecs, resolveParams } from './protocol/params';
 import { scenarios } from './scenarios';
 import { guards, rules } from './presentation/rules';
-import { apiServerLayer, orchestratorWorkerLayer } from './protocol/worker';
+import { apiServerLayer, orchestratorWorkerLayer } from './protocol/workerAndApiServer';
 
 export const workload: Workload = {
   id: 'orchestrator',

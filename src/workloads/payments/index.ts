@@ -11,7 +11,7 @@ import { createPaymentNodes, paramSpecs, resolveParams } from './protocol/params
 import { scenarios } from './scenarios';
 import { bankProtocolLayer, databaseProtocolLayer } from './protocol/bankAndDatabase';
 import { guards, rules } from './presentation/rules';
-import { paymentServerLayer } from './protocol/server';
+import { paymentServerLayer } from './protocol/paymentServer';
 
 export const workload: Workload = {
   id: 'payments',

@@ -10,7 +10,7 @@ import { createUserNodes, paramSpecs, resolveParams } from './protocol/params';
 import { scenarios } from './scenarios';
 import { guards, rules } from './presentation/rules';
 import { registerServerLayer } from './protocol/server';
-import { registerUserLayer } from './protocol/user';
+import { registerUserLayer } from './protocol/userClient';
 
 export const workload: Workload = {
   id: 'register',

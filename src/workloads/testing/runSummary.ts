@@ -6,10 +6,13 @@ import type { ScenarioPreset } from '../../engine/protocol';
 import { loadProperties } from '../../properties/registry';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import { runToEnd } from '../../session/runToEnd';
-import { buildRunSummary } from '../../session/summary';
-import type { Summary } from '../../session/summary';
+import { buildRunSummary } from '../../session/runSummary';
+import type { Summary } from '../../session/runSummary';
 
-export async function runPresetAndSummarize(presets: readonly ScenarioPreset[], id: string): Promise<Summary> {
+export async function runPresetAndSummarize(
+  presets: readonly ScenarioPreset[],
+  id: string,
+): Promise<Summary> {
   const preset = presets.find((one) => one.id === id);
   return runScenarioAndSummarize(preset?.scenario);
 }

@@ -2,7 +2,7 @@
 import type { Fact, Step } from '../../engine/protocol';
 import { Kernel } from '../../engine/kernel';
 import { formatGoldenTrace } from '../../engine/testing/goldenTrace';
-import { Trace } from '../../engine/trace';
+import { Trace } from '../../engine/packedTrace';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 

@@ -9,7 +9,7 @@ import {
   hasAppliedRule,
   createCoverageGoal,
   observeTwoLeaders,
-} from '../../../fuzz/coverage/observers';
+} from '../../../fuzz/coverage/coverageObservers';
 import type { CoverageObserver, AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 
 /** True if the highest node restarts in this step while another node is the leader. */

@@ -12,7 +12,7 @@ import {
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 const MESSAGE_TYPES = ['ELECTION', 'OK', 'COORDINATOR', 'PING', 'PONG'];
 

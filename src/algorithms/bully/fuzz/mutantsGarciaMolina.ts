@@ -12,7 +12,7 @@ import {
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 /** The fields of a node's state that the mutants read or modify. */
 interface MutatedState extends LayerState {

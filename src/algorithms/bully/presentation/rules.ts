@@ -3,14 +3,14 @@
  * node itself and `j` is the sender. The handlers decide which rule applies.
  */
 import type { Json, Micros, NodeId, Step, RuleConditionValues } from '../../../engine/protocol';
-import { formatPseudocodeValue } from '../../../sdk/conditions';
+import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import {
   createRuleCondition,
   createEqualsCondition,
   HAS_INITIAL_LEADER_TEXT,
   NO_INITIAL_LEADER_TEXT,
-} from '../../shared/ruleConditions';
+} from '../../shared/ruleTableConditions';
 import { didStepApplyRule } from '../../shared/stepPredicates';
 import { createPingRules } from '../../shared/pingRules';
 import type { BullyParams, BullyState } from '../protocol/types';

@@ -9,11 +9,15 @@ import {
   createViolation,
   createRewindableMap,
   createStatefulChecker,
-} from '../../../properties/rewindable';
+} from '../../../properties/rewindableState';
 import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
-import { createConvergenceChecker } from './agreement';
-import type { LeaderDisagreement } from './agreement';
-import { BULLY_ASSUMPTIONS_TEXT, checkBullyAssumptions, createAssumptionTracker } from './assumptions';
+import { createConvergenceChecker } from './leaderAgreement';
+import type { LeaderDisagreement } from './leaderAgreement';
+import {
+  BULLY_ASSUMPTIONS_TEXT,
+  checkBullyAssumptions,
+  createAssumptionTracker,
+} from './assumptionChecks';
 import {
   findHighestLiveNode,
   restrictToBullyVariant,

@@ -14,8 +14,8 @@ import {
   createViolation,
   createRewindableMap,
   createStatefulChecker,
-} from '../../../properties/rewindable';
-import type { RewindableMap } from '../../../properties/rewindable';
+} from '../../../properties/rewindableState';
+import type { RewindableMap } from '../../../properties/rewindableState';
 import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
 import {
   isDeliveryOf,
@@ -153,7 +153,10 @@ function checkRecipients(step: Step, { node, after }: Transition, rank: Rank): V
   const up = getMessageRecipients(step, 'Halt').find((to) => rank(to) > rank(node));
   if (up !== undefined)
     return createViolation(step, `${node} sent Halt to ${up}, which has a higher ID`, [node, up]);
-  const notified = [...getMessageRecipients(step, 'NewCoordinator'), ...getMessageRecipients(step, 'Ready')];
+  const notified = [
+    ...getMessageRecipients(step, 'NewCoordinator'),
+    ...getMessageRecipients(step, 'Ready'),
+  ];
   const unhaltedNode = notified.find((to) => !after.up.includes(to));
   if (unhaltedNode === undefined) return null;
   return createViolation(

@@ -7,7 +7,7 @@ import {
   partitionAgreementProperty,
   stableAgreementProperty,
   timelyAgreementProperty,
-} from './agreement';
+} from './leaderAgreement';
 import { bullyNodeRulesProperty } from './nodeRules';
 import { messageCountProperty } from './messageCounts';
 import {

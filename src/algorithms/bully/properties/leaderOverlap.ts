@@ -8,9 +8,13 @@ import {
   createViolation,
   createRewindableMap,
   createStatefulChecker,
-} from '../../../properties/rewindable';
+} from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
-import { BULLY_ASSUMPTIONS_TEXT, checkBullyAssumptions, createAssumptionTracker } from './assumptions';
+import {
+  BULLY_ASSUMPTIONS_TEXT,
+  checkBullyAssumptions,
+  createAssumptionTracker,
+} from './assumptionChecks';
 import { getMaxSafeDelayUs } from './stateAccessors';
 import type { AnyBullyParams } from './stateAccessors';
 

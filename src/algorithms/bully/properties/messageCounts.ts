@@ -9,9 +9,14 @@ import {
   createViolation,
   createRewindableMap,
   createStatefulChecker,
-} from '../../../properties/rewindable';
-import type { PropertyAssumptionStatus, Violation, Property, CheckerRunInfo } from '../../../properties/types';
-import { checkBullyAssumptions, createAssumptionTracker } from './assumptions';
+} from '../../../properties/rewindableState';
+import type {
+  PropertyAssumptionStatus,
+  Violation,
+  Property,
+  CheckerRunInfo,
+} from '../../../properties/types';
+import { checkBullyAssumptions, createAssumptionTracker } from './assumptionChecks';
 import { getMessageRecipients } from './stateAccessors';
 
 interface ElectionCounts {
@@ -42,7 +47,11 @@ function countFollowers(world: WorldView, run: CheckerRunInfo, leader: NodeId): 
   return run.candidates.filter((id) => world.node(id).belief.leader === leader).length;
 }
 
-function addStepCounts(count: ElectionCounts, step: Step, rank: CheckerRunInfo['rank']): ElectionCounts {
+function addStepCounts(
+  count: ElectionCounts,
+  step: Step,
+  rank: CheckerRunInfo['rank'],
+): ElectionCounts {
   const { node } = step;
   const sends = (type: string): number => getMessageRecipients(step, type).length;
   const asked = sends('ELECTION');
@@ -59,7 +68,10 @@ function addStepCounts(count: ElectionCounts, step: Step, rank: CheckerRunInfo['
 /**
  * The expected message counts if every node below the crashed leader starts at most one election.
  */
-function getExpectedCounts(run: CheckerRunInfo, lowest: number): Omit<ElectionCounts, 'lowest' | 'began'> {
+function getExpectedCounts(
+  run: CheckerRunInfo,
+  lowest: number,
+): Omit<ElectionCounts, 'lowest' | 'began'> {
   const n = run.candidates.length;
   const m = run.candidates.filter((id) => run.rank(id) > lowest).length;
   return { ELECTION: (m * (m + 1)) / 2, OK: (m * (m - 1)) / 2, COORDINATOR: n - 2 };

@@ -8,8 +8,8 @@ import {
   createViolation,
   createRewindableMap,
   createStatefulChecker,
-} from '../../../properties/rewindable';
-import type { RewindableMap } from '../../../properties/rewindable';
+} from '../../../properties/rewindableState';
+import type { RewindableMap } from '../../../properties/rewindableState';
 import type { Violation, Property } from '../../../properties/types';
 import { isDeliveryOf, getMessageRecipients, getBullyNodeTransition } from './stateAccessors';
 import type { BullyNodeTransition } from './stateAccessors';
@@ -175,7 +175,8 @@ function checkRejectsLowerCoordinator(
     );
   }
   const holdsElection = after.status !== 'normal';
-  const wonAtOnce = after.leader === node && getMessageRecipients(step, 'COORDINATOR').includes(from);
+  const wonAtOnce =
+    after.leader === node && getMessageRecipients(step, 'COORDINATOR').includes(from);
   if (holdsElection || wonAtOnce) return null;
   const state = before.status === 'normal' ? 'did not start an election' : 'abandoned its election';
   return createViolation(

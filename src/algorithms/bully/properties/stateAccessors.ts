@@ -10,9 +10,9 @@ import type {
 } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { Property } from '../../../properties/types';
-import { readNodeTransition } from '../../../properties/steps';
-import type { NodeTransition as SteppedNode } from '../../../properties/steps';
-import { checkPropertyOnlyIf } from '../../../properties/inactive';
+import { readNodeTransition } from '../../../properties/stepAccessors';
+import type { NodeTransition as SteppedNode } from '../../../properties/stepAccessors';
+import { checkPropertyOnlyIf } from '../../../properties/conditionalProperties';
 
 /** The parameters of either Bully variant. */
 export type AnyBullyParams = BullyParams | GarciaMolinaParams;
@@ -22,7 +22,10 @@ export function isGarciaMolinaVariant(params: object): params is GarciaMolinaPar
 }
 
 /** Wraps a property so that it is checked in only one Bully variant. */
-export function restrictToBullyVariant(variant: 'textbook' | 'original', property: Property): Property {
+export function restrictToBullyVariant(
+  variant: 'textbook' | 'original',
+  property: Property,
+): Property {
   return checkPropertyOnlyIf(
     (run) => isGarciaMolinaVariant(run.params) === (variant === 'original'),
     property,

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { stopPinging, startPinging } from '../../shared/pingFailureDetector';
-import { startReplyTimeout } from './deadline';
+import { startReplyTimeout } from './inclusiveTimeout';
 import type { BullyContext, BullyMessageContext, BullyState, CoordinatorMessage } from './types';
 
 /** The nodes with a higher ID than this node, in list order. */

@@ -2,9 +2,15 @@
 import type { ProtocolLayer } from '../../../engine/protocol';
 import { MESSAGE_SCHEMAS } from './messages';
 import { onPing, onPong } from '../../shared/pingFailureDetector';
-import { deferTimeoutAfterMessages } from './deadline';
+import { deferTimeoutAfterMessages } from './inclusiveTimeout';
 import { onPingTimer, onLeaderSuspected } from './failureDetection';
-import { onCoordinatorMessage, onCoordinatorTimeout, onElectionMessage, onOkMessage, onOkTimeout } from './election';
+import {
+  onCoordinatorMessage,
+  onCoordinatorTimeout,
+  onElectionMessage,
+  onOkMessage,
+  onOkTimeout,
+} from './election';
 import { onInitialState, onNodeStart } from './startup';
 import { copyBullyState, createBullyState } from './state';
 import type { BullyMessages, BullyParams, BullyState, BullyTimer } from './types';

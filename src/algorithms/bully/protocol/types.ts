@@ -40,7 +40,7 @@ export interface BullyState extends ReplyDeadlineState {
   bids: number;
 }
 
-/** Tracks the deadline of the one message that a node is waiting for. See `deferTimeout`. */
+/** Tracks the deadline of the one message that a node is waiting for. See `deferTimeoutAfterMessages`. */
 export interface ReplyDeadlineState {
   /**
    * The most recently started timeout and its deadline on the local clock. Null once the deadline

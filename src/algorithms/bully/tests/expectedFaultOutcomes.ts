@@ -2,7 +2,10 @@
  * The outcome that theory predicts for Bully under each fault, and the reasons why some observed
  * outcomes differ.
  */
-import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
+import type {
+  ExpectedFaultResults,
+  UnexpectedResultExplanation,
+} from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // A timeout counts as proof of a crash, so any fault that silences a live node causes split

@@ -3,7 +3,7 @@
  * timeout, and checks its state and effects.
  */
 import { describe, expect, it } from 'vitest';
-import { createTestNode } from './testNode';
+import { createTestNode } from './singleNodeHarness';
 
 const follower = { leader: 'n5' } as const;
 const leading = { leader: 'n3' } as const;

@@ -1,5 +1,5 @@
 /** Published results for the Bully algorithm that the tests reproduce. */
-import type { PublishedResult } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allPublishedResults';
 
 export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-B1', what: 'ELECTION messages: m(m + 1)/2' },

@@ -29,7 +29,8 @@ driver.advance(3_000_000);
 /** The first step in which the timer takes effect. At its deadline it is only deferred (DL1). */
 function findTimeout(node: string, timer: string): Step | undefined {
   return driver.steps.find(
-    (step) => step.node === node && step.event.timer?.name === timer && !didStepApplyRule(step, 'DL1'),
+    (step) =>
+      step.node === node && step.event.timer?.name === timer && !didStepApplyRule(step, 'DL1'),
   );
 }
 

@@ -4,7 +4,7 @@
  * period.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { violatesProperty, isLeaderless } from '../../../fuzz/coverage/runQueries';
+import { violatesProperty, isLeaderless } from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that must hold under every fault. */

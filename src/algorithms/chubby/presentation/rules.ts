@@ -4,12 +4,17 @@
  * to CL come from the paper.
  */
 import type { RuleConditionValues } from '../../../engine/protocol';
-import { formatPseudocodeValue } from '../../../sdk/conditions';
+import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import { buildPseudocode } from '../../../sdk/ruleTable';
 import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { getMajoritySize } from '../../shared/quorum';
-import { computeRedirectBackoff } from '../protocol/client';
-import type { ChubbyParams, ChubbyClientState, ChubbyReplicaState, CallWithLockSequencer } from '../protocol/types';
+import { computeRedirectBackoff } from '../protocol/clientHandlers';
+import type {
+  ChubbyParams,
+  ChubbyClientState,
+  ChubbyReplicaState,
+  CallWithLockSequencer,
+} from '../protocol/types';
 
 const CELL_SOURCE = 'Burrows 2006, section 2.1';
 const LEASE_SOURCE = 'Burrows 2006, section 2.1; the voting protocol is based on PaxosLease';
@@ -83,7 +88,9 @@ const KEEPS_LEADING = { of: 'RN4', if: describeRejections('a majority accepts it
 const toMs = (us: number): number => Math.round(us) / 1000;
 
 /** Returns the durations, in milliseconds, that any caption may use as placeholders. */
-export const getCaptionDurations = ({ params }: RuleCaptionContext<unknown, ChubbyParams>): RuleConditionValues => ({
+export const getCaptionDurations = ({
+  params,
+}: RuleCaptionContext<unknown, ChubbyParams>): RuleConditionValues => ({
   leaseMs: toMs(params.leaseUs),
   sessionLeaseMs: toMs(params.sessionLeaseUs),
   delayMs: toMs(params.lockDelayUs),

@@ -2,11 +2,16 @@
  * Typed accessors that Chubby's checkers use to read states and messages from a step, without
  * importing handlers.
  */
-import type { ChubbyMessages, ChubbyParams, ChubbyClientState, ChubbyReplicaState } from '../protocol/types';
+import type {
+  ChubbyMessages,
+  ChubbyParams,
+  ChubbyClientState,
+  ChubbyReplicaState,
+} from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
-import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/steps';
-import type { SentMessageFinder, NodeTransition } from '../../../properties/steps';
+import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
+import type { SentMessageFinder, NodeTransition } from '../../../properties/stepAccessors';
 
 /** Returns null unless a replica took the step. */
 export function getReplicaTransition(step: Step): NodeTransition<ChubbyReplicaState> | null {
@@ -43,7 +48,10 @@ export function isActiveMaster({ role, stage }: ChubbyReplicaState): boolean {
 export const getSentMessages: SentMessageFinder<ChubbyMessages> = findSentMessages;
 
 /** Explains how clock rates broke the lease assumption; returns '' if they did not. */
-export function explainClockDriftViolation(faultStats: FaultStats, { marginPpm }: ChubbyParams): string {
+export function explainClockDriftViolation(
+  faultStats: FaultStats,
+  { marginPpm }: ChubbyParams,
+): string {
   // Leases are safe only if the fastest clock rate divided by the slowest is at most 1 / (1 - drift
   // margin).
   if (faultStats.fastestPpm * (1_000_000 - marginPpm) > faultStats.slowestPpm * 1_000_000) {

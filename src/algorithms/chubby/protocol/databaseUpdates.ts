@@ -4,7 +4,7 @@
  * majority has stored it.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { persistAndReplicateDatabase } from './renewalAndReplication';
+import { persistAndReplicateDatabase } from './leaseRenewalAndReplication';
 import {
   LOCK_FREE_EVENT,
   admitClientCall,
@@ -13,8 +13,8 @@ import {
   findSessionLease,
   resumeServiceIfAllAcked,
   notifyAllSessions,
-} from './sessions';
-import { isBeforeDeadline } from './voting';
+} from './masterSessionHandlers';
+import { isBeforeDeadline } from './masterElection';
 import type {
   AcquireLockRequest,
   ChubbyDatabase,
@@ -35,7 +35,11 @@ export function onMasterTakeover(s: ChubbyReplicaState, ctx: ReplicaHandlerConte
   persistAndReplicateDatabase(s, { ...database, epoch: database.epoch + 1 }, null, ctx);
 }
 
-export function onOpenSession(s: ChubbyReplicaState, m: OpenSessionRequest, ctx: ReplicaMessageContext): void {
+export function onOpenSession(
+  s: ChubbyReplicaState,
+  m: OpenSessionRequest,
+  ctx: ReplicaMessageContext,
+): void {
   if (!requireMasterOrRedirect(s, m.number, ['SE8'], ctx)) return;
   if (!ctx.when('SE8', s.stage === 'open', { stage: s.stage })) return;
   const { database } = s.stable;
@@ -46,11 +50,20 @@ export function onOpenSession(s: ChubbyReplicaState, m: OpenSessionRequest, ctx:
   const { epoch } = database;
   const leaseLen = ctx.params.sessionLeaseUs;
   const message = { type: 'OPENED', number: m.number, session, epoch, leaseLen } as const;
-  persistAndReplicateDatabase(s, { ...database, lastSession: session, sessions }, { to: client, message }, ctx);
+  persistAndReplicateDatabase(
+    s,
+    { ...database, lastSession: session, sessions },
+    { to: client, message },
+    ctx,
+  );
 }
 
 /** Ends a session whose lease has expired. If the session held the lock, the lock-delay starts. */
-export function onSessionTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext, key: string): void {
+export function onSessionTimeout(
+  s: ChubbyReplicaState,
+  ctx: ReplicaHandlerContext,
+  key: string,
+): void {
   const lease = findSessionLease(s, Number(key));
   if (lease === undefined) return;
   if (!ctx.when('SE9', ctx.now >= lease.endUs, { now: ctx.now, endUs: lease.endUs })) {
@@ -60,7 +73,11 @@ export function onSessionTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerConte
   endSession(s, lease, ctx);
 }
 
-function endSession(s: ChubbyReplicaState, { session, client }: SessionLease, ctx: ReplicaHandlerContext): void {
+function endSession(
+  s: ChubbyReplicaState,
+  { session, client }: SessionLease,
+  ctx: ReplicaHandlerContext,
+): void {
   const { database } = s.stable;
   s.leases = s.leases.filter((one) => one.session !== session);
   ctx.cancelTimer('hold', String(session));
@@ -90,7 +107,11 @@ function canAcquire(s: ChubbyReplicaState, session: number, now: number): boolea
   return holder === session || (holder === null && !isLockDelayActive(s, now));
 }
 
-export function onAcquireLock(s: ChubbyReplicaState, m: AcquireLockRequest, ctx: ReplicaMessageContext): void {
+export function onAcquireLock(
+  s: ChubbyReplicaState,
+  m: AcquireLockRequest,
+  ctx: ReplicaMessageContext,
+): void {
   if (!admitClientCall(s, m, ['LK1', 'LK2'], ctx)) return;
   const { database } = s.stable;
   const isAvailable = canAcquire(s, m.session, ctx.now);
@@ -116,11 +137,18 @@ function findSessionClient(database: ChubbyDatabase, session: number | null): No
 }
 
 /** True if the sequencer matches the lock's current generation and holder. */
-function isSequencerValid({ holder, generation }: ChubbyDatabase, m: CallWithLockSequencer): boolean {
+function isSequencerValid(
+  { holder, generation }: ChubbyDatabase,
+  m: CallWithLockSequencer,
+): boolean {
   return holder === m.session && generation === m.generation;
 }
 
-export function onSetFileContents(s: ChubbyReplicaState, m: CallWithLockSequencer, ctx: ReplicaMessageContext): void {
+export function onSetFileContents(
+  s: ChubbyReplicaState,
+  m: CallWithLockSequencer,
+  ctx: ReplicaMessageContext,
+): void {
   if (!admitClientCall(s, m, ['LK2', 'LK3'], ctx, false)) return;
   const { database } = s.stable;
   const { generation } = m;
@@ -131,11 +159,20 @@ export function onSetFileContents(s: ChubbyReplicaState, m: CallWithLockSequence
   if (!ctx.when('LK3', valid, { valid })) return;
   const message = { type: 'CONTENTS_SET', generation, done: true } as const;
   const answer = { to: ctx.from, message };
-  persistAndReplicateDatabase(s, { ...database, primary: ctx.from, writtenBy: generation }, answer, ctx);
+  persistAndReplicateDatabase(
+    s,
+    { ...database, primary: ctx.from, writtenBy: generation },
+    answer,
+    ctx,
+  );
 }
 
 /** After an explicit release, the lock is available immediately, with no lock-delay. */
-export function onReleaseLock(s: ChubbyReplicaState, m: CallWithLockSequencer, ctx: ReplicaMessageContext): void {
+export function onReleaseLock(
+  s: ChubbyReplicaState,
+  m: CallWithLockSequencer,
+  ctx: ReplicaMessageContext,
+): void {
   if (!admitClientCall(s, m, ['LK5'], ctx)) return;
   const valid = isSequencerValid(s.stable.database, m);
   if (!ctx.when('LK5', valid, { valid })) return;

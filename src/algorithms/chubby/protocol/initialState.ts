@@ -3,7 +3,13 @@
  * first ballot and has stored its epoch. Clients start normally.
  */
 import type { InitialState } from '../../../engine/protocol';
-import { broadcastLeaseRenewal, computeLeaseEnd, computeNextBallot, onReplicaStart, makeLeasePromise } from './voting';
+import {
+  broadcastLeaseRenewal,
+  computeLeaseEnd,
+  computeNextBallot,
+  onReplicaStart,
+  makeLeasePromise,
+} from './masterElection';
 import type { ReplicaHandlerContext, ChubbyReplicaState } from './types';
 
 export function onInitialState(

@@ -4,11 +4,11 @@
  */
 import type { Json, ProtocolLayer } from '../../../engine/protocol';
 import * as changing from './databaseUpdates';
-import * as client from './client';
+import * as client from './clientHandlers';
 import { INTER_REPLICA_MESSAGES, MESSAGES_TO_CLIENTS, MESSAGES_TO_REPLICAS } from './messages';
-import * as renewing from './renewalAndReplication';
+import * as renewing from './leaseRenewalAndReplication';
 import { onInitialState } from './initialState';
-import * as sessions from './sessions';
+import * as sessions from './masterSessionHandlers';
 import { copyClientState, copyReplicaState, createClientState, createReplicaState } from './state';
 import type {
   ChubbyParams,
@@ -21,7 +21,7 @@ import type {
   ChubbyReplicaState,
   ReplicaTimerName,
 } from './types';
-import * as voting from './voting';
+import * as voting from './masterElection';
 
 /** Wraps a handler so that a master whose lease has expired steps down before the handler runs. */
 function withLeaseCheck<A extends readonly unknown[]>(
@@ -94,7 +94,12 @@ export const replicaLayer: ProtocolLayer<
   },
 };
 
-export const clientLayer: ProtocolLayer<ChubbyClientState, ClientMessages, ClientTimerName, ChubbyParams> = {
+export const clientLayer: ProtocolLayer<
+  ChubbyClientState,
+  ClientMessages,
+  ClientTimerName,
+  ChubbyParams
+> = {
   messages: MESSAGES_TO_CLIENTS,
   sends: MESSAGES_TO_REPLICAS,
   timers: ['seek', 'clientLease', 'grace'],

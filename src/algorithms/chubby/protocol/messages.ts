@@ -3,7 +3,7 @@
  * hashed.
  */
 import type { ElectionMessages } from '../../../engine/protocol';
-import { idOrNull, intOrNull } from '../../../lib/nullableFields';
+import { idOrNull, intOrNull } from '../../../lib/nullableMessageFields';
 
 const DATABASE_FIELDS = {
   epoch: 'int',

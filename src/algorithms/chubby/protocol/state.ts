@@ -1,6 +1,12 @@
 /** Creates and copies replica and client states. Contains no protocol logic. */
 import type { NodeEnv } from '../../../engine/protocol';
-import type { ChubbyParams, ChubbyClientState, ChubbyDatabase, DurableReplicaState, ChubbyReplicaState } from './types';
+import type {
+  ChubbyParams,
+  ChubbyClientState,
+  ChubbyDatabase,
+  DurableReplicaState,
+  ChubbyReplicaState,
+} from './types';
 
 const EMPTY_DATABASE: ChubbyDatabase = {
   epoch: 0,

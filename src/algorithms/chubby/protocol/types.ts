@@ -12,7 +12,6 @@ import type {
 } from '../../../engine/protocol';
 import type { INTER_REPLICA_MESSAGES, MESSAGES_TO_CLIENTS, MESSAGES_TO_REPLICAS } from './messages';
 
-
 /** An open session, as recorded in the database. */
 export interface ChubbySessionRecord {
   readonly session: number;
@@ -59,7 +58,6 @@ export interface DurableReplicaState {
   readonly version: number;
   readonly database: ChubbyDatabase;
 }
-
 
 /** A `waiting` replica has restarted and may not vote yet. */
 export type ReplicaRole = 'waiting' | 'replica' | 'candidate' | 'master';
@@ -166,7 +164,6 @@ export interface ChubbyReplicaState extends LayerState {
   freeAt: Micros | null;
 }
 
-
 /**
  * `outside`: the client has no session yet. `jeopardy`: the session lease has expired by the
  * client's clock.
@@ -220,7 +217,6 @@ export interface ChubbyClientState extends LayerState {
   acks: readonly string[];
 }
 
-
 export type ReplicaMessages = MessagesOf<
   typeof INTER_REPLICA_MESSAGES & typeof MESSAGES_TO_REPLICAS
 >;
@@ -261,7 +257,6 @@ export type ReplicaTimerName =
 
 /** `seek` is the master lookup timer. */
 export type ClientTimerName = 'seek' | 'clientLease' | 'grace';
-
 
 /** Resolved parameters, as handlers read them. Durations are microseconds on the local clock. */
 export interface ChubbyParams {

@@ -2,7 +2,10 @@
  * The outcomes that theory predicts for Chubby under each fault, and the reasons why some results
  * differ.
  */
-import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
+import type {
+  ExpectedFaultResults,
+  UnexpectedResultExplanation,
+} from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // A leaseholder's belief depends on clock rates. A holder that enforces its own deadline is safe

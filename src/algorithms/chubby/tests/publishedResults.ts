@@ -1,5 +1,5 @@
 /** Published results for Chubby and leases that the tests reproduce. */
-import type { PublishedResult } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allPublishedResults';
 
 export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-L1', what: 'lease safety condition: T_h (1 + ρ) ≤ T_g (1 - ρ)' },

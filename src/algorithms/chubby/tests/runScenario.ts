@@ -16,7 +16,10 @@ export class ChubbyTestRun extends ServiceTestRun {
 }
 
 /** Runs a scenario document after validating it as strictly as a share link. */
-export function runScenarioDocument(document: unknown, algorithm: Algorithm = chubby): ChubbyTestRun {
+export function runScenarioDocument(
+  document: unknown,
+  algorithm: Algorithm = chubby,
+): ChubbyTestRun {
   return new ChubbyTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }
 

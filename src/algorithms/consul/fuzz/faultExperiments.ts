@@ -3,7 +3,7 @@
  * lock-delay, and loss of the Raft quorum.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { violatesProperty, isLeaderless } from '../../../fuzz/coverage/runQueries';
+import { violatesProperty, isLeaderless } from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold in every Consul fault experiment. */

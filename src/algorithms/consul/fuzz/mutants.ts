@@ -7,7 +7,7 @@ import type { getClientTransition, getServerTransition } from '../properties/sta
 import type { Mutant } from '../../../fuzz/mutation/types';
 import { castLayerState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>

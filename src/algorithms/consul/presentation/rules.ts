@@ -17,7 +17,6 @@ const SESSION = 'hashicorp/consul api/session.go';
 
 const toMs = (us: number): number => Math.round(us) / 1000;
 
-
 type ServerRuleInput = RuleCaptionContext<ConsulServerState, ConsulParams>;
 
 const getSessionLifetimeValue = ({ params }: ServerRuleInput): RuleConditionValues => ({
@@ -166,7 +165,6 @@ const serverRules = {
     caption: 'A blocking query times out, so {{node}} replies that the lock has not changed.',
   },
 } satisfies TypedRuleTable<ConsulServerState, ConsulParams>;
-
 
 type ClientRuleInput = RuleCaptionContext<ConsulClientState, ConsulParams>;
 

@@ -16,9 +16,9 @@ import type {
 import { createEmbeddedRaftPresentation } from '../../raft/embedded';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import type { RaftState } from '../../raft/protocol/types';
-import { deviationsFromConsul } from './deviations';
-import { RAFT_EMBEDDING, findLatestDatabase } from '../protocol/authority';
-import { EMPTY_LOCK_KEY } from '../protocol/database';
+import { deviationsFromConsul } from './deviationsFromRealSystem';
+import { RAFT_EMBEDDING, findLatestDatabase } from '../protocol/effectiveLeader';
+import { EMPTY_LOCK_KEY } from '../protocol/replicatedStateMachine';
 import { consulRuleTable } from './rules';
 import { englishTexts } from './texts';
 import type { ConsulClientState, ConsulParams, ConsulServerState } from '../protocol/types';
@@ -86,7 +86,6 @@ const messages: Presentation['messages'] = {
 };
 
 const ROUTINE_MESSAGE_TYPES: readonly string[] = ['SessionRenew', 'SessionRenewReply'];
-
 
 /**
  * Returns when a session expires on the Raft leader's clock, or null if no running server has a

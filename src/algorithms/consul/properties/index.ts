@@ -2,14 +2,21 @@
  * Properties of Consul sessions and locks, plus the Raft properties applied to the servers. Loaded
  * by algorithm ID.
  */
-import { eventualLeaderProperty, singleLeaderProperty, leaderHasValidSessionProperty } from './clients';
+import {
+  eventualLeaderProperty,
+  singleLeaderProperty,
+  leaderHasValidSessionProperty,
+} from './clientLeadership';
 import {
   noEarlySessionExpiryProperty,
   lockDelayProperty,
   consistentDatabasesProperty,
   increasingFencingTokenProperty,
-} from './servers';
-import { adaptPropertiesToEmbeddedLayer, createRaftEmbedding } from '../../../properties/embeddedProperties';
+} from './sessionAndLockSafety';
+import {
+  adaptPropertiesToEmbeddedLayer,
+  createRaftEmbedding,
+} from '../../../properties/embeddedProperties';
 import { properties as raft } from '../../raft/properties';
 import type { Property } from '../../../properties/types';
 

@@ -3,10 +3,10 @@
  * Start reading here.
  */
 import type { Json, ProtocolLayer } from '../../../engine/protocol';
-import * as client from './client';
-import { EMPTY_DATABASE } from './database';
+import * as client from './clientHandlers';
+import { EMPTY_DATABASE } from './replicatedStateMachine';
 import { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
-import * as server from './server';
+import * as server from './serverHandlers';
 import type {
   ClientHandlerContext,
   ClientMessageContext,

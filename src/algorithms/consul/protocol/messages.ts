@@ -1,6 +1,6 @@
 /** Schemas of the messages between Consul clients and servers, with fields in hash order. */
 import type { ElectionMessages } from '../../../engine/protocol';
-import { idOrNull, intOrNull } from '../../../lib/nullableFields';
+import { idOrNull, intOrNull } from '../../../lib/nullableMessageFields';
 
 /** Shared by the requests that renew or destroy a session and that acquire or release the lock. */
 const SESSION_REQUEST_FIELDS = { number: 'int', session: 'int' } as const;

@@ -14,7 +14,6 @@ import type { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages'
 import type { RaftParams } from '../../raft/protocol/types';
 import type { ConsulRuleId } from '../presentation/rules';
 
-
 /** Whether the lock is released or its key is deleted when the holder's session ends. */
 export type SessionEndBehavior = 'release' | 'delete';
 
@@ -73,7 +72,6 @@ export type ConsulLogCommand =
   /** Proposed by the Raft leader for sessions that were not renewed in time. */
   | { readonly op: 'expire'; readonly sessions: readonly number[] };
 
-
 /** A client request whose command has not been applied yet. */
 export interface UncommittedRequest {
   readonly from: NodeId;
@@ -122,7 +120,6 @@ export interface ConsulServerState extends LayerState {
   freeAt: Micros | null;
 }
 
-
 /** An `outside` client has no session. A `standby` client has a session but not the lock. */
 export type ConsulClientRole = 'outside' | 'standby' | 'leader';
 
@@ -159,7 +156,6 @@ export interface ConsulClientState extends LayerState {
   token: number | null;
 }
 
-
 export type ServerMessages = MessagesOf<typeof SERVER_MESSAGE_SCHEMAS>;
 export type SessionCreateRequest = ServerMessages['SessionCreate'];
 export type SessionRequest = ServerMessages['Acquire'];
@@ -184,7 +180,6 @@ export type ServerTimerName = 'session' | 'block';
  */
 export type ClientTimerName = 'answer' | 'renew' | 'sessionEnd' | 'retry' | 'connection';
 
-
 /**
  * Resolved Consul parameters, including the servers' Raft parameters. Times are in microseconds.
  */
@@ -208,14 +203,24 @@ export interface ConsulParams extends RaftParams {
   readonly answerUs: Micros;
 }
 
-export type ServerHandlerContext = Context<ConsulMessages, ServerTimerName, ConsulParams, ConsulRuleId>;
+export type ServerHandlerContext = Context<
+  ConsulMessages,
+  ServerTimerName,
+  ConsulParams,
+  ConsulRuleId
+>;
 export type ServerMessageContext = MessageContext<
   ConsulMessages,
   ServerTimerName,
   ConsulParams,
   ConsulRuleId
 >;
-export type ClientHandlerContext = Context<ConsulMessages, ClientTimerName, ConsulParams, ConsulRuleId>;
+export type ClientHandlerContext = Context<
+  ConsulMessages,
+  ClientTimerName,
+  ConsulParams,
+  ConsulRuleId
+>;
 export type ClientMessageContext = MessageContext<
   ConsulMessages,
   ClientTimerName,

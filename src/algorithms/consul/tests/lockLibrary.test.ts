@@ -71,7 +71,10 @@ describe('a server crash', () => {
     const crash: Command = { atMs: 60_000, do: 'crash', node: 's1' };
     const run = createRun([crash, restart], { ttlMs: 30_000 }).to(100_000);
     expect(getStepDownMs(run)).toBeCloseTo(60_010, 1);
-    expect(run.leaderRoleStarts().map(([node]) => node)).toEqual([run.leaderRoleStarts()[0]?.[0], run.leaderRoleStarts()[0]?.[0]]);
+    expect(run.leaderRoleStarts().map(([node]) => node)).toEqual([
+      run.leaderRoleStarts()[0]?.[0],
+      run.leaderRoleStarts()[0]?.[0],
+    ]);
     expect(run.database().key?.lockIndex).toBe(1);
   });
 

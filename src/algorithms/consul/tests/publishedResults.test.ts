@@ -3,7 +3,7 @@
  * its oracle ID.
  */
 import { describe, expect, it } from 'vitest';
-import { EMPTY_DATABASE, applyDatabaseCommand } from '../protocol/database';
+import { EMPTY_DATABASE, applyDatabaseCommand } from '../protocol/replicatedStateMachine';
 import { consulParamSpecs, resolveParams } from '../protocol/params';
 import { runScenarioDocument } from './runScenario';
 import type { ConsulTestRun } from './runScenario';
@@ -30,7 +30,11 @@ function applyCommands(commands: readonly object[]): {
   let database = EMPTY_DATABASE;
   const done: boolean[] = [];
   for (const [number, command] of commands.entries()) {
-    const outcome = applyDatabaseCommand(database, { from: 'n1', number, ...command } as ConsulLogCommand);
+    const outcome = applyDatabaseCommand(database, {
+      from: 'n1',
+      number,
+      ...command,
+    } as ConsulLogCommand);
     database = outcome.database;
     done.push(outcome.done);
   }

@@ -1,5 +1,5 @@
 /** Published results and test cases for Consul that the tests reproduce. */
-import type { PublishedResult } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allPublishedResults';
 
 export const publishedResults: readonly PublishedResult[] = [
   {

@@ -2,7 +2,7 @@
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as consul } from '../index';
-import { findLatestDatabase } from '../protocol/authority';
+import { findLatestDatabase } from '../protocol/effectiveLeader';
 import type { ConsulClientState, ConsulDatabase, ConsulServerState } from '../protocol/types';
 
 export class ConsulTestRun extends ServiceTestRun {

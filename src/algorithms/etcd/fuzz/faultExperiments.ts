@@ -5,13 +5,13 @@
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import type { Micros } from '../../../engine/protocol';
-import type { PropertyCheckedRun } from '../../../fuzz/observedRun';
+import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
 import {
   SelfDeclaredLeaderTracker,
   violatesProperty,
   isLeaderless,
   getSelfDeclaredLeaders,
-} from '../../../fuzz/coverage/runQueries';
+} from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold in every etcd fault experiment. */

@@ -17,7 +17,7 @@ import {
   withMutatedLayer,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>

@@ -2,7 +2,7 @@
 import { getEmbeddedRaftRules } from '../../raft/embedded';
 import { buildPseudocode } from '../../../sdk/ruleTable';
 import { etcdClientRuleTable } from './clientRules';
-import { etcdServerRuleTable } from './storeRules';
+import { etcdServerRuleTable } from './serverRules';
 
 export const etcdRuleTable = { ...etcdClientRuleTable, ...etcdServerRuleTable };
 export const etcdPseudocodeRules = [...buildPseudocode(etcdRuleTable), ...getEmbeddedRaftRules()];

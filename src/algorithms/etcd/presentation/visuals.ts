@@ -18,9 +18,9 @@ import type {
 } from '../../../engine/protocol';
 import { createEmbeddedRaftPresentation } from '../../raft/embedded';
 import type { RaftState } from '../../raft/protocol/types';
-import { deviationsFromEtcd } from './deviations';
-import { RAFT_EMBEDDING, findLatestDatabase } from '../protocol/authority';
-import { getElectionQueue } from '../protocol/database';
+import { deviationsFromEtcd } from './deviationsFromRealSystem';
+import { RAFT_EMBEDDING, findLatestDatabase } from '../protocol/effectiveLeader';
+import { getElectionQueue } from '../protocol/replicatedStateMachine';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { etcdRuleTable } from './rules';
 import { englishTexts } from './texts';
@@ -95,7 +95,6 @@ const messages: Presentation['messages'] = {
   Closed: createFixedStyle('Closed', 'CLD', REJECTION_STYLE),
   ...raft.messages,
 };
-
 
 /**
  * Returns when a lease expires on the Raft leader's clock, or null if no running server tracks it.

@@ -2,20 +2,23 @@
  * Properties of etcd's servers and clients, plus the Raft properties applied to the servers. Loaded
  * by algorithm ID.
  */
-import { adaptPropertiesToEmbeddedLayer, createRaftEmbedding } from '../../../properties/embeddedProperties';
+import {
+  adaptPropertiesToEmbeddedLayer,
+  createRaftEmbedding,
+} from '../../../properties/embeddedProperties';
 import {
   leaderKeyExistsProperty,
   leaderIsFirstInQueueProperty,
   eventualLeaderProperty,
   singleLeaderProperty,
   stepsDownOnSessionEndProperty,
-} from './clients';
+} from './clientLeadership';
 import {
   guardedWritesProperty,
   consistentDatabasesProperty,
   electionQueueOrderProperty,
   noEarlyLeaseExpiryProperty,
-} from './server';
+} from './serverSafety';
 import { properties as raft } from '../../raft/properties';
 import type { Property } from '../../../properties/types';
 

@@ -11,8 +11,8 @@ import type {
 } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
-import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/steps';
-import type { SentMessageFinder, NodeTransition } from '../../../properties/steps';
+import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
+import type { SentMessageFinder, NodeTransition } from '../../../properties/stepAccessors';
 
 /** Returns null unless the step ran on a server. */
 export function getServerTransition(step: Step): NodeTransition<EtcdServerState> | null {

@@ -10,7 +10,7 @@ import {
   endSession,
   isPendingRequest,
   sendToServer,
-} from './session';
+} from './clientSessionHelpers';
 import type {
   CampaignReply,
   ClientHandlerContext,
@@ -39,7 +39,11 @@ function campaign(s: EtcdClientState, ctx: ClientHandlerContext): void {
 }
 
 /** The reply reports the client's new or existing key, or revision 0 if the lease is gone. */
-export function onCampaignReply(s: EtcdClientState, m: CampaignReply, ctx: ClientMessageContext): void {
+export function onCampaignReply(
+  s: EtcdClientState,
+  m: CampaignReply,
+  ctx: ClientMessageContext,
+): void {
   if (!isPendingRequest(s, 'create', m.number) || s.lease === null) return;
   clearPendingRequest(s, ctx);
   if (!ctx.when('EL2', m.rev > 0, { rev: m.rev })) {
@@ -90,7 +94,11 @@ export function onRangeReply(s: EtcdClientState, m: RangeReply, ctx: ClientMessa
  * The watched key was deleted. Other keys may still be ahead, so the client queries the queue
  * again.
  */
-export function onWatchedKeyDeleted(s: EtcdClientState, m: KeyDeletedNotification, ctx: ClientMessageContext): void {
+export function onWatchedKeyDeleted(
+  s: EtcdClientState,
+  m: KeyDeletedNotification,
+  ctx: ClientMessageContext,
+): void {
   if (s.before === null || s.before.rev !== m.rev || s.awaited !== null) return;
   queryPredecessor(s, ctx);
 }
@@ -99,7 +107,11 @@ export function onWatchedKeyDeleted(s: EtcdClientState, m: KeyDeletedNotificatio
  * Records the leader that the server reports (Observe). A client that is leading does not act on
  * the report.
  */
-export function onLeaderNotification(s: EtcdClientState, m: LeaderNotification, ctx: ClientMessageContext): void {
+export function onLeaderNotification(
+  s: EtcdClientState,
+  m: LeaderNotification,
+  ctx: ClientMessageContext,
+): void {
   if (ctx.from !== s.store) return;
   ctx.rule('OB2');
   s.observed = m.owner === null ? null : { rev: m.rev, owner: m.owner, value: m.value };
@@ -108,7 +120,6 @@ export function onLeaderNotification(s: EtcdClientState, m: LeaderNotification, 
   const isOther = m.owner !== null && m.owner !== ctx.self;
   ctx.believes(isOther ? m.owner : null, isOther ? m.rev : null);
 }
-
 
 /** Publishes a new value to all observers, provided the key's create revision is unchanged. */
 function proclaim(s: EtcdClientState, ctx: ClientHandlerContext): void {
@@ -148,7 +159,11 @@ export function resendPendingRequest(s: EtcdClientState, ctx: ClientHandlerConte
   }
 }
 
-export function onProclaimReply(s: EtcdClientState, m: GuardedWriteReply, ctx: ClientMessageContext): void {
+export function onProclaimReply(
+  s: EtcdClientState,
+  m: GuardedWriteReply,
+  ctx: ClientMessageContext,
+): void {
   if (!isPendingRequest(s, 'proclaim', m.number)) return;
   clearPendingRequest(s, ctx);
   if (!ctx.when('PR2', m.done)) {
@@ -164,7 +179,11 @@ export function onProclaimReply(s: EtcdClientState, m: GuardedWriteReply, ctx: C
 }
 
 /** After resigning, the client campaigns again from the back of the queue. */
-export function onResignReply(s: EtcdClientState, m: GuardedWriteReply, ctx: ClientMessageContext): void {
+export function onResignReply(
+  s: EtcdClientState,
+  m: GuardedWriteReply,
+  ctx: ClientMessageContext,
+): void {
   if (!isPendingRequest(s, 'resign', m.number)) return;
   ctx.rule('RE2');
   clearPendingRequest(s, ctx);

@@ -3,11 +3,11 @@
  * reading here.
  */
 import type { Json, ProtocolLayer } from '../../../engine/protocol';
-import * as client from './client';
-import { EMPTY_DATABASE } from './database';
+import * as client from './clientConnectionAndLease';
+import { EMPTY_DATABASE } from './replicatedStateMachine';
 import * as election from './election';
 import { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
-import * as store from './store';
+import * as store from './serverHandlers';
 import type {
   ClientMessages,
   EtcdClientState,
@@ -22,7 +22,12 @@ import type {
  * The server's store layer, which runs on top of the Raft layer. Client messages arrive in order,
  * as on a gRPC stream.
  */
-export const etcdServerLayer: ProtocolLayer<EtcdServerState, EtcdServerMessages, ServerTimerName, EtcdParams> = {
+export const etcdServerLayer: ProtocolLayer<
+  EtcdServerState,
+  EtcdServerMessages,
+  ServerTimerName,
+  EtcdParams
+> = {
   messages: SERVER_MESSAGE_SCHEMAS,
   sends: CLIENT_MESSAGE_SCHEMAS,
   timers: ['expiry'],
@@ -59,56 +64,60 @@ export const etcdServerLayer: ProtocolLayer<EtcdServerState, EtcdServerMessages,
   ups: { role: store.onRaftRoleChange, apply: store.onApplyLogEntry },
 };
 
-export const etcdClientLayer: ProtocolLayer<EtcdClientState, ClientMessages, ClientTimerName, EtcdParams> =
-  {
-    messages: CLIENT_MESSAGE_SCHEMAS,
-    sends: SERVER_MESSAGE_SCHEMAS,
-    timers: ['answer', 'renew', 'leaseEnd'],
-    suspect: 'leaseEnd',
-    ordered: true,
-    connection: { closed: 'Closed', isOpen: (s: EtcdClientState, other) => s.store === other },
-    init: (env) => ({
-      stable: { id: env.self },
-      role: 'outside',
-      store: null,
-      number: 0,
-      awaited: null,
-      lease: null,
-      isDone: false,
-      leaseEnd: null,
-      leaseLengthUs: 0,
-      looksFromUs: null,
-      isRenewing: false,
-      rev: null,
-      value: '',
-      wanted: null,
-      before: null,
-      observed: null,
-    }),
-    copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-    onStart: client.onClientStart,
-    onRestart: client.onClientStart,
-    on: {
-      LeaseGrantReply: client.onLeaseGrantReply,
-      LeaseKeepAliveReply: client.onLeaseKeepAliveReply,
-      LeaseRevokeReply: election.onLeaseRevokeReply,
-      CampaignReply: election.onCampaignReply,
-      RangeReply: election.onRangeReply,
-      ProclaimReply: election.onProclaimReply,
-      ResignReply: election.onResignReply,
-      Deleted: election.onWatchedKeyDeleted,
-      Leader: election.onLeaderNotification,
-      NotLeader: client.onNotLeaderReply,
-      Closed: client.onConnectionClosed,
-    },
-    timeouts: {
-      answer: client.onRequestTimeout,
-      renew: client.onKeepAliveTimer,
-      leaseEnd: client.onLeaseDeadlineCheck,
-    },
-    actions: {
-      resign: (s, args: Json, ctx) => election.onResignAction(s, args, ctx),
-      close: (s, args: Json, ctx) => election.onCloseSession(s, args, ctx),
-      campaign: (s, args: Json, ctx) => election.onCampaignAction(s, args, ctx),
-    },
-  };
+export const etcdClientLayer: ProtocolLayer<
+  EtcdClientState,
+  ClientMessages,
+  ClientTimerName,
+  EtcdParams
+> = {
+  messages: CLIENT_MESSAGE_SCHEMAS,
+  sends: SERVER_MESSAGE_SCHEMAS,
+  timers: ['answer', 'renew', 'leaseEnd'],
+  suspect: 'leaseEnd',
+  ordered: true,
+  connection: { closed: 'Closed', isOpen: (s: EtcdClientState, other) => s.store === other },
+  init: (env) => ({
+    stable: { id: env.self },
+    role: 'outside',
+    store: null,
+    number: 0,
+    awaited: null,
+    lease: null,
+    isDone: false,
+    leaseEnd: null,
+    leaseLengthUs: 0,
+    looksFromUs: null,
+    isRenewing: false,
+    rev: null,
+    value: '',
+    wanted: null,
+    before: null,
+    observed: null,
+  }),
+  copyState: (s) => ({ ...s, stable: { ...s.stable } }),
+  onStart: client.onClientStart,
+  onRestart: client.onClientStart,
+  on: {
+    LeaseGrantReply: client.onLeaseGrantReply,
+    LeaseKeepAliveReply: client.onLeaseKeepAliveReply,
+    LeaseRevokeReply: election.onLeaseRevokeReply,
+    CampaignReply: election.onCampaignReply,
+    RangeReply: election.onRangeReply,
+    ProclaimReply: election.onProclaimReply,
+    ResignReply: election.onResignReply,
+    Deleted: election.onWatchedKeyDeleted,
+    Leader: election.onLeaderNotification,
+    NotLeader: client.onNotLeaderReply,
+    Closed: client.onConnectionClosed,
+  },
+  timeouts: {
+    answer: client.onRequestTimeout,
+    renew: client.onKeepAliveTimer,
+    leaseEnd: client.onLeaseDeadlineCheck,
+  },
+  actions: {
+    resign: (s, args: Json, ctx) => election.onResignAction(s, args, ctx),
+    close: (s, args: Json, ctx) => election.onCloseSession(s, args, ctx),
+    campaign: (s, args: Json, ctx) => election.onCampaignAction(s, args, ctx),
+  },
+};

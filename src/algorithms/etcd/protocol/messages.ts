@@ -1,6 +1,6 @@
 /** Schemas of the messages between etcd clients and servers, with fields in hash order. */
 import type { ElectionMessages } from '../../../engine/protocol';
-import { idOrNull, intOrNull } from '../../../lib/nullableFields';
+import { idOrNull, intOrNull } from '../../../lib/nullableMessageFields';
 
 /** A write that applies only if the lease's key still has create revision `rev`. */
 const GUARDED_WRITE_FIELDS = { number: 'int', lease: 'int', rev: 'int', value: 'text' } as const;

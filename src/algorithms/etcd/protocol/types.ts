@@ -14,7 +14,6 @@ import type { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages'
 import type { RaftParams } from '../../raft/protocol/types';
 import type { EtcdRuleId } from '../presentation/rules';
 
-
 /** A key-value entry. An election key's name is the election prefix followed by its lease ID. */
 export interface KeyValueEntry {
   readonly key: string;
@@ -81,7 +80,6 @@ export type EtcdLogCommand =
   /** Proposed by the primary lessor for leases that have expired. */
   | { readonly op: 'expire'; readonly leases: readonly number[] };
 
-
 /** A client request whose command has not been applied yet. */
 export interface UncommittedRequest {
   readonly from: NodeId;
@@ -128,7 +126,6 @@ export interface EtcdServerState extends LayerState {
   observers: readonly NodeId[];
   watchers: readonly KeyWatcher[];
 }
-
 
 /**
  * An `outside` client has no session, a `campaigning` client is joining or leaving the queue, and a
@@ -182,7 +179,6 @@ export interface EtcdClientState extends LayerState {
   observed: ObservedLeader | null;
 }
 
-
 export type EtcdServerMessages = MessagesOf<typeof SERVER_MESSAGE_SCHEMAS>;
 export type LeaseKeepAliveRequest = EtcdServerMessages['LeaseKeepAlive'];
 export type WatchRequest = EtcdServerMessages['Watch'];
@@ -210,7 +206,6 @@ export type ServerTimerName = 'expiry';
  */
 export type ClientTimerName = 'answer' | 'renew' | 'leaseEnd';
 
-
 /** Resolved etcd parameters, including the servers' Raft parameters. Times are in microseconds. */
 export interface EtcdParams extends RaftParams {
   readonly ttlUs: Micros;
@@ -231,6 +226,16 @@ export interface EtcdParams extends RaftParams {
 }
 
 export type ServerHandlerContext = Context<EtcdMessages, ServerTimerName, EtcdParams, EtcdRuleId>;
-export type ServerMessageContext = MessageContext<EtcdMessages, ServerTimerName, EtcdParams, EtcdRuleId>;
+export type ServerMessageContext = MessageContext<
+  EtcdMessages,
+  ServerTimerName,
+  EtcdParams,
+  EtcdRuleId
+>;
 export type ClientHandlerContext = Context<EtcdMessages, ClientTimerName, EtcdParams, EtcdRuleId>;
-export type ClientMessageContext = MessageContext<EtcdMessages, ClientTimerName, EtcdParams, EtcdRuleId>;
+export type ClientMessageContext = MessageContext<
+  EtcdMessages,
+  ClientTimerName,
+  EtcdParams,
+  EtcdRuleId
+>;

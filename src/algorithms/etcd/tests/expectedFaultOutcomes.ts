@@ -2,7 +2,10 @@
  * The outcomes that theory predicts for etcd under each fault, and the reasons why some experiments
  * differ.
  */
-import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
+import type {
+  ExpectedFaultResults,
+  UnexpectedResultExplanation,
+} from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // The service decides who leads, but what its clients believe depends on pauses and clock rates.

@@ -4,7 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
-import { EMPTY_DATABASE, applyDatabaseCommand, getElectionQueueHead, getElectionQueue } from '../protocol/database';
+import {
+  EMPTY_DATABASE,
+  applyDatabaseCommand,
+  getElectionQueueHead,
+  getElectionQueue,
+} from '../protocol/replicatedStateMachine';
 import { etcdParamSpecs, resolveParams } from '../protocol/params';
 import { runScenario } from './runScenario';
 import type { EtcdLogCommand as LogCommand, EtcdDatabase, KeyValueEntry } from '../protocol/types';

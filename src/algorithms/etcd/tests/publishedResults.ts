@@ -1,5 +1,5 @@
 /** Published results and test cases for etcd that the tests reproduce. */
-import type { PublishedResult } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allPublishedResults';
 
 export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-L16', what: 'etcd: no lease is shorter than 1.5 election timeouts' },

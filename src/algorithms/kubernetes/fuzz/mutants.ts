@@ -12,7 +12,7 @@ import {
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
@@ -90,7 +90,11 @@ const neverStepsDown: LayerMutation = (part) => {
     wrapMessageHandler(
       type,
       (handle) => (s, m, ctx) =>
-        handle(s, m, clampTimeBeforeDeadline<MessageContext>(castLayerState<CandidateState>(s), ctx)),
+        handle(
+          s,
+          m,
+          clampTimeBeforeDeadline<MessageContext>(castLayerState<CandidateState>(s), ctx),
+        ),
     ),
   );
   const timers = ['retry', 'call'].map((name) =>

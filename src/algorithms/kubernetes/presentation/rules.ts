@@ -5,7 +5,7 @@
 import type { Json, RuleConditionValues } from '../../../engine/protocol';
 import { buildPseudocode } from '../../../sdk/ruleTable';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import { getNodeIdFromHolderIdentity } from '../protocol/candidate';
+import { getNodeIdFromHolderIdentity } from '../protocol/candidateHandlers';
 import type { CandidateState, KubernetesParams, ApiServerState } from '../protocol/types';
 
 const TRY_ACQUIRE_SOURCE = 'client-go, leaderelection.go: tryAcquireOrRenew';
@@ -17,12 +17,16 @@ const toMilliseconds = (us: number): number => Math.round(us) / 1000;
 /** Captions name the holder's node rather than its process identity. */
 const getHolderNode = (holder: Json | undefined): Json =>
   typeof holder === 'string' ? getNodeIdFromHolderIdentity(holder) : null;
-const getHolderValues = ({ values }: RuleCaptionContext<unknown, unknown>): RuleConditionValues => ({
+const getHolderValues = ({
+  values,
+}: RuleCaptionContext<unknown, unknown>): RuleConditionValues => ({
   holder: getHolderNode(values['holder']),
 });
 
 /** Formats how long the leader may keep leading after this reply, by its own clock. */
-const getTimeLeftValues = ({ values }: RuleCaptionContext<unknown, unknown>): RuleConditionValues => {
+const getTimeLeftValues = ({
+  values,
+}: RuleCaptionContext<unknown, unknown>): RuleConditionValues => {
   const us = Number(values['deadline']) - Number(values['now']);
   const isLong = us >= 1_000_000;
   return {

@@ -16,12 +16,17 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
-import { deviationsFromClientGo } from './deviations';
-import { isLeaseHolder, getNodeIdFromHolderIdentity } from '../protocol/candidate';
+import { deviationsFromClientGo } from './deviationsFromRealSystem';
+import { isLeaseHolder, getNodeIdFromHolderIdentity } from '../protocol/candidateHandlers';
 import { API_SERVER_ID, getMaxRetryInterval } from '../protocol/params';
 import { kubernetesRuleTable } from './rules';
 import { englishTexts } from './texts';
-import type { CandidateState, KubernetesParams, ApiServerState, ApiServerStore } from '../protocol/types';
+import type {
+  CandidateState,
+  KubernetesParams,
+  ApiServerState,
+  ApiServerStore,
+} from '../protocol/types';
 
 function createMessageStyle(
   word: string,
@@ -66,7 +71,6 @@ const messageStyles: Presentation['messages'] = {
   Reset: ({ number }) =>
     createMessageStyle(number === undefined ? 'Reset' : 'Reset.refused', 'RST', 'refusal', 'no'),
 };
-
 
 const getServerStore = (world: WorldView): ApiServerStore =>
   world.node(API_SERVER_ID).durable as ApiServerStore;

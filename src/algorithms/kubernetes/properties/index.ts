@@ -7,8 +7,8 @@ import {
   singleLeaderProperty,
   stepsDownByDeadlineProperty,
   waitsForLeaseExpiryProperty,
-} from './candidates';
-import { compareAndSwapProperty, leaderTransitionCountProperty } from './leaseRecord';
+} from './candidateLeadership';
+import { compareAndSwapProperty, leaderTransitionCountProperty } from './leaseRecordWrites';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

@@ -5,8 +5,8 @@
 import type { CandidateState, KubernetesParams, ApiServerState } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
-import { readNodeTransition, readNodeTransitionOfKind } from '../../../properties/steps';
-import type { NodeTransition } from '../../../properties/steps';
+import { readNodeTransition, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
+import type { NodeTransition } from '../../../properties/stepAccessors';
 
 /** Returns null unless the step ran on the API server. */
 export function getServerTransition(step: Step): NodeTransition<ApiServerState> | null {

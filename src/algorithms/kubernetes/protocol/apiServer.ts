@@ -2,7 +2,13 @@
  * The API server, which stores one Lease object and updates it by compare-and-swap on its version.
  * It does not track candidates, read a clock or expire the lease.
  */
-import type { CreateLeaseRequest, LeaseRecord, GetLeaseRequest, ApiServerState, UpdateLeaseRequest } from './types';
+import type {
+  CreateLeaseRequest,
+  LeaseRecord,
+  GetLeaseRequest,
+  ApiServerState,
+  UpdateLeaseRequest,
+} from './types';
 import type { ServerHandlerContext, ServerMessageContext } from './types';
 
 /** The field values sent in a reply when no record exists. */
@@ -34,7 +40,11 @@ export function onServerStart(_s: ApiServerState, ctx: ServerHandlerContext): vo
   ctx.becomes('server', 'started');
 }
 
-export function onGetLease(s: ApiServerState, { number }: GetLeaseRequest, ctx: ServerMessageContext): void {
+export function onGetLease(
+  s: ApiServerState,
+  { number }: GetLeaseRequest,
+  ctx: ServerMessageContext,
+): void {
   ctx.rule('AS1');
   const { record, resourceVersion } = s.stable;
   ctx.reply({
@@ -46,7 +56,11 @@ export function onGetLease(s: ApiServerState, { number }: GetLeaseRequest, ctx: 
   });
 }
 
-export function onCreateLease(s: ApiServerState, m: CreateLeaseRequest, ctx: ServerMessageContext): void {
+export function onCreateLease(
+  s: ApiServerState,
+  m: CreateLeaseRequest,
+  ctx: ServerMessageContext,
+): void {
   const { number } = m;
   const isFree = s.stable.record === null;
   const { holder, leaderTransitions: transitions } = m;
@@ -56,7 +70,11 @@ export function onCreateLease(s: ApiServerState, m: CreateLeaseRequest, ctx: Ser
   ctx.reply({ type: 'CreateReply', number, done: isFree, resourceVersion });
 }
 
-export function onUpdateLease(s: ApiServerState, m: UpdateLeaseRequest, ctx: ServerMessageContext): void {
+export function onUpdateLease(
+  s: ApiServerState,
+  m: UpdateLeaseRequest,
+  ctx: ServerMessageContext,
+): void {
   const { number, resourceVersion: read, holder, leaderTransitions: transitions } = m;
   const { record, resourceVersion: version } = s.stable;
   const isVersionCurrent = record !== null && version === read;

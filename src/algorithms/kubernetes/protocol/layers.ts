@@ -3,7 +3,7 @@
  * handlers. Start reading here, then continue with the candidate's handlers.
  */
 import type { Json, ProtocolLayer } from '../../../engine/protocol';
-import * as electing from './candidate';
+import * as electing from './candidateHandlers';
 import { CANDIDATE_MESSAGES, SERVER_MESSAGES } from './messages';
 import { API_SERVER_ID } from './params';
 import * as server from './apiServer';
@@ -74,7 +74,12 @@ export const candidateLayer: ProtocolLayer<
   },
 };
 
-export const apiServerLayer: ProtocolLayer<ApiServerState, ServerMessages, never, KubernetesParams> = {
+export const apiServerLayer: ProtocolLayer<
+  ApiServerState,
+  ServerMessages,
+  never,
+  KubernetesParams
+> = {
   messages: SERVER_MESSAGES,
   sends: CANDIDATE_MESSAGES,
   timers: [],

@@ -3,7 +3,7 @@
  * which they are hashed.
  */
 import type { ElectionMessages } from '../../../engine/protocol';
-import { textOrNull } from '../../../lib/nullableFields';
+import { textOrNull } from '../../../lib/nullableMessageFields';
 
 /**
  * The Lease record (client-go: `LeaderElectionRecord`). Its timestamps come from the writer's clock

@@ -16,7 +16,6 @@ import type { KubernetesRuleId } from '../presentation/rules';
 
 export type LeaseRecord = MessageFieldsOf<typeof LEASE_RECORD_FIELDS>;
 
-
 /** The contents of the store behind the API server. */
 export interface ApiServerStore {
   readonly record: LeaseRecord | null;
@@ -27,7 +26,6 @@ export interface ApiServerStore {
 export interface ApiServerState extends LayerState {
   stable: { -readonly [K in keyof ApiServerStore]: ApiServerStore[K] };
 }
-
 
 /**
  * The role that a candidate believes it has. It is `leader` from OnStartedLeading until
@@ -75,7 +73,6 @@ export interface CandidateState extends LayerState {
   deadline: Micros | null;
 }
 
-
 export type ServerMessages = MessagesOf<typeof SERVER_MESSAGES>;
 export type GetLeaseRequest = ServerMessages['Get'];
 export type CreateLeaseRequest = ServerMessages['Create'];
@@ -93,7 +90,6 @@ export type KubernetesMessages = ServerMessages & CandidateMessages;
  * `renewDeadline` makes the leader step down.
  */
 export type CandidateTimerName = 'retry' | 'call' | 'renewDeadline';
-
 
 /** Resolved parameters. Durations are in microseconds on the local clock. */
 export interface KubernetesParams {
@@ -116,7 +112,12 @@ export interface KubernetesParams {
   readonly actUs: Micros;
 }
 
-export type ServerHandlerContext = Context<KubernetesMessages, never, KubernetesParams, KubernetesRuleId>;
+export type ServerHandlerContext = Context<
+  KubernetesMessages,
+  never,
+  KubernetesParams,
+  KubernetesRuleId
+>;
 export type ServerMessageContext = MessageContext<
   KubernetesMessages,
   never,

@@ -2,7 +2,10 @@
  * The outcome that theory predicts for Kubernetes leader election under each fault, and the reasons
  * why some experiments differ.
  */
-import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
+import type {
+  ExpectedFaultResults,
+  UnexpectedResultExplanation,
+} from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // The API server decides who holds the lease, but a candidate's belief that it leads depends on

@@ -258,6 +258,8 @@ describe('C-K10', () => {
         clocks: { n1: { offsetMs }, n2: { offsetMs: -offsetMs } },
         commands: [{ atMs: 20_000, do: 'crash', node: 'leader' }],
       }).to(60_000);
-    expect(runWithOffset(0).leaderRoleStarts()).toEqual(runWithOffset(1_000_000).leaderRoleStarts());
+    expect(runWithOffset(0).leaderRoleStarts()).toEqual(
+      runWithOffset(1_000_000).leaderRoleStarts(),
+    );
   });
 });

@@ -1,5 +1,5 @@
 /** The published numbers and test cases that Kubernetes leader election is checked against. */
-import type { PublishedResult } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allPublishedResults';
 
 export const publishedResults: readonly PublishedResult[] = [
   {

@@ -9,7 +9,7 @@ import {
   countStepDowns,
   isLeaderless,
   hadSplitBrain,
-} from '../../../fuzz/coverage/runQueries';
+} from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 import { leaseFaultExperiments } from './leaseFaultExperiments';
 

@@ -4,7 +4,7 @@
  * expired.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { hadSplitBrain } from '../../../fuzz/coverage/runQueries';
+import { hadSplitBrain } from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold in every PaxosLease fault experiment. */

@@ -12,7 +12,7 @@ import {
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 const defineMutant = createMutantFactory('paxos', { variants: ['lease'] });
 
@@ -53,7 +53,10 @@ export const lateLeaseTimerMutation: LayerMutation = (part) => {
 const skipsRestartWait: LayerMutation = (part) => ({
   ...part,
   onRestart: (s, ctx) => {
-    part.onRestart(s, overrideHandlerContext(ctx, { params: { ...ctx.params, restartWaitUs: null } }));
+    part.onRestart(
+      s,
+      overrideHandlerContext(ctx, { params: { ...ctx.params, restartWaitUs: null } }),
+    );
   },
 });
 
@@ -94,11 +97,14 @@ const acceptsBelow = wrapMessageHandler('Propose', (handle) => (s, m, ctx) => {
 });
 
 /** Exported for the test in which a delayed Propose overwrites a newer acceptance. */
-export const acceptWithoutPromisingMutation = wrapMessageHandler('Propose', (handle) => (s, m, ctx) => {
-  const { promised } = asLeaseState(s);
-  handle(s, m, ctx);
-  asLeaseState(s).promised = promised;
-});
+export const acceptWithoutPromisingMutation = wrapMessageHandler(
+  'Propose',
+  (handle) => (s, m, ctx) => {
+    const { promised } = asLeaseState(s);
+    handle(s, m, ctx);
+    asLeaseState(s).promised = promised;
+  },
+);
 
 const ignoresOtherOwner = wrapMessageHandler('PrepareReply', (handle) => (s, m, ctx) => {
   handle(s, { ...m, accepted: null, owner: null }, ctx);

@@ -12,7 +12,7 @@ import {
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import { leaseMutants } from './leaseMutants';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 const SINGLE_AND_MULTI = ['single', 'multi'];
 
@@ -44,8 +44,14 @@ const forgetsPromise = wrapMessageHandler('Prepare', (handle) => (s, m, ctx) => 
 });
 
 const neverWrites = composeChanges(
-  wrapMessageHandler('Prepare', (handle) => (s, m, ctx) => handle(s, m, createContextWithoutPersistence(ctx))),
-  wrapMessageHandler('Accept', (handle) => (s, m, ctx) => handle(s, m, createContextWithoutPersistence(ctx))),
+  wrapMessageHandler(
+    'Prepare',
+    (handle) => (s, m, ctx) => handle(s, m, createContextWithoutPersistence(ctx)),
+  ),
+  wrapMessageHandler(
+    'Accept',
+    (handle) => (s, m, ctx) => handle(s, m, createContextWithoutPersistence(ctx)),
+  ),
 );
 
 const repliesBeforePersisting = wrapMessageHandler('Accept', (handle) => (s, m, ctx) => {

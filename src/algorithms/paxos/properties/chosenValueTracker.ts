@@ -3,11 +3,11 @@
  * in one ballot, even if no node knows this.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { createRewindableMap } from '../../../properties/rewindable';
-import type { Rewindable } from '../../../properties/rewindable';
+import { createRewindableMap } from '../../../properties/rewindableState';
+import type { Rewindable } from '../../../properties/rewindableState';
 import { getAcceptedProposals, getInitiallyChosenValue } from './stateAccessors';
 import type { SlotProposal } from './stateAccessors';
-import { getMajoritySize } from '../../../properties/steps';
+import { getMajoritySize } from '../../../properties/stepAccessors';
 
 export interface ChosenValueTracker {
   readonly memory: readonly Rewindable[];

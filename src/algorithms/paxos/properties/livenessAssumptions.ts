@@ -5,7 +5,7 @@
 import type { Fact, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
 import { findLargestLiveGroup, losesMessage } from '../../../properties/livenessAssumptions';
-import { getMajoritySize } from '../../../properties/steps';
+import { getMajoritySize } from '../../../properties/stepAccessors';
 
 /**
  * True if the step involved a manual action, a command, a lost message, a crash, or a node coming

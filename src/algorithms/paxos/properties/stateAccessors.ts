@@ -88,7 +88,8 @@ export function getAcceptedProposals(step: Step): readonly SlotProposal[] {
 
 /** Returns the promised ballot that is currently on the node's disk. */
 export function getPersistedPromise(step: Step, node: NodeId): number {
-  return (step.world.node(node).durable as SingleDecreePersistentState | MultiPaxosPersistentState).maxBal;
+  return (step.world.node(node).durable as SingleDecreePersistentState | MultiPaxosPersistentState)
+    .maxBal;
 }
 
 /** Returns the ballot of the slot's accepted value on the node's disk, or 0 if there is none. */
@@ -105,7 +106,9 @@ export function getLearnedValues(step: Step): readonly Omit<SlotProposal, 'ballo
   if (before === null || after === null) return [];
   if (getConsensusVariant(step.params) === 'single') {
     const value = (after as SingleDecreeNodeState).chosen;
-    return value === null || (before as SingleDecreeNodeState).chosen === value ? [] : [{ slot: 0, value }];
+    return value === null || (before as SingleDecreeNodeState).chosen === value
+      ? []
+      : [{ slot: 0, value }];
   }
   const { stable: previous } = before as MultiPaxosNodeState;
   const { stable: current } = after as MultiPaxosNodeState;

@@ -3,7 +3,7 @@
  * a ballot.
  */
 import type { ElectionMessages } from '../../../engine/protocol';
-import { idOrNull, textOrNull } from '../../../lib/nullableFields';
+import { idOrNull, textOrNull } from '../../../lib/nullableMessageFields';
 
 /** `b` is the rejected ballot, and `maxBal` is the ballot that the acceptor has promised. */
 const NACK = { b: 'int', maxBal: 'int' } as const;
@@ -51,7 +51,9 @@ export const SINGLE_DECREE_ELECTION_MESSAGES: ElectionMessages<
 };
 
 /** Phase 1 elects the leader. Phase 2 replicates commands. */
-export const MULTI_PAXOS_ELECTION_MESSAGES: ElectionMessages<keyof typeof MULTI_PAXOS_MESSAGE_SCHEMAS> = {
+export const MULTI_PAXOS_ELECTION_MESSAGES: ElectionMessages<
+  keyof typeof MULTI_PAXOS_MESSAGE_SCHEMAS
+> = {
   Prepare: 'always',
   Promise: 'always',
   Nack: 'reply',

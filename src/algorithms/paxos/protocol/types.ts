@@ -100,7 +100,12 @@ export type ChosenMessage = SingleDecreeMessages['Chosen'];
 /** `propose` starts the node's first ballot. `retry` fires when a ballot times out. */
 export type SingleDecreeTimerName = 'propose' | 'retry';
 
-export type SingleDecreeHandlerContext = Context<SingleDecreeMessages, SingleDecreeTimerName, SingleDecreeParams, SingleDecreeRuleId>;
+export type SingleDecreeHandlerContext = Context<
+  SingleDecreeMessages,
+  SingleDecreeTimerName,
+  SingleDecreeParams,
+  SingleDecreeRuleId
+>;
 export type SingleDecreeMessageContext = MessageContext<
   SingleDecreeMessages,
   SingleDecreeTimerName,
@@ -183,7 +188,17 @@ export type HeartbeatReply = MultiPaxosMessages['HeartbeatReply'];
 /** `retry` is the election timeout. It also fires when the node's own ballot times out. */
 export type MultiPaxosTimerName = 'retry' | 'heartbeat';
 
-export type MultiPaxosHandlerContext = Context<MultiPaxosMessages, MultiPaxosTimerName, MultiPaxosParams, MultiPaxosRuleId>;
-export type MultiPaxosMessageContext = MessageContext<MultiPaxosMessages, MultiPaxosTimerName, MultiPaxosParams, MultiPaxosRuleId>;
+export type MultiPaxosHandlerContext = Context<
+  MultiPaxosMessages,
+  MultiPaxosTimerName,
+  MultiPaxosParams,
+  MultiPaxosRuleId
+>;
+export type MultiPaxosMessageContext = MessageContext<
+  MultiPaxosMessages,
+  MultiPaxosTimerName,
+  MultiPaxosParams,
+  MultiPaxosRuleId
+>;
 
 export type * from './lease/types';

@@ -2,7 +2,10 @@
  * The outcomes that theory predicts for Paxos under each fault, and the reasons why some
  * experiments differ.
  */
-import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
+import type {
+  ExpectedFaultResults,
+  UnexpectedResultExplanation,
+} from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
   ['paxos', 'H ?, H S, H ?, V ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, X'],

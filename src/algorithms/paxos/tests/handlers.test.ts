@@ -96,7 +96,9 @@ describe('Multi-Paxos', () => {
     );
     expect(run.to(299).multi('n1').stable.ledger.length).toBe(3);
     run.to(450);
-    expect(listToArray(run.multi('n3').stable.ledger)).toEqual(listToArray(run.multi('n1').stable.ledger));
+    expect(listToArray(run.multi('n3').stable.ledger)).toEqual(
+      listToArray(run.multi('n1').stable.ledger),
+    );
     expect(getAppliedRules(run, 'n1')).toContain('MHR2');
   });
 

@@ -114,7 +114,11 @@ describe('O-P3 messages of a decision', () => {
 describe('O-P7 message overhead', () => {
   it('uses at most 75 messages per command over 500 sequential commands', () => {
     const commands = Array.from({ length: 500 }, (_, i) => put(100 + 30 * i, 'n1', `${i}`));
-    const run = createPaxosTestRun(5, { variant: 'multi' }, { initial: { leader: 'n1' }, commands });
+    const run = createPaxosTestRun(
+      5,
+      { variant: 'multi' },
+      { initial: { leader: 'n1' }, commands },
+    );
     run.to(100 + 30 * 500);
     for (const id of run.kernel.view.candidates) expect(getFaultStats(run, id)).toHaveLength(500);
     const delivered = run.steps.filter(
@@ -234,7 +238,9 @@ describe('C-P1 majority and minority', () => {
 describe('C-P3 single server, message loss and repeated partitions', () => {
   it('decides on a single server', () => {
     expect(createPaxosTestRun(1, {}).to(10).beliefs()).toEqual(['n1']);
-    const run = createPaxosTestRun(1, { variant: 'multi' }, { commands: [put(500, 'n1', 'a')] }).to(600);
+    const run = createPaxosTestRun(1, { variant: 'multi' }, { commands: [put(500, 'n1', 'a')] }).to(
+      600,
+    );
     expect(getFaultStats(run, 'n1')).toEqual([encodePut('a')]);
   });
 
@@ -261,7 +267,11 @@ describe('C-P3 single server, message loss and repeated partitions', () => {
       commands.push({ atMs, do: 'partition', groups: [group, ['rest']] });
       commands.push(put(atMs + 650, 'leader', `${round}`));
     }
-    const run = createPaxosTestRun(5, { variant: 'multi' }, { network: { delayMs: [5, 15] }, commands });
+    const run = createPaxosTestRun(
+      5,
+      { variant: 'multi' },
+      { network: { delayMs: [5, 15] }, commands },
+    );
     run.to(700 * 14);
     const logs = run.kernel.view.candidates.map((id) => getFaultStats(run, id));
     for (const a of logs) for (const b of logs) expect(areLogsConsistent(a, b)).toBe(true);

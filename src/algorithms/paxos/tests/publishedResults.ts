@@ -1,5 +1,5 @@
 /** Published results and test cases for Paxos that the tests reproduce. */
-import type { PublishedResult } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allPublishedResults';
 
 export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-P1', what: 'an uncontested decree takes four message delays' },

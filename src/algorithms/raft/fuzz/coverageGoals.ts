@@ -9,13 +9,13 @@ import {
   hasAppliedRule,
   createCoverageGoal,
   observeTwoLeaders,
-} from '../../../fuzz/coverage/observers';
+} from '../../../fuzz/coverage/coverageObservers';
 import type { CoverageObserver, AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import { createMinorityPartitionScenario } from './faultExperiments';
 import {
   createRequestDuringTransferScenario,
   createDuplicateTimeoutNowScenario,
-} from './optionalFeatureExperiments';
+} from './optionalFeatureFaultExperiments';
 
 const raftObserver: CoverageObserver = (_run, markReached) => {
   const roles = new NodeRoleTracker();

@@ -11,8 +11,8 @@ import {
   isLeaderless,
   getSelfDeclaredLeaders,
   hadSplitBrain,
-} from '../../../fuzz/coverage/runQueries';
-import { optionalFeatureFaultExperiments } from './optionalFeatureExperiments';
+} from '../../../fuzz/coverage/finishedRunQueries';
+import { optionalFeatureFaultExperiments } from './optionalFeatureFaultExperiments';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 type RaftState = RaftNodeTransition['after'];

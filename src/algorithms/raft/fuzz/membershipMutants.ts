@@ -5,7 +5,7 @@ import type { RaftNodeTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import { castLayerState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation, MessageHandler } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 type RaftState = RaftNodeTransition['after'];
 type Members = RaftState['members'];

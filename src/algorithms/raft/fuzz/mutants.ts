@@ -4,7 +4,7 @@
  */
 import type { MessageContext, ClientOperation, LayerState } from '../../../engine/protocol';
 import { getListItem, getListLength, truncateList } from '../../../lib/persistentList';
-import { getMajoritySize } from '../../../properties/steps';
+import { getMajoritySize } from '../../../properties/stepAccessors';
 import type { RaftNodeTransition, getHandledMessage } from '../properties/stateAccessors';
 import { smallerQuorumMutation, membershipMutants } from './membershipMutants';
 import { optionalFeatureMutants } from './optionalFeatureMutants';
@@ -17,7 +17,7 @@ import {
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 type RaftState = RaftNodeTransition['after'];
 type RequestVote = NonNullable<ReturnType<typeof getHandledMessage<'RequestVote'>>>;
@@ -35,7 +35,10 @@ function termAt(s: RaftState, index: number): number {
 
 /** Returns the highest index stored on a majority, regardless of the entry's term. */
 function getMajorityIndex(s: RaftState, ctx: MessageContext): number {
-  const reached = [...ctx.peers.map((peer) => s.matchIndex[peer] ?? 0), getListLength(s.stable.log)];
+  const reached = [
+    ...ctx.peers.map((peer) => s.matchIndex[peer] ?? 0),
+    getListLength(s.stable.log),
+  ];
   reached.sort((a, b) => b - a);
   return reached[getMajoritySize(ctx.all) - 1] ?? 0;
 }

@@ -11,7 +11,7 @@ import {
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 type RaftState = RaftNodeTransition['after'];
 type PreVote = NonNullable<ReturnType<typeof getHandledMessage<'PreVote'>>>;

@@ -1,7 +1,7 @@
 /** Rules, captions and message styles for startup, terms and voting (Raft §5.1, §5.2, §5.4.1). */
 import type { Presentation, RuleConditionValues } from '../../../engine/protocol';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getLastLogIndex } from '../protocol/log';
 import type { RaftParams, RaftState, RequestVoteReply } from '../protocol/types';
 
@@ -261,7 +261,12 @@ const votingRules = {
 /**
  * Caption values for a vote count. A joint configuration counts the old and new voters separately.
  */
-export function describeVoteCount({ after, before, step, values }: RaftRuleStep): RuleConditionValues {
+export function describeVoteCount({
+  after,
+  before,
+  step,
+  values,
+}: RaftRuleStep): RuleConditionValues {
   const { members } = after;
   const { granted } = values;
   if (members.old === null) return { how: String(granted) };

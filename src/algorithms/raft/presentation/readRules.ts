@@ -9,7 +9,9 @@ const onRead = { group: 'On a read request', source: 'Raft thesis §6.4' };
  * Returns the key and value of the most recently served read. The value is null if the key was not
  * found.
  */
-function getLastReadValues({ after }: RuleCaptionContext<RaftState, RaftParams>): RuleConditionValues {
+function getLastReadValues({
+  after,
+}: RuleCaptionContext<RaftState, RaftParams>): RuleConditionValues {
   const { key = '', value = null } = after.answered.at(-1) ?? {};
   return { key, value };
 }

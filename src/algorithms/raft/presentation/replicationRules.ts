@@ -1,7 +1,7 @@
 /** Rules, captions and message styles for log replication (Raft §5.3, §5.4.2, §8). */
 import type { AnyMessage, Presentation, RuleConditionValues } from '../../../engine/protocol';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { mayAckPredatePeerRemoval } from '../protocol/peerProgress';
 import type { AppendEntries, AppendEntriesReply, RaftParams, RaftState } from '../protocol/types';
 
@@ -272,7 +272,6 @@ export const replicationRules = {
   ...replyRules,
   ...clientRequestRules,
 };
-
 
 /** A heartbeat is an AppendEntries with no entries. */
 export function isHeartbeat(message: AnyMessage): boolean {

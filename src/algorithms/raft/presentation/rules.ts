@@ -10,7 +10,7 @@ import { preVoteRules } from './preVoteRules';
 import { clientReadRules } from './readRules';
 import { replicationRules } from './replicationRules';
 import { snapshotRules } from './snapshotRules';
-import { leadershipTransferRules } from './transferRules';
+import { leadershipTransferRules } from './leadershipTransferRules';
 
 export const raftRuleTable = {
   ...electionRules,

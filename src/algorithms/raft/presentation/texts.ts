@@ -11,7 +11,7 @@ import { clientReadTexts } from './readRules';
 import { replicationTexts } from './replicationRules';
 import { raftRuleTable } from './rules';
 import { snapshotTexts } from './snapshotRules';
-import { leadershipTransferTexts } from './transferRules';
+import { leadershipTransferTexts } from './leadershipTransferRules';
 
 const clusterViewTexts = {
   'role.follower': 'follower',

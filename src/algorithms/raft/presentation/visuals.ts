@@ -13,13 +13,13 @@ import type {
   RuleConditionValues,
   WorldView,
 } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getListItem } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import { buildCaptionFunctions } from '../../../sdk/ruleTable';
 import type { RuleCaptionContext } from '../../../sdk/ruleTable';
 import { didStepWipeLog } from '../../shared/stepPredicates';
-import { getCurrentClusterConfiguration } from '../protocol/authority';
+import { getCurrentClusterConfiguration } from '../protocol/effectiveLeader';
 import { getLastLogIndex } from '../protocol/log';
 import { isVoter } from '../protocol/membership';
 import { electionMessageStyles } from './electionRules';
@@ -27,9 +27,9 @@ import { preVoteMessageStyles } from './preVoteRules';
 import { isHeartbeat, replicationMessageStyles } from './replicationRules';
 import { raftRuleTable } from './rules';
 import { snapshotMessageStyles } from './snapshotRules';
-import { leadershipTransferMessageStyles } from './transferRules';
+import { leadershipTransferMessageStyles } from './leadershipTransferRules';
 import { englishTexts } from './texts';
-import { describeClusterStatus, clusterStatusTexts } from './clusterStatus';
+import { describeClusterStatus, clusterStatusTexts } from './clusterStatusCaptions';
 import type {
   ServedRead,
   AppendEntriesReply,
@@ -148,7 +148,11 @@ function getLogDecoration(s: RaftState): NodeDecoration {
   return { kind: 'log', first: from + 1, cells: shown, committed: s.commitIndex };
 }
 
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
+function getDecorations(
+  state: LayerState,
+  world: WorldView,
+  node: NodeId,
+): readonly NodeDecoration[] {
   const s = state as RaftState;
   const decorations: NodeDecoration[] = [];
   if (s.role === 'candidate' || s.role === 'precandidate')
@@ -256,7 +260,9 @@ function getVariables(state: LayerState): ReturnType<Presentation['variables']> 
 }
 
 /** Placeholder values available to every caption. */
-function getCommonCaptionValues({ after }: RuleCaptionContext<RaftState, RaftParams>): RuleConditionValues {
+function getCommonCaptionValues({
+  after,
+}: RuleCaptionContext<RaftState, RaftParams>): RuleConditionValues {
   const { voters, old } = after.members;
   return {
     term: after.stable.currentTerm,

@@ -8,19 +8,19 @@ import {
   leaderCompletenessProperty,
   appliesOnlyCommittedProperty,
   stateMachineSafetyProperty,
-} from './commits';
+} from './commitSafety';
 import { messageCountProperty } from './messageCounts';
 import {
   electionRestrictionProperty,
   electionSafetyProperty,
   oneVotePerTermProperty,
-} from './elections';
+} from './electionSafety';
 import { raftLivenessProperty } from './liveness';
-import { leaderAppendOnlyProperty, logMatchingProperty } from './logs';
-import { safeMembershipChangeProperty, latestConfigurationProperty } from './membership';
+import { leaderAppendOnlyProperty, logMatchingProperty } from './logSafety';
+import { safeMembershipChangeProperty, latestConfigurationProperty } from './membershipSafety';
 import { checkQuorumProperty, preVoteProperty } from './preVoteAndCheckQuorum';
-import { noStaleReadsProperty } from './reads';
-import { snapshotConsistencyProperty } from './snapshots';
+import { noStaleReadsProperty } from './noStaleReads';
+import { snapshotConsistencyProperty } from './snapshotConsistency';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

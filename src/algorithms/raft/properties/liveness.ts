@@ -10,14 +10,19 @@ import {
   createRewindableValue,
   createRewindableMap,
   createStatefulChecker,
-} from '../../../properties/rewindable';
+} from '../../../properties/rewindableState';
 import { findLargestLiveGroup, losesMessage } from '../../../properties/livenessAssumptions';
-import type { RewindableMap } from '../../../properties/rewindable';
-import type { PropertyAssumptionStatus, Violation, FaultStats, Property } from '../../../properties/types';
-import { getOwnProperty } from '../../../lib/getOwn';
-import { isMoreThanIdleHeartbeat } from './subscription';
+import type { RewindableMap } from '../../../properties/rewindableState';
+import type {
+  PropertyAssumptionStatus,
+  Violation,
+  FaultStats,
+  Property,
+} from '../../../properties/types';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
 import { getNewLeaderTransition, getRaftNodeTransition } from './stateAccessors';
-import { getMajoritySize } from '../../../properties/steps';
+import { getMajoritySize } from '../../../properties/stepAccessors';
 
 /** A leader must be elected within this many maximum election timeouts. */
 const TIMEOUTS_TO_ELECT = 50;
@@ -150,7 +155,10 @@ function explainBrokenTimingAssumption(params: RaftParams, faultStats: FaultStat
   // A lease is about a tenth shorter than the timeout, and the reply that renews it may wait for a
   // disk write.
   const needsQuorumContact = params.leaderLease || params.checkQuorum;
-  if (needsQuorumContact && heartbeatUs * 12 + (delay * 2 + faultStats.writeUsMax) * 12 > leastUs * 10) {
+  if (
+    needsQuorumContact &&
+    heartbeatUs * 12 + (delay * 2 + faultStats.writeUsMax) * 12 > leastUs * 10
+  ) {
     return 'the heartbeat interval is too long for the lease or the quorum check';
   }
   if (mostUs - leastUs < 5 * delay) {

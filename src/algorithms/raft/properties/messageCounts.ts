@@ -5,8 +5,8 @@ import {
   createViolation,
   createRewindableMap,
   createStatefulChecker,
-} from '../../../properties/rewindable';
-import type { RewindableMap } from '../../../properties/rewindable';
+} from '../../../properties/rewindableState';
+import type { RewindableMap } from '../../../properties/rewindableState';
 import type { Violation, Property } from '../../../properties/types';
 import { getHandledMessage, getSentMessages, getRaftNodeTransition } from './stateAccessors';
 

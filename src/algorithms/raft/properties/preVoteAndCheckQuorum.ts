@@ -6,9 +6,9 @@ import {
   createRewindableValue,
   createRewindableMap,
   createStatefulChecker,
-} from '../../../properties/rewindable';
+} from '../../../properties/rewindableState';
 import type { PropertyAssumptionStatus, Violation, Property } from '../../../properties/types';
-import { isMoreThanIdleHeartbeat } from './subscription';
+import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
 import {
   getHandledMessage,
   isMajority,
@@ -46,7 +46,10 @@ export const preVoteProperty: Property = {
         : createViolation(step, `${node} changed its state in response to a PreVote`, [node]);
     };
 
-    const checkWonPreVote = (step: Step, { node, before }: RaftNodeTransition): Violation | null => {
+    const checkWonPreVote = (
+      step: Step,
+      { node, before }: RaftNodeTransition,
+    ): Violation | null => {
       const [request] = getSentMessages(step, 'RequestVote');
       if (request === undefined || !(step.params as RaftParams).preVote) return null;
       if (request.message.transfer === true) return null;

@@ -12,8 +12,15 @@ import type {
   RaftPersistentState,
   RaftState,
 } from '../protocol/types';
-import { findSentMessages, getMajoritySize, readNodeTransition } from '../../../properties/steps';
-import type { SentMessageFinder, NodeTransition as SteppedNode } from '../../../properties/steps';
+import {
+  findSentMessages,
+  getMajoritySize,
+  readNodeTransition,
+} from '../../../properties/stepAccessors';
+import type {
+  SentMessageFinder,
+  NodeTransition as SteppedNode,
+} from '../../../properties/stepAccessors';
 
 /** A server's state before and after a step. */
 export type RaftNodeTransition = SteppedNode<RaftState>;
@@ -101,7 +108,11 @@ export function getCommonLogPrefixLength(a: RaftLog, b: RaftLog): number {
 }
 
 /** Voters and learners. In a joint configuration a voter may be listed twice. */
-export function listClusterMembers({ voters, old, learners }: ClusterConfiguration): readonly string[] {
+export function listClusterMembers({
+  voters,
+  old,
+  learners,
+}: ClusterConfiguration): readonly string[] {
   return [...voters, ...(old ?? []), ...learners];
 }
 

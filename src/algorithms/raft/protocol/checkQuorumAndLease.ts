@@ -4,11 +4,11 @@
  * server that hears from a leader ignores vote requests (thesis 4.2.3).
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { countVoters, getHighestValueReachedByMajority } from './membership';
 import { EMPTY_PEER_FLAG_MAP } from './state';
-import { becomeFollower, setKnownLeader } from './terms';
-import { hasActiveLeader, usesLeaderLease, getLeaseDurationUs, setRaftTimer } from './timing';
+import { becomeFollower, setKnownLeader } from './termHandling';
+import { hasActiveLeader, usesLeaderLease, getLeaseDurationUs, setRaftTimer } from './timers';
 import type { RaftHandlerContext, RaftMessageContext, RaftParams, RaftState } from './types';
 
 /**
@@ -34,7 +34,6 @@ export function stepDown(s: RaftState, why: string, ctx: RaftHandlerContext): vo
   becomeFollower(s, s.stable.currentTerm, why, ctx);
   setKnownLeader(s, null, ctx);
 }
-
 
 function getQuorumIntervalUs({ quorumUs: us, electionTimeoutUsMin }: RaftParams): Micros {
   return us ?? electionTimeoutUsMin;
@@ -71,7 +70,6 @@ export function shouldIgnoreVoteRequest(
   const { role, leaderHint: leader } = s;
   return ctx.when('CQ3', hasActiveLeader(s, ctx.now, ctx.params), { role, leader });
 }
-
 
 /** A reply shows that the follower still accepts this server as the leader of its term. */
 export function recordFollowerReply(

@@ -2,7 +2,7 @@
  * Raft's commit rule: decides when a leader may treat a log entry as committed (Raft §5.3 and
  * §5.4.2).
  */
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getLastLogIndex, getLogTermAt } from './log';
 import { commitAndApplyUpTo } from './stateMachine';
 import { getHighestValueReachedByMajority } from './membership';

@@ -3,7 +3,12 @@ import { shouldIgnoreVoteRequest } from './checkQuorumAndLease';
 import { isLogUpToDate, getLastLogIndex, getLastLogTerm } from './log';
 import { getOtherVoters } from './membership';
 import { becomeLeader } from './leaderReplication';
-import { becomeFollower, setKnownLeader, resetElectionTimer, adoptHigherTerm } from './terms';
+import {
+  becomeFollower,
+  setKnownLeader,
+  resetElectionTimer,
+  adoptHigherTerm,
+} from './termHandling';
 import { recordVoteReply, getVoteTallyCaptionValues } from './voteCounting';
 import type {
   RaftHandlerContext,
@@ -65,7 +70,8 @@ export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageCont
 
   const hasVotedForOther = votedFor !== null && votedFor !== m.candidate;
   const granted =
-    !ctx.when('RV3', hasVotedForOther, { votedFor }) && !shouldRejectCandidateWithStaleLog('RV2', s, m, ctx);
+    !ctx.when('RV3', hasVotedForOther, { votedFor }) &&
+    !shouldRejectCandidateWithStaleLog('RV2', s, m, ctx);
   if (granted) {
     ctx.rule('RV4');
     s.stable.votedFor = m.candidate;

@@ -5,7 +5,7 @@
 import { startElection } from './election';
 import { isVoter, canStartElection } from './membership';
 import { startPreVote } from './preVote';
-import { adoptHigherTerm } from './terms';
+import { adoptHigherTerm } from './termHandling';
 import type { RaftHandlerContext, RaftMessageContext, RaftState, TimeoutNow } from './types';
 
 export function onElectionTimeout(s: RaftState, ctx: RaftHandlerContext): void {

@@ -3,7 +3,12 @@ import { compareEntriesWithLog, getLastLogIndex, repairLog, getLogTermAt } from 
 import { commitAndApplyUpTo } from './stateMachine';
 import { updateMembersFromLog } from './membership';
 import { compactLog, trimAppendEntriesToSnapshot } from './snapshots';
-import { becomeFollower, setKnownLeader, resetElectionTimer, adoptHigherTerm } from './terms';
+import {
+  becomeFollower,
+  setKnownLeader,
+  resetElectionTimer,
+  adoptHigherTerm,
+} from './termHandling';
 import type { AppendEntries, AppendEntriesReply, RaftMessageContext, RaftState } from './types';
 
 export function onAppendEntries(

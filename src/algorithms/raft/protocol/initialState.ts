@@ -4,16 +4,20 @@
  * reached.
  */
 import type { InitialState } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { appendToList, emptyList } from '../../../lib/persistentList';
 import { isClusterMember, getFollowerRole } from './membership';
 import { initLeaderState } from './leaderReplication';
 import { broadcastAppendEntries } from './sendAppendEntries';
-import { setKnownLeader, resetElectionTimer } from './terms';
-import { randomizeTickPhase, setRaftTimer } from './timing';
+import { setKnownLeader, resetElectionTimer } from './termHandling';
+import { randomizeTickPhase, setRaftTimer } from './timers';
 import type { RaftHandlerContext, RaftState } from './types';
 
-export function onInitialState(s: RaftState, initialState: InitialState, ctx: RaftHandlerContext): void {
+export function onInitialState(
+  s: RaftState,
+  initialState: InitialState,
+  ctx: RaftHandlerContext,
+): void {
   ctx.rule('ST2');
   randomizeTickPhase(s, ctx);
   const terms = getOwnProperty(initialState.logs, ctx.self) ?? [];
@@ -47,7 +51,8 @@ export function onInitialState(s: RaftState, initialState: InitialState, ctx: Ra
 function computeInitialTerm(initialState: InitialState, ctx: RaftHandlerContext): number {
   let highest = 0;
   for (const node of ctx.all) {
-    for (const term of getOwnProperty(initialState.logs, node) ?? []) highest = Math.max(highest, term);
+    for (const term of getOwnProperty(initialState.logs, node) ?? [])
+      highest = Math.max(highest, term);
   }
   if (initialState.leader === null) return highest;
   const own = getOwnProperty(initialState.logs, initialState.leader) ?? [];

@@ -15,10 +15,16 @@ import { onInitialState } from './initialState';
 import { onInstallSnapshot, restoreFromSnapshot } from './snapshots';
 import { copyRaftState, createRaftState } from './state';
 import { onElectionTimeout, onTimeoutNow } from './electionTriggers';
-import { resetElectionTimer } from './terms';
-import { randomizeTickPhase } from './timing';
+import { resetElectionTimer } from './termHandling';
+import { randomizeTickPhase } from './timers';
 import { onTransferLeadership, onLeadershipTransferTimeout } from './leadershipTransfer';
-import type { RaftHandlerContext, RaftMessages, RaftParams, RaftState, RaftTimerName } from './types';
+import type {
+  RaftHandlerContext,
+  RaftMessages,
+  RaftParams,
+  RaftState,
+  RaftTimerName,
+} from './types';
 
 function onStart(s: RaftState, ctx: RaftHandlerContext): void {
   ctx.rule('ST1');

@@ -3,7 +3,7 @@
  * client requests (Raft §5.3).
  */
 import type { ClientOperation } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { appendToList } from '../../../lib/persistentList';
 import { continueMembershipChange, isMembershipChangePending } from './membershipChanges';
 import { advanceCommitIndex } from './commitRule';
@@ -11,7 +11,7 @@ import { startQuorumTracking, recordFollowerReply } from './checkQuorumAndLease'
 import { getLastLogIndex } from './log';
 import { isClusterMember, getOtherMembers } from './membership';
 import { mayAckPredatePeerRemoval, recordLogAppendTime } from './peerProgress';
-import { serveReadyReads, onClientRead, canReadBypassLog, enqueueRead } from './reads';
+import { serveReadyReads, onClientRead, canReadBypassLog, enqueueRead } from './clientReads';
 import {
   MAX_ENTRIES_PER_MESSAGE,
   isPeerMissingEntries,
@@ -19,9 +19,15 @@ import {
   broadcastAppendEntries,
 } from './sendAppendEntries';
 import { needsSnapshot, sendSnapshot } from './snapshots';
-import { EMPTY_PEER_FLAG_MAP, EMPTY_PEER_NUMBER_MAP, EMPTY_PENDING_READS, EMPTY_HEARTBEAT_ROUNDS, EMPTY_VOTE_MAP } from './state';
-import { setKnownLeader, adoptHigherTerm } from './terms';
-import { setRaftTimer } from './timing';
+import {
+  EMPTY_PEER_FLAG_MAP,
+  EMPTY_PEER_NUMBER_MAP,
+  EMPTY_PENDING_READS,
+  EMPTY_HEARTBEAT_ROUNDS,
+  EMPTY_VOTE_MAP,
+} from './state';
+import { setKnownLeader, adoptHigherTerm } from './termHandling';
+import { setRaftTimer } from './timers';
 import { sendTimeoutNow, isTransferTargetCaughtUp } from './leadershipTransfer';
 import type {
   AppendEntriesReply,

@@ -3,11 +3,11 @@
  * follower up to date and sends it TimeoutNow.
  */
 import type { Json, CommandSkipReason, NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getLastLogIndex } from './log';
 import { getOtherVoters } from './membership';
 import { sendMissingEntries } from './sendAppendEntries';
-import { setRaftTimer } from './timing';
+import { setRaftTimer } from './timers';
 import type { RaftHandlerContext, RaftState } from './types';
 
 function readTarget(args: Json): Json | undefined {
@@ -68,7 +68,10 @@ export function onTransferLeadership(s: RaftState, args: Json, ctx: RaftHandlerC
 
 /** True if the target has the whole log, and no accepted change is still waiting to be appended. */
 export function isTransferTargetCaughtUp(s: RaftState, target: NodeId): boolean {
-  return s.wanted === null && (getOwnProperty(s.matchIndex, target) ?? 0) === getLastLogIndex(s.stable.log);
+  return (
+    s.wanted === null &&
+    (getOwnProperty(s.matchIndex, target) ?? 0) === getLastLogIndex(s.stable.log)
+  );
 }
 
 /**

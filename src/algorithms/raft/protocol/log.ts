@@ -57,7 +57,8 @@ export function repairLog(
   entries: readonly LogEntry[],
   difference: LogDifference,
 ): RaftLog {
-  const kept = difference.conflictIndex === 0 ? log : truncateList(log, difference.conflictIndex - 1);
+  const kept =
+    difference.conflictIndex === 0 ? log : truncateList(log, difference.conflictIndex - 1);
   return appendToList(kept, ...entries.slice(difference.missingFrom));
 }
 
@@ -68,7 +69,11 @@ export function repairLog(
 export function countPendingRequests(s: RaftState, term: number): number {
   const { log } = s.stable;
   let count = s.reading.filter((read) => read.index === null).length;
-  for (let index = log.length; index > s.commitIndex && getLogTermAt(log, index) === term; index--) {
+  for (
+    let index = log.length;
+    index > s.commitIndex && getLogTermAt(log, index) === term;
+    index--
+  ) {
     if (getListItem(log, index - 1)?.command !== null) count += 1;
   }
   return count;

@@ -22,7 +22,6 @@ export function getInitialMembers({ all, params }: ClusterEnv): ActiveClusterCon
   return { index: 0, voters, old: null, learners: [] };
 }
 
-
 /** Marks a log entry as a cluster configuration. No client request starts with this prefix. */
 const CONFIGURATION_PREFIX = '{"members":';
 
@@ -78,7 +77,6 @@ export function updateMembersFromLog(
   s.members = members;
 }
 
-
 export function isVoter({ voters, old }: ClusterConfiguration, id: NodeId): boolean {
   return voters.includes(id) || (old !== null && old.includes(id));
 }
@@ -97,7 +95,10 @@ export function getFollowerRole(
 }
 
 /** Returns all other servers that receive the log, in node list order. */
-export function getOtherMembers({ members }: RaftState, ctx: RaftHandlerContext): readonly NodeId[] {
+export function getOtherMembers(
+  { members }: RaftState,
+  ctx: RaftHandlerContext,
+): readonly NodeId[] {
   if (members.voters === ctx.all) return ctx.peers; // Fast path for the common case of a membership that never changes.
   return ctx.peers.filter((id) => isClusterMember(members, id));
 }
@@ -120,7 +121,6 @@ export function canStartElection(
   if (members.index <= commitIndex) return false;
   return isVoter(findLatestConfiguration(stable, members.index - 1, ctx), ctx.self);
 }
-
 
 /**
  * Returns the highest value that a majority has reached. A joint configuration needs a majority of

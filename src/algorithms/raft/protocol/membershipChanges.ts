@@ -42,7 +42,6 @@ interface MembershipChange {
   readonly hasUnknownNode: boolean;
 }
 
-
 function getMemberStatus({ voters, learners }: ClusterConfiguration, id: NodeId): MemberStatus {
   if (voters.includes(id)) return 'voter';
   return learners.includes(id) ? 'learner' : 'outside';
@@ -105,7 +104,6 @@ function needsJointConsensus(a: ClusterConfiguration, b: ClusterConfiguration): 
 function isSameConfiguration(a: ClusterConfiguration, b: ClusterConfiguration): boolean {
   return `${a.voters.join()} ${a.learners.join()}` === `${b.voters.join()} ${b.learners.join()}`;
 }
-
 
 /**
  * True until the last change is complete, which means committed and no longer in a joint
@@ -175,7 +173,11 @@ function startChange(
 }
 
 /** A configuration takes effect as soon as it is appended to the log. */
-function appendConfiguration(s: RaftState, next: ClusterConfiguration, ctx: RaftHandlerContext): void {
+function appendConfiguration(
+  s: RaftState,
+  next: ClusterConfiguration,
+  ctx: RaftHandlerContext,
+): void {
   s.stable.log = appendToList(s.stable.log, createConfigurationEntry(next, s.stable.currentTerm));
   const members = { index: getLastLogIndex(s.stable.log), ...next };
   recordLogAppendTime(s, ctx);
@@ -217,7 +219,8 @@ export const membershipActions = {
   add: (s: RaftState, args: Json, ctx: RaftHandlerContext) => onChange(s, { add: args }, ctx),
   addLearner: (s: RaftState, args: Json, ctx: RaftHandlerContext) =>
     onChange(s, { addLearner: args }, ctx),
-  promote: (s: RaftState, args: Json, ctx: RaftHandlerContext) => onChange(s, { promote: args }, ctx),
+  promote: (s: RaftState, args: Json, ctx: RaftHandlerContext) =>
+    onChange(s, { promote: args }, ctx),
   demote: (s: RaftState, args: Json, ctx: RaftHandlerContext) => onChange(s, { demote: args }, ctx),
   remove: (s: RaftState, args: Json, ctx: RaftHandlerContext) => onChange(s, { remove: args }, ctx),
   change: onChange,

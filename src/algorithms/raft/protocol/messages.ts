@@ -1,6 +1,6 @@
 /** Schemas of Raft's messages. Fields are listed in the order in which they are hashed. */
 import type { ElectionMessages } from '../../../engine/protocol';
-import { intOrNull, textOrNull } from '../../../lib/nullableFields';
+import { intOrNull, textOrNull } from '../../../lib/nullableMessageFields';
 
 /** A candidate and the index and term of its last log entry. Both are 0 for an empty log. */
 const CANDIDATE_FIELDS = {

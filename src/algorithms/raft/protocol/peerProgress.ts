@@ -3,11 +3,16 @@
  * learner has caught up. Raft thesis 4.2.1; etcd-io/raft, `confchange/confchange.go`.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getLastLogIndex } from './log';
 import { isClusterMember } from './membership';
-import { isWithinElectionTimeout } from './timing';
-import type { LogAppendTimestamp, ActiveClusterConfiguration, RaftHandlerContext, RaftState } from './types';
+import { isWithinElectionTimeout } from './timers';
+import type {
+  LogAppendTimestamp,
+  ActiveClusterConfiguration,
+  RaftHandlerContext,
+  RaftState,
+} from './types';
 
 /** Updates the leader's per-peer state for the servers that join or leave with the configuration `next`. */
 export function updatePeerProgress(
@@ -57,7 +62,11 @@ export function recordLogAppendTime(s: RaftState, ctx: RaftHandlerContext): void
  * True if the learner has finished the catch-up round that began one election timeout ago: every committed entry
  * that it lacks is newer than that. Under steady writes a distant learner always lacks the latest entries.
  */
-export function hasLearnerCaughtUp(s: RaftState, learner: NodeId, ctx: RaftHandlerContext): boolean {
+export function hasLearnerCaughtUp(
+  s: RaftState,
+  learner: NodeId,
+  ctx: RaftHandlerContext,
+): boolean {
   const match = getOwnProperty(s.matchIndex, learner) ?? 0;
   const [oldest] = findRecentAppends(s, ctx);
   return match >= s.commitIndex || (oldest !== undefined && match >= oldest.index - 1);

@@ -8,10 +8,21 @@ import { shouldRejectCandidateWithStaleLog, startElection } from './election';
 import { getLastLogIndex, getLastLogTerm } from './log';
 import { shouldIgnoreVoteRequest } from './checkQuorumAndLease';
 import { getOtherVoters } from './membership';
-import { becomeFollower, setKnownLeader, resetElectionTimer, adoptHigherTerm } from './terms';
-import { hasActiveLeader } from './timing';
+import {
+  becomeFollower,
+  setKnownLeader,
+  resetElectionTimer,
+  adoptHigherTerm,
+} from './termHandling';
+import { hasActiveLeader } from './timers';
 import { recordVoteReply, getVoteTallyCaptionValues } from './voteCounting';
-import type { PreVote, PreVoteReply, RaftHandlerContext, RaftMessageContext, RaftState } from './types';
+import type {
+  PreVote,
+  PreVoteReply,
+  RaftHandlerContext,
+  RaftMessageContext,
+  RaftState,
+} from './types';
 
 /** Starts a pre-vote after an election timeout. */
 export function startPreVote(s: RaftState, ctx: RaftHandlerContext): void {

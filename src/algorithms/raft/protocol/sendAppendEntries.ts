@@ -3,12 +3,12 @@
  * use, each broadcast starts a numbered round, which the replies echo.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { sliceList } from '../../../lib/persistentList';
 import { usesHeartbeatRounds, renewLease } from './checkQuorumAndLease';
 import { getLastLogIndex, getLogTermAt } from './log';
 import { isClusterMember, getOtherVoters, getOtherMembers } from './membership';
-import { usesLeaderLease } from './timing';
+import { usesLeaderLease } from './timers';
 import type { LogEntry, RaftHandlerContext, RaftMessages, RaftState } from './types';
 
 /** Any remaining entries are sent once a full batch has been acknowledged. */
@@ -29,7 +29,11 @@ export function isPeerMissingEntries(s: RaftState, peer: NodeId): boolean {
 /**
  * Sends AppendEntries to every other member, with up to `maxEntries` of the entries that it lacks.
  */
-export function broadcastAppendEntries(s: RaftState, maxEntries: number, ctx: RaftHandlerContext): void {
+export function broadcastAppendEntries(
+  s: RaftState,
+  maxEntries: number,
+  ctx: RaftHandlerContext,
+): void {
   startRound(s, ctx);
   let message: AppendEntriesMessage | null = null;
   let builtFor = 0;
@@ -46,7 +50,10 @@ export function broadcastAppendEntries(s: RaftState, maxEntries: number, ctx: Ra
 
 /** Sends one server as many of its missing entries as fit in a message. */
 export function sendMissingEntries(s: RaftState, to: NodeId, ctx: RaftHandlerContext): void {
-  ctx.send(to, buildAppendEntries(s, getOwnProperty(s.nextIndex, to) ?? 1, MAX_ENTRIES_PER_MESSAGE, ctx));
+  ctx.send(
+    to,
+    buildAppendEntries(s, getOwnProperty(s.nextIndex, to) ?? 1, MAX_ENTRIES_PER_MESSAGE, ctx),
+  );
 }
 
 function startRound(s: RaftState, ctx: RaftHandlerContext): void {

@@ -3,11 +3,21 @@
  * follower that lacks compacted entries receives the snapshot instead.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
-import { appendToList, getListItem, emptyList, discardListPrefix } from '../../../lib/persistentList';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
+import {
+  appendToList,
+  getListItem,
+  emptyList,
+  discardListPrefix,
+} from '../../../lib/persistentList';
 import { getLogTermAt } from './log';
 import { getFollowerRole, findLatestConfiguration } from './membership';
-import { becomeFollower, setKnownLeader, resetElectionTimer, adoptHigherTerm } from './terms';
+import {
+  becomeFollower,
+  setKnownLeader,
+  resetElectionTimer,
+  adoptHigherTerm,
+} from './termHandling';
 import type {
   AppendEntries,
   LogEntry,
@@ -49,7 +59,6 @@ export function restoreFromSnapshot(s: RaftState): void {
   s.lastApplied = snapshot.index;
 }
 
-
 /**
  * True if a follower whose log matches at most up to `hint` needs entries that this server has
  * compacted.
@@ -80,12 +89,14 @@ export function sendSnapshot(s: RaftState, to: NodeId, ctx: RaftHandlerContext):
   });
 }
 
-
 /**
  * A late message may contain entries that this server's snapshot already covers. They are known to
  * match, so they are removed.
  */
-export function trimAppendEntriesToSnapshot({ stable }: RaftState, m: AppendEntries): AppendEntries {
+export function trimAppendEntriesToSnapshot(
+  { stable }: RaftState,
+  m: AppendEntries,
+): AppendEntries {
   const { snapshot, log } = stable;
   if (snapshot === null || m.prevIndex >= snapshot.index) return m;
   const { index } = snapshot;

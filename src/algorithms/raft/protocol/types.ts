@@ -273,4 +273,9 @@ export interface RaftParams {
 }
 
 export type RaftHandlerContext = Context<RaftMessages, RaftTimerName, RaftParams, RaftRuleId>;
-export type RaftMessageContext = MessageContext<RaftMessages, RaftTimerName, RaftParams, RaftRuleId>;
+export type RaftMessageContext = MessageContext<
+  RaftMessages,
+  RaftTimerName,
+  RaftParams,
+  RaftRuleId
+>;

@@ -2,7 +2,7 @@
  * Counts replies to RequestVote and PreVote. Only the first reply from each voter counts (Raft
  * §5.2).
  */
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { countVoters } from './membership';
 import type { VoterCount } from './membership';
 import type { RaftMessageContext, RaftState } from './types';
@@ -23,7 +23,8 @@ export function recordVoteReply(
   granted: boolean,
   ctx: RaftMessageContext,
 ): VoteTally {
-  if (getOwnProperty(s.votes, ctx.from) === undefined) s.votes = { ...s.votes, [ctx.from]: granted };
+  if (getOwnProperty(s.votes, ctx.from) === undefined)
+    s.votes = { ...s.votes, [ctx.from]: granted };
   const { members, votes } = s;
   return {
     granted: countVoters(members, (voter) => getOwnProperty(votes, voter) === true),

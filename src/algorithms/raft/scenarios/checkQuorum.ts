@@ -1,7 +1,7 @@
 /** CheckQuorum scenarios, based on one-way link failures. */
 import type { PresetTable } from '../../../sdk/presetTable';
-import { createFiveNodeScenario, createPutCommand } from './builders';
-import type { ScenarioCommands } from './builders';
+import { createFiveNodeScenario, createPutCommand } from './scenarioBuilders';
+import type { ScenarioCommands } from './scenarioBuilders';
 
 /** n2 can send messages but cannot receive any. */
 const CUT_FOLLOWER_INBOUND: ScenarioCommands = [

@@ -1,6 +1,6 @@
 /** Leadership transfer scenarios. */
 import type { PresetTable } from '../../../sdk/presetTable';
-import { createFiveNodeScenario, createPutCommand } from './builders';
+import { createFiveNodeScenario, createPutCommand } from './scenarioBuilders';
 
 export const leadershipTransferScenarios: PresetTable = {
   'hand-over': {

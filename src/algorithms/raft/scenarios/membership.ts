@@ -1,8 +1,8 @@
 /** Membership change scenarios, including failures reported in real systems. */
 import type { Json } from '../../../engine/protocol';
 import type { PresetTable } from '../../../sdk/presetTable';
-import { createPutCommand } from './builders';
-import type { ScenarioCommands } from './builders';
+import { createPutCommand } from './scenarioBuilders';
+import type { ScenarioCommands } from './scenarioBuilders';
 
 const createAction = (
   atMs: number,

@@ -1,7 +1,7 @@
 /** Scenarios in which a partitioned server rejoins, with and without PreVote. */
 import type { PresetTable } from '../../../sdk/presetTable';
-import { createFiveNodeScenario, createPutCommand } from './builders';
-import type { ScenarioCommands } from './builders';
+import { createFiveNodeScenario, createPutCommand } from './scenarioBuilders';
+import type { ScenarioCommands } from './scenarioBuilders';
 
 /** n5 is partitioned for a while and misses an entry. */
 const ISOLATE_AND_REJOIN: ScenarioCommands = [

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { RequestVote } from '../protocol/types';
-import { createTestServer } from './testServer';
-import type { TestServerOptions, TestServer } from './testServer';
+import { createTestServer } from './singleServerHarness';
+import type { TestServerOptions, TestServer } from './singleServerHarness';
 
 const createVoteRequest = (
   term: number,

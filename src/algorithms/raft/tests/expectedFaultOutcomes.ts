@@ -1,5 +1,5 @@
 /** The outcome that theory predicts for Raft under each fault. */
-import type { ExpectedFaultResults } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults } from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // Majorities make decisions and terms identify stale messages, so safety depends only on disks

@@ -5,9 +5,9 @@
 import { describe, expect, it } from 'vitest';
 import type { TranslatablePhrase, Step } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
-import { findEffectiveLeader } from '../protocol/authority';
+import { findEffectiveLeader } from '../protocol/effectiveLeader';
 import { algorithm } from '../index';
-import { createLogFromTerms } from './testServer';
+import { createLogFromTerms } from './singleServerHarness';
 import { MEMBERSHIP_TEST_SCENARIOS } from './membershipFixtures';
 import { runRaftScenario } from './runScenario';
 import type { RaftState } from '../protocol/types';

@@ -1,5 +1,5 @@
 /** The published numbers and test cases that Raft is checked against. */
-import type { PublishedResult } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allPublishedResults';
 
 export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-E1', what: 'P(first of s timers within a fraction t of the range) = 1 - (1 - t)^s' },

@@ -6,8 +6,8 @@ import { describe, expect, it } from 'vitest';
 import { listToArray } from '../../../lib/persistentList';
 import { MAX_ENTRIES_PER_MESSAGE } from '../protocol/sendAppendEntries';
 import type { AppendEntries, LogEntry } from '../protocol/types';
-import { createLogFromTerms, createTestServer } from './testServer';
-import type { TestServer } from './testServer';
+import { createLogFromTerms, createTestServer } from './singleServerHarness';
+import type { TestServer } from './singleServerHarness';
 
 const entries = (...terms: readonly number[]): readonly LogEntry[] =>
   terms.map((term) => ({ term, command: null }));

@@ -5,7 +5,7 @@
 import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step } from '../../../engine/protocol';
 import type { RunSpec } from '../../../engine/runSpec';
-import { Trace } from '../../../engine/trace';
+import { Trace } from '../../../engine/packedTrace';
 import { listToArray } from '../../../lib/persistentList';
 import { properties } from '../properties';
 import type { Violation, Checker, CheckerRunInfo } from '../../../properties/types';

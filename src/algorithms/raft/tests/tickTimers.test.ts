@@ -8,7 +8,7 @@ import { RandomStream } from '../../../lib/random';
 import { runRaftScenario } from './runScenario';
 import { resolveParams } from '../protocol/params';
 import { raftLayer } from '../protocol/layer';
-import { pickRandomElectionTimeout, getElectionTickRange } from '../protocol/timing';
+import { pickRandomElectionTimeout, getElectionTickRange } from '../protocol/timers';
 import type { RaftHandlerContext, RaftParams } from '../protocol/types';
 
 /** etcd's defaults: 100 ms ticks, ten ticks for the election timeout and one for the heartbeat. */

@@ -5,7 +5,7 @@
 import type { MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import { overrideHandlerContext, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 const CHANG_ROBERTS_VARIANTS = ['chang-roberts', 'passive'];
 

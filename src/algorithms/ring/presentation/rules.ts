@@ -3,14 +3,14 @@
  * and `id` is its ID. "Outranks" means higher or lower, depending on `winner`. The handlers decide
  * which rule applies.
  */
-import { formatPseudocodeValue } from '../../../sdk/conditions';
+import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, RuleDefinition, TypedRuleTable } from '../../../sdk/ruleTable';
 import {
   createRuleCondition,
   createEqualsCondition,
   HAS_INITIAL_LEADER_TEXT,
   NO_INITIAL_LEADER_TEXT,
-} from '../../shared/ruleConditions';
+} from '../../shared/ruleTableConditions';
 import { didStepApplyRule } from '../../shared/stepPredicates';
 import { createPingRules } from '../../shared/pingRules';
 import type { RingParams, RingNodeState } from '../protocol/types';
@@ -34,7 +34,6 @@ const START = 'On start, restart or suspected failure';
 const START_ELECTION = 'Starting an election';
 const ELECTION = 'On ELECTION';
 const ON_ELECTED = 'On ELECTED';
-
 
 /** Compares the received ID, x, with the node's own ID or its temporary ID. */
 const withIds = (text: string, name = 'own'): RuleCondition =>
@@ -86,7 +85,6 @@ const LEARNS =
   '{{node}} learns that {{holder}} is the coordinator and forwards ELECTED({{id}}) to {{next}}.';
 const COMPLETES = 'The {{type}} message returns to {{node}}, which completes the election.';
 const UNEXPECTED = '{{node}} ignores the {{type}} message, which it was not expecting.';
-
 
 /** `action` completes the caption of each rule that starts an election. */
 function createStartRules(action: string): RingRules {

@@ -26,7 +26,7 @@ import {
   petersonRules,
 } from './rules';
 import { getCommonCaptionValues as commonValues } from './captionValues';
-import { createStrandedNodeDetector } from './strandedNodes';
+import { createStrandedNodeDetector } from './strandedNodeDetector';
 import { englishTexts } from './texts';
 import type { RingParams, RingNodeState } from '../protocol/types';
 
@@ -83,7 +83,11 @@ const petersonStyles: Presentation['messages'] = {
 };
 
 /** A token that shows the ID a node represents and the ID it last discarded. */
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
+function getDecorations(
+  state: LayerState,
+  world: WorldView,
+  node: NodeId,
+): readonly NodeDecoration[] {
   const { status, tid, swallowed } = state as RingNodeState;
   const value = tid ?? world.node(node).priority;
   const isRunning = status === 'running';
@@ -149,7 +153,11 @@ const DEVIATIONS: readonly DeviationFromSource[] = [
     appliesTo: ({ event }) => event.kind === 'restart',
     isRoutine: true,
   },
-  { key: 'about.differs.list', appliesTo: (step) => didStepApplyRule(step, 'LI4'), isRoutine: true },
+  {
+    key: 'about.differs.list',
+    appliesTo: (step) => didStepApplyRule(step, 'LI4'),
+    isRoutine: true,
+  },
 ];
 
 function createPresentation(
@@ -212,9 +220,12 @@ export const changRobertsPresentation = createPresentation(
   () => [],
   ['about.differs.restart'],
 );
-export const passiveChangRobertsPresentation = createPresentation(passiveChangRobertsRules, changRobertsStyles, () => [], [
-  'about.differs.passive',
-]);
+export const passiveChangRobertsPresentation = createPresentation(
+  passiveChangRobertsRules,
+  changRobertsStyles,
+  () => [],
+  ['about.differs.passive'],
+);
 export const circulatingListPresentation = createPresentation(
   circulatingListRules,
   listStyles,

@@ -5,9 +5,13 @@ import {
   createViolation,
   createRewindableValue,
   createStatefulChecker,
-} from '../../../properties/rewindable';
+} from '../../../properties/rewindableState';
 import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
-import { RING_ASSUMPTIONS_TEXT, checkRingAssumptions, createElectionTracker } from './assumptions';
+import {
+  RING_ASSUMPTIONS_TEXT,
+  checkRingAssumptions,
+  createElectionTracker,
+} from './assumptionChecks';
 import { isElectionParticipant } from './stateAccessors';
 
 function findBest(run: CheckerRunInfo, nodes: readonly NodeId[]): NodeId | null {
@@ -19,7 +23,11 @@ function findBest(run: CheckerRunInfo, nodes: readonly NodeId[]): NodeId | null 
  * Describes how the outcome of a finished election violates G2, or returns an empty string if it
  * does not. `contenders` are the nodes that may win, whether or not they have crashed.
  */
-function describeViolation(world: WorldView, run: CheckerRunInfo, contenders: readonly NodeId[]): string {
+function describeViolation(
+  world: WorldView,
+  run: CheckerRunInfo,
+  contenders: readonly NodeId[],
+): string {
   const isUp = (id: NodeId): boolean => world.node(id).up;
   const getLeader = (id: NodeId): NodeId | null => world.node(id).belief.leader;
   const live = run.candidates.filter(isUp);

@@ -5,10 +5,14 @@ import {
   createViolation,
   createRewindableMap,
   createStatefulChecker,
-} from '../../../properties/rewindable';
+} from '../../../properties/rewindableState';
 import type { Violation, Property } from '../../../properties/types';
-import { RING_ASSUMPTIONS_TEXT, checkRingAssumptions, createElectionTracker } from './assumptions';
-import type { ElectionTracker } from './assumptions';
+import {
+  RING_ASSUMPTIONS_TEXT,
+  checkRingAssumptions,
+  createElectionTracker,
+} from './assumptionChecks';
+import type { ElectionTracker } from './assumptionChecks';
 
 /** Inclusive bounds on a message count. */
 type Bounds = readonly [least: number, most: number];

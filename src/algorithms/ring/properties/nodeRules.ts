@@ -3,7 +3,7 @@
  * checked against its states and messages, not against the rules that the handler reports.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { createViolation, createStatelessChecker } from '../../../properties/rewindable';
+import { createViolation, createStatelessChecker } from '../../../properties/rewindableState';
 import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
 import {
   hasStartedElection,
@@ -21,7 +21,11 @@ type Rank = CheckerRunInfo['rank'];
  * True if the node's own message has returned after a full lap, which entitles the node to announce
  * a leader.
  */
-function hasOwnMessageReturned(step: Step, { node, before }: RingNodeTransition, rank: Rank): boolean {
+function hasOwnMessageReturned(
+  step: Step,
+  { node, before }: RingNodeTransition,
+  rank: Rank,
+): boolean {
   const message = getReceivedRingMessage(step);
   if (message === null) return false;
   const own = rank(node);
@@ -42,7 +46,11 @@ function hasOwnMessageReturned(step: Step, { node, before }: RingNodeTransition,
 }
 
 /** A node may announce a leader only after its own message has traveled around the ring. */
-function checkAnnouncement(step: Step, transition: RingNodeTransition, rank: Rank): Violation | null {
+function checkAnnouncement(
+  step: Step,
+  transition: RingNodeTransition,
+  rank: Rank,
+): Violation | null {
   const message = getReceivedRingMessage(step);
   if (message !== null && isLeaderAnnouncement(message)) return null;
   // A resend after an ACK timeout is not a new announcement.
@@ -63,7 +71,8 @@ function checkAnnouncement(step: Step, transition: RingNodeTransition, rank: Ran
 /** In the list variant, the announced leader must be the top-ranked node on the list. */
 function checkListWinner(step: Step, { node }: RingNodeTransition, rank: Rank): Violation | null {
   const { variant, winner } = getRingParams(step);
-  const announced = variant === 'list' ? getSentRingMessages(step).find(isLeaderAnnouncement) : undefined;
+  const announced =
+    variant === 'list' ? getSentRingMessages(step).find(isLeaderAnnouncement) : undefined;
   if (announced === undefined || step.message?.type !== 'ELECTION') return null;
   const list = announced['list'] as readonly NodeId[];
   const leader = announced['leader'] as NodeId;
@@ -82,7 +91,11 @@ function checkListWinner(step: Step, { node }: RingNodeTransition, rank: Rank): 
  * A node may become the leader only if it won, was announced, is the scenario's initial leader, or
  * found no other live node.
  */
-function checkBecomesLeader(step: Step, transition: RingNodeTransition, rank: Rank): Violation | null {
+function checkBecomesLeader(
+  step: Step,
+  transition: RingNodeTransition,
+  rank: Rank,
+): Violation | null {
   const { node, before, after } = transition;
   if (after.leader !== node || before.leader === node) return null;
   const message = getReceivedRingMessage(step);

@@ -4,8 +4,8 @@
  */
 import type { RingParams, RingNodeState } from '../protocol/types';
 import type { AnyMessage, Step } from '../../../engine/protocol';
-import { readNodeTransition } from '../../../properties/steps';
-import type { NodeTransition as SteppedNode } from '../../../properties/steps';
+import { readNodeTransition } from '../../../properties/stepAccessors';
+import type { NodeTransition as SteppedNode } from '../../../properties/stepAccessors';
 
 /** A node with its state before and after a step. */
 export type RingNodeTransition = SteppedNode<RingNodeState>;

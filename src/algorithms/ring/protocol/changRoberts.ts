@@ -5,9 +5,14 @@
  * al.), a non-participant replaces a worse ID with its own. In the `passive` variant, from the TLA+
  * specification by S. Merz, a node that is not an initiator only forwards messages.
  */
-import { becomeRelay, becomeCandidate, adoptLeaderById, isElectionParticipant } from './roleTransitions';
+import {
+  becomeRelay,
+  becomeCandidate,
+  adoptLeaderById,
+  isElectionParticipant,
+} from './roleTransitions';
 import { outranksId, getOwnId } from './topology';
-import { forwardMessage, acknowledgeAndDeduplicate, sendNewRingMessage } from './forwarding';
+import { forwardMessage, acknowledgeAndDeduplicate, sendNewRingMessage } from './messageForwarding';
 import type {
   ElectedMessage,
   ElectionMessage,
@@ -23,7 +28,11 @@ export function startElection(s: RingNodeState, why: string, ctx: RingHandlerCon
   sendNewRingMessage(s, { type: 'ELECTION', id: getOwnId(ctx) }, 'right', ctx);
 }
 
-export function onElectionMessage(s: RingNodeState, m: ElectionMessage, ctx: RingMessageContext): void {
+export function onElectionMessage(
+  s: RingNodeState,
+  m: ElectionMessage,
+  ctx: RingMessageContext,
+): void {
   if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
   const { id } = m;
   const own = getOwnId(ctx);
@@ -67,7 +76,11 @@ function becomeLeader(s: RingNodeState, ctx: RingMessageContext): void {
   sendNewRingMessage(s, { type: 'ELECTED', id }, 'right', ctx);
 }
 
-export function onElectedMessage(s: RingNodeState, m: ElectedMessage, ctx: RingMessageContext): void {
+export function onElectedMessage(
+  s: RingNodeState,
+  m: ElectedMessage,
+  ctx: RingMessageContext,
+): void {
   if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
   const { id } = m;
   const own = getOwnId(ctx);

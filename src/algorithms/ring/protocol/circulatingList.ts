@@ -11,7 +11,7 @@ import {
   forwardMessage,
   acknowledgeAndDeduplicate,
   sendNewRingMessage,
-} from './forwarding';
+} from './messageForwarding';
 import type {
   ListCoordinatorMessage,
   ListElectionMessage,
@@ -27,7 +27,11 @@ export function startElection(s: RingNodeState, why: string, ctx: RingHandlerCon
   sendNewRingMessage(s, { type: 'ELECTION', initiator: ctx.self, list: [ctx.self] }, 'right', ctx);
 }
 
-export function onElectionMessage(s: RingNodeState, m: ListElectionMessage, ctx: RingMessageContext): void {
+export function onElectionMessage(
+  s: RingNodeState,
+  m: ListElectionMessage,
+  ctx: RingMessageContext,
+): void {
   const { initiator, list } = m;
   sendAck(m, ctx);
   // Discard a list that has skipped its crashed or slow initiator, because no other node can

@@ -4,9 +4,14 @@
  * "Decentralized extrema-finding in circular configurations of processors", CACM 23(11), 1980; N.
  * Lynch, "Distributed Algorithms", chapter 3.
  */
-import { becomeRelay, becomeCandidate, adoptLeaderById, isElectionParticipant } from './roleTransitions';
+import {
+  becomeRelay,
+  becomeCandidate,
+  adoptLeaderById,
+  isElectionParticipant,
+} from './roleTransitions';
 import { outranksId, findNodeById, getOppositeDirection, getOwnId } from './topology';
-import { sendToNeighbor } from './forwarding';
+import { sendToNeighbor } from './messageForwarding';
 import type {
   HirschbergSinclairElectedMessage,
   ProbeMessage,
@@ -80,7 +85,11 @@ function onOwnProbe(s: RingNodeState, ctx: RingMessageContext): void {
   sendToNeighbor({ type: 'ELECTED', id: getOwnId(ctx) }, 'right', ctx);
 }
 
-export function onProbeReply(s: RingNodeState, m: ProbeReplyMessage, ctx: RingMessageContext): void {
+export function onProbeReply(
+  s: RingNodeState,
+  m: ProbeReplyMessage,
+  ctx: RingMessageContext,
+): void {
   const { id, phase, right } = m;
   const own = getOwnId(ctx);
   if (ctx.when('HS5', id !== own, { id, own })) {

@@ -13,10 +13,10 @@ import {
   CIRCULATING_LIST_MESSAGE_SCHEMAS,
   PETERSON_MESSAGE_SCHEMAS,
 } from './messages';
-import { onAck, onAckTimeout } from './forwarding';
+import { onAck, onAckTimeout } from './messageForwarding';
 import * as peterson from './peterson';
-import { createElectionTriggerHandlers } from './startup';
-import type { StartElectionFn } from './startup';
+import { createElectionTriggerHandlers } from './electionTriggers';
+import type { StartElectionFn } from './electionTriggers';
 import { copyRingState, createRingState } from './state';
 import type {
   ChangRobertsMessages,
@@ -41,7 +41,8 @@ const sharedHandlers = { ACK: onAck, ...pingHandlers };
 
 /** The state, timers and startup handlers of a protocol that requires an intact ring. */
 function createBaseLayer(startElection: StartElectionFn) {
-  const { onStart, onRestart, onInitialState, onSuspect } = createElectionTriggerHandlers(startElection);
+  const { onStart, onRestart, onInitialState, onSuspect } =
+    createElectionTriggerHandlers(startElection);
   return {
     timers: ['ping', 'pingWait'] as const,
     suspect: 'pingWait' as const,
@@ -68,13 +69,21 @@ function createRecoveringLayer(startElection: StartElectionFn) {
 export const changRobertsLayer: RingLayer<ChangRobertsMessages> = {
   ...createRecoveringLayer(changRoberts.startElection),
   messages: CHANG_ROBERTS_MESSAGE_SCHEMAS,
-  on: { ELECTION: changRoberts.onElectionMessage, ELECTED: changRoberts.onElectedMessage, ...sharedHandlers },
+  on: {
+    ELECTION: changRoberts.onElectionMessage,
+    ELECTED: changRoberts.onElectedMessage,
+    ...sharedHandlers,
+  },
 };
 
 export const circulatingListLayer: RingLayer<CirculatingListMessages> = {
   ...createRecoveringLayer(list.startElection),
   messages: CIRCULATING_LIST_MESSAGE_SCHEMAS,
-  on: { ELECTION: list.onElectionMessage, COORDINATOR: list.onCoordinatorMessage, ...sharedHandlers },
+  on: {
+    ELECTION: list.onElectionMessage,
+    COORDINATOR: list.onCoordinatorMessage,
+    ...sharedHandlers,
+  },
 };
 
 export const hirschbergSinclairLayer: RingLayer<HirschbergSinclairMessages, PingTimer> = {

@@ -3,7 +3,7 @@
  * hashed.
  */
 import type { ElectionMessages } from '../../../engine/protocol';
-import { idOrNull, intOrNull } from '../../../lib/nullableFields';
+import { idOrNull, intOrNull } from '../../../lib/nullableMessageFields';
 
 /**
  * Identifies a message by its originator and sequence number, for acknowledgment and duplicate

@@ -5,9 +5,14 @@
  * unidirectional algorithm for the circular extrema problem", TOPLAS 4(4), 1982; D. Dolev, M.
  * Klawe, M. Rodeh, Journal of Algorithms 3(3), 1982.
  */
-import { becomeRelay, becomeCandidate, adoptLeaderById, isElectionParticipant } from './roleTransitions';
+import {
+  becomeRelay,
+  becomeCandidate,
+  adoptLeaderById,
+  isElectionParticipant,
+} from './roleTransitions';
 import { outranksId, getOwnId } from './topology';
-import { sendToNeighbor } from './forwarding';
+import { sendToNeighbor } from './messageForwarding';
 import type {
   PetersonElectedMessage,
   PetersonElectionMessage,
@@ -77,7 +82,11 @@ function advanceOrDropOut(s: RingNodeState, nntid: number, ctx: RingMessageConte
   becomeRelay(s, 'better', ctx);
 }
 
-export function onElectedMessage(s: RingNodeState, m: PetersonElectedMessage, ctx: RingMessageContext): void {
+export function onElectedMessage(
+  s: RingNodeState,
+  m: PetersonElectedMessage,
+  ctx: RingMessageContext,
+): void {
   const { id, by } = m;
   if (ctx.when('PD9', by === ctx.self, { by })) return;
   ctx.rule('PD7');

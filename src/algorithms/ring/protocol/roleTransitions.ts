@@ -52,7 +52,12 @@ export function adoptLeader(
 }
 
 /** Like `adoptLeader`, but takes the leader's numeric ID. */
-export function adoptLeaderById(s: RingNodeState, id: number, why: string, ctx: RingHandlerContext): void {
+export function adoptLeaderById(
+  s: RingNodeState,
+  id: number,
+  why: string,
+  ctx: RingHandlerContext,
+): void {
   adoptLeader(s, findNodeById(id, ctx), why, ctx);
 }
 

@@ -2,7 +2,10 @@
  * The outcome that theory predicts for the ring elections under each fault, and the reasons why
  * some observed outcomes differ.
  */
-import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
+import type {
+  ExpectedFaultResults,
+  UnexpectedResultExplanation,
+} from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // A ring that cannot skip crashed nodes stalls, but never has split brain.

@@ -22,7 +22,9 @@ const suspect = (atMs: number, node: NodeId): Command => ({ atMs, do: 'timeout',
 
 describe('Chang-Roberts', () => {
   it('CR3: a non-participant replaces a worse ID with its own', () => {
-    const run = startRingTestRun({ ids: getAscendingIds(3), params: { initiators: ['n1'] } }).to(900);
+    const run = startRingTestRun({ ids: getAscendingIds(3), params: { initiators: ['n1'] } }).to(
+      900,
+    );
     expect(getAppliedRules(run, 'n2').slice(0, 3)).toEqual(['ST2', 'CR3', 'CR2']);
     expect(run.state('n2').swallowed).toBe(1);
     expect(run.beliefs()).toEqual(['n3', 'n3', 'n3']);
@@ -37,7 +39,10 @@ describe('Chang-Roberts', () => {
 
   it('SU3: retries an election whose message was lost at a crashed node, and loses it again', () => {
     const options = { ids: getAscendingIds(3), leader: 'n3', params: { restartMs: 300 } };
-    const run = startRingTestRun({ ...options, commands: [crash(50, 'n3'), suspect(100, 'n1')] }).to(750);
+    const run = startRingTestRun({
+      ...options,
+      commands: [crash(50, 'n3'), suspect(100, 'n1')],
+    }).to(750);
     const retries = run.steps.filter(({ event }) => event.timer?.name === 'restart');
     expect(retries.map(({ event, node }) => [node, event.us / 1000])).toEqual([
       ['n1', 400],
@@ -67,9 +72,12 @@ describe('Chang-Roberts', () => {
 describe('circulating list', () => {
   it('PA5: a node that can reach no other node becomes the leader', () => {
     const commands = [crash(50, 'n2'), crash(50, 'n3'), suspect(100, 'n1')];
-    const run = startRingTestRun({ variant: 'list', ids: getAscendingIds(3), leader: 'n3', commands }).to(
-      900,
-    );
+    const run = startRingTestRun({
+      variant: 'list',
+      ids: getAscendingIds(3),
+      leader: 'n3',
+      commands,
+    }).to(900);
     expect(getAppliedRules(run, 'n1')).toEqual(['ST4', 'SU1', 'LI1', 'PA3', 'PA5']);
     expect(run.learnedAt('n1').get('n1')).toBe(200);
     expect(run.state('n1').members).toEqual(['n1']);

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { TestRun } from './runScenario';
 import { startRingTestRun, getAscendingIds } from './runScenario';
 import { algorithm } from '../index';
-import { listAlgorithmVariants } from '../../../engine/variants';
+import { listAlgorithmVariants } from '../../../engine/algorithmVariants';
 import type { NodeId, LayerState } from '../../../engine/protocol';
 
 /** Each live node and its current successor, formatted as `n1>n2`. */
@@ -32,7 +32,9 @@ const suspect = { atMs: 100, do: 'timeout', node: 'n1' } as const;
 
 describe('the displayed successor', () => {
   it('is the next node, even a crashed one, when acknowledgments are off', () => {
-    const run = startRingTestRun({ ids: getAscendingIds(4), leader: 'n4', commands: [crash] }).to(60);
+    const run = startRingTestRun({ ids: getAscendingIds(4), leader: 'n4', commands: [crash] }).to(
+      60,
+    );
     expect(listSuccessors(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
   });
 

@@ -111,9 +111,11 @@ describe('O-R9: circulating list', () => {
     [4, ['n1', 'n2', 'n3', 'n4']],
   ] as const;
   it.each(cases)('a = %i live nodes and r initiators %j send 2ar messages', (a, initiators) => {
-    const run = startRingTestRun({ variant: 'list', ids: getAscendingIds(a), params: { initiators } }).to(
-      900,
-    );
+    const run = startRingTestRun({
+      variant: 'list',
+      ids: getAscendingIds(a),
+      params: { initiators },
+    }).to(900);
     const each = a * initiators.length;
     expect(run.counts()).toEqual({ ELECTION: each, COORDINATOR: each });
     expect(new Set(run.beliefs())).toEqual(new Set([`n${a}`]));

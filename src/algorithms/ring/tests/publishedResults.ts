@@ -1,5 +1,5 @@
 /** Published results for the ring elections, used as test oracles. */
-import type { PublishedResult } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allPublishedResults';
 
 export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-R1', what: 'Chang-Roberts, best case: 2n - 1' },

@@ -2,7 +2,7 @@
  * Swarm coverage goals for ZooKeeper FLE: two simultaneous leaders, and a follower whose log is
  * ahead of the elected server's.
  */
-import { createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/observers';
+import { createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/coverageObservers';
 import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import { createPrematureElectionScenario, createSlowLeaderClockScenario } from './faultExperiments';
 

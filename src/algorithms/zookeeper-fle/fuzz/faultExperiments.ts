@@ -4,7 +4,7 @@
  * jumps are omitted because they move no timer and FLE does not depend on wall-clock time.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { PropertyCheckedRun } from '../../../fuzz/observedRun';
+import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
 import type { Command, Scenario } from '../../../scenario/types';
 import {
   violatesProperty,
@@ -12,7 +12,7 @@ import {
   isLeaderless,
   getSelfDeclaredLeaders,
   hadSplitBrain,
-} from '../../../fuzz/coverage/runQueries';
+} from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 import type { ServerStateTransition } from '../properties/stateAccessors';
 

@@ -11,7 +11,7 @@ import {
   wrapHandlerContexts,
   wrapMessageHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/define';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 type FleState = ServerStateTransition['after'];
 type Votes = FleState['recvset'];

@@ -1,6 +1,6 @@
 /**
  * Pseudocode and captions for Fast Leader Election, in execution order from server start to the
- * decision. `activationRules` covers the steps after the decision.
+ * decision. `leaderActivationRules` covers the steps after the decision.
  */
 import type { RuleConditionValues } from '../../../engine/protocol';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';

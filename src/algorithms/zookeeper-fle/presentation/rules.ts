@@ -6,13 +6,17 @@ import type { RuleConditionValues } from '../../../engine/protocol';
 import { getMajoritySize } from '../../shared/quorum';
 import { buildPseudocode } from '../../../sdk/ruleTable';
 import type { RuleCaptionContext } from '../../../sdk/ruleTable';
-import { leaderActivationRules } from './activationRules';
+import { leaderActivationRules } from './leaderActivationRules';
 import { electionRules } from './electionRules';
-import { broadcastAndPingRules } from './servingRules';
+import { broadcastAndPingRules } from './broadcastAndPingRules';
 import type { FleParams, FleServerState } from '../protocol/types';
 import { getLastZxid, formatZxid } from '../protocol/zxid';
 
-export const fleRuleTable = { ...electionRules, ...leaderActivationRules, ...broadcastAndPingRules };
+export const fleRuleTable = {
+  ...electionRules,
+  ...leaderActivationRules,
+  ...broadcastAndPingRules,
+};
 export type FleRuleId = keyof typeof fleRuleTable;
 
 export const flePseudocodeRules = buildPseudocode(fleRuleTable);

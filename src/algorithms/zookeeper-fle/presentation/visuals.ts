@@ -13,15 +13,21 @@ import type {
   LayerState,
   WorldView,
 } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getListItem } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { didStepBlockOnDisk } from '../../shared/stepPredicates';
 import { getCommonCaptionValues, fleRuleTable } from './rules';
 import { englishTexts } from './texts';
-import type { AckEpochMessage, FleParams, FleServerState, TransactionLog, VoteNotification } from '../protocol/types';
-import { isSameVote } from '../protocol/votes';
+import type {
+  AckEpochMessage,
+  FleParams,
+  FleServerState,
+  TransactionLog,
+  VoteNotification,
+} from '../protocol/types';
+import { isSameVote } from '../protocol/voteComparison';
 import { getZxidEpoch, countEntriesUpToZxid, formatZxid } from '../protocol/zxid';
 
 /** The number of log entries that fit beside a node. */
@@ -231,7 +237,10 @@ export const presentation: Presentation = {
   },
   electedBy: ({ began }) => (began ? null : 'why.joined'),
   explainNoLeader: getAwaitedQuorum,
-  badge: (state) => ({ word: 'badge.epoch', value: (state as FleServerState).stable.acceptedEpoch }),
+  badge: (state) => ({
+    word: 'badge.epoch',
+    value: (state as FleServerState).stable.acceptedEpoch,
+  }),
   sentences: buildCaptionFunctions(fleRuleTable, getCommonCaptionValues),
   variables: getVariables,
   keyVariables: ['vote'],

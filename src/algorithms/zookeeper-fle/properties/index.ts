@@ -7,15 +7,19 @@ import {
   oneAckPerEpochProperty,
   oneLeaderPerEpochProperty,
   epochsNeverDecreaseProperty,
-} from './epochs';
-import { bestVoteWithQuorumProperty, joinsOnlyConfirmedLeaderProperty, waitsForBetterVotesProperty } from './elections';
+} from './epochSafety';
+import {
+  bestVoteWithQuorumProperty,
+  joinsOnlyConfirmedLeaderProperty,
+  waitsForBetterVotesProperty,
+} from './leaderDecision';
 import { eventualStableLeaderProperty } from './liveness';
 import {
   leaderCompletenessProperty,
   transactionTotalOrderProperty,
   commitsNeverRolledBackProperty,
   commitRequiresQuorumProperty,
-} from './logs';
+} from './logSafety';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

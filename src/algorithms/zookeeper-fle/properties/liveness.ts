@@ -9,10 +9,10 @@ import {
   createRewindableValue,
   createRewindableMap,
   createStatefulChecker,
-} from '../../../properties/rewindable';
+} from '../../../properties/rewindableState';
 import { findLargestLiveGroup } from '../../../properties/livenessAssumptions';
 import type { Violation, FaultStats, Property } from '../../../properties/types';
-import { getMajoritySize } from '../../../properties/steps';
+import { getMajoritySize } from '../../../properties/stepAccessors';
 
 /**
  * The shortest timeout must be at least this many times the longest message delay or disk write.

@@ -14,11 +14,11 @@ import type {
   Zxid,
 } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getListItem } from '../../../lib/persistentList';
 import type { FaultStats } from '../../../properties/types';
-import { readNodeTransition } from '../../../properties/steps';
-import type { NodeTransition as SteppedNode } from '../../../properties/steps';
+import { readNodeTransition } from '../../../properties/stepAccessors';
+import type { NodeTransition as SteppedNode } from '../../../properties/stepAccessors';
 
 export const DURABLE_DISK_ASSUMPTION = 'Data written to disk is never lost.';
 
@@ -76,7 +76,10 @@ export function isBetterVote(a: Vote, b: Vote, rank: (id: NodeId) => number): bo
   return rank(a.leader) > rank(b.leader);
 }
 
-export function getVotesOfLookingServers(votes: VotesByServer, all: readonly NodeId[]): readonly ReceivedVote[] {
+export function getVotesOfLookingServers(
+  votes: VotesByServer,
+  all: readonly NodeId[],
+): readonly ReceivedVote[] {
   return all.flatMap((id) => {
     const vote = getOwnProperty(votes, id);
     return vote?.state === 'LOOKING' ? [vote] : [];

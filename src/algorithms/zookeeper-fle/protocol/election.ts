@@ -5,9 +5,9 @@
  */
 import type { RuleConditionValues } from '../../../engine/protocol';
 import { getMajoritySize } from '../../shared/quorum';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { startFollowing } from './follower';
-import { startLeading } from './leader';
+import { startLeading } from './leaderActivation';
 import { broadcastVote } from './startElection';
 import { MAX_VOTE_RESEND_INTERVAL_US } from './params';
 import { EMPTY_VOTE_MAP } from './state';
@@ -19,7 +19,7 @@ import {
   getVoteComparisonValues,
   countMatchingVotes,
   getOutgoingVote,
-} from './votes';
+} from './voteComparison';
 import type {
   FleHandlerContext,
   FleMessageContext,
@@ -29,7 +29,11 @@ import type {
   VotesByServer,
 } from './types';
 
-export function onVoteNotification(s: FleServerState, m: VoteNotification, ctx: FleMessageContext): void {
+export function onVoteNotification(
+  s: FleServerState,
+  m: VoteNotification,
+  ctx: FleMessageContext,
+): void {
   const isLooking = m.state === 'LOOKING';
   if (ctx.given('WR1', s.state !== 'LOOKING', { state: s.state })) {
     if (!ctx.when('WR1', isLooking, { state: m.state })) return;
@@ -91,7 +95,11 @@ function onLookingVote(s: FleServerState, m: VoteNotification, ctx: FleMessageCo
 }
 
 /** Handles a vote from a server that is already FOLLOWING or LEADING. */
-function onFollowingOrLeadingVote(s: FleServerState, m: VoteNotification, ctx: FleMessageContext): void {
+function onFollowingOrLeadingVote(
+  s: FleServerState,
+  m: VoteNotification,
+  ctx: FleMessageContext,
+): void {
   const received = toReceivedVote(m);
   const isSameRound = ctx.given('NO6', m.round === s.round, getRoundValues(s, m));
   if (isSameRound) s.recvset = { ...s.recvset, [ctx.from]: received };

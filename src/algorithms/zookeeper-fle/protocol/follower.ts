@@ -6,7 +6,13 @@
 import type { NodeId } from '../../../engine/protocol';
 import { appendToList } from '../../../lib/persistentList';
 import { startElection } from './startElection';
-import { getZxidEpoch, getLastZxid, countEntriesUpToZxid, getNextZxid, replaceLogSuffix } from './zxid';
+import {
+  getZxidEpoch,
+  getLastZxid,
+  countEntriesUpToZxid,
+  getNextZxid,
+  replaceLogSuffix,
+} from './zxid';
 import type {
   CommitMessage,
   FleHandlerContext,
@@ -58,7 +64,11 @@ function isFromLeaderInPhase(s: FleServerState, from: NodeId, zab: FleServerStat
   return s.state === 'FOLLOWING' && s.vote.leader === from && s.zab === zab;
 }
 
-export function onLeaderInfo(s: FleServerState, m: LeaderInfoMessage, ctx: FleMessageContext): void {
+export function onLeaderInfo(
+  s: FleServerState,
+  m: LeaderInfoMessage,
+  ctx: FleMessageContext,
+): void {
   if (!isFromLeaderInPhase(s, ctx.from, 'DISCOVERY')) return;
   const { acceptedEpoch, currentEpoch, log } = s.stable;
   if (ctx.when('BR1', m.epoch < acceptedEpoch, { epoch: m.epoch, acceptedEpoch })) {
@@ -93,7 +103,11 @@ function isOutdated(log: TransactionLog, m: NewLeaderMessage): boolean {
   return after !== null && getZxidEpoch(getLastZxid(log)) === m.epoch && after.length < log.length;
 }
 
-export function onNewLeaderMessage(s: FleServerState, m: NewLeaderMessage, ctx: FleMessageContext): void {
+export function onNewLeaderMessage(
+  s: FleServerState,
+  m: NewLeaderMessage,
+  ctx: FleMessageContext,
+): void {
   if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || m.epoch !== s.stable.acceptedEpoch)
     return;
   if (isOutdated(s.stable.log, m)) return;
@@ -112,7 +126,11 @@ export function onNewLeaderMessage(s: FleServerState, m: NewLeaderMessage, ctx: 
   ctx.reply({ type: 'ACK', epoch: m.epoch, zxid: getLastZxid(log) });
 }
 
-export function onUpToDateMessage(s: FleServerState, m: UpToDateMessage, ctx: FleMessageContext): void {
+export function onUpToDateMessage(
+  s: FleServerState,
+  m: UpToDateMessage,
+  ctx: FleMessageContext,
+): void {
   if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || !s.synced) return;
   if (m.epoch !== s.stable.currentEpoch) return;
   ctx.rule('UD1');

@@ -3,7 +3,7 @@
  * normal startup, so the resulting state must be one that ZooKeeper could have reached.
  */
 import type { NodeId, InitialState } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { appendToList, emptyList } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import { startElection } from './startElection';
@@ -51,9 +51,16 @@ function isSynced(logs: Logs, leader: NodeId, node: NodeId, epoch: number): bool
   return isPrefix && leaderLog.slice(own.length).every((entry) => entry === epoch);
 }
 
-export function onInitialState(s: FleServerState, { leader, logs }: InitialState, ctx: FleHandlerContext): void {
+export function onInitialState(
+  s: FleServerState,
+  { leader, logs }: InitialState,
+  ctx: FleHandlerContext,
+): void {
   ctx.rule('ST2');
-  s.stable.log = appendToList(emptyList(), ...createLogEntriesFromEpochs(getOwnProperty(logs, ctx.self) ?? []));
+  s.stable.log = appendToList(
+    emptyList(),
+    ...createLogEntriesFromEpochs(getOwnProperty(logs, ctx.self) ?? []),
+  );
   s.stable.currentEpoch = getZxidEpoch(getLastZxid(s.stable.log));
   s.stable.acceptedEpoch = findHighestEpoch(logs, ctx.all);
   if (leader === null) {

@@ -16,13 +16,25 @@ import {
   onSyncLimitTimeout,
   onUpToDateMessage,
 } from './follower';
-import { onAck, onAckEpoch, onFollowerInfo } from './leader';
+import { onAck, onAckEpoch, onFollowerInfo } from './leaderActivation';
 import { hasLeaderFollowerConnection, startElection, onNewConnection } from './startElection';
 import { MESSAGE_SCHEMAS } from './messages';
 import { onInitialState } from './initialState';
-import { onConnectionClosed, onInitLimitTimeout, onPing, onPingDue, onClientRequest } from './serving';
+import {
+  onConnectionClosed,
+  onInitLimitTimeout,
+  onPing,
+  onPingDue,
+  onClientRequest,
+} from './requestAndPingHandlers';
 import { copyFleState, createFleState } from './state';
-import type { FleHandlerContext, FleMessages, FleParams, FleServerState, FleTimerName } from './types';
+import type {
+  FleHandlerContext,
+  FleMessages,
+  FleParams,
+  FleServerState,
+  FleTimerName,
+} from './types';
 
 function onStart(s: FleServerState, ctx: FleHandlerContext): void {
   ctx.rule('ST1');

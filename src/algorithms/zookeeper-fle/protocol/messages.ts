@@ -3,7 +3,7 @@
  * in which they are hashed.
  */
 import type { ElectionMessages } from '../../../engine/protocol';
-import { intOrNull, textOrNull } from '../../../lib/nullableFields';
+import { intOrNull, textOrNull } from '../../../lib/nullableMessageFields';
 
 export const MESSAGE_SCHEMAS = {
   /** The sender's vote (candidate, last zxid and epoch), election round and state. */

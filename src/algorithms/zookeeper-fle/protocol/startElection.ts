@@ -3,9 +3,9 @@
  * quorum. Source: the start of FastLeaderElection.lookForLeader, and QuorumPeer.run.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { EMPTY_LEARNER_TABLE, EMPTY_VOTE_MAP } from './state';
-import { createSelfVote, getOutgoingVote } from './votes';
+import { createSelfVote, getOutgoingVote } from './voteComparison';
 import type { FleHandlerContext, FleMessageContext, FleServerState } from './types';
 
 /** Sends this server's vote to all servers, including itself. */
@@ -19,7 +19,9 @@ export function broadcastVote(s: FleServerState, ctx: FleHandlerContext): void {
  * connection used for votes.
  */
 export function hasLeaderFollowerConnection(s: FleServerState, peer: NodeId): boolean {
-  return s.state === 'FOLLOWING' ? s.vote.leader === peer : getOwnProperty(s.learners, peer) !== undefined;
+  return s.state === 'FOLLOWING'
+    ? s.vote.leader === peer
+    : getOwnProperty(s.learners, peer) !== undefined;
 }
 
 /**
@@ -44,7 +46,8 @@ export function startElection(
 ): void {
   ctx.rule('LK1');
   for (const peer of ctx.peers) {
-    if (peer !== closedBy && hasLeaderFollowerConnection(s, peer)) ctx.send(peer, { type: 'CLOSE' });
+    if (peer !== closedBy && hasLeaderFollowerConnection(s, peer))
+      ctx.send(peer, { type: 'CLOSE' });
   }
   const hadLeader = s.state === 'LEADING' ? s.zab === 'BROADCAST' : s.synced;
   for (const timer of ['finalize', 'connect', 'initLimit', 'syncLimit', 'ping'] as const) {

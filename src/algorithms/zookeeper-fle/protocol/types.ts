@@ -133,7 +133,9 @@ export interface FleServerState {
 }
 
 export type FleMessages = MessagesOf<typeof MESSAGE_SCHEMAS>;
-export type VoteNotification = FleMessages['NOTIFICATION'] & { readonly state: ServerElectionState };
+export type VoteNotification = FleMessages['NOTIFICATION'] & {
+  readonly state: ServerElectionState;
+};
 export type FollowerInfoMessage = FleMessages['FOLLOWERINFO'];
 export type LeaderInfoMessage = FleMessages['LEADERINFO'];
 export type AckEpochMessage = FleMessages['ACKEPOCH'];

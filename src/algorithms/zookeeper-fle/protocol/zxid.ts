@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../../engine/protocol';
 import { appendToList, getListItem, truncateList } from '../../../lib/persistentList';
-import { formatPseudocodeValue } from '../../../sdk/conditions';
+import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { LogEntry, TransactionLog, Zxid } from './types';
 
 /** ZooKeeper keeps the epoch in the upper and the counter in the lower 32 bits. */
@@ -74,7 +74,11 @@ export function createLogEntriesFromEpochs(epochs: readonly number[]): LogEntry[
  * Truncates the log after the zxid `after` and appends `entries`. Returns null if the log does not
  * contain `after`.
  */
-export function replaceLogSuffix(log: TransactionLog, after: Zxid, entries: readonly LogEntry[]): TransactionLog | null {
+export function replaceLogSuffix(
+  log: TransactionLog,
+  after: Zxid,
+  entries: readonly LogEntry[],
+): TransactionLog | null {
   const kept = countEntriesUpToZxid(log, after);
   return kept < 0 ? null : appendToList(truncateList(log, kept), ...entries);
 }

@@ -18,7 +18,7 @@ import type {
   VoteNotification,
   VotesByServer,
 } from '../protocol/types';
-import { isBetterVote, isLeaderConfirmed, countMatchingVotes } from '../protocol/votes';
+import { isBetterVote, isLeaderConfirmed, countMatchingVotes } from '../protocol/voteComparison';
 
 const createNodeIds = (count: number): readonly NodeId[] =>
   Array.from({ length: count }, (_, i) => `n${i + 1}`);
@@ -148,7 +148,13 @@ describe('C-Z2: votes from servers that have left the election (FLEOutOfElection
 describe('C-Z3: the round never decreases (FLEBackwardElectionRoundTest)', () => {
   it('stale votes from round 1 do not elect a server in round 2', () => {
     const { state, ctx, hear: receive } = createIsolatedServer('n1', 3);
-    const old: VoteNotification = { leader: 'n1', zxid: 0, peerEpoch: 0, round: 1, state: 'FOLLOWING' };
+    const old: VoteNotification = {
+      leader: 'n1',
+      zxid: 0,
+      peerEpoch: 0,
+      round: 1,
+      state: 'FOLLOWING',
+    };
     fleLayer.onStart(state, ctx);
     receive('n2', old);
     expect(receive('n3', old)).toMatchObject({ state: 'LEADING', round: 1 });

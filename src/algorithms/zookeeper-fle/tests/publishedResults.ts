@@ -1,5 +1,5 @@
 /** Published results and test cases for ZooKeeper FLE. */
-import type { PublishedResult } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allPublishedResults';
 
 export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-L12', what: 'FLE decides 200 ms after a quorum agrees' },

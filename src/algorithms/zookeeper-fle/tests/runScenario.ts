@@ -4,7 +4,7 @@
  */
 import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step } from '../../../engine/protocol';
-import { Trace } from '../../../engine/trace';
+import { Trace } from '../../../engine/packedTrace';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import { algorithm as whole } from '../index';

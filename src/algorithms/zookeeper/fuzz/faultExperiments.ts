@@ -3,7 +3,7 @@
  * the server majority, and a partitioned server that keeps answering its clients.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { isLeaderless, hadSplitBrain } from '../../../fuzz/coverage/runQueries';
+import { isLeaderless, hadSplitBrain } from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold under every fault except a disk wipe. */

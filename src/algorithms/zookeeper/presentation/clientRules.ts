@@ -1,7 +1,7 @@
 /** Pseudocode and captions for a candidate: its session handling and the election recipe. */
 import type { NodeId, Step, RuleConditionValues } from '../../../engine/protocol';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import { isServerNode } from '../protocol/authority';
+import { isServerNode } from '../protocol/effectiveLeader';
 import type { ZooKeeperClientState, GetChildrenReply, ZooKeeperParams } from '../protocol/types';
 
 const RECIPE = 'ZooKeeper recipes, Leader Election';

@@ -210,7 +210,9 @@ const requests = {
 } satisfies TypedRuleTable<ZooKeeperServerState, ZooKeeperParams>;
 
 function findSessionClient(state: ZooKeeperServerState, session: number): NodeId {
-  return getLatestDataTree(state).sessions.find((one) => one.session === session)?.client ?? 'a client';
+  return (
+    getLatestDataTree(state).sessions.find((one) => one.session === session)?.client ?? 'a client'
+  );
 }
 
 /** Returns the sessions that the step closed or started closing. */

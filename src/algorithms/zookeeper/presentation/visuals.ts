@@ -19,12 +19,16 @@ import type {
 } from '../../../engine/protocol';
 import { createEmbeddedFlePresentation, createFleEmbedding } from '../../zookeeper-fle/embedded';
 import { didStepBlockOnDisk } from '../../shared/stepPredicates';
-import { isServerNode, findNewestDataTree } from '../protocol/authority';
+import { isServerNode, findNewestDataTree } from '../protocol/effectiveLeader';
 import { UNREACHABLE_FLE_RULES, zooKeeperRuleTable } from './rules';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { englishTexts } from './texts';
 import { getLatestDataTree } from '../protocol/dataTree';
-import type { ZooKeeperClientState, ZooKeeperServerState, ZooKeeperParams } from '../protocol/types';
+import type {
+  ZooKeeperClientState,
+  ZooKeeperServerState,
+  ZooKeeperParams,
+} from '../protocol/types';
 
 /** Describes how the ensemble's election is embedded in `replica` nodes. */
 export const FLE_EMBEDDING = createFleEmbedding('replica');
@@ -90,7 +94,6 @@ const ROUTINE_MESSAGES: readonly string[] = [
   'GetChildrenReply',
   'Touch',
 ];
-
 
 /** Returns the server IDs in the order in which candidates index them. */
 function getServerIds(world: WorldView): readonly NodeId[] {
@@ -177,7 +180,11 @@ function getClientDecorations(
   return decorations;
 }
 
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
+function getDecorations(
+  state: LayerState,
+  world: WorldView,
+  node: NodeId,
+): readonly NodeDecoration[] {
   const { kind } = world.node(node);
   if (kind === 'client') return getClientDecorations(state as ZooKeeperClientState, world, node);
   return kind === 'replica'
@@ -315,5 +322,7 @@ export const presentation: Presentation = {
   ],
   layout: 'tiers',
   hasQueue: true,
-  texts: { en: { ...flePresentation.texts, ...englishTexts, ...buildCaptionTexts(zooKeeperRuleTable) } },
+  texts: {
+    en: { ...flePresentation.texts, ...englishTexts, ...buildCaptionTexts(zooKeeperRuleTable) },
+  },
 };

@@ -7,14 +7,18 @@ import type { EmbeddedLayerSpec } from '../../../engine/embeddedView';
 import { adaptPropertiesToEmbeddedLayer } from '../../../properties/embeddedProperties';
 import type { Property } from '../../../properties/types';
 import { properties as ofFle } from '../../zookeeper-fle/properties';
-import { noSplitBrainProperty, readsQueueBeforeLeadingProperty, stepsDownOnSessionLossProperty } from './clients';
+import {
+  noSplitBrainProperty,
+  readsQueueBeforeLeadingProperty,
+  stepsDownOnSessionLossProperty,
+} from './clientLeadership';
 import { eventualLeaderProperty } from './liveness';
 import {
   oneZnodePerSessionProperty,
   serversAgreeOnQueueProperty,
   notifiesOnlySuccessorProperty,
   fencingTokensIncreaseProperty,
-} from './service';
+} from './serverSafety';
 
 /** Describes how the FLE layer is embedded in the servers of an ensemble. */
 const FLE_EMBEDDING: EmbeddedLayerSpec = {

@@ -12,8 +12,8 @@ import type {
 } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
-import { readNodeTransition, readNodeTransitionOfKind } from '../../../properties/steps';
-import type { NodeTransition } from '../../../properties/steps';
+import { readNodeTransition, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
+import type { NodeTransition } from '../../../properties/stepAccessors';
 
 const SERVER_KINDS: readonly string[] = ['server', 'replica'];
 

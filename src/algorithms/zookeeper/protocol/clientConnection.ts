@@ -48,7 +48,11 @@ export function clearConnectionState(s: ZooKeeperClientState, ctx: ClientHandler
  * Drops the connection, although the session may still be alive. With `careful` on, a leader steps
  * down.
  */
-export function disconnectFromServer(s: ZooKeeperClientState, reason: string, ctx: ClientHandlerContext): void {
+export function disconnectFromServer(
+  s: ZooKeeperClientState,
+  reason: string,
+  ctx: ClientHandlerContext,
+): void {
   ctx.rule('CC5');
   clearConnectionState(s, ctx);
   ctx.setTimer('expiry', Math.max(0, s.heardUs + ctx.params.expiryUs - ctx.now));
@@ -80,7 +84,11 @@ function isFromCurrentConnection(s: ZooKeeperClientState, m: SequencedPacket): b
  * Accepts the next packet in sequence. Returns false for a packet from another connection, or after
  * a gap, which also disconnects the client.
  */
-export function acceptPacketInSequence(s: ZooKeeperClientState, m: SequencedPacket, ctx: ClientMessageContext): boolean {
+export function acceptPacketInSequence(
+  s: ZooKeeperClientState,
+  m: SequencedPacket,
+  ctx: ClientMessageContext,
+): boolean {
   if (!isFromCurrentConnection(s, m)) return false;
   if (m.at !== s.inAt + 1) {
     disconnectFromServer(s, 'gap', ctx);
@@ -92,7 +100,11 @@ export function acceptPacketInSequence(s: ZooKeeperClientState, m: SequencedPack
 }
 
 /** Removes an answered request from the pending list. */
-export function removePendingRequest(s: ZooKeeperClientState, request: PendingRequestKind, ctx: ClientHandlerContext): void {
+export function removePendingRequest(
+  s: ZooKeeperClientState,
+  request: PendingRequestKind,
+  ctx: ClientHandlerContext,
+): void {
   const index = s.asked.indexOf(request);
   if (index < 0) return;
   s.asked = s.asked.filter((_, i) => i !== index);
@@ -102,7 +114,11 @@ export function removePendingRequest(s: ZooKeeperClientState, request: PendingRe
 type PacketBody = { readonly type: string; readonly [field: string]: unknown };
 
 /** Sends a message to the server with the next sequence number, and restarts the ping timer. */
-export function sendPacket(s: ZooKeeperClientState, message: PacketBody, ctx: ClientHandlerContext): void {
+export function sendPacket(
+  s: ZooKeeperClientState,
+  message: PacketBody,
+  ctx: ClientHandlerContext,
+): void {
   s.outAt += 1;
   ctx.setTimer('idle', ctx.params.idleUs);
   const packet = { ...message, conn: s.conn, at: s.outAt };

@@ -3,16 +3,16 @@
  * reading here, then at `volunteer`.
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
-import * as client from './client';
+import * as client from './clientSessionHandlers';
 import { findConnection } from './serverConnections';
-import * as ensemble from './ensemble';
+import * as ensemble from './ensembleCoordination';
 import {
   SERVER_TO_SERVER_MESSAGES,
   SERVER_TO_CLIENT_MESSAGES,
   CLIENT_TO_SERVER_MESSAGES,
 } from './messages';
-import * as recipe from './recipe';
-import * as server from './server';
+import * as recipe from './electionRecipe';
+import * as server from './serverRequestHandlers';
 import { copyClientState, copyServerState, createClientState, createServerState } from './state';
 import type {
   ZooKeeperClientState,
@@ -24,38 +24,42 @@ import type {
   ZooKeeperParams,
 } from './types';
 
-export const zooKeeperServerLayer: ProtocolLayer<ZooKeeperServerState, ServerMessages, ServerTimerName, ZooKeeperParams> =
-  {
-    messages: { ...CLIENT_TO_SERVER_MESSAGES, ...SERVER_TO_SERVER_MESSAGES },
-    sends: SERVER_TO_CLIENT_MESSAGES,
-    timers: ['tick', 'touch'],
-    suspect: 'tick',
-    // Models TCP: messages arrive in order and without duplicates. A lost message shows up as a gap
-    // in the sequence numbers.
-    ordered: true,
-    connection: { closed: 'Gone', isOpen: (s, client) => findConnection(s, client) !== undefined },
-    refuse: ({ type, conn }) => (type === 'Connect' ? { type: 'Closed', conn } : null),
-    wallClock: ({ wallClock }) => wallClock,
-    init: createServerState,
-    copyState: copyServerState,
-    onStart: ensemble.onServerStart,
-    onRestart: ensemble.onServerRestart,
-    on: {
-      Gone: server.onClientCrashed,
-      Connect: server.onClientConnect,
-      Create: server.onCreateZnode,
-      GetChildren: server.onGetChildren,
-      Exists: server.onZnodeExistsRequest,
-      Delete: server.onDeleteZnode,
-      Ping: server.onPing,
-      Request: ensemble.onForwardedRequest,
-      Revalidate: ensemble.onRevalidateSession,
-      RevalidateReply: server.onRevalidateSessionReply,
-      Touch: ensemble.onActiveSessionsReport,
-    },
-    timeouts: { tick: ensemble.onSessionExpiryTick, touch: ensemble.onReportActiveSessionsTimer },
-    ups: { standing: ensemble.onEnsembleRoleChange, committed: ensemble.onTransactionsCommitted },
-  };
+export const zooKeeperServerLayer: ProtocolLayer<
+  ZooKeeperServerState,
+  ServerMessages,
+  ServerTimerName,
+  ZooKeeperParams
+> = {
+  messages: { ...CLIENT_TO_SERVER_MESSAGES, ...SERVER_TO_SERVER_MESSAGES },
+  sends: SERVER_TO_CLIENT_MESSAGES,
+  timers: ['tick', 'touch'],
+  suspect: 'tick',
+  // Models TCP: messages arrive in order and without duplicates. A lost message shows up as a gap
+  // in the sequence numbers.
+  ordered: true,
+  connection: { closed: 'Gone', isOpen: (s, client) => findConnection(s, client) !== undefined },
+  refuse: ({ type, conn }) => (type === 'Connect' ? { type: 'Closed', conn } : null),
+  wallClock: ({ wallClock }) => wallClock,
+  init: createServerState,
+  copyState: copyServerState,
+  onStart: ensemble.onServerStart,
+  onRestart: ensemble.onServerRestart,
+  on: {
+    Gone: server.onClientCrashed,
+    Connect: server.onClientConnect,
+    Create: server.onCreateZnode,
+    GetChildren: server.onGetChildren,
+    Exists: server.onZnodeExistsRequest,
+    Delete: server.onDeleteZnode,
+    Ping: server.onPing,
+    Request: ensemble.onForwardedRequest,
+    Revalidate: ensemble.onRevalidateSession,
+    RevalidateReply: server.onRevalidateSessionReply,
+    Touch: ensemble.onActiveSessionsReport,
+  },
+  timeouts: { tick: ensemble.onSessionExpiryTick, touch: ensemble.onReportActiveSessionsTimer },
+  ups: { standing: ensemble.onEnsembleRoleChange, committed: ensemble.onTransactionsCommitted },
+};
 
 export const zooKeeperClientLayer: ProtocolLayer<
   ZooKeeperClientState,

@@ -3,7 +3,7 @@
  * hashed.
  */
 import type { ElectionMessages } from '../../../engine/protocol';
-import { intOrNull } from '../../../lib/nullableFields';
+import { intOrNull } from '../../../lib/nullableMessageFields';
 
 /** The connection ID and a sequence number, counted separately in each direction as in TCP. */
 const PACKET_FIELDS = { conn: 'int', at: 'int' } as const;

@@ -36,12 +36,19 @@ export function computeSessionExpiry(
   return bornUs + ticks * tickUs;
 }
 
-function findTrackedSession({ tracked }: ZooKeeperServerState, session: number): TrackedSession | undefined {
+function findTrackedSession(
+  { tracked }: ZooKeeperServerState,
+  session: number,
+): TrackedSession | undefined {
   return tracked.find((one) => one.session === session);
 }
 
 /** Extends a session's expiry time, unless the session is already being closed. */
-export function extendSessionExpiry(s: ZooKeeperServerState, session: number, ctx: ServerHandlerContext): void {
+export function extendSessionExpiry(
+  s: ZooKeeperServerState,
+  session: number,
+  ctx: ServerHandlerContext,
+): void {
   const known = findTrackedSession(s, session);
   if (known === undefined || s.closing.includes(session)) return;
   const expireUs = computeSessionExpiry(ctx.now, s.bornUs, ctx.params);

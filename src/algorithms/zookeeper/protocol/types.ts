@@ -261,7 +261,12 @@ export interface ZooKeeperParams extends FleParams {
 }
 
 type SentByServers = ServerMessages & ServerToClientMessages;
-export type ServerHandlerContext = Context<SentByServers, ServerTimerName, ZooKeeperParams, ServerRuleId>;
+export type ServerHandlerContext = Context<
+  SentByServers,
+  ServerTimerName,
+  ZooKeeperParams,
+  ServerRuleId
+>;
 export type ServerMessageContext = MessageContext<
   SentByServers,
   ServerTimerName,
@@ -269,7 +274,12 @@ export type ServerMessageContext = MessageContext<
   ServerRuleId
 >;
 type SentByClients = ClientToServerMessages & ServerToClientMessages;
-export type ClientHandlerContext = Context<SentByClients, ClientTimerName, ZooKeeperParams, ClientRuleId>;
+export type ClientHandlerContext = Context<
+  SentByClients,
+  ClientTimerName,
+  ZooKeeperParams,
+  ClientRuleId
+>;
 export type ClientMessageContext = MessageContext<
   SentByClients,
   ClientTimerName,

@@ -27,7 +27,10 @@ export function isStandaloneServer({ all }: ServerHandlerContext): boolean {
 }
 
 /** Counts all transactions proposed so far, including those that are not committed yet. */
-export function countProposedTransactions(s: ZooKeeperServerState, ctx: ServerHandlerContext): number {
+export function countProposedTransactions(
+  s: ZooKeeperServerState,
+  ctx: ServerHandlerContext,
+): number {
   return isStandaloneServer(ctx) ? s.tree.zxid : Number(ctx.down({ call: 'size' }));
 }
 
@@ -75,7 +78,11 @@ export function parseForwardedWrite(m: ForwardedRequest, via: NodeId): DataTreeT
 }
 
 /** On the ensemble leader, submits the write unless its connection no longer owns the session. */
-export function acceptWrite(s: ZooKeeperServerState, txn: DataTreeTransaction, ctx: ServerHandlerContext): void {
+export function acceptWrite(
+  s: ZooKeeperServerState,
+  txn: DataTreeTransaction,
+  ctx: ServerHandlerContext,
+): void {
   if (ctx.when('WR3', !isFromSessionOwner(s, txn))) return;
   submitTransactions(s, [txn], ctx);
 }

@@ -2,7 +2,10 @@
  * The outcomes that theory predicts for the ZooKeeper recipe under each fault, with reasons for
  * results that differ.
  */
-import type { ExpectedFaultResults, UnexpectedResultExplanation } from '../../../tests/fault-table/expected';
+import type {
+  ExpectedFaultResults,
+  UnexpectedResultExplanation,
+} from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
   // Candidates are only clients of the service, so crashed candidates do not affect any quorum.

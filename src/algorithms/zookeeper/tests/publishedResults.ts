@@ -1,5 +1,5 @@
 /** Published results and test cases for the ZooKeeper recipe. */
-import type { PublishedResult } from '../../../tests/published-results/allOracles';
+import type { PublishedResult } from '../../../tests/published-results/allPublishedResults';
 
 export const publishedResults: readonly PublishedResult[] = [
   { id: 'O-L5', what: 'ZooKeeper limits session timeouts to between 2 and 20 ticks' },

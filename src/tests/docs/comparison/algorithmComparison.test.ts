@@ -33,10 +33,18 @@ const algorithms = await Promise.all(
 );
 
 /** Equivalent to running `sim compare --vary` on these scenarios. */
-function runFaultComparison(fault: ComparedFault, atMs: number, runs: number): Promise<ClusterComparisonReport> {
+function runFaultComparison(
+  fault: ComparedFault,
+  atMs: number,
+  runs: number,
+): Promise<ClusterComparisonReport> {
   const scenarios = applySharedFaults(createComparedScenarios(fault, atMs), algorithms, true);
-  return runClusterComparison({ scenarios, firstSeed: 1, runs }, <T>(_: string, jobs: readonly object[]) =>
-    Promise.resolve(jobs.map((job) => runComparisonBatch(job as ClusterComparisonJob, algorithms) as T)),
+  return runClusterComparison(
+    { scenarios, firstSeed: 1, runs },
+    <T>(_: string, jobs: readonly object[]) =>
+      Promise.resolve(
+        jobs.map((job) => runComparisonBatch(job as ClusterComparisonJob, algorithms) as T),
+      ),
   );
 }
 

@@ -8,9 +8,9 @@ import { ascending, bisectRight, max, quantileSorted } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../../algorithms/raft/index';
 import type { Scenario } from '../../../scenario/types';
-import { runScenarioBatch } from '../../../lab/batch';
+import { runScenarioBatch } from '../../../lab/batchRunner';
 import { series } from './measured.json';
-import { drawFailoverTimePlot } from './plot';
+import { drawFailoverTimePlot } from './failoverTimePlot';
 
 const PAGE = join(import.meta.dirname, '../../../../docs/etcd-failover.md');
 const SEEDS = 1500;

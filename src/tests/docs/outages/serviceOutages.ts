@@ -4,7 +4,7 @@
  */
 import type { Algorithm } from '../../../engine/protocol';
 import type { Command, CommandAction, Scenario } from '../../../scenario/types';
-import { runScenarioBatch } from '../../../lab/batch';
+import { runScenarioBatch } from '../../../lab/batchRunner';
 
 /** A service with its default settings. */
 export interface CoordinationService {

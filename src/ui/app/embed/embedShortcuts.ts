@@ -2,7 +2,7 @@
  * Keyboard shortcuts for the embedded view, limited to playback. Keys that the focused element
  * handles are ignored.
  */
-import type { RunControls } from '../../state/player/controls';
+import type { RunControls } from '../../state/player/runControls';
 
 type PlaybackAction = keyof Pick<
   RunControls,

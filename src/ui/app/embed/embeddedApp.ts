@@ -10,19 +10,19 @@ import type { LoadedScenario } from '../../../scenario/loadScenario';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import type { RunInShareLink } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
-import type { App, AppModeHandlers } from '../../state/context/app';
+import type { App, AppModeHandlers } from '../../state/context/appContext';
 import { createBrowserFrameScheduler, createFrameLoop } from '../../lib/frameLoop';
-import type { RunOpenSaveApi } from '../../state/context/runAccess';
+import type { RunOpenSaveApi } from '../../state/context/runIoTypes';
 import type { UrlSync } from '../../state/player/urlSync';
-import type { RunControls } from '../../state/player/controls';
-import { createRunControls } from '../../state/player/controls';
-import { isAtRunEnd } from '../../state/player/runEnd';
+import type { RunControls } from '../../state/player/runControls';
+import { createRunControls } from '../../state/player/runControls';
+import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import type { PlaybackDriver } from '../../state/player/player';
 import { createPlaybackDriver } from '../../state/player/player';
 import { createGestureState } from '../../state/context/gestureState';
-import type { RunStores } from '../../state/stores/stores';
-import { createRunStores } from '../../state/stores/stores';
-import { applyScenarioViewSettings } from '../../state/stores/viewHints';
+import type { RunStores } from '../../state/stores/createRunStores';
+import { createRunStores } from '../../state/stores/createRunStores';
+import { applyScenarioViewSettings } from '../../state/stores/scenarioViewSettings';
 
 export interface EmbeddedApp {
   readonly app: App;
@@ -123,7 +123,10 @@ export function createEmbeddedApp(
   }
   const comparedRuns = loaded.beside?.map(toLinkedRun);
   const link = (): string => {
-    const made = encodeShareLink({ ...session.toLink(), ...(comparedRuns && { beside: comparedRuns }) });
+    const made = encodeShareLink({
+      ...session.toLink(),
+      ...(comparedRuns && { beside: comparedRuns }),
+    });
     return made.ok ? made.value : fragment;
   };
   const app: App = {

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PageActionId } from '../../state/actions/pageActions';
 import { getPageAction, getActionShortcut } from '../../state/actions/pageActions';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { ButtonProps } from '../../components/Button';
 import { Button } from '../../components/Button';
 

@@ -16,14 +16,14 @@ import {
 import type { Point, StageScene } from '../../../scene/types';
 import type { ActionTarget } from '../../state/stores/actionMenuStore';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
-import { useApp, useSessionTick } from '../../state/context/app';
-import { NetworkLinkStatus } from './LinkStatus';
-import type { MenuActionChoice } from '../../state/actions/action';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { NetworkLinkStatus } from './NetworkLinkStatus';
+import type { MenuActionChoice } from '../../state/actions/menuActionTypes';
 import { getActionIcon, getAvailableActions } from '../../state/actions/clusterActions';
 import { runMenuChoice } from '../../state/actions/runMenuChoice';
 import { ActionMenuItems, ActionMenuTitle } from './menuItems';
 import { Menu } from '../../components/Menu';
-import { usePopoverPlacement } from '../../components/popoverPlacement';
+import { usePopoverPlacement } from '../../components/usePopoverPlacement';
 import { useActionLabels } from './useActionLabels';
 import './actions.css';
 

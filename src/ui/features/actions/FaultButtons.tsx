@@ -6,10 +6,10 @@ import { useStore } from 'zustand';
 import type { ButtonProps } from '../../components/Button';
 import { Button } from '../../components/Button';
 import { getActionShortcut, getPageAction } from '../../state/actions/pageActions';
-import { useApp, useSessionTick } from '../../state/context/app';
-import { canHealNetwork, getQuickAction } from '../../state/player/quickActions';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { canHealNetwork, getQuickAction } from '../../state/player/quickNodeActions';
 import { showNotice } from '../../state/stores/noticeStore';
-import { selectPointerTool } from '../../state/stores/toolStore';
+import { selectPointerTool } from '../../state/stores/pointerToolStore';
 import { chooseMinority } from './leaderPartition';
 
 /** `offersRestart` is false while the suggestion next to these buttons offers the same. */

@@ -3,12 +3,12 @@ import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { selectMessage } from '../../state/stores/selectionStore';
-import { useApp, useSessionTick } from '../../state/context/app';
-import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
-import type { MenuActionChoice } from '../../state/actions/action';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
+import type { MenuActionChoice } from '../../state/actions/menuActionTypes';
 import { getAvailableActions } from '../../state/actions/clusterActions';
 import { findInFlightMessage } from '../../state/actions/messageActions';
-import { parseDelayMs } from './linkRulesForm';
+import { parseDelayMs } from './linkSettingsForm';
 import { useActionLabels } from './useActionLabels';
 import './actions.css';
 

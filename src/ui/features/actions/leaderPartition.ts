@@ -1,6 +1,6 @@
 /** Chooses the groups for the Partition button. */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { findCurrentLeader } from '../../state/player/quickActions';
+import { findCurrentLeader } from '../../state/player/quickNodeActions';
 
 /**
  * Returns the nodes to separate from the rest: the largest minority of candidates that contains the

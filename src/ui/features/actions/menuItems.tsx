@@ -7,7 +7,7 @@ import { createElement } from 'react';
 import { MenuItem as AriaMenuItem, MenuSection as AriaMenuSection } from 'react-aria-components';
 import { useTranslation } from 'react-i18next';
 import { MenuItem } from '../../components/Menu';
-import type { MenuActionChoice } from '../../state/actions/action';
+import type { MenuActionChoice } from '../../state/actions/menuActionTypes';
 import type { AvailableAction } from '../../state/actions/clusterActions';
 import { getActionIcon } from '../../state/actions/clusterActions';
 import { formatShortcutSequence } from '../../state/actions/pageActions';

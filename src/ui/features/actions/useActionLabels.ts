@@ -4,10 +4,10 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../../state/stores/actionMenuStore';
-import { useApp } from '../../state/context/app';
-import type { AnyMenuAction, TranslatableText } from '../../state/actions/action';
-import { faultActionTexts } from '../../../i18n/en/actions';
-import { registerUiTranslations, getAlgorithmI18nNamespace } from '../../../i18n/translations';
+import { useApp } from '../../state/context/appContext';
+import type { AnyMenuAction, TranslatableText } from '../../state/actions/menuActionTypes';
+import { faultActionTexts } from '../../../i18n/en/faultActions';
+import { registerUiTranslations, getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 
 registerUiTranslations(faultActionTexts);
 

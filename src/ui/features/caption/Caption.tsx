@@ -4,10 +4,10 @@
  */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { GlossaryCardHost } from '../glossary/GlossaryCardHost';
 import { GlossaryText } from '../glossary/GlossaryText';
-import { ScreenReaderAnnouncer } from '../../components/Announcer';
+import { ScreenReaderAnnouncer } from '../../components/ScreenReaderAnnouncer';
 import type { CaptionContent } from './useCaption';
 import { useHighlightCaptionNodes } from './useCaption';
 import { useReadingPause } from './useReadingPause';

@@ -1,7 +1,7 @@
 /** The caption's message about the breakpoint at which the run paused. */
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 
 /** Returns an empty string during playback, or once the playhead has left the breakpoint. */
 export function useBreakpointMessage(): string {

@@ -2,17 +2,17 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { StuckClusterDiagnosis } from '../../../narration/deadEnd';
-import { findWhyRunIsStuck } from '../../../narration/deadEnd';
+import type { StuckClusterDiagnosis } from '../../../narration/stuckClusterDetection';
+import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
 import { getCurrentCaption, formatCaptionText } from '../../../narration/currentCaption';
 import type { KeyEvent } from '../../../narration/keyEvent';
 import { pageStore } from '../../state/stores/pageStore';
 import { setCaptionNodes } from '../../state/stores/viewStore';
-import { useApp, useSessionTick } from '../../state/context/app';
-import { formatTime } from '../../../i18n/format';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { isAwaitingAnswer, shouldHideStuckRunWarning } from '../../state/stores/lessonStore';
 import { isLandscapePhone, isSmallPage } from '../../lib/pageWidth';
-import { usePhraseFormatter } from '../../lib/phrases';
+import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useBreakpointMessage } from './useBreakpointMessage';
 
 /**

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { KeyEvent } from '../../../narration/keyEvent';
 import { getReadingTimeMs, shouldWaitForCaption } from '../../../narration/readingTime';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/pageStore';
 import type { CaptionContent } from './useCaption';
 

@@ -11,7 +11,7 @@ import type { Algorithm } from '../../../engine/protocol';
 import { MAX_COMPARED_CLUSTERS } from '../../../scenario/limits';
 import type { Problem, Scenario } from '../../../scenario/types';
 import { showNotice } from '../../state/stores/noticeStore';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { loadComparisonPage } from './comparisonLauncher';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';

@@ -11,17 +11,17 @@ import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import { pageStore } from '../../state/stores/pageStore';
-import { AppContext, useApp, useSessionTick } from '../../state/context/app';
+import { AppContext, useApp, useSessionTick } from '../../state/context/appContext';
 import type { ActiveComparison, ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { ActionButton } from '../actions/ActionButton';
 import { Caption } from '../caption/Caption';
 import { useCaption } from '../caption/useCaption';
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
-import { ToastNotices } from '../notices/Notices';
+import { ToastNotices } from '../notices/ToastNotices';
 import { Button } from '../../components/Button';
 import { MoreButton } from '../menus/MoreButton';
-import { NodeCountPicker, SeedField } from '../settings/RunPickers';
+import { NodeCountPicker, SeedField } from '../settings/RunSetupPickers';
 import { prefersReducedMotion } from '../../state/persistence/theme';
 import {
   PlaybackClock,
@@ -30,18 +30,18 @@ import {
   PlaybackDialog,
 } from '../playback/PlaybackBar';
 import { compareTexts } from '../../../i18n/en/compare';
-import { registerUiTranslations } from '../../../i18n/translations';
-import type { QuickAction } from '../../state/player/quickActions';
-import { canHealNetwork, getQuickAction } from '../../state/player/quickActions';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import type { QuickAction } from '../../state/player/quickNodeActions';
+import { canHealNetwork, getQuickAction } from '../../state/player/quickNodeActions';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
-import type { RunControls } from '../../state/player/controls';
+import type { RunControls } from '../../state/player/runControls';
 import { ClusterStage } from '../stage/Stage';
 import { StageTextAlternative } from '../stage/StageTextAlternative';
 import { ComparisonTable } from './ComparisonTable';
-import { RecoveryAnnouncer, ClusterRecoveryStatus } from './RecoveryVerdict';
+import { RecoveryAnnouncer, ClusterRecoveryStatus } from './RecoveryStatus';
 import './compare.css';
 
-export { startComparison, openRunsSideBySide } from './comparison';
+export { startComparison, openRunsSideBySide } from './startComparison';
 export { GuaranteesDialog } from './GuaranteesDialog';
 
 registerUiTranslations(compareTexts);

@@ -5,13 +5,13 @@
 import { Award } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { AppContext, useSessionTick } from '../../state/context/app';
+import { AppContext, useSessionTick } from '../../state/context/appContext';
 import type { ActiveComparison, ComparedCluster } from '../../state/context/comparisonStore';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { Button } from '../../components/Button';
-import { openDialog } from '../settings/RunPickers';
+import { openDialog } from '../settings/RunSetupPickers';
 import { chooseDurationUnit, formatDuration } from '../../../i18n/duration';
-import { formatTime, formatNumber } from '../../../i18n/format';
+import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { LeaderBar } from '../leader-bar/LeaderBar';
 import type { ComparisonMetricColumn } from './comparisonMetrics';
 import { computeComparisonMetricColumns, getWorstCaseDetectionMs } from './comparisonMetrics';

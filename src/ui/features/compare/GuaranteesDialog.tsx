@@ -8,13 +8,13 @@ import { Fragment, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import measured from '../../../../docs/faults.md?raw';
-import { FAULT_TABLE_ROWS } from '../../../lab/faultRows';
-import { parseFaultTable, getFaultTableCellKey } from '../../../lab/faultTable';
+import { FAULT_TABLE_ROWS } from '../../../lab/faultTableRows';
+import { parseFaultTable, getFaultTableCellKey } from '../../../lab/parseFaultTable';
 import { getLoadedProperties } from '../../../properties/registry';
 import type { RunView } from '../../../session/types';
 import type { ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';
-import { groupPropertyResultsByCategory } from '../inspector/checkGroups';
+import { groupPropertyResultsByCategory } from '../inspector/groupPropertyResults';
 
 const FAULT_OUTCOMES = parseFaultTable(measured);
 

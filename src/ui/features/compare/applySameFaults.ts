@@ -3,15 +3,21 @@
  * cluster has had a leader.
  */
 import type { Algorithm, Micros } from '../../../engine/protocol';
-import { findTimeWhenAllClustersHaveLeader, applySharedFaults } from '../../../lab/clusterComparison';
+import {
+  findTimeWhenAllClustersHaveLeader,
+  applySharedFaults,
+} from '../../../lab/clusterComparison';
 import type { AdaptedScenario } from '../../../scenario/adaptToAlgorithm';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
 import { getScenarioTimeShiftUs } from '../../../scenario/commandTimeShift';
 import type { Command, CommandAction, Result, Scenario } from '../../../scenario/types';
-import { withElectableInitialLeader, retargetFaultsToClusterLeader } from '../../../session/comparisonSetup';
+import {
+  withElectableInitialLeader,
+  retargetFaultsToClusterLeader,
+} from '../../../session/comparisonSetup';
 import { createSession } from '../../../session/createSession';
 import type { CommandRecord, Session } from '../../../session/types';
-import { mapCommandToCluster } from './mapCommand';
+import { mapCommandToCluster } from './mapCommandToCluster';
 import { CombinedSession } from './combinedSession';
 
 export interface ComparedCluster {
@@ -121,7 +127,10 @@ export function applySameFaults(
   if (isNew) run.open(first as Scenario, algorithm);
   const sessions = rest.map((one, index) => {
     const other = { scenario: one, algorithm: algorithms[index + 1] as Algorithm };
-    const retargeted = retargetFaultsToClusterLeader(other, { scenario: first as Scenario, algorithm });
+    const retargeted = retargetFaultsToClusterLeader(other, {
+      scenario: first as Scenario,
+      algorithm,
+    });
     return createSession(retargeted, other.algorithm);
   });
   const unmatchedCount = replayManualCommands(

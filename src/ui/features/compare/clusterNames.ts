@@ -5,7 +5,7 @@
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
 import type { RunView } from '../../../session/types';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { getParamLabel } from '../settings/paramLabel';
 
 function formatParamValue(spec: ParamSpec | undefined, value: Json | undefined): string {

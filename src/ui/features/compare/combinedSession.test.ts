@@ -11,7 +11,11 @@ import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import type { ComparisonSetup } from './applySameFaults';
 import { computeComparisonMetricColumns } from './comparisonMetrics';
-import { markFastestRecovery, haveAllClustersSettled, computeLeaderRecoveries } from './recovery';
+import {
+  markFastestRecovery,
+  haveAllClustersSettled,
+  computeLeaderRecoveries,
+} from './leaderRecovery';
 import { applySameFaults } from './applySameFaults';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };
@@ -140,7 +144,9 @@ describe('comparison metrics', () => {
     const { together, ledUs } = all;
     together.seekUs(ledUs);
     const at = (metric: string) =>
-      computeComparisonMetricColumns(together.runs, ledUs).find((column) => column.metric === metric);
+      computeComparisonMetricColumns(together.runs, ledUs).find(
+        (column) => column.metric === metric,
+      );
     expect(at('leaderlessMs')).toMatchObject({ values: [0, 0], best: [false, false] });
     together.seekUs(ledUs + 4_000_000);
     const [raftMs, bullyMs] = at('leaderlessMs')?.values ?? [];

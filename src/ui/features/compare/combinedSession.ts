@@ -12,7 +12,7 @@ import type {
   RunEndInfo,
   Session,
 } from '../../../session/types';
-import { mapCommandToCluster } from './mapCommand';
+import { mapCommandToCluster } from './mapCommandToCluster';
 
 export class CombinedSession implements Session {
   readonly first: Session;

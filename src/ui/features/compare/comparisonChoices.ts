@@ -6,10 +6,14 @@ import type { Algorithm, Json, ParamSpec } from '../../../engine/protocol';
 import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
-import type { VariantFormSpec } from '../../../scenario/variants';
-import { getVariantFormSpec } from '../../../scenario/variants';
-import type { ParamDraft } from '../settings/paramForm';
-import { paramValueToDraft, isSameParamValue, paramDraftToValue } from '../settings/paramForm';
+import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
+import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
+import type { ParamDraft } from '../settings/paramFormValues';
+import {
+  paramValueToDraft,
+  isSameParamValue,
+  paramDraftToValue,
+} from '../settings/paramFormValues';
 
 /**
  * `id` is the algorithm ID, variant ID or parameter name. A parameter also carries its form

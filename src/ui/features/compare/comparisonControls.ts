@@ -8,15 +8,15 @@ import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import type { CommandAction } from '../../../scenario/types';
 import type { UserActionResult, Session } from '../../../session/types';
 import { showNotice } from '../../state/stores/noticeStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { shouldPlayAfterCommand } from '../../state/stores/lessonStore';
 import type { UrlSync } from '../../state/player/urlSync';
-import { stepThroughImmediateEffects } from '../../state/player/immediateEffects';
-import type { RunControls } from '../../state/player/controls';
+import { stepThroughImmediateEffects } from '../../state/player/stepThroughImmediateEffects';
+import type { RunControls } from '../../state/player/runControls';
 import type { PlaybackDriver } from '../../state/player/player';
 import { createPlaybackControls } from '../../state/player/playbackControls';
-import type { RunStores } from '../../state/stores/stores';
-import { createComparisonStepControls } from './comparisonSteps';
+import type { RunStores } from '../../state/stores/createRunStores';
+import { createComparisonStepControls } from './comparisonStepControls';
 import type { CombinedSession } from './combinedSession';
 
 export interface ComparisonControlsDependencies {
@@ -73,7 +73,11 @@ export function createComparisonControls(
     stores.player.setState({ playing: false });
     time.changed('edited');
   };
-  const act = (run: Session, command: CommandAction, then?: () => void): UserActionResult | null => {
+  const act = (
+    run: Session,
+    command: CommandAction,
+    then?: () => void,
+  ): UserActionResult | null => {
     if (together.playhead.us < ledUs) {
       const way = { key: 'compare.toLed', go: () => time.seekUs(ledUs) };
       showNotice({ key: 'compare.notLed', values: {}, tone: 'info', way });

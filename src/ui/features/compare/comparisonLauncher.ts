@@ -1,6 +1,6 @@
 /** Entry point for side-by-side comparison, which loads on first use. */
 import { showNotice } from '../../state/stores/noticeStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import type { ComparedRun } from '../../state/stores/comparedRun';
 
 export const loadComparisonPage = () => import('./ComparisonPage');

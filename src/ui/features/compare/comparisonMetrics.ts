@@ -6,7 +6,7 @@ import type { Micros } from '../../../engine/protocol';
 import type { RunMetricName } from '../../../session/runMetrics';
 import { listMetricNames, getMetricOverRange } from '../../../session/runMetrics';
 import type { RunView } from '../../../session/types';
-import { hasTwoEffectiveLeaders, hasViolatedSafety } from './safety';
+import { hasTwoEffectiveLeaders, hasViolatedSafety } from './safetyViolations';
 
 /** Metrics that every run has, in column order. */
 const COMMON_METRICS: readonly RunMetricName[] = [

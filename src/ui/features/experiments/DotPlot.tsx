@@ -6,7 +6,7 @@ import { scaleLinear, ticks as createTicks } from 'd3';
 import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatNumber } from '../../../i18n/format';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { ClusterReport, ClusterComparisonRow } from '../../../lab/clusterComparison';
 import { Button } from '../../components/Button';
 import { useElementWidth } from '../leader-bar/leaderBarHooks';

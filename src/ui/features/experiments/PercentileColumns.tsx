@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BatchStatisticsReport } from '../../../lab/statistics';
-import { formatNumber } from '../../../i18n/format';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { ExperimentMetric } from './experimentMetrics';
 import { readStatistic } from './experimentMetrics';
 import { useMetricValueFormatter } from './metricFormatters';

@@ -6,7 +6,7 @@ import { scaleLinear } from 'd3';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findPublishedReferenceCurves } from '../../../lab/referenceCurves';
+import { findPublishedReferenceCurves } from '../../../lab/publishedReferenceCurves';
 import { useElementWidth } from '../leader-bar/leaderBarHooks';
 import { formatSweepValue } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
@@ -45,7 +45,9 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   const [first] = points;
   const curve =
     first &&
-    findPublishedReferenceCurves(first.report.scenario, over).find((one) => one.measure === metric.id);
+    findPublishedReferenceCurves(first.report.scenario, over).find(
+      (one) => one.measure === metric.id,
+    );
   const published = points.map(({ value }) => curve?.at(value) ?? null);
   const max = Math.max(
     1,

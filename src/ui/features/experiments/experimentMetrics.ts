@@ -1,8 +1,12 @@
 /** The metrics that an experiment can show, and how to read each from a run's results. */
 import type { DurationUnit } from '../../../i18n/duration';
 import { chooseDurationUnit } from '../../../i18n/duration';
-import type { ElectionResultRow } from '../../../lab/batch';
-import type { BatchStatisticsReport, MetricDistribution, BatchMetricName } from '../../../lab/statistics';
+import type { ElectionResultRow } from '../../../lab/batchRunner';
+import type {
+  BatchStatisticsReport,
+  MetricDistribution,
+  BatchMetricName,
+} from '../../../lab/statistics';
 import { computeDistribution, readRowMetric, readWorkloadMetric } from '../../../lab/statistics';
 
 interface MetricDefinition {
@@ -40,7 +44,9 @@ const BUILT_IN_METRICS: readonly MetricDefinition[] = [
 ];
 
 /** Returns the built-in metrics followed by the workload's. */
-export function getExperimentMetrics(reports: readonly BatchStatisticsReport[]): readonly ExperimentMetric[] {
+export function getExperimentMetrics(
+  reports: readonly BatchStatisticsReport[],
+): readonly ExperimentMetric[] {
   const workloadMetrics = Object.keys(reports[0]?.measures.workload ?? {}).map(
     (name): MetricDefinition => ({
       id: `workload.${name}`,

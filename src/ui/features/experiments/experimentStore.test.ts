@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { algorithm as bully } from '../../../algorithms/bully/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';
 import { algorithm as ring } from '../../../algorithms/ring/index';
-import { BATCH_JOB_HANDLERS } from '../../../lab/jobHandlers';
+import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
 import type { Scenario } from '../../../scenario/types';
 import { loadAlgorithmWithWorkload } from '../../../scenario/loadWorkload';
 import type { PoolWorker } from './workerPool';

@@ -4,11 +4,11 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { Algorithm, Json } from '../../../engine/protocol';
-import type { RunStoppedAtLimit } from '../../../lab/batch';
+import type { RunStoppedAtLimit } from '../../../lab/batchRunner';
 import type { ClusterReport } from '../../../lab/clusterComparison';
 import { runClusterComparison, applySharedFaults } from '../../../lab/clusterComparison';
-import { splitSeedRange } from '../../../lab/runLab';
-import { applySweepValueToScenario } from '../../../lab/sweep';
+import { splitSeedRange } from '../../../lab/runBatchExperiment';
+import { applySweepValueToScenario } from '../../../lab/parameterSweep';
 import { loadProperties } from '../../../properties/registry';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
 import { validateScenario } from '../../../scenario/validateScenario';
@@ -104,7 +104,8 @@ export function planExperiment({ clusters, randomizeFaultTimes, over }: Experime
   const planned: PlannedCluster[] = [];
   const wanted = over === null ? clusters : over.values.map(() => first);
   for (const [index, cluster] of wanted.entries()) {
-    const scenario = cluster === first ? first.scenario : withElectableInitialLeader(cluster, first);
+    const scenario =
+      cluster === first ? first.scenario : withElectableInitialLeader(cluster, first);
     const given = randomizeFaultTimes ? randomizeUnsetParams({ ...cluster, scenario }) : scenario;
     const value = over?.values[index] ?? null;
     const document = over === null ? given : applySweepValueToScenario(given, over.name, value);

@@ -3,10 +3,10 @@
  * plain numbers.
  */
 import { useTranslation } from 'react-i18next';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { formatDuration, MS_PER_UNIT } from '../../../i18n/duration';
-import { formatNumber } from '../../../i18n/format';
-import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import type { ExperimentMetric } from './experimentMetrics';
 
 export function useMetricValueFormatter({ unit }: ExperimentMetric): (value: number) => string {

@@ -2,7 +2,7 @@
  * Runs simulation jobs on a pool of web workers, so that the page stays responsive. Results are
  * returned in job order. Stopping the pool returns the results so far.
  */
-import type { JobRunner } from '../../../lab/runLab';
+import type { JobRunner } from '../../../lab/runBatchExperiment';
 import { getTrustedScriptUrl } from '../../lib/workers/trustedScripts';
 import type { WorkerResponse, WorkerRequest } from '../../lib/workers/worker';
 

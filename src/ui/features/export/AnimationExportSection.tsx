@@ -3,12 +3,12 @@ import type { ReactNode } from 'react';
 import { useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { ExportTheme } from '../../../export/inlineStyles';
-import { useApp } from '../../state/context/app';
+import type { ExportTheme } from '../../../export/inlineSvgStyles';
+import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { tryExport } from '../../state/actions/tryExport';
-import { formatNumber } from '../../../i18n/format';
-import { getRunFileName } from '../../state/persistence/createRunAccess';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import type { AnimationFormat } from './exportAnimation';
 import {
   cancelAnimationExport,

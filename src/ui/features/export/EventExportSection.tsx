@@ -3,17 +3,17 @@ import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { EventLogFormat, ExportTimeRange } from '../../../export/eventLog';
-import { EVENT_FORMAT_EXTENSIONS, formatEventLog } from '../../../export/eventLog';
-import { MERMAID_MAX_CHARACTERS } from '../../../export/mermaid';
+import type { EventLogFormat, ExportTimeRange } from '../../../export/eventLogExport';
+import { EVENT_FORMAT_EXTENSIONS, formatEventLog } from '../../../export/eventLogExport';
+import { MERMAID_MAX_CHARACTERS } from '../../../export/mermaidSequenceDiagram';
 import { showNotice } from '../../state/stores/noticeStore';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { downloadText } from '../../lib/download';
 import { tryExport } from '../../state/actions/tryExport';
-import { formatNumber } from '../../../i18n/format';
-import { getRunFileName } from '../../state/persistence/createRunAccess';
-import { withRunComputedTo } from './withComputedRun';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
+import { withRunComputedTo } from './withRunComputedTo';
 import { Checkbox } from '../../components/Checkbox';
 
 export function EventExportSection({ range }: { readonly range: ExportTimeRange }): ReactNode {

@@ -3,18 +3,22 @@
  * session advances at the pace of normal playback, and the last frame is held briefly.
  */
 import type { Algorithm, Micros } from '../../../engine/protocol';
-import { buildImageCaption } from '../../../export/caption';
-import type { ExportTheme } from '../../../export/inlineStyles';
-import { SLIDE_SIZE_PX, SLIDE_VIEWBOX_SIZE } from '../../../export/runImage';
+import { buildImageCaption } from '../../../export/imageCaption';
+import type { ExportTheme } from '../../../export/inlineSvgStyles';
+import { SLIDE_SIZE_PX, SLIDE_VIEWBOX_SIZE } from '../../../export/renderRunSvg';
 import { renderSvgDocument } from '../../../export/svgDocument';
-import { createExportTextFormatter } from '../../../export/formatter';
+import { createExportTextFormatter } from '../../../export/exportTextFormatter';
 import type { StageExportOptions } from '../../../export/stageImage';
-import { getExportedStageHeight, drawStageWithCaption, createStaticSceneOptions } from '../../../export/stageImage';
+import {
+  getExportedStageHeight,
+  drawStageWithCaption,
+  createStaticSceneOptions,
+} from '../../../export/stageImage';
 import { SvgNode, asSvgElement, createSvgElement } from '../../../export/svgTree';
-import { advanceAutoPlayback } from '../../../narration/autoPlayback';
+import { advanceAutoPlayback } from '../../../narration/autoSpeedPlayback';
 import { computeAutoPlaybackSpeed } from '../../../narration/playbackSpeed';
 import { computeAutoPlaybackSeconds } from '../../../narration/playbackDuration';
-import { buildLegend } from '../../../scene/legend';
+import { buildLegend } from '../../../scene/buildLegend';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { RunView, Session } from '../../../session/types';
@@ -90,7 +94,11 @@ export async function* renderAnimationFrames(
   const { fromUs, toUs, pace, look } = source;
   const speech = createExportTextFormatter(source.algorithm);
   const { width, height } = SLIDE_VIEWBOX_SIZE;
-  const view = createStaticSceneOptions(speech, { width, height: getExportedStageHeight(height) }, source.stage);
+  const view = createStaticSceneOptions(
+    speech,
+    { width, height: getExportedStageHeight(height) },
+    source.stage,
+  );
   const shape = new SvgNode('g');
   const renderer = new StageRenderer(
     asSvgElement(shape),
@@ -99,7 +107,10 @@ export async function* renderAnimationFrames(
     createSvgElement,
   );
   let legend: ReturnType<typeof mergeLegendEntries> = [];
-  let playback = { exactUs: fromUs, msPerSecond: computeAutoPlaybackSpeed(session, fromUs).msPerSecond };
+  let playback = {
+    exactUs: fromUs,
+    msPerSecond: computeAutoPlaybackSpeed(session, fromUs).msPerSecond,
+  };
   const advanceTo = (us: Micros, maxEvents: number): boolean =>
     session.advanceTo(Math.min(us, toUs), maxEvents);
   for (let frame = 0; ; frame++) {

@@ -3,7 +3,7 @@
  * at a time. It continues after the dialog closes, and shows a notice when done.
  */
 import { createStore } from 'zustand/vanilla';
-import { SLIDE_SIZE_PX } from '../../../export/runImage';
+import { SLIDE_SIZE_PX } from '../../../export/renderRunSvg';
 import { showNotice } from '../../state/stores/noticeStore';
 import { downloadBlob } from '../../lib/download';
 import type { AnimationSource } from './animationFrames';

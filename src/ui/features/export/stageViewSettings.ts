@@ -1,7 +1,7 @@
 /** Reads the user's view settings for a stage, for use in exported images. */
 import type { StageExportOptions } from '../../../export/stageImage';
 import { pageStore } from '../../state/stores/pageStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 
 /**
  * The zoom only makes sense at the stage's on-screen size, so it is omitted unless `includeZoom` is

@@ -1,11 +1,11 @@
 /** The time range of a run to export as an animation or event log. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import type { ExportTimeRange } from '../../../export/eventLog';
-import { getDefaultExportTimeRange } from '../../../export/eventLog';
-import { useApp } from '../../state/context/app';
-import { getPlaybackLoopRange } from '../../state/stores/timeStore';
-import { withRunComputedTo } from './withComputedRun';
+import type { ExportTimeRange } from '../../../export/eventLogExport';
+import { getDefaultExportTimeRange } from '../../../export/eventLogExport';
+import { useApp } from '../../state/context/appContext';
+import { getPlaybackLoopRange } from '../../state/stores/timeNavigationStore';
+import { withRunComputedTo } from './withRunComputedTo';
 import { estimateAnimationSeconds } from './animationFrames';
 
 export interface ExportRange extends ExportTimeRange {

@@ -9,7 +9,7 @@ import { useTranslation } from 'react-i18next';
 import { pageStore } from '../../state/stores/pageStore';
 import { Button } from '../../components/Button';
 import { glossaryTexts } from '../../../i18n/en/glossary';
-import { registerUiTranslations } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { OpenGlossaryTerm } from './glossaryStore';
 import { closeGlossaryCard } from './glossaryStore';
 

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { glossaryTexts } from '../../../i18n/en/glossary';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
-import { registerUiTranslations } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import './glossary.css';
 
 registerUiTranslations(glossaryTexts);

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
-import { parseGlossaryTermForms, createGlossaryTermFinder } from './findTerms';
+import { parseGlossaryTermForms, createGlossaryTermFinder } from './findGlossaryTerms';
 import { GlossaryTerm } from './GlossaryTerm';
 import './glossary.css';
 

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { InlineSelect } from './InlineSelect';
 
 type NodeSelection = NodeId | readonly NodeId[] | undefined;

@@ -4,10 +4,10 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_GOAL_METRIC_BOUND } from '../../../lessons/limits';
-import { getSupportedConditionKeys } from '../../../scenario/conditionSchema';
+import { getSupportedConditionKeys } from '../../../scenario/eventConditionSchema';
 import type { EventCondition, MetricGoal } from '../../../scenario/types';
-import { isDurationGoal } from '../../../session/goals';
-import { useApp } from '../../state/context/app';
+import { isDurationGoal } from '../../../session/goalEvaluation';
+import { useApp } from '../../state/context/appContext';
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
 import { formatTimeInput, parseTimeInput } from '../../lib/timeInput';
 import type { GoalConditionType } from './conditionTypes';
@@ -18,7 +18,7 @@ import {
   getNodePositionInSentence,
   setConditionField,
 } from './conditionTypes';
-import type { SingleConditionGoal } from './goalTree';
+import type { SingleConditionGoal } from './goalTreeEdits';
 import { InlineSelect } from './InlineSelect';
 import type { InlineSelectOption } from './InlineSelect';
 import { InlineNumberField } from './InlineNumberField';

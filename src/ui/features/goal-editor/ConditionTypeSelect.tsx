@@ -4,9 +4,13 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import type { GoalConditionType } from './conditionTypes';
-import { GOAL_CONDITION_CATEGORIES, getConditionTypeKey, getGoalConditionTypes } from './conditionTypes';
+import {
+  GOAL_CONDITION_CATEGORIES,
+  getConditionTypeKey,
+  getGoalConditionTypes,
+} from './conditionTypes';
 import { useGoalLabels } from './useGoalLabels';
 
 interface Props {

@@ -9,13 +9,17 @@ import { useTranslation } from 'react-i18next';
 import { MAX_SUBGOALS } from '../../../lessons/limits';
 import type { Goal } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
-import { useApp } from '../../state/context/app';
-import { conditionEditorTexts } from '../../../i18n/en/conditions';
-import { registerUiTranslations } from '../../../i18n/translations';
+import { useApp } from '../../state/context/appContext';
+import { conditionEditorTexts } from '../../../i18n/en/conditionEditor';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { createGoalCondition } from './conditionTypes';
-import { AddConditionButtons, GoalConditionTree, useGoalDepthLimitMessage } from './GoalSection';
-import type { GoalOperator } from './goalTree';
-import { getGoalOperator, getSubgoals, appendSubgoal } from './goalTree';
+import {
+  AddConditionButtons,
+  GoalConditionTree,
+  useGoalDepthLimitMessage,
+} from './GoalConditionTree';
+import type { GoalOperator } from './goalTreeEdits';
+import { getGoalOperator, getSubgoals, appendSubgoal } from './goalTreeEdits';
 import { GoalStatus } from './GoalStatus';
 import { ConditionTypeSelect } from './ConditionTypeSelect';
 import './goalEditor.css';

@@ -7,13 +7,13 @@ import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Goal } from '../../../scenario/types';
-import type { GoalResult } from '../../../session/goals';
+import type { GoalResult } from '../../../session/goalEvaluation';
 import type { Playhead } from '../../../session/types';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { formatTime, formatNumber } from '../../../i18n/format';
-import type { IncrementalGoalCheck } from './goalSearch';
-import { createIncrementalGoalCheck } from './goalSearch';
+import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import type { IncrementalGoalCheck } from './incrementalGoalCheck';
+import { createIncrementalGoalCheck } from './incrementalGoalCheck';
 
 /** The longest wall-clock time that one search slice may block the page. */
 const TIME_SLICE_MS = 8;

@@ -5,7 +5,7 @@
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
+import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 
 interface Props {
   readonly label: string;

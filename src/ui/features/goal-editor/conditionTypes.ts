@@ -2,20 +2,23 @@
  * The kinds of condition that the goal editor offers: events, lasting states and metrics. The list
  * is derived from the evaluator's tables, so new kinds appear automatically.
  */
-import { getSupportedConditionKeys } from '../../../scenario/conditionSchema';
+import { getSupportedConditionKeys } from '../../../scenario/eventConditionSchema';
 import type {
   EventCondition,
   MetricGoal,
   EventConditionName,
   StateCondition,
 } from '../../../scenario/types';
-import { isConditionApplicable } from '../../../session/eventConditions';
+import { isConditionApplicable } from '../../../session/findMatchingEvents';
 import { listMetricNames } from '../../../session/runMetrics';
-import { isDurationGoal } from '../../../session/goals';
+import { isDurationGoal } from '../../../session/goalEvaluation';
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
-import { CLUSTER_STATE_CONDITIONS, CLUSTER_STATE_CONDITION_NAMES } from '../../../session/lastingStates';
+import {
+  CLUSTER_STATE_CONDITIONS,
+  CLUSTER_STATE_CONDITION_NAMES,
+} from '../../../session/clusterStateRanges';
 import type { RunView } from '../../../session/types';
-import type { SingleConditionGoal } from './goalTree';
+import type { SingleConditionGoal } from './goalTreeEdits';
 
 export type GoalConditionType =
   | { readonly of: 'event'; readonly name: EventConditionName }
@@ -109,7 +112,11 @@ type Key = Exclude<
 >;
 
 /** Returns a copy with `key` set, or removed if `value` is undefined. */
-export function setConditionField(goal: SingleConditionGoal, key: Key, value: unknown): SingleConditionGoal {
+export function setConditionField(
+  goal: SingleConditionGoal,
+  key: Key,
+  value: unknown,
+): SingleConditionGoal {
   const changed: { [name: string]: unknown } = { ...goal, [key]: value };
   if (value === undefined) delete changed[key];
   return changed as unknown as SingleConditionGoal;

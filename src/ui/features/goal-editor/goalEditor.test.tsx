@@ -9,16 +9,16 @@ import { narrationTexts } from '../../../narration/narrationTexts';
 import { createTestSession } from '../../../scene/testing/fixtures';
 import type { Goal } from '../../../scenario/types';
 import { listMetricNames } from '../../../session/runMetrics';
-import { evaluateGoal } from '../../../session/goals';
+import { evaluateGoal } from '../../../session/goalEvaluation';
 import { EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
-import { CLUSTER_STATE_CONDITION_NAMES } from '../../../session/lastingStates';
+import { CLUSTER_STATE_CONDITION_NAMES } from '../../../session/clusterStateRanges';
 import type { Session } from '../../../session/types';
 import { workloadKinds } from '../../../workloads/registry';
-import type { App } from '../../state/context/app';
-import { AppContext } from '../../state/context/app';
-import { initialPageTexts } from '../../../i18n/en/page';
-import { initTranslations } from '../../../i18n/translations';
-import { createRunStores } from '../../state/stores/stores';
+import type { App } from '../../state/context/appContext';
+import { AppContext } from '../../state/context/appContext';
+import { initialPageTexts } from '../../../i18n/en/initialPage';
+import { initTranslations } from '../../../i18n/initTranslations';
+import { createRunStores } from '../../state/stores/createRunStores';
 import {
   createGoalCondition,
   getConditionTypeKey,
@@ -27,9 +27,9 @@ import {
   setConditionField,
 } from './conditionTypes';
 import type { GoalForm as Form } from './GoalForm';
-import type { SingleConditionGoal } from './goalTree';
-import { replaceSubgoal, appendSubgoal, insertSubgoalAfter } from './goalTree';
-import { createIncrementalGoalCheck } from './goalSearch';
+import type { SingleConditionGoal } from './goalTreeEdits';
+import { replaceSubgoal, appendSubgoal, insertSubgoalAfter } from './goalTreeEdits';
+import { createIncrementalGoalCheck } from './incrementalGoalCheck';
 
 const LABEL = 'It is solved when';
 const START = { event: 0, us: 0 };

@@ -1,9 +1,9 @@
 /** Labels for the condition types of the open run. */
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { conditionEditorTexts } from '../../../i18n/en/conditions';
-import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
-import { useApp } from '../../state/context/app';
+import { conditionEditorTexts } from '../../../i18n/en/conditionEditor';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import { useApp } from '../../state/context/appContext';
 import type { GoalConditionType } from './conditionTypes';
 
 export interface GoalLabels {

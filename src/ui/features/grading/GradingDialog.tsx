@@ -9,25 +9,25 @@ import { useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { LessonCatalogEntry } from '../../../lessons';
-import { findLessonByTitle } from '../../../lessons/formerTitles';
+import { findLessonByTitle } from '../../../lessons/renamedLessonTitles';
 import { findLessonTitleInAnswers } from '../../../lessons/grading';
 import { MAX_ANSWERS_FILE_BYTES } from '../../../lessons/limits';
-import { decodeAnswersFile } from '../../../lessons/submissions/encoding';
+import { decodeAnswersFile } from '../../../lessons/submissions/textEncoding';
 import type { Problem } from '../../../scenario/types';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { answerGradingTexts } from '../../../i18n/en/answers';
-import { registerUiTranslations } from '../../../i18n/translations';
+import { answerGradingTexts } from '../../../i18n/en/answerGrading';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { useLessonCatalog } from '../lesson/openLessons';
-import { GradedAnswersTable } from './AnswersTable';
-import type { GradingState, GradingResult, GradableLesson } from './answersStore';
+import { GradedAnswersTable } from './GradedAnswersTable';
+import type { GradingState, GradingResult, GradableLesson } from './gradingStore';
 import {
   gradingStore,
   gradePastedAnswers,
   stopGrading,
   setLessonToGrade,
   setPastedAnswersText,
-} from './answersStore';
+} from './gradingStore';
 import './answers.css';
 
 registerUiTranslations(answerGradingTexts);

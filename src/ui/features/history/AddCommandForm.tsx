@@ -4,9 +4,9 @@ import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
 import type { Command, CommandAction } from '../../../scenario/types';
-import { createManualCommandAtMs } from '../../../session/manualCommands';
-import { useApp } from '../../state/context/app';
-import { QUICK_ACTIONS, acceptsClientRequests } from '../../state/player/quickActions';
+import { createManualCommandAtMs } from '../../../session/editManualCommands';
+import { useApp } from '../../state/context/appContext';
+import { QUICK_ACTIONS, acceptsClientRequests } from '../../state/player/quickNodeActions';
 import { CommandTimeField, formatExactTime, useCommandTimeParser } from './CommandTimeField';
 import type { ParsedCommandTime } from './parseCommandTime';
 

@@ -3,9 +3,9 @@ import type { ReactNode, Ref } from 'react';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Micros } from '../../../engine/protocol';
-import { useApp } from '../../state/context/app';
-import { formatTime, formatNumber } from '../../../i18n/format';
-import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
+import { useApp } from '../../state/context/appContext';
+import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import type { ParsedCommandTime } from './parseCommandTime';
 import { parseCommandTime } from './parseCommandTime';
 

@@ -3,10 +3,10 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Step } from '../../../engine/protocol';
-import { useApp } from '../../state/context/app';
-import { formatTime } from '../../../i18n/format';
-import type { EventCauseInfo } from './eventCauses';
-import { findEventCause } from './eventCauses';
+import { useApp } from '../../state/context/appContext';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import type { EventCauseInfo } from './findEventCause';
+import { findEventCause } from './findEventCause';
 import { useDisplayNames } from './useDisplayNames';
 
 const CAUSE_TEXT_KEYS: { readonly [by in EventCauseInfo['by']]: string } = {

@@ -5,10 +5,10 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { formatTime, formatNumber } from '../../../i18n/format';
-import type { EventFilter } from './eventList';
+import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import type { EventFilter } from './filteredEventList';
 import type { FilteredEvents } from './useEventList';
 import { useEventList } from './useEventList';
 import { useListCursor } from './useListCursor';

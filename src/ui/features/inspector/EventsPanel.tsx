@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Algorithm } from '../../../engine/protocol';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
-import type { EventFilter, EventKindFilter } from './eventList';
+import type { EventFilter, EventKindFilter } from './filteredEventList';
 import { EventListBox } from './EventListBox';
 import './events.css';
 

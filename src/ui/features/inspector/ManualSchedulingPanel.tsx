@@ -11,12 +11,12 @@ import type { HeldEventKind } from '../../../scenario/types';
 import { getActionShortcut } from '../../state/actions/pageActions';
 import { getMessageAppearance } from '../../../scene/messageAppearance';
 import { formatMessageLabel } from '../../../narration/messageName';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { formatTime, formatNumber } from '../../../i18n/format';
-import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
+import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { chooseNextEvent } from '../../state/actions/chooseNextEvent';
-import type { RunStores } from '../../state/stores/stores';
+import type { RunStores } from '../../state/stores/createRunStores';
 import './manualScheduling.css';
 
 const KINDS: readonly HeldEventKind[] = ['messages', 'timers', 'writes'];

@@ -4,11 +4,17 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { NodeView, NodeDecoration, Deadline, Micros, WorldView } from '../../../engine/protocol';
+import type {
+  NodeView,
+  NodeDecoration,
+  Deadline,
+  Micros,
+  WorldView,
+} from '../../../engine/protocol';
 import { getRemainingUs } from '../../../narration/remainingTime';
 import type { RunView } from '../../../session/types';
-import { useApp } from '../../state/context/app';
-import { formatTime } from '../../../i18n/format';
+import { useApp } from '../../state/context/appContext';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 
 export interface LeaseRow {
   /** The suffix of the row's i18n key. */

@@ -5,9 +5,9 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeView } from '../../../engine/protocol';
-import { predictTimerRules } from '../../../session/timerDryRun';
-import { useApp } from '../../state/context/app';
-import { formatTime } from '../../../i18n/format';
+import { predictTimerRules } from '../../../session/predictTimerRules';
+import { useApp } from '../../state/context/appContext';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { useDisplayNames } from './useDisplayNames';
 import type { PredictedNodeEvent } from './predictNextEvent';
 import { predictNextEvent } from './predictNextEvent';

@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeView, Micros } from '../../../engine/protocol';
-import { useApp } from '../../state/context/app';
-import { formatTime, formatNumber } from '../../../i18n/format';
+import { useApp } from '../../state/context/appContext';
+import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { useDisplayNames } from './useDisplayNames';
 
 /** The maximum number of inbox messages listed. Any more are shown only as a count. */

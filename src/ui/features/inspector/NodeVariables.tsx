@@ -5,10 +5,10 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import type { VariableDiff } from './variableDiff';
 import { NO_VALUE_TEXT } from './formatStateValue';
-import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 
 export function NodeVariables({ all }: { readonly all: readonly VariableDiff[] }): ReactNode {
   const { t } = useTranslation();

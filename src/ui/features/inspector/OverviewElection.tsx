@@ -4,12 +4,12 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { formatNumber, formatTime } from '../../../i18n/format';
+import { formatNumber, formatTime } from '../../../i18n/formatNumbersAndTimes';
 import type { CountsByType } from '../../../session/liveMessageCounts';
 import { LiveMessageCounts } from '../../../session/liveMessageCounts';
 import type { Election } from '../../../session/types';
 import { Button } from '../../components/Button';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useTimeSlicedScan } from './useTimeSlicedScan';
 
 export function OverviewElection(): ReactNode {

@@ -2,10 +2,10 @@
 import { CircleDashed, Crown, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
-import { getCaptionTermLabelKey } from '../../../narration/attemptPhrase';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import { getCaptionTermLabelKey } from '../../../narration/termLabels';
 import { formatNameList } from '../../../narration/phraseFormat';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { Claim } from './leaderStatus';
 import { getLeaderStatus } from './leaderStatus';
 

@@ -1,7 +1,7 @@
 /** The Overview panel: the leader, the election and the nodes at the playhead, for any algorithm. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { OverviewElection } from './OverviewElection';
 import { OverviewLeader } from './OverviewLeader';
 import { OverviewNodes } from './OverviewNodes';

@@ -4,8 +4,8 @@
  */
 import type { TFunction } from 'i18next';
 import type { RunView } from '../../../session/types';
-import type { EventMatcher } from './eventList';
-import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
+import type { EventMatcher } from './filteredEventList';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 
 export class EventLabels implements EventMatcher {
   private readonly cache = new Map<string, string>();
@@ -69,7 +69,9 @@ export class EventLabels implements EventMatcher {
   private timerName(name: string): string {
     const { algorithm } = this.run;
     const wait = algorithm.presentation.waits[name];
-    return wait === undefined ? name : this.t(wait.word, { ns: getAlgorithmI18nNamespace(algorithm) });
+    return wait === undefined
+      ? name
+      : this.t(wait.word, { ns: getAlgorithmI18nNamespace(algorithm) });
   }
 
   private command(index: number): string {

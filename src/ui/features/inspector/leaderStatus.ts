@@ -1,7 +1,7 @@
 /** Determines who leads at the playhead, and which other nodes believe that they do. */
 import type { Attempt, NodeId } from '../../../engine/protocol';
-import { getTermLabelKey } from '../../../narration/attemptPhrase';
-import { isSplitBrain } from '../../../narration/leaderConflict';
+import { getTermLabelKey } from '../../../narration/termLabels';
+import { isSplitBrain } from '../../../narration/leaderConflictCaptions';
 import { getRunHistory } from '../../../narration/runHistory';
 import type { RunView } from '../../../session/types';
 

@@ -3,8 +3,8 @@ import { useTranslation } from 'react-i18next';
 import type { AnyMessage } from '../../../engine/protocol';
 import { getMessageAppearance } from '../../../scene/messageAppearance';
 import { formatMessageLabel } from '../../../narration/messageName';
-import { useApp } from '../../state/context/app';
-import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
+import { useApp } from '../../state/context/appContext';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 
 export interface DisplayNames {
   message(message: AnyMessage | null): string;

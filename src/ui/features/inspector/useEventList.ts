@@ -5,10 +5,10 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { EventLabels } from './eventLabels';
-import type { EventFilter } from './eventList';
-import { FilteredEventList } from './eventList';
+import type { EventFilter } from './filteredEventList';
+import { FilteredEventList } from './filteredEventList';
 import { useTimeSlicedScan } from './useTimeSlicedScan';
 
 export interface FilteredEvents {

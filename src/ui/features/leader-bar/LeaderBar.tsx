@@ -6,7 +6,7 @@
 import type { ReactNode } from 'react';
 import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isSplitBrain } from '../../../narration/leaderConflict';
+import { isSplitBrain } from '../../../narration/leaderConflictCaptions';
 import { LeaderBarPatterns } from '../../../render/leader-bar/LeaderBarPatterns';
 import type { LeaderBarFormatters } from '../../../render/leader-bar/LeaderBarBody';
 import {
@@ -18,9 +18,9 @@ import {
   TALL_LEADER_BAR_ROWS,
 } from '../../../render/leader-bar/LeaderBarBody';
 import { getRunMetricsEndUs } from '../../../session/runEnd';
-import { useApp, useSessionTick } from '../../state/context/app';
-import { formatAxisTick, formatTime, formatNumber } from '../../../i18n/format';
-import { usePhraseFormatter } from '../../lib/phrases';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { formatAxisTick, formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { LoopMarkers } from './LoopMarkers';
 import type { ScrubState } from './useScrubbing';
 import { useScrubbing } from './useScrubbing';

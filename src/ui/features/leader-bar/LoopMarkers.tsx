@@ -1,7 +1,7 @@
 /** Draws the A and B markers of the playback loop on the leader bar, and the line between them. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 
 interface Props {
   readonly spanUs: number;

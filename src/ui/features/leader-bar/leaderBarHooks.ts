@@ -2,9 +2,9 @@
 import type { RefObject } from 'react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { useThrowToBoundary } from '../../components/ErrorBoundary';
-import { isSplitBrain } from '../../../narration/leaderConflict';
+import { isSplitBrain } from '../../../narration/leaderConflictCaptions';
 import { getKeyEventMarkers } from '../../../scene/leader-bar/keyEventMarkers';
 import {
   getLeaderBarSpanUs,

@@ -5,16 +5,16 @@
  */
 import type { PointerEvent, RefObject } from 'react';
 import { useRef, useState } from 'react';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { getPointerPositionInElement } from '../../lib/cssZoom';
-import type { RunStores } from '../../state/stores/stores';
+import type { RunStores } from '../../state/stores/createRunStores';
 import {
   getScrubSensitivity,
   MARKER_ICON_WIDTH_PX,
 } from '../../../scene/leader-bar/leaderBarLayout';
 import type { KeyEventMarkerGroup } from '../../../scene/leader-bar/leaderBarTypes';
-import type { LoopMarkers } from '../../state/stores/timeStore';
-import { setLoopMarker } from '../../state/stores/timeStore';
+import type { LoopMarkers } from '../../state/stores/timeNavigationStore';
+import { setLoopMarker } from '../../state/stores/timeNavigationStore';
 
 /** A click within this distance hits a mark, but only inside the row of marks. */
 const MARK_HIT_RADIUS_PX = 9;

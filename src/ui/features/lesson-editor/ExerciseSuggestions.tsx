@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../components/Button';
 import type { SceneChange } from './draftEdits';
 import { addSceneExercise } from './draftEdits';
-import { draftStore } from './draftStore';
+import { draftStore } from './draftStoreInstance';
 import type { TranslateFn } from './suggestExercises';
 import { getNewLeaderCondition, suggestQuestions, suggestTasks } from './suggestExercises';
 import type { ScenePreviewResult } from './useScenePreview';

@@ -7,19 +7,19 @@ import { useStore } from 'zustand';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { pageStore } from '../../state/stores/pageStore';
 import { getActionShortcut } from '../../state/actions/pageActions';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
-import { registerUiTranslations } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { addCurrentRunToLesson } from './addScenes';
-import { draftStore } from './draftStore';
-import { sanitizeLine } from './draft';
+import { draftStore } from './draftStoreInstance';
+import { sanitizeLine } from './lessonDraft';
 import { LessonExportPanel } from './LessonExportPanel';
 import { SceneList } from './SceneList';
 import { playDraftLesson, useHideEditorWhilePresenting } from './playDraft';
 import './lessonEditor.css';
 
-export { DraftLessonsSection } from './YourLessons';
+export { DraftLessonsSection } from './DraftLessonList';
 export { addCurrentRunToLesson, addLibraryScenarioToLesson, addSceneToLesson } from './addScenes';
 export { toggleLessonEditor } from './toggleLessonEditor';
 

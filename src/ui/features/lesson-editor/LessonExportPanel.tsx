@@ -11,11 +11,11 @@ import type { Lesson } from '../../../lessons';
 import { downloadText } from '../../lib/download';
 import { tryExport } from '../../state/actions/tryExport';
 import { Button } from '../../components/Button';
-import { draftStore } from './draftStore';
+import { draftStore } from './draftStoreInstance';
 import { buildLessonDocument, omitTeacherNotes } from './buildLesson';
 import { LessonLinkSection } from './LessonLinkSection';
 import { openLessonFileInEditor } from './openLessonFile';
-import { DraftLessonList } from './YourLessons';
+import { DraftLessonList } from './DraftLessonList';
 
 /** Converts a lesson title to a file name that is valid on every operating system. */
 function toFileName(title: string): string {

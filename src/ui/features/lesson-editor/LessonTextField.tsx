@@ -1,7 +1,7 @@
 /** A labeled text field that filters out characters that a lesson document cannot contain. */
 import type { ReactNode } from 'react';
 import { useId } from 'react';
-import { sanitizeText } from './draft';
+import { sanitizeText } from './lessonDraft';
 
 interface Props {
   readonly label: string;

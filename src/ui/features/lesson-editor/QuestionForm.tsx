@@ -12,7 +12,7 @@ import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { removeSceneExercise } from './draftEdits';
 import { getNewLeaderCondition } from './suggestExercises';
-import { updateDraftScene, draftStore } from './draftStore';
+import { updateDraftScene, draftStore } from './draftStoreInstance';
 import { LessonTextField } from './LessonTextField';
 import { PlaceholderPreview } from './PlaceholderPreview';
 import { SceneGoalField } from './SceneGoalField';

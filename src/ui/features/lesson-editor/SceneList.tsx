@@ -10,7 +10,7 @@ import { Button } from '../../components/Button';
 import { LessonTextField } from './LessonTextField';
 import { SceneListItem } from './SceneListItem';
 import { getDropIndicatorSide, useSceneReorder } from './useSceneReorder';
-import { draftStore } from './draftStore';
+import { draftStore } from './draftStoreInstance';
 
 export function SceneList(): ReactNode {
   const { t } = useTranslation();

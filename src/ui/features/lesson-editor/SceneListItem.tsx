@@ -4,11 +4,11 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
-import { draftStore } from './draftStore';
-import type { DraftScene } from './draft';
-import { sanitizeLine } from './draft';
+import { draftStore } from './draftStoreInstance';
+import type { DraftScene } from './lessonDraft';
+import { sanitizeLine } from './lessonDraft';
 import { renameScene } from './draftEdits';
-import { LessonSceneForm } from './SceneForm';
+import { LessonSceneForm } from './LessonSceneForm';
 import type { SceneReorder } from './useSceneReorder';
 
 interface Props {

@@ -1,11 +1,11 @@
 /** Shows when a scene starts and ends, with buttons that move either boundary to the playhead. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { formatTime } from '../../../i18n/format';
-import { isDraftSceneOnStage, moveSceneBoundary } from './sceneOnStage';
-import type { DraftScene } from './draft';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { isDraftSceneOnStage, moveSceneBoundary } from './openSceneOnStage';
+import type { DraftScene } from './lessonDraft';
 import type { ScenePreviewResult } from './useScenePreview';
 import { isPreviewReady } from './useScenePreview';
 

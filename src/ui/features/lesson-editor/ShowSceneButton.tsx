@@ -3,10 +3,10 @@
  */
 import { Eye } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { isDraftSceneOnStage, openSceneOnStage } from './sceneOnStage';
-import { draftStore } from './draftStore';
+import { isDraftSceneOnStage, openSceneOnStage } from './openSceneOnStage';
+import { draftStore } from './draftStoreInstance';
 
 interface Props {
   /** The key that identifies the draft scene being edited. */

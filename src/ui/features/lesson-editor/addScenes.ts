@@ -1,7 +1,7 @@
 /** Adds scenes to the draft lesson from the stage, the library or another lesson. */
 import type { LessonScene } from '../../../lessons';
 import { showNotice } from '../../state/stores/noticeStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { leaveLesson } from '../lesson/lessonController';
 import { loadSceneSession } from './scenePreview';
@@ -13,11 +13,11 @@ import {
   getUnmodifiedLessonScene,
   captureSceneViewSettings,
 } from './captureScene';
-import type { DraftScene } from './draft';
+import type { DraftScene } from './lessonDraft';
 import { generateRandomId } from '../../lib/randomId';
-import { linkScenarioToScene } from './sceneOnStage';
-import { draftStore, getLessonDisplayTitle } from './draftStore';
-import { chooseSceneTimeRange, chooseSceneTimeRangeFromStart } from './sceneRange';
+import { linkScenarioToScene } from './openSceneOnStage';
+import { draftStore, getLessonDisplayTitle } from './draftStoreInstance';
+import { chooseSceneTimeRange, chooseSceneTimeRangeFromStart } from './chooseSceneTimeRange';
 import { suggestSceneTitle } from './suggestSceneTitle';
 
 async function captureCurrentScene(app: App): Promise<LessonScene> {
@@ -67,7 +67,11 @@ export interface LibraryScenarioRef {
  * Adds a library scenario without opening it. The scene runs from just before the first fault to
  * the scenario's highlight.
  */
-export function addLibraryScenarioToLesson({ id, title, watch }: LibraryScenarioRef): Promise<void> {
+export function addLibraryScenarioToLesson({
+  id,
+  title,
+  watch,
+}: LibraryScenarioRef): Promise<void> {
   return enqueue(async () => {
     const run = await loadSceneSession(id);
     if (!run.ok) throw new Error(run.problems[0]?.problem);

@@ -4,8 +4,8 @@ import type { Lesson, LoadedLesson } from '../../../lessons';
 import { readLesson, getAvailablePlaceholders } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
 import { loadSceneSession } from './scenePreview';
-import type { LessonDraft } from './draft';
-import { draftToLesson } from './draft';
+import type { LessonDraft } from './lessonDraft';
+import { draftToLesson } from './lessonDraft';
 
 export async function buildLessonDocument(draft: LessonDraft): Promise<Lesson> {
   const slots = new Map<string, readonly string[]>();

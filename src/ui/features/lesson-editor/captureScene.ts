@@ -6,9 +6,9 @@ import type { SceneBoundary, LessonScene, SceneViewSettings } from '../../../les
 import { convertUserCommandsToScript } from '../../../lessons';
 import { findEquivalentLibraryEntry } from '../../../scenario/scenarioLibrary';
 import type { RunInShareLink, Scenario } from '../../../scenario/types';
-import { addVersionsToScenario } from '../../../scenario/versions';
+import { addVersionsToScenario } from '../../../scenario/simulatorVersions';
 import type { Playhead } from '../../../session/types';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 
 /** Strips the scenario's descriptive fields and folds the user's commands into its script. */

@@ -3,9 +3,9 @@
  * be undone, and never overwrites another tab's changes. Independent of React and the simulation.
  */
 import { createStore } from 'zustand/vanilla';
-import type { LessonDraft } from './draft';
+import type { LessonDraft } from './lessonDraft';
 import { generateRandomId } from '../../lib/randomId';
-import { EMPTY_LESSON_DRAFT } from './draft';
+import { EMPTY_LESSON_DRAFT } from './lessonDraft';
 import type { DraftStorage, StoredDraft } from './draftStorage';
 import {
   incrementVersionVector,

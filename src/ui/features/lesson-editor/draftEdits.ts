@@ -2,7 +2,7 @@
  * Immutable edits to a draft lesson. Each returns a new draft, or the same draft if nothing
  * changes.
  */
-import type { LessonDraft, DraftScene } from './draft';
+import type { LessonDraft, DraftScene } from './lessonDraft';
 
 /** A partial update to a scene. An undefined value removes the field. */
 export type SceneChange = {

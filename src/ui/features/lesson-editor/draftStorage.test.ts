@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../lib/random';
 import type { DraftStore } from './createDraftStore';
 import { createDraftStore } from './createDraftStore';
-import type { LessonDraft, DraftScene } from './draft';
+import type { LessonDraft, DraftScene } from './lessonDraft';
 import type { DraftStorage } from './draftStorage';
 import { listStoredDrafts, loadDraft } from './draftStorage';
 

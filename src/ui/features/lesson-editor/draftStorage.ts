@@ -3,8 +3,8 @@
  * a version vector that counts the changes from each tab. This lets a tab detect concurrent edits,
  * in which case both versions are kept.
  */
-import type { LessonDraft } from './draft';
-import { serializeLessonDraft, parseLessonDraft } from './draft';
+import type { LessonDraft } from './lessonDraft';
+import { serializeLessonDraft, parseLessonDraft } from './lessonDraft';
 
 /** The key-value storage that drafts need. Failures are reported through return values. */
 export interface DraftStorage {
@@ -149,7 +149,10 @@ export function compareWithStoredVersion(
   if (text === null) return 'gone';
   // Treat an unreadable entry as a conflict, so that it is never overwritten.
   if (stored === null) return 'apart';
-  const [has, lacks] = [includesVersionVector(seen, stored.seen), !includesVersionVector(stored.seen, seen)];
+  const [has, lacks] = [
+    includesVersionVector(seen, stored.seen),
+    !includesVersionVector(stored.seen, seen),
+  ];
   if (has) return lacks ? 'older' : 'same';
   return lacks ? 'apart' : 'newer';
 }

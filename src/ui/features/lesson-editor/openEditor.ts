@@ -1,7 +1,7 @@
 /** Opens the lesson editor, which loads on first use. */
 import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 
 export const loadLessonEditor = () => import('./LessonEditorDock');

@@ -2,9 +2,9 @@
 import type { Problem, Result } from '../../../scenario/types';
 import { readLessonText } from '../../../lessons';
 import { pageStore } from '../../state/stores/pageStore';
-import { readUploadedFile } from '../../state/persistence/uploads';
-import { draftStore } from './draftStore';
-import { lessonToDraft } from './draft';
+import { readUploadedFile } from '../../state/persistence/readUploadedFile';
+import { draftStore } from './draftStoreInstance';
+import { lessonToDraft } from './lessonDraft';
 
 function showProblems(problems: readonly Problem[]): false {
   pageStore.setState({ loadError: { from: 'file', problems }, dialog: null });

@@ -5,11 +5,11 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
-import type { App } from '../../state/context/app';
-import { useApp } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
+import { useApp } from '../../state/context/appContext';
 import { openLesson } from '../lesson/lessonController';
 import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
-import { draftStore, getDraftProgressId } from './draftStore';
+import { draftStore, getDraftProgressId } from './draftStoreInstance';
 import { buildPlayableLesson } from './buildLesson';
 
 async function playFrom(app: App, at: number): Promise<void> {

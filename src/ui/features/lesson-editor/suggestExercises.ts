@@ -5,9 +5,9 @@
 import type { SceneBoundary, AnswerOption, LessonQuestion, LessonTask } from '../../../lessons';
 import type { NodeId } from '../../../engine/protocol';
 import type { EventCondition, Goal } from '../../../scenario/types';
-import { findFirstMatchingEvent as firstMet } from '../../../session/eventConditions';
+import { findFirstMatchingEvent as firstMet } from '../../../session/findMatchingEvents';
 import { listMetricNames } from '../../../session/runMetrics';
-import { evaluateGoal } from '../../../session/goals';
+import { evaluateGoal } from '../../../session/goalEvaluation';
 import type { ScenePreview } from './scenePreview';
 
 /** Looks up a UI string by its i18n key. */

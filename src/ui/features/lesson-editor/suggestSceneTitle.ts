@@ -6,9 +6,9 @@ import i18next from 'i18next';
 import { formatPhrase } from '../../../narration/phraseFormat';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import type { RunView } from '../../../session/types';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { getKeyEventMarkers } from '../../../scene/leader-bar/keyEventMarkers';
-import { createPhraseTranslator } from '../../lib/phrases';
+import { createPhraseTranslator } from '../../lib/translateCaptions';
 
 /**
  * Returns the latest key event's caption without its period. Empty if there is none or it is too

@@ -1,12 +1,12 @@
 /** Opens and closes the lesson editor panel. */
 import { markSuggestionDone } from '../../state/stores/suggestionStore';
 import { showNotice } from '../../state/stores/noticeStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { leaveLesson } from '../lesson/lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isEditingLesson } from '../../state/stores/lessonStore';
-import { lessonToDraft } from './draft';
-import { draftStore, getDraftProgressId } from './draftStore';
+import { lessonToDraft } from './lessonDraft';
+import { draftStore, getDraftProgressId } from './draftStoreInstance';
 
 /** Also closes the lesson being played, if any. */
 export function toggleLessonEditor(app: App): void {

@@ -1,7 +1,7 @@
 /** Reorders scenes by dragging their handle, or with the arrow keys while the handle has focus. */
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
 import { useState } from 'react';
-import { draftStore } from './draftStore';
+import { draftStore } from './draftStoreInstance';
 import { moveScene } from './draftEdits';
 
 const STEPS: { readonly [key: string]: number } = { ArrowUp: -1, ArrowDown: 1 };

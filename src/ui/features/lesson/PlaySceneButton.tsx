@@ -3,7 +3,7 @@ import { Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 
 export function PlaySceneButton({ label }: { readonly label: string }): ReactNode {

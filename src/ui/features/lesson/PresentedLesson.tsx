@@ -6,7 +6,7 @@ import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LessonQuestion, SceneDryRun } from '../../../lessons';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { getSectionTitleAt } from './lessonSections';
 import { LessonText } from './LessonText';

@@ -6,7 +6,7 @@ import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AnswerOption, LessonQuestion, SceneDryRun } from '../../../lessons';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { answerQuestion, setAnswerRevealed, goToScene } from './lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
@@ -58,7 +58,10 @@ export function SceneQuestion({ standing, run, ask }: Props): ReactNode {
   );
 }
 
-function Options({ run, options }: Pick<Props, 'run'> & Pick<LessonQuestion, 'options'>): ReactNode {
+function Options({
+  run,
+  options,
+}: Pick<Props, 'run'> & Pick<LessonQuestion, 'options'>): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   return (

@@ -7,13 +7,13 @@ import type { ReactNode } from 'react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ShareLinkContent, Result } from '../../../scenario/types';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
-import { loadLinkCodec } from '../../state/persistence/createRunAccess';
+import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 import { Button } from '../../components/Button';
-import { answerGradingTexts } from '../../../i18n/en/answers';
-import { registerUiTranslations } from '../../../i18n/translations';
-import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
+import { answerGradingTexts } from '../../../i18n/en/answerGrading';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
 import { isTaskSolvedByRun } from './lessonController';
 
 registerUiTranslations(answerGradingTexts);

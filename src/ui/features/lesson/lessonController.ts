@@ -15,11 +15,11 @@ import type { Playhead, RunEndInfo } from '../../../session/types';
 import { markSuggestionDone } from '../../state/stores/suggestionStore';
 import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { launchComparison } from '../compare/comparisonLauncher';
 import { runInTimeSlices } from '../../lib/timeSlicing';
-import { isAtRunEnd } from '../../state/player/runEnd';
+import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../state/stores/lessonStore';
 import type { FirstTryResults } from '../../state/stores/lessonProgress';
@@ -236,7 +236,8 @@ export function isTaskSolvedByRun({ session, stores }: App): boolean {
   const { run = null } = stores.lesson.getState().active ?? {};
   const task = run?.scene.scene.task;
   if (run === null || run.from === null || task === undefined) return false;
-  return evaluateLessonTask(session, task, run.from, session.ended !== null, session.frontier).solved;
+  return evaluateLessonTask(session, task, run.from, session.ended !== null, session.frontier)
+    .solved;
 }
 
 /** Marks the scene as finished when the run reaches its end or the task is solved. */

@@ -1,10 +1,10 @@
 /** Opens lessons. The lesson player loads on first use. */
 import type { LessonCatalogEntry } from '../../../lessons';
 import { showNotice } from '../../state/stores/noticeStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
 
-export const loadLessonPlayer = () => import('./LessonDock');
+export const loadLessonPlayer = () => import('./LessonPlayerPanel');
 
 const notifyLoadFailed = (): void =>
   showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });

@@ -29,6 +29,9 @@ export function getLessonSections(
   return sections;
 }
 
-export function getSectionTitleAt(scenes: readonly Pick<LessonScene, 'part'>[], at: number): string {
+export function getSectionTitleAt(
+  scenes: readonly Pick<LessonScene, 'part'>[],
+  at: number,
+): string {
   return scenes.slice(0, at + 1).findLast(({ part }) => part !== undefined)?.part ?? '';
 }

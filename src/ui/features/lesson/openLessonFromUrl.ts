@@ -6,9 +6,9 @@ import type { LoadedLesson } from '../../../lessons';
 import { readLessonLink, readLessonText } from '../../../lessons';
 import { failWithProblem } from '../../../scenario/validationProblems';
 import type { Result } from '../../../scenario/types';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { fetchHostedFile } from '../offline/fetchHostedFile';
-import { isNotFoundResponse } from '../offline/hostedFiles';
+import { isNotFoundResponse } from '../offline/hostedFileCache';
 import { openParsedLesson } from './openLessons';
 
 const ERROR_PATH = 'address';

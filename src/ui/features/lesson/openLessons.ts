@@ -6,8 +6,8 @@ import type { Result } from '../../../scenario/types';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { LoadError } from '../../state/stores/pageStore';
 import { pageStore } from '../../state/stores/pageStore';
-import type { App } from '../../state/context/app';
-import { showDocumentWarnings } from '../../state/persistence/openNotices';
+import type { App } from '../../state/context/appContext';
+import { showDocumentWarnings } from '../../state/persistence/runOpenedNotices';
 import { openLesson } from './lessonController';
 import {
   saveLessonProgress,

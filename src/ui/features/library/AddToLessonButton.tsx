@@ -19,7 +19,9 @@ export function AddToLessonButton({ item, onAdded }: Props): ReactNode {
   const handlePress = async (): Promise<void> => {
     try {
       const { addLibraryScenarioToLesson, addSceneToLesson } = await loadLessonEditor();
-      await (item.kind === 'scene' ? addSceneToLesson(item.scene) : addLibraryScenarioToLesson(item.example));
+      await (item.kind === 'scene'
+        ? addSceneToLesson(item.scene)
+        : addLibraryScenarioToLesson(item.example));
       setAdded(true);
       onAdded();
     } catch {

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { Suspense, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
-import { createLazyComponent } from '../../components/lazyComponent';
+import { createLazyComponent } from '../../components/createLazyComponent';
 import { loadLessonEditor } from '../lesson-editor/openEditor';
 import { LibraryCards } from './LibraryCards';
 import type { LibraryItem } from './libraryItems';

@@ -8,7 +8,7 @@ import {
 } from '../../../scenario/scenarioLibrary';
 import type { Scenario } from '../../../scenario/types';
 import { pageStore } from '../../state/stores/pageStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 
 export interface ExampleScenario extends ScenarioLibraryEntry {

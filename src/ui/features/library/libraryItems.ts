@@ -3,7 +3,7 @@ import type { TFunction } from 'i18next';
 import { algorithmRegistry } from '../../../algorithms/registry';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
 import type { LessonCatalogEntry, LessonScene } from '../../../lessons';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getLibraryListing } from '../../../scenario/libraryListings';
 import { workloadRegistry } from '../../../workloads/registry';
 import type { ExampleScenario } from './exampleScenarios';

@@ -1,11 +1,11 @@
 /** Simulates a library item up to the moment that its thumbnail shows, in slices that keep the page responsive. */
 import type { LessonCatalogEntry, LessonScene } from '../../../lessons';
 import { loadSceneScenario, seekToPosition, startSceneDryRun } from '../../../lessons';
-import { getOwnProperty } from '../../../lib/getOwn';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { loadProperties } from '../../../properties/registry';
 import type { Result } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
-import { findHighlightEvent } from '../../../session/highlight';
+import { findHighlightEvent } from '../../../session/findHighlightEvent';
 import type { Session } from '../../../session/types';
 import { runInTimeSlices } from '../../lib/timeSlicing';
 import type { ExampleScenario } from './exampleScenarios';

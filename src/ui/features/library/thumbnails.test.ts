@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadLessonCatalog } from '../../../lessons';
 import { getLibraryListing } from '../../../scenario/libraryListings';
-import { findHighlightEvent } from '../../../session/highlight';
+import { findHighlightEvent } from '../../../session/findHighlightEvent';
 import { loadExampleScenarios } from './exampleScenarios';
 import { OWNER_NAMES, buildLibraryItems } from './libraryItems';
 import { COVER_SCENES, runToThumbnail } from './thumbnailRuns';

@@ -10,7 +10,7 @@ import {
   createLazyComponent,
   lazyLoadStore,
   resetFailedLazyComponents,
-} from '../../components/lazyComponent';
+} from '../../components/createLazyComponent';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { PageMenuId } from './PageMenu';
 

@@ -18,7 +18,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MenuSection, Submenu } from '../../components/Menu';
 import { getPageWidth } from '../../lib/pageWidth';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { ActionItem, Choices, Item } from './pageMenuItems';

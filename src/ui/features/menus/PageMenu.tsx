@@ -2,7 +2,7 @@
 import type { ReactNode, RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
 import { menuTexts } from '../../../i18n/en/menus';
-import { registerUiTranslations } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { MenuPopover } from '../../components/Menu';
 import { MoreItems } from './MoreItems';
 import type { RunAction } from './pageMenuItems';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { formatSpeed } from './formatSpeed';
 import { ActionItem, Choices } from './pageMenuItems';
 

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MenuSection } from '../../components/Menu';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
 import { ActionItem, Item } from './pageMenuItems';
 

@@ -1,6 +1,6 @@
 /** Describes a playback speed relative to real time. */
 import type { TFunction } from 'i18next';
-import { formatNumber } from '../../../i18n/format';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { roundSpeedForDisplay } from '../../state/player/playbackSpeed';
 
 const REAL_TIME_MS_PER_SECOND = 1000;

@@ -6,7 +6,7 @@ import type { MenuChoicesProps, MenuItemProps } from '../../components/Menu';
 import { MenuChoices, MenuItem } from '../../components/Menu';
 import type { PageActionId } from '../../state/actions/pageActions';
 import { getActionShortcut, getPageAction } from '../../state/actions/pageActions';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 
 /** Closes the open menu and then runs an action. */
 export type RunAction = (action: () => void) => void;

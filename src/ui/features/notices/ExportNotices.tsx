@@ -7,7 +7,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { noticeStore } from '../../state/stores/noticeStore';
-import { TEXT_TRUNCATED_NOTICE } from './lengthLimit';
+import { TEXT_TRUNCATED_NOTICE } from './inputTruncationWarning';
 import { EXPORT_FAILED_NOTICE_KEY } from '../../state/actions/tryExport';
 
 const KEYS = [TEXT_TRUNCATED_NOTICE, EXPORT_FAILED_NOTICE_KEY, 'export.longDiagram'];

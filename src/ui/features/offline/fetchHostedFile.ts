@@ -1,6 +1,6 @@
 /** Loads a file from the app's host, so that it is also available offline. */
-import { fetchWithCache } from './hostedFiles';
-import { getAppFolderUrl, getServiceWorkerContainer } from './support';
+import { fetchWithCache } from './hostedFileCache';
+import { getAppFolderUrl, getServiceWorkerContainer } from './serviceWorkerSupport';
 
 export function fetchHostedFile(url: URL): Promise<Response> {
   const request = new Request(url, { mode: 'same-origin' });

@@ -5,11 +5,11 @@
 import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { offlineTexts } from '../../../i18n/en/offline';
-import { registerUiTranslations } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { getTrustedScriptUrl } from '../../lib/workers/trustedScripts';
-import { isNotFoundResponse } from './hostedFiles';
+import { isNotFoundResponse } from './hostedFileCache';
 import { getCacheName } from './cacheNames';
-import { getAppFolderUrl, getServiceWorkerContainer } from './support';
+import { getAppFolderUrl, getServiceWorkerContainer } from './serviceWorkerSupport';
 import type { ServiceWorkerReply, ServiceWorkerRequest } from './worker';
 
 registerUiTranslations(offlineTexts);

@@ -4,7 +4,7 @@
  * is downloaded but not served until the user accepts it.
  */
 
-import { fetchWithCache, getHostedFilesCacheName } from './hostedFiles';
+import { fetchWithCache, getHostedFilesCacheName } from './hostedFileCache';
 import { getCacheName } from './cacheNames';
 
 /** Injected by the build. */

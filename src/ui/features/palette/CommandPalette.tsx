@@ -5,8 +5,8 @@
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useApp } from '../../state/context/app';
-import { formatShortcut } from '../../lib/shortcuts';
+import { useApp } from '../../state/context/appContext';
+import { formatShortcut } from '../../lib/keyboardShortcuts';
 import type { LessonCatalogEntry } from '../../../lessons';
 import type { ExampleScenario } from '../library/exampleScenarios';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';

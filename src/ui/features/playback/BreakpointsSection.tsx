@@ -4,8 +4,8 @@ import type { FormEvent, ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { isConditionApplicable } from '../../../session/eventConditions';
-import type { EventCondition } from '../../../session/eventConditions';
+import { isConditionApplicable } from '../../../session/findMatchingEvents';
+import type { EventCondition } from '../../../session/findMatchingEvents';
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
 import type { RunView } from '../../../session/types';
 import type { Breakpoint } from '../../state/stores/breakpointStore';
@@ -15,7 +15,7 @@ import {
   getBreakpointKey,
   setBreakpointEnabled,
 } from '../../state/stores/breakpointStore';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { getBreakpointLabel } from './watchBreakpoints';
 

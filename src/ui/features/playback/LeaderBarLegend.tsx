@@ -6,8 +6,8 @@ import { useTranslation } from 'react-i18next';
 import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../../narration/keyEvent';
 import { KeyEventIcon } from '../../../render/leader-bar/KeyEventIcon';
 import { LEADER_BAR_SYMBOLS } from '../../../scene/leader-bar/leaderBarLayout';
-import { timeNavigationTexts } from '../../../i18n/en/time';
-import { registerUiTranslations } from '../../../i18n/translations';
+import { timeNavigationTexts } from '../../../i18n/en/timeNavigation';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import './playbackDialog.css';
 
 registerUiTranslations(timeNavigationTexts);

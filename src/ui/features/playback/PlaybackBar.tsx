@@ -9,11 +9,11 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import { showNotice } from '../../state/stores/noticeStore';
-import { useApp, useSessionTick } from '../../state/context/app';
-import { formatClockTime, formatNumber } from '../../../i18n/format';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { formatClockTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { ActionButton } from '../actions/ActionButton';
 import { ErrorBoundary, useThrowToBoundary } from '../../components/ErrorBoundary';
-import { createLazyComponent } from '../../components/lazyComponent';
+import { createLazyComponent } from '../../components/createLazyComponent';
 import { formatSpeed } from '../menus/formatSpeed';
 import { MenuButton } from '../menus/MenuButton';
 

@@ -1,11 +1,11 @@
 /** Pauses playback at enabled breakpoints and reports which one was hit. */
-import type { EventCondition, EventConditionMatch } from '../../../session/eventConditions';
-import { isConditionApplicable, getConditionNodes } from '../../../session/eventConditions';
+import type { EventCondition, EventConditionMatch } from '../../../session/findMatchingEvents';
+import { isConditionApplicable, getConditionNodes } from '../../../session/findMatchingEvents';
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
 import type { Session } from '../../../session/types';
 import type { Breakpoint } from '../../state/stores/breakpointStore';
-import type { App } from '../../state/context/app';
-import { createBreakpointChecker } from '../../state/player/breakpointGate';
+import type { App } from '../../state/context/appContext';
+import { createBreakpointChecker } from '../../state/player/stopAtBreakpoints';
 
 const BUILT_IN_BREAKPOINTS: readonly Breakpoint[] = EVENT_CONDITION_NAMES.filter(
   (when) => EVENT_CONDITIONS[when].isPredefined,

@@ -9,28 +9,32 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
-import type { App } from '../../state/context/app';
-import { useApp, useSessionTick } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { Button } from '../../components/Button';
-import { presentationModeTexts } from '../../../i18n/en/presentation';
-import { registerUiTranslations } from '../../../i18n/translations';
-import { formatShortcut } from '../../lib/shortcuts';
+import { presentationModeTexts } from '../../../i18n/en/presentationMode';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
-import { isAtRunEnd } from '../../state/player/runEnd';
-import type { RunStores } from '../../state/stores/stores';
+import { isAtRunEnd } from '../../state/player/isAtRunEnd';
+import type { RunStores } from '../../state/stores/createRunStores';
 import type { ClickerAction } from './clickerKeys';
 import { listenForClickerKeys } from './clickerKeys';
 import { runClickerAction } from './runClickerAction';
 import { savePresentationOnPageHide } from './restoreAfterReload';
 import { openPresenterWindow } from './presenterWindow';
-import { PRESENTATION_PANELS, getOpenPresentationPanel, togglePresentationPanel } from './detailViews';
+import {
+  PRESENTATION_PANELS,
+  getOpenPresentationPanel,
+  togglePresentationPanel,
+} from './presentationDetailPanels';
 import { rewindPresentation, advancePresentation } from './presentationNavigation';
 import {
   PRESENTER_FAULT_ACTIONS,
   getPresenterActionBlockReason,
   runPresenterFaultAction,
-} from './presenterActions';
+} from './presenterFaultActions';
 import { presentationStore } from './presentationStore';
 import {
   scaleTextToScreen,

@@ -1,8 +1,8 @@
 /** Builds the data for the presenter's window from the current lesson or run. */
-import type { App } from '../../state/context/app';
-import { getOpenPresentationPanel } from './detailViews';
+import type { App } from '../../state/context/appContext';
+import { getOpenPresentationPanel } from './presentationDetailPanels';
 import { getCurrentPresentationStep } from './presentationNavigation';
-import { PRESENTER_FAULT_ACTIONS, getPresenterActionBlockReason } from './presenterActions';
+import { PRESENTER_FAULT_ACTIONS, getPresenterActionBlockReason } from './presenterFaultActions';
 import { presentationStore } from './presentationStore';
 import type { PresenterNotes } from './presenterChannel';
 
@@ -10,7 +10,10 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
   const { session, stores } = app;
   const { active } = stores.lesson.getState();
   const blocked = Object.fromEntries(
-    PRESENTER_FAULT_ACTIONS.map((action) => [action.id, getPresenterActionBlockReason(app, action)]),
+    PRESENTER_FAULT_ACTIONS.map((action) => [
+      action.id,
+      getPresenterActionBlockReason(app, action),
+    ]),
   );
   const common = {
     startedMs,

@@ -1,8 +1,8 @@
 /** Entry points for presentation mode and the presenter's notes, which load on first use. */
 import { showNotice } from '../../state/stores/noticeStore';
-import type { App } from '../../state/context/app';
-import { readPresentationState } from '../../lib/storage';
-import type { RunStores } from '../../state/stores/stores';
+import type { App } from '../../state/context/appContext';
+import { readPresentationState } from '../../lib/browserStorage';
+import type { RunStores } from '../../state/stores/createRunStores';
 
 export const loadPresentationMode = () => import('./PresentationToolbar');
 

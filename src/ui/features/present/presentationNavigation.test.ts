@@ -5,15 +5,15 @@ import { loadLessonCatalog } from '../../../lessons';
 import { createSession } from '../../../session/createSession';
 import { suggestionStore } from '../../state/stores/suggestionStore';
 import { pageStore } from '../../state/stores/pageStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
 import { createFrameLoop } from '../../lib/frameLoop';
 import { openLesson } from '../lesson/lessonController';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
-import { createRunOpenSaveApi } from '../../state/persistence/createRunAccess';
-import { createRunControls } from '../../state/player/controls';
+import { createRunOpenSaveApi } from '../../state/persistence/openAndSaveRuns';
+import { createRunControls } from '../../state/player/runControls';
 import { createPlaybackDriver } from '../../state/player/player';
-import { createRunStores } from '../../state/stores/stores';
+import { createRunStores } from '../../state/stores/createRunStores';
 import {
   rewindPresentation,
   advancePresentation,

@@ -7,7 +7,7 @@ import type { KeyEvent } from '../../../narration/keyEvent';
 import { getKeyEvents } from '../../../narration/keyEventList';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import type { Session } from '../../../session/types';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { prefersReducedMotion } from '../../state/persistence/theme';
 import {
   updateLessonProgress,
@@ -20,9 +20,9 @@ import {
 } from '../lesson/lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../state/stores/lessonStore';
-import { isAtRunEnd } from '../../state/player/runEnd';
-import { getNextPresentationStep } from './presentationSteps';
-import type { PresentationStep } from './presentationSteps';
+import { isAtRunEnd } from '../../state/player/isAtRunEnd';
+import { getNextPresentationStep } from './nextPresentationStep';
+import type { PresentationStep } from './nextPresentationStep';
 import { presentationStore } from './presentationStore';
 
 /** Virtual time to compute per step while searching for the next key event. */

@@ -3,9 +3,9 @@
  * presenter's window sends requests.
  */
 import type { ClickerAction } from './clickerKeys';
-import type { PresentationPanelId } from './detailViews';
-import type { PresentationStep } from './presentationSteps';
-import type { PresenterFaultActionId } from './presenterActions';
+import type { PresentationPanelId } from './presentationDetailPanels';
+import type { PresentationStep } from './nextPresentationStep';
+import type { PresenterFaultActionId } from './presenterFaultActions';
 
 /** The content of the presenter's window. Placeholders in the texts are already filled in. */
 export interface PresenterNotes {

@@ -5,12 +5,12 @@
  */
 import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { generateRandomId } from '../../lib/randomId';
-import { togglePresentationPanel } from './detailViews';
+import { togglePresentationPanel } from './presentationDetailPanels';
 import { presentScene } from './presentationNavigation';
 import { runClickerAction } from './runClickerAction';
-import { runPresenterFaultAction } from './presenterActions';
+import { runPresenterFaultAction } from './presenterFaultActions';
 import { presentationStore } from './presentationStore';
 import { openPopupWindow } from './fullscreen';
 import { buildPresenterNotes } from './buildPresenterNotes';

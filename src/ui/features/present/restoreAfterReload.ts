@@ -1,10 +1,10 @@
 /** Restores presentation mode, the lesson and the presenter's notes after a page reload. */
 import { readLessonText } from '../../../lessons';
 import { pageStore } from '../../state/stores/pageStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { openLesson } from '../lesson/lessonController';
 import type { FirstTryResults } from '../../state/stores/lessonProgress';
-import { savePresentationState, readPresentationState } from '../../lib/storage';
+import { savePresentationState, readPresentationState } from '../../lib/browserStorage';
 import type { PresenterConnection } from './presenterWindow';
 import { startBroadcastingNotes, getPresenterConnection } from './presenterWindow';
 import { enterFullscreenOnNextInput } from './fullscreen';

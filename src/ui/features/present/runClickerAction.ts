@@ -1,5 +1,5 @@
 /** Performs a clicker action, whichever window received the key. */
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import type { ClickerAction } from './clickerKeys';
 import {
   toggleBlackScreen,

@@ -3,9 +3,9 @@
  * footer with the run's details and share link. The print style sheet hides everything else.
  */
 import i18next from 'i18next';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { printTexts } from '../../../i18n/en/print';
-import { registerUiTranslations } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { getUrlWithFragment } from '../../lib/clipboard';
 import './print.css';
 

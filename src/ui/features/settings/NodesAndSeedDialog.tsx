@@ -1,7 +1,7 @@
 /** The dialog for the node count and the seed. Both apply at once. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { NodeCountPicker, SeedField } from './RunPickers';
+import { NodeCountPicker, SeedField } from './RunSetupPickers';
 
 export function NodesAndSeedDialog(): ReactNode {
   const { t } = useTranslation();

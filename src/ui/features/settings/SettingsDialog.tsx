@@ -6,17 +6,17 @@
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
-import { formatTime } from '../../../i18n/format';
-import { notifyScenarioTitleRemoved } from '../../state/player/editNotices';
-import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
-import { paramValuesToDrafts } from './paramForm';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { notifyScenarioTitleRemoved } from '../../state/player/scenarioEditNotices';
+import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
+import { paramValuesToDrafts } from './paramFormValues';
 import { getParamLabel } from './paramLabel';
-import type { SettingsChangePlan } from './paramPlan';
-import { PlainMessageLabelsSwitch } from './PlainLabelsSwitch';
+import type { SettingsChangePlan } from './planSettingsChange';
+import { PlainMessageLabelsSwitch } from './PlainMessageLabelsSwitch';
 import type { ParamsSectionProps } from './SettingsSections';
 import {
   ClockDriftFields,
@@ -25,7 +25,7 @@ import {
   ParamsSection,
   InitialTimersField,
 } from './SettingsSections';
-import type { RunSetupFormFields } from './setupForm';
+import type { RunSetupFormFields } from './runSetupFormFields';
 import type { SettingsFormModel, SettingsOptions } from './useSettingsForm';
 import { useSettingsForm, useSettingsOptions } from './useSettingsForm';
 import { WorkloadSection } from './WorkloadSection';

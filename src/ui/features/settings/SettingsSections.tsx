@@ -7,13 +7,13 @@ import { useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId, ParamSpec } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
-import type { VariantFormSpec } from '../../../scenario/variants';
-import { useApp } from '../../state/context/app';
+import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
+import { useApp } from '../../state/context/appContext';
 import { ParamField } from './ParamField';
-import type { ParamDraft, ParamDrafts } from './paramForm';
-import { isSameParamValue, paramDraftToValue, paramValueToDraft } from './paramForm';
+import type { ParamDraft, ParamDrafts } from './paramFormValues';
+import { isSameParamValue, paramDraftToValue, paramValueToDraft } from './paramFormValues';
 import { useParamFormatter } from './useParamFormatter';
-import type { RunSetupFormFields } from './setupForm';
+import type { RunSetupFormFields } from './runSetupFormFields';
 
 export interface ParamsSectionProps {
   readonly presentation: VariantFormSpec;

@@ -7,9 +7,9 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_NODES } from '../../../scenario/limits';
 import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { paramValuesToDrafts, isSameParamValue } from './paramForm';
+import { paramValuesToDrafts, isSameParamValue } from './paramFormValues';
 import { LabeledSelect, ParamsSection } from './SettingsSections';
 import type { WorkloadOption, SettingsFormModel } from './useSettingsForm';
 

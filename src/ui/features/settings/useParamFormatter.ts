@@ -7,7 +7,7 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import { getParamBounds } from '../../../scenario/algorithmCompatibility';
-import { formatNumber } from '../../../i18n/format';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 
 export interface ParamFormatter {
   unit(unit: ParamSpec['unit']): string;

@@ -5,25 +5,25 @@
 import { useEffect, useMemo, useState } from 'react';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm } from '../../../engine/protocol';
-import type { VariantFormSpec } from '../../../scenario/variants';
-import { getVariantFormSpec } from '../../../scenario/variants';
+import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
+import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
 import { getCurrentParams } from '../../../session/currentParams';
 import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
 import type { WorkloadRegistryEntry } from '../../../workloads/registry';
 import { workloadRegistry } from '../../../workloads/registry';
 import type { Workload } from '../../../workloads/types';
-import { useApp } from '../../state/context/app';
-import type { ParamDrafts } from './paramForm';
+import { useApp } from '../../state/context/appContext';
+import type { ParamDrafts } from './paramFormValues';
 import {
   migrateDraftsToVariant,
   paramValuesToDrafts,
   isSameParamValue,
   paramDraftsToValues,
-} from './paramForm';
-import type { SettingsChangePlan, RequestedWorkload } from './paramPlan';
-import { planSettingsChange } from './paramPlan';
-import type { RunSetupFormFields } from './setupForm';
-import { scenarioToRunSetupFields, parseRunSetupFields } from './setupForm';
+} from './paramFormValues';
+import type { SettingsChangePlan, RequestedWorkload } from './planSettingsChange';
+import { planSettingsChange } from './planSettingsChange';
+import type { RunSetupFormFields } from './runSetupFormFields';
+import { scenarioToRunSetupFields, parseRunSetupFields } from './runSetupFormFields';
 
 export type WorkloadOption = Pick<WorkloadRegistryEntry, 'name'> & { readonly of: Workload };
 

@@ -15,12 +15,12 @@ import {
   parseEmbedLink,
 } from '../../../scenario/embedLink';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
-import { isSingleFileBuild, isLocalhost } from '../../lib/hosting';
-import { useApp } from '../../state/context/app';
+import { isSingleFileBuild, isLocalhost } from '../../lib/detectHosting';
+import { useApp } from '../../state/context/appContext';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { Button } from '../../components/Button';
 import { embedTexts } from '../../../i18n/en/embed';
-import { registerUiTranslations } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { buildEmbedCode } from './embedCode';
 import './embedSection.css';
 

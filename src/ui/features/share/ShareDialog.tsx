@@ -9,11 +9,11 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Result } from '../../../scenario/types';
 import { markSuggestionDone } from '../../state/stores/suggestionStore';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
 import { Button } from '../../components/Button';
-import { formatTime } from '../../../i18n/format';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { EmbedSection } from './EmbedSection';
 import { openScenarioOrLessonFile } from './openFile';
 

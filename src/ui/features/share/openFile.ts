@@ -1,9 +1,9 @@
 /** Opens scenario and lesson files. Read and validation errors are shown on the error page. */
 import type { LoadError } from '../../state/stores/pageStore';
 import { pageStore } from '../../state/stores/pageStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { loadLessonPlayer } from '../lesson/lessonLauncher';
-import { loadLinkCodec } from '../../state/persistence/createRunAccess';
+import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 
 /** Opens a file that was picked or dropped onto the page. */
 export async function openScenarioOrLessonFile(app: App, file: File): Promise<void> {

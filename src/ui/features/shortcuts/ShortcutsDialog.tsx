@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
 import type { ShortcutGroup } from '../../state/actions/pageActions';
 import { pageActionList } from '../../state/actions/pageActions';
-import { isSingleKeyShortcut, formatShortcut } from '../../lib/shortcuts';
+import { isSingleKeyShortcut, formatShortcut } from '../../lib/keyboardShortcuts';
 import { LeaderBarLegend } from '../playback/LeaderBarLegend';
 import { TIMELINE_KEYS } from '../timeline/timelineKeys';
 

@@ -2,9 +2,9 @@
 import { tinykeys } from 'tinykeys';
 import { pageStore } from '../../state/stores/pageStore';
 import { pageActionList } from '../../state/actions/pageActions';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
-import { createKeyBindingMap, shouldIgnoreShortcut } from '../../lib/shortcuts';
+import { createKeyBindingMap, shouldIgnoreShortcut } from '../../lib/keyboardShortcuts';
 
 /**
  * Reenables shortcuts after a choice in a `<select>`. A mouse choice blurs it. A keyboard choice

@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest';
 import { pageActionList } from '../../state/actions/pageActions';
 import { dialogTexts } from '../../../i18n/en/dialogs';
-import { formatShortcut } from '../../lib/shortcuts';
+import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { TIMELINE_KEYS } from '../timeline/timelineKeys';
 
 const GROUPS = ['time', 'nodes', 'network', 'timeline', 'page'] as const;

@@ -11,9 +11,9 @@ import { createMessagePopoverAnchor } from '../../../scene/popoverPlacement';
 import type { Point, StageScene } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 import { selectMessage } from '../../state/stores/selectionStore';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { MessageActions } from '../actions/MessageActions';
-import { usePopoverPlacement } from '../../components/popoverPlacement';
+import { usePopoverPlacement } from '../../components/usePopoverPlacement';
 import { Button } from '../../components/Button';
 
 /** Formats arrays and objects as compact JSON. */

@@ -12,8 +12,8 @@ import type { PopoverPosition } from '../../../scene/popoverPlacement';
 import type { StageScene } from '../../../scene/types';
 import { getActionShortcut, formatShortcutSequence } from '../../state/actions/pageActions';
 import { Toolbar } from '../../components/Toolbar';
-import { useApp, useSessionTick } from '../../state/context/app';
-import { QUICK_ACTIONS } from '../../state/player/quickActions';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { QUICK_ACTIONS } from '../../state/player/quickNodeActions';
 
 export interface NodeToolbarProps {
   readonly node: NodeId;

@@ -10,11 +10,11 @@ import type { NodeId } from '../../../engine/protocol';
 import type { PartitionStrokePreview } from '../../../scene/types';
 import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
 import { getNodesToPartition, selectNode } from '../../state/stores/selectionStore';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { SectionBoundary } from '../../components/ErrorBoundary';
-import { lazyLoadStore, createLazyComponent } from '../../components/lazyComponent';
-import { HeldEventsBanner } from './HoldBanner';
+import { lazyLoadStore, createLazyComponent } from '../../components/createLazyComponent';
+import { HeldEventsBanner } from './HeldEventsBanner';
 import { MessageCard } from './MessageCard';
 import { NodeToolbar } from './NodeToolbar';
 import { findNodeElement, findNodeIdOfEventTarget } from './stageListeners';
@@ -37,7 +37,10 @@ const ActMenu = createLazyComponent(async () => (await loadActionMenu()).ActionM
  */
 function useRovingTabIndex({ renderer, sceneStore }: StageHandles, selected: NodeId | null): void {
   const app = useApp();
-  const ids = useStore(sceneStore, ({ scene }) => scene?.nodes.map((node) => node.id).join(' ') ?? '');
+  const ids = useStore(
+    sceneStore,
+    ({ scene }) => scene?.nodes.map((node) => node.id).join(' ') ?? '',
+  );
   const last = useRef<NodeId | null>(null);
   useEffect(() => {
     const all = ids === '' ? [] : ids.split(' ');

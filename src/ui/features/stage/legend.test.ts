@@ -2,7 +2,7 @@
  * Tests that in common states the full legend explains every mark that has no label.
  */
 import { describe, expect, it } from 'vitest';
-import { buildLegend } from '../../../scene/legend';
+import { buildLegend } from '../../../scene/buildLegend';
 import { buildStageScene } from '../../../scene/buildScene';
 import { getNodeLabelBoxes } from '../../../scene/boundingBoxes';
 import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';

@@ -1,6 +1,6 @@
 /** Tests which legend entries are shown during playback, and in which order. */
 import { expect, it } from 'vitest';
-import type { LegendContent } from '../../../scene/legend';
+import type { LegendContent } from '../../../scene/buildLegend';
 import { mergeLegendEntries } from './legendEntries';
 
 const createLegend = (legend: LegendContent['legend'], legendWords = {}): LegendContent => ({

@@ -4,9 +4,9 @@
  */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import type { LegendContent, LegendEntry } from '../../../scene/legend';
-import { LEGEND_ORDER, MAX_LEGEND_ENTRIES, getMainLegendEntries } from '../../../scene/legend';
-import { useApp } from '../../state/context/app';
+import type { LegendContent, LegendEntry } from '../../../scene/buildLegend';
+import { LEGEND_ORDER, MAX_LEGEND_ENTRIES, getMainLegendEntries } from '../../../scene/buildLegend';
+import { useApp } from '../../state/context/appContext';
 
 /** After its mark has been gone this long (wall clock), an entry yields to any new entry. */
 const STALE_MS = 10_000;

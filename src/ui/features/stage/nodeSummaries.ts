@@ -3,7 +3,7 @@
  * the simulation state directly, so that it works even if drawing fails.
  */
 import type { NodeView } from '../../../engine/protocol';
-import { isDiskWiped } from '../../../scene/nodeMarks';
+import { isDiskWiped } from '../../../scene/buildNodeMarks';
 import type { NodeDrawingData } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 import type { NodeSummary } from './stageLabels';

@@ -96,7 +96,11 @@ function findTouchedNode(scene: StageScene, point: Point): NodeId | null {
  * Hit priority is node disc, message, the area around a node, then link. For touch, a nearby node
  * takes priority over messages.
  */
-export function hitTestStage(scene: StageScene | null, point: Point, touch = false): StageHitTarget {
+export function hitTestStage(
+  scene: StageScene | null,
+  point: Point,
+  touch = false,
+): StageHitTarget {
   if (scene === null) return { of: 'ground' };
   const near = touch ? findTouchedNode(scene, point) : null;
   if (near !== null) return { of: 'node', node: near };

@@ -5,7 +5,7 @@
 import type { TFunction } from 'i18next';
 import type { Algorithm } from '../../../engine/protocol';
 import type { NodeDrawingData, SceneViewOptions } from '../../../scene/types';
-import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 
 type Values = { readonly [name: string]: string | number };
 

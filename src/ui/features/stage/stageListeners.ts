@@ -6,12 +6,12 @@ import type { NodeId } from '../../../engine/protocol';
 import type { Point } from '../../../scene/types';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
 import { getNodesToPartition, selectNode } from '../../state/stores/selectionStore';
-import { selectPointerTool } from '../../state/stores/toolStore';
-import type { App } from '../../state/context/app';
-import type { RunStores } from '../../state/stores/stores';
-import { handleNodeMoveKey } from '../../state/actions/keyboardMove';
+import { selectPointerTool } from '../../state/stores/pointerToolStore';
+import type { App } from '../../state/context/appContext';
+import type { RunStores } from '../../state/stores/createRunStores';
+import { handleNodeMoveKey } from '../../state/actions/keyboardNodeMove';
 import type { PointerStateMachine } from './pointerStateMachine';
-import { createStagePointerStateMachine } from './stageGestures';
+import { createStagePointerStateMachine } from './stageGestureHandlers';
 import type { StageHandles } from './useStage';
 import { handleWheelZoom } from '../../state/actions/zoomGestures';
 

@@ -3,7 +3,7 @@
  * state is the transition of nodes to new positions, which runs on wall-clock time.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { SvgElementFactory } from '../../../render/svgElements';
+import type { SvgElementFactory } from '../../../render/cachedSvgElements';
 import { SceneSvgPainter, createSvgElementFactory } from '../../../render/sceneSvgPainter';
 import { buildStageScene, createSceneCache, getTargetNodeLayout } from '../../../scene/buildScene';
 import { interpolateNodePositions } from '../../../scene/nodeLayout';
@@ -95,7 +95,9 @@ export class StageRenderer {
   /** Returns the node positions at `wallMs`, including any movement animation in progress. */
   private getCurrentPositions(plan: NodeLayout, wallMs: number): ReadonlyMap<NodeId, Point> {
     if (this.glide === null) return plan.positions;
-    const progress = easeInOutCubic(Math.min(1, (wallMs - this.glide.startMs) / NODE_MOVE_ANIMATION_MS));
+    const progress = easeInOutCubic(
+      Math.min(1, (wallMs - this.glide.startMs) / NODE_MOVE_ANIMATION_MS),
+    );
     return interpolateNodePositions(plan, { from: this.glide.from, progress });
   }
 }

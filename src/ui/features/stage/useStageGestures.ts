@@ -1,7 +1,7 @@
 /** Listens for pointer and keyboard input on the stage while it is mounted. */
 import type { RefObject } from 'react';
 import { useEffect } from 'react';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { addStageListeners } from './stageListeners';
 import type { StageHandles } from './useStage';
 

@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import type { WorkloadMetricLabel } from '../../../scene/workloadMetrics';
 import { getWorkloadMetricLabels } from '../../../scene/workloadMetrics';
 import type { SceneViewOptions } from '../../../scene/types';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 
 /** The largest fraction of wall-clock time to spend on computing metrics. */
 const TIME_BUDGET_FRACTION = 1 / 20;

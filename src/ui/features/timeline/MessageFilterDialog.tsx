@@ -10,9 +10,9 @@ import {
   MESSAGE_END_ICON_PATHS,
   getMessageShapePath,
 } from '../../../render/timeline/timelineStyles';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { setMessageKindVisible } from '../../state/stores/timelineStore';
-import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 
 const LANE_STYLES = ['leads', 'claims', 'stands', 'plain', 'down', 'paused'] as const;
 

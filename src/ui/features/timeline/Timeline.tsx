@@ -6,16 +6,20 @@ import type { ReactNode, RefObject } from 'react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { getCssZoom } from '../../lib/cssZoom';
 import { getPageWidth } from '../../lib/pageWidth';
-import { registerUiTranslations } from '../../../i18n/translations';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { timelineTexts } from '../../../i18n/en/timeline';
-import { TimelineResizeHandle, clampTimelineHeight, getMaxTimelineHeight } from './TimelineDivider';
+import {
+  TimelineResizeHandle,
+  clampTimelineHeight,
+  getMaxTimelineHeight,
+} from './TimelineResizeHandle';
 import { TimelineController } from './timelineController';
 import { TimelineStatusBar } from './TimelineStatusBar';
 import { TimelineToolbar } from './TimelineToolbar';
-import { TimelineEventList } from './TimelineList';
+import { TimelineEventList } from './TimelineEventList';
 import { TimelinePlot } from './TimelinePlot';
 import './timelineRangeBracket.css';
 import './timeline.css';

@@ -7,17 +7,17 @@ import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { getCaptionTermLabelKey } from '../../../narration/attemptPhrase';
+import { getCaptionTermLabelKey } from '../../../narration/termLabels';
 import { pageStore } from '../../state/stores/pageStore';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { TimelineRangeBracket } from './TimelineRangeBracket';
 import { readThemeColors } from './themeColors';
 import type { TimelineController } from './timelineController';
 import { handleTimelineKeyDown } from './timelineKeys';
-import { TimelinePointerInput } from './timelinePointer';
-import { formatZoomedAxisTick } from '../../../i18n/axis';
+import { TimelinePointerInput } from './timelinePointerInput';
+import { formatZoomedAxisTick } from '../../../i18n/formatAxisTick';
 import { describeEventWithTime, useTimelineTextContext } from './timelineLabels';
-import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 
 interface PlotProps {
   readonly driver: TimelineController;

@@ -5,7 +5,7 @@
  */
 import type { PointerEvent, ReactNode, RefCallback } from 'react';
 import { useRef } from 'react';
-import { useApp } from '../../state/context/app';
+import { useApp } from '../../state/context/appContext';
 import { getViewportRect } from '../../lib/cssZoom';
 import type { TimelineController } from './timelineController';
 

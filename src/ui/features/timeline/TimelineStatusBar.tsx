@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { getKeyEvents } from '../../../narration/keyEventList';
-import { useApp, useSessionTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import {
   selectTimelineEvent,

@@ -7,10 +7,13 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { TimeWindowPreset } from '../../../scene/timeline/timeWindow';
-import { MIN_TIME_WINDOW_SPAN_US, MAX_TIME_WINDOW_SPAN_US } from '../../../scene/timeline/timeWindow';
-import { useApp } from '../../state/context/app';
+import {
+  MIN_TIME_WINDOW_SPAN_US,
+  MAX_TIME_WINDOW_SPAN_US,
+} from '../../../scene/timeline/timeWindow';
+import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { formatTime } from '../../../i18n/format';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import type { TimelineController } from './timelineController';
 import { MessageFilterDialog } from './MessageFilterDialog';
 import { formatTimeSpan } from './timelineLabels';

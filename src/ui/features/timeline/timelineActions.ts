@@ -1,6 +1,6 @@
 /** Timeline actions shared by the pointer, the keyboard, the event list and the buttons. */
 import { selectMessage } from '../../state/stores/selectionStore';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import type { TimelineController } from './timelineController';
 
 /** Seeks to an event and highlights its causes and effects. */

@@ -28,10 +28,10 @@ import {
   scrollTimeIntoView,
   zoomTimeWindow,
 } from '../../../scene/timeline/timeWindow';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import { getCssZoom } from '../../lib/cssZoom';
 import type { FrameTiming } from '../../lib/frameLoop';
-import type { RunStores } from '../../state/stores/stores';
+import type { RunStores } from '../../state/stores/createRunStores';
 import { clearTimelineSelection } from '../../state/stores/timelineStore';
 
 /** Maximum number of events indexed per frame, which takes a few ms on a slow machine. */
@@ -312,7 +312,10 @@ export class TimelineController {
     if (preset !== null && (this.wantsPreset || isRun)) {
       this.window = getPresetTimeWindow(preset, session, runSpanUs);
       this.followsPlayhead = true;
-      this.playheadFraction = Math.min(MAX_PLAYHEAD_FRACTION, getFractionOfTimeWindow(this.window, us));
+      this.playheadFraction = Math.min(
+        MAX_PLAYHEAD_FRACTION,
+        getFractionOfTimeWindow(this.window, us),
+      );
       // Show the election even if the playhead is long past it.
       this.lastUs = us;
     }

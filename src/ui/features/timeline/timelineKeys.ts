@@ -7,7 +7,7 @@ import {
   findNearestEventOnLane,
   findAdjacentEventOnLane,
 } from '../../../scene/timeline/timelineHitTest';
-import type { App } from '../../state/context/app';
+import type { App } from '../../state/context/appContext';
 import {
   selectTimelineEvent,
   selectTimelineMessage,
@@ -48,7 +48,11 @@ function getCursor(app: App, driver: TimelineController): TimelineLaneEvent | nu
   return event === null ? null : { lane: 0, event };
 }
 
-function getNextCursor(app: App, driver: TimelineController, key: string): TimelineLaneEvent | null {
+function getNextCursor(
+  app: App,
+  driver: TimelineController,
+  key: string,
+): TimelineLaneEvent | null {
   const from = getCursor(app, driver);
   if (from === null || app.stores.timeline.getState().cursor === null) return from;
   const { trace, world } = app.session;

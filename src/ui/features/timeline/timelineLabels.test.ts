@@ -3,7 +3,7 @@
  * require.
  */
 import { describe, expect, it } from 'vitest';
-import { formatZoomedAxisTick } from '../../../i18n/axis';
+import { formatZoomedAxisTick } from '../../../i18n/formatAxisTick';
 import { formatTimeSpan } from './timelineLabels';
 
 describe('axis labels', () => {

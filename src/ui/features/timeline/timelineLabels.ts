@@ -8,10 +8,10 @@ import type { TranslatablePhrase, Micros } from '../../../engine/protocol';
 import { getKeyEvents } from '../../../narration/keyEventList';
 import type { RunView } from '../../../session/types';
 import type { MessageKindRegistry } from '../../../scene/timeline/messageKinds';
-import { useApp } from '../../state/context/app';
-import { formatTime, formatNumber } from '../../../i18n/format';
-import { getAlgorithmI18nNamespace } from '../../../i18n/translations';
-import { usePhraseFormatter } from '../../lib/phrases';
+import { useApp } from '../../state/context/appContext';
+import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import { usePhraseFormatter } from '../../lib/translateCaptions';
 
 export interface TimelineTextContext {
   readonly t: TFunction;
@@ -43,7 +43,9 @@ export function describeTimelineEvent(context: TimelineTextContext, event: numbe
   if (timer !== null) {
     const wait = run.algorithm.presentation.waits[timer.name];
     const words =
-      wait === undefined ? timer.name : t(wait.word, { ns: getAlgorithmI18nNamespace(run.algorithm) });
+      wait === undefined
+        ? timer.name
+        : t(wait.word, { ns: getAlgorithmI18nNamespace(run.algorithm) });
     return t('timeline.event.timer', { node: actor, timer: words });
   }
   if (command !== null) {

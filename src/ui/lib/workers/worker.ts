@@ -1,8 +1,8 @@
 /**
  * The web worker entry point. It runs each job sent by the worker pool and posts back the result.
  */
-import type { BatchJobHandler } from '../../../lab/jobHandlers';
-import { BATCH_JOB_HANDLERS } from '../../../lab/jobHandlers';
+import type { BatchJobHandler } from '../../../lab/batchJobHandlers';
+import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
 
 export interface WorkerRequest {
   readonly kind: string;

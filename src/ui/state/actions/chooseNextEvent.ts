@@ -6,7 +6,7 @@ import type { PendingEvent, Micros } from '../../../engine/protocol';
 import type { HeldEventToRelease } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
 import { showNotice } from '../stores/noticeStore';
-import type { App } from '../context/app';
+import type { App } from '../context/appContext';
 
 /** Converts a pending event to the fields that identify it in a `choose` command. */
 export function toChosenEvent({ trace }: Session, pending: PendingEvent): HeldEventToRelease {
@@ -66,7 +66,8 @@ export function chooseNextEvent({ session, controls, stores }: App, pending: Pen
   controls.act({ do: 'choose', ...toChosenEvent(session, pending) }, () => {
     before = runToChosenEvent(session, pending);
   });
-  if (before === null) showNotice({ key: 'choosing.neverCame', values: {}, tone: 'info', way: null });
+  if (before === null)
+    showNotice({ key: 'choosing.neverCame', values: {}, tone: 'info', way: null });
   else if (before > 0) {
     showNotice({ key: 'choosing.wentFirst', values: { count: before }, tone: 'info', way: null });
   }

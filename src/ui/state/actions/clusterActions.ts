@@ -6,10 +6,16 @@ import type { LucideIcon } from 'lucide-react';
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
-import type { QuickAction } from '../player/quickActions';
-import { QUICK_ACTIONS } from '../player/quickActions';
-import type { MenuAction, AnyMenuAction, PaletteQueryAmounts, MenuActionChoice, ManualNodePositions } from './action';
-import { NO_PALETTE_QUERY_AMOUNTS, createSingleMenuChoice } from './action';
+import type { QuickAction } from '../player/quickNodeActions';
+import { QUICK_ACTIONS } from '../player/quickNodeActions';
+import type {
+  MenuAction,
+  AnyMenuAction,
+  PaletteQueryAmounts,
+  MenuActionChoice,
+  ManualNodePositions,
+} from './menuActionTypes';
+import { NO_PALETTE_QUERY_AMOUNTS, createSingleMenuChoice } from './menuActionTypes';
 import { NETWORK_LINK_ACTIONS, NETWORK_ACTIONS } from './networkActions';
 import { MESSAGE_ACTIONS } from './messageActions';
 import { NODE_ACTIONS } from './nodeActions';

@@ -2,8 +2,8 @@
 import type { InFlightMessage } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { MessageSelector } from '../../../scenario/types';
-import type { MenuAction, MenuActionChoice } from './action';
-import { mergeQueryAmountWithDefaults, createSingleMenuChoice } from './action';
+import type { MenuAction, MenuActionChoice } from './menuActionTypes';
+import { mergeQueryAmountWithDefaults, createSingleMenuChoice } from './menuActionTypes';
 
 const MAX_MS = 14_400_000;
 
@@ -67,11 +67,13 @@ export const MESSAGE_ACTIONS: readonly MenuAction<'message'>[] = [
     choices: (run, { sent }, { ms }) => {
       const flight = findFlightInTransit(run, sent);
       if (flight === null) return [];
-      return mergeQueryAmountWithDefaults([10, 50, 200], ms, [0.001, MAX_MS]).map((byMs): MenuActionChoice => ({
-        id: String(byMs),
-        words: { key: 'act.delayOne.by', values: { ms: byMs } },
-        deed: { do: 'delay', ...identifyMessage(run, flight), byMs },
-      }));
+      return mergeQueryAmountWithDefaults([10, 50, 200], ms, [0.001, MAX_MS]).map(
+        (byMs): MenuActionChoice => ({
+          id: String(byMs),
+          words: { key: 'act.delayOne.by', values: { ms: byMs } },
+          deed: { do: 'delay', ...identifyMessage(run, flight), byMs },
+        }),
+      );
     },
   },
 ];

@@ -5,14 +5,14 @@ import {
   getEffectiveLinkRules,
   doesBlockApplyToLink,
   getCurrentNetworkRules,
-} from '../../../scene/networkRules';
+} from '../../../scene/currentNetworkRules';
 import type { CommandAction, NetworkLinkSettings } from '../../../scenario/types';
 import { getCurrentParams } from '../../../session/currentParams';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
-import { canHealNetwork } from '../player/quickActions';
-import type { MenuAction, PaletteQueryAmounts, MenuActionChoice } from './action';
-import { mergeQueryAmountWithDefaults, createSingleMenuChoice } from './action';
+import { canHealNetwork } from '../player/quickNodeActions';
+import type { MenuAction, PaletteQueryAmounts, MenuActionChoice } from './menuActionTypes';
+import { mergeQueryAmountWithDefaults, createSingleMenuChoice } from './menuActionTypes';
 
 type LinkTarget = Extract<ActionTarget, { of: 'link' }>;
 /** Settings apply to one link or to all links. */
@@ -39,17 +39,19 @@ function createCutOrJoinAction(what: 'cut' | 'join'): MenuAction<'link'> {
       const there = open(link.from, link.to) === (what === 'cut');
       const back = open(link.to, link.from) === (what === 'cut');
       const fits = { both: there || back, there, back };
-      return DIRECTIONS.filter((direction) => fits[direction]).map((direction): MenuActionChoice => {
-        const { from, to } = getEndpoints(link, direction);
-        return {
-          id: direction,
-          words: {
-            key: direction === 'both' ? 'act.ways.both' : 'act.ways.one',
-            values: { from, to },
-          },
-          deed: { do: what, from, to, ...(direction !== 'both' && { oneWay: true }) },
-        };
-      });
+      return DIRECTIONS.filter((direction) => fits[direction]).map(
+        (direction): MenuActionChoice => {
+          const { from, to } = getEndpoints(link, direction);
+          return {
+            id: direction,
+            words: {
+              key: direction === 'both' ? 'act.ways.both' : 'act.ways.one',
+              values: { from, to },
+            },
+            deed: { do: what, from, to, ...(direction !== 'both' && { oneWay: true }) },
+          };
+        },
+      );
     },
   };
 }
@@ -196,7 +198,10 @@ const LINK_SETTINGS: readonly LinkSetting[] = [
   },
 ];
 
-function createSettingAction<K extends 'link' | 'network'>(setting: LinkSetting, of: K): MenuAction<K> {
+function createSettingAction<K extends 'link' | 'network'>(
+  setting: LinkSetting,
+  of: K,
+): MenuAction<K> {
   return {
     id: of === 'link' ? setting.id : `${setting.id}All`,
     of,
@@ -284,14 +289,16 @@ const hold: MenuAction<'network'> = {
   of: 'network',
   labelKey: 'act.hold',
   byKeys: ['hold'],
-  choices: ({ world }) => (world.holding.length === 3 ? [] : createSingleMenuChoice({ do: 'hold' })),
+  choices: ({ world }) =>
+    world.holding.length === 3 ? [] : createSingleMenuChoice({ do: 'hold' }),
 };
 
 const unhold: MenuAction<'network'> = {
   id: 'unhold',
   of: 'network',
   labelKey: 'act.unhold',
-  choices: ({ world }) => (world.holding.length > 0 ? createSingleMenuChoice({ do: 'unhold' }) : []),
+  choices: ({ world }) =>
+    world.holding.length > 0 ? createSingleMenuChoice({ do: 'unhold' }) : [],
 };
 
 /** Resets every node that the user has moved. */

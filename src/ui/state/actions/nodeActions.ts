@@ -4,10 +4,14 @@ import { usesNetworkConnections, readsWallClock } from '../../../scenario/algori
 import type { CommandAction } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
-import { acceptsClientRequests } from '../player/quickActions';
-import { getOwnProperty } from '../../../lib/getOwn';
-import type { MenuAction, PaletteQueryAmounts, MenuActionChoice } from './action';
-import { mergeQueryAmountWithDefaults, NO_PALETTE_QUERY_AMOUNTS, createSingleMenuChoice } from './action';
+import { acceptsClientRequests } from '../player/quickNodeActions';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
+import type { MenuAction, PaletteQueryAmounts, MenuActionChoice } from './menuActionTypes';
+import {
+  mergeQueryAmountWithDefaults,
+  NO_PALETTE_QUERY_AMOUNTS,
+  createSingleMenuChoice,
+} from './menuActionTypes';
 
 type NodeTarget = Extract<ActionTarget, { of: 'node' }>;
 
@@ -33,11 +37,13 @@ const pauseThen: MenuAction<'node'> = {
       words: { key: `act.pauseThen.${first}` },
       deed: { do: 'pause', node, resumeFirst: first },
     }));
-    const spans = mergeQueryAmountWithDefaults([500], typed.ms, [0.001, MAX_MS]).map((forMs): MenuActionChoice => ({
-      id: `for${forMs}`,
-      words: { key: 'act.pauseThen.for', values: { ms: forMs } },
-      deed: { do: 'pause', node, forMs },
-    }));
+    const spans = mergeQueryAmountWithDefaults([500], typed.ms, [0.001, MAX_MS]).map(
+      (forMs): MenuActionChoice => ({
+        id: `for${forMs}`,
+        words: { key: 'act.pauseThen.for', values: { ms: forMs } },
+        deed: { do: 'pause', node, forMs },
+      }),
+    );
     return [...orders, ...spans];
   },
 };
@@ -59,7 +65,8 @@ const wipe: MenuAction<'node'> = {
   id: 'wipe',
   of: 'node',
   labelKey: 'act.wipe',
-  choices: (_run, subject) => createSingleMenuChoice({ do: 'wipe', node: getCommandTarget(subject) }),
+  choices: (_run, subject) =>
+    createSingleMenuChoice({ do: 'wipe', node: getCommandTarget(subject) }),
 };
 
 /** Slows down, stalls or repairs the node's disk. */
@@ -70,11 +77,13 @@ const disk: MenuAction<'node'> = {
   choices: (run, subject, { ms }) => {
     const node = getCommandTarget(subject);
     const { diskStuck } = getNodeView(run, subject);
-    const slow = mergeQueryAmountWithDefaults([200], ms, [0.001, MAX_MS]).map((writeMs): MenuActionChoice => ({
-      id: `slow ${writeMs}`,
-      words: { key: 'act.disk.slow', values: { ms: writeMs } },
-      deed: { do: 'set', disk: { node, writeMs } },
-    }));
+    const slow = mergeQueryAmountWithDefaults([200], ms, [0.001, MAX_MS]).map(
+      (writeMs): MenuActionChoice => ({
+        id: `slow ${writeMs}`,
+        words: { key: 'act.disk.slow', values: { ms: writeMs } },
+        deed: { do: 'set', disk: { node, writeMs } },
+      }),
+    );
     const stuck: MenuActionChoice = {
       id: diskStuck ? 'works' : 'stuck',
       words: { key: diskStuck ? 'act.disk.works' : 'act.disk.stuck' },
@@ -290,7 +299,8 @@ const unhold: MenuAction<'node'> = {
   id: 'unholdHere',
   of: 'node',
   labelKey: 'act.unhold',
-  choices: ({ world }) => (world.holding.length > 0 ? createSingleMenuChoice({ do: 'unhold' }) : []),
+  choices: ({ world }) =>
+    world.holding.length > 0 ? createSingleMenuChoice({ do: 'unhold' }) : [],
 };
 
 /** Lets the user move the node with the arrow keys. */

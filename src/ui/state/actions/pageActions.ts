@@ -37,14 +37,14 @@ import {
 } from 'lucide-react';
 import { pageStore } from '../stores/pageStore';
 import { toggleInPartitionGroup } from '../stores/selectionStore';
-import type { App } from '../context/app';
-import type { KeyBindings, Shortcut } from '../../lib/shortcuts';
-import { formatShortcut } from '../../lib/shortcuts';
+import type { App } from '../context/appContext';
+import type { KeyBindings, Shortcut } from '../../lib/keyboardShortcuts';
+import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { isAwaitingAnswer, isAtSceneEnd } from '../stores/lessonStore';
-import { isAtRunEnd } from '../player/runEnd';
+import { isAtRunEnd } from '../player/isAtRunEnd';
 import { PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
 import { toggleZoom } from './zoomGestures';
-import { setLoopMarker, togglePlaybackDialog } from '../stores/timeStore';
+import { setLoopMarker, togglePlaybackDialog } from '../stores/timeNavigationStore';
 import {
   partitionSelectedNodes,
   forceNodeTimeout,

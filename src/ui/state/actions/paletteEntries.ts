@@ -5,8 +5,8 @@
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
-import { findCurrentLeader } from '../player/quickActions';
-import type { AnyMenuAction, MenuActionChoice, ManualNodePositions } from './action';
+import { findCurrentLeader } from '../player/quickNodeActions';
+import type { AnyMenuAction, MenuActionChoice, ManualNodePositions } from './menuActionTypes';
 import { getAvailableActions } from './clusterActions';
 import { parsePaletteQueryAmounts } from './nodeActions';
 
@@ -51,7 +51,10 @@ function getRoleTargets(
 /** Extracts the parts of a query that affect which entries exist: node names and a number. */
 export function parsePaletteQuery(query: string, ids: readonly NodeId[]) {
   const words = query.toLowerCase().split(/[\s>–-]+/);
-  return { named: words.filter((word) => ids.includes(word)), asked: parsePaletteQueryAmounts(query) };
+  return {
+    named: words.filter((word) => ids.includes(word)),
+    asked: parsePaletteQueryAmounts(query),
+  };
 }
 
 export function buildPaletteActionEntries(

@@ -3,10 +3,10 @@ import type { ActionTarget } from '../stores/actionMenuStore';
 import { closeActionMenu, openActionMenu } from '../stores/actionMenuStore';
 import { pageStore } from '../stores/pageStore';
 import { selectNode } from '../stores/selectionStore';
-import type { App } from '../context/app';
-import { resetNodePosition, startKeyboardNodeMove } from './keyboardMove';
-import type { RunStores } from '../stores/stores';
-import type { MenuActionChoice } from './action';
+import type { App } from '../context/appContext';
+import { resetNodePosition, startKeyboardNodeMove } from './keyboardNodeMove';
+import type { RunStores } from '../stores/createRunStores';
+import type { MenuActionChoice } from './menuActionTypes';
 
 export function runMenuChoice(app: App, choice: MenuActionChoice, byKey: boolean): void {
   const { controls } = app;

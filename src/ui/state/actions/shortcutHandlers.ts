@@ -12,13 +12,13 @@ import {
   selectMessage,
   selectNode,
 } from '../stores/selectionStore';
-import { selectPointerTool } from '../stores/toolStore';
-import type { App } from '../context/app';
-import type { QuickAction } from '../player/quickActions';
-import { canHealNetwork, getQuickAction, findCurrentLeader } from '../player/quickActions';
-import { startKeyboardNodeMove } from './keyboardMove';
-import type { RunStores } from '../stores/stores';
-import { clearPlaybackLoop } from '../stores/timeStore';
+import { selectPointerTool } from '../stores/pointerToolStore';
+import type { App } from '../context/appContext';
+import type { QuickAction } from '../player/quickNodeActions';
+import { canHealNetwork, getQuickAction, findCurrentLeader } from '../player/quickNodeActions';
+import { startKeyboardNodeMove } from './keyboardNodeMove';
+import type { RunStores } from '../stores/createRunStores';
+import { clearPlaybackLoop } from '../stores/timeNavigationStore';
 import { openNetworkSettings } from './runMenuChoice';
 
 /** Calls `act` with the nth candidate node (starting at 1), if it exists. */

@@ -5,7 +5,9 @@ export const EXPORT_FAILED_NOTICE_KEY = 'notice.exportFailed';
 
 /** Runs an export and shows an error if it throws or rejects. The error of an earlier attempt is cleared first. */
 export async function tryExport(save: () => void | Promise<void>): Promise<void> {
-  const earlier = noticeStore.getState().notices.find(({ key }) => key === EXPORT_FAILED_NOTICE_KEY);
+  const earlier = noticeStore
+    .getState()
+    .notices.find(({ key }) => key === EXPORT_FAILED_NOTICE_KEY);
   if (earlier !== undefined) closeNotice(earlier.id);
   try {
     await save();

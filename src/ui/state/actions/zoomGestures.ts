@@ -13,7 +13,7 @@ import {
   zoomAroundPoint,
   createAnchoredZoom,
 } from '../../../scene/stageZoom';
-import type { App } from '../context/app';
+import type { App } from '../context/appContext';
 import type { StageHandle } from '../context/gestureState';
 
 export type TouchPair = readonly [Point, Point];

@@ -5,7 +5,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { RunInShareLink, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
-import type { App } from './app';
+import type { App } from './appContext';
 import type { ComparedRun } from '../stores/comparedRun';
 
 /** One cluster in a comparison, with its display name. */

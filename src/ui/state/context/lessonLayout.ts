@@ -1,8 +1,8 @@
 /** Decides whether a lesson has the page to itself or shares it with the full set of controls. */
 import { useStore } from 'zustand';
 import { pageStore } from '../stores/pageStore';
-import type { RunStores } from '../stores/stores';
-import { useApp } from './app';
+import type { RunStores } from '../stores/createRunStores';
+import { useApp } from './appContext';
 
 export type LessonLayout = 'focused' | 'exploring';
 

@@ -3,7 +3,7 @@
  * space for it.
  */
 import { useStore } from 'zustand';
-import { useApp } from './app';
+import { useApp } from './appContext';
 import { isLessonPanelOpen } from '../stores/lessonStore';
 
 /** True while the details panel or a lesson is open. */

@@ -1,6 +1,6 @@
 /** Persists the single-key shortcut and plain label settings across reloads. The theme is persisted separately. */
 import { pageStore } from '../stores/pageStore';
-import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
+import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
 
 /** Restores the saved preferences and saves later changes. */
 export function initPreferences(): void {

@@ -6,7 +6,7 @@ import { useSyncExternalStore } from 'react';
 import type { Theme } from '../stores/pageStore';
 import { pageStore } from '../stores/pageStore';
 import { getTextScale } from '../../lib/pageWidth';
-import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
+import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
 
 const getDarkModeQuery = (): MediaQueryList => window.matchMedia('(prefers-color-scheme: dark)');
 

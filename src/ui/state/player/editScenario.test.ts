@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { getAlgorithmLibraryEntries } from '../../../scenario/scenarioLibrary';
-import { getCandidatePriorities } from '../../../scenario/nodeList';
+import { getCandidatePriorities } from '../../../scenario/expandNodeList';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { runToEnd } from '../../../session/runToEnd';
-import { buildRunSummary } from '../../../session/summary';
-import { listScenarioEditNotices } from './editNotices';
+import { buildRunSummary } from '../../../session/runSummary';
+import { listScenarioEditNotices } from './scenarioEditNotices';
 import type { ScenarioEdit } from './editScenario';
 import { editScenario } from './editScenario';
 

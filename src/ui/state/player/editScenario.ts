@@ -3,7 +3,7 @@
  * longer fit. The user's commands are always dropped, because they belong to the original run.
  */
 import { assumesFifoChannels } from '../../../algorithms/registry';
-import { getCandidateIds, getCandidatePriorities } from '../../../scenario/nodeList';
+import { getCandidateIds, getCandidatePriorities } from '../../../scenario/expandNodeList';
 import type { NetworkConfig, NumberOrRange, Scenario } from '../../../scenario/types';
 
 /** The initial conditions of a run, other than its nodes and algorithm. */
@@ -72,7 +72,8 @@ export function hasSameNodeNamesAndOrder(before: Nodes, after: Nodes): boolean {
  */
 function createNetwork({ algorithm, network }: Scenario, nextAlgorithm = algorithm): NetworkConfig {
   const { links: _links, ...rules } = network ?? {};
-  if (nextAlgorithm === algorithm) return assumesFifoChannels(algorithm) ? { fifo: true, ...rules } : rules;
+  if (nextAlgorithm === algorithm)
+    return assumesFifoChannels(algorithm) ? { fifo: true, ...rules } : rules;
   if (assumesFifoChannels(nextAlgorithm)) return { ...rules, fifo: true };
   const { fifo: _fifo, ...unordered } = rules;
   return assumesFifoChannels(algorithm) ? unordered : rules;

@@ -7,11 +7,11 @@ import { getKeyEvents } from '../../../narration/keyEventList';
 import { findNextNotableEvent, findPreviousNotableEvent } from '../../../narration/notableEvents';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import { showNotice } from '../stores/noticeStore';
-import type { RunStores } from '../stores/stores';
-import { clearPlaybackLoop, getPlaybackLoopRange } from '../stores/timeStore';
-import type { RunControls, RunControlsDependencies } from './controls';
+import type { RunStores } from '../stores/createRunStores';
+import { clearPlaybackLoop, getPlaybackLoopRange } from '../stores/timeNavigationStore';
+import type { RunControls, RunControlsDependencies } from './runControls';
 import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './playbackSpeed';
-import { isAtRunEnd } from './runEnd';
+import { isAtRunEnd } from './isAtRunEnd';
 
 /** Limits on how far a forward search simulates, in events and in simulated time. */
 const SEARCH_EVENTS = 60_000;

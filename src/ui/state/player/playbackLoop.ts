@@ -4,9 +4,9 @@
  */
 import type { Micros } from '../../../engine/protocol';
 import type { Session } from '../../../session/types';
-import type { RunStores } from '../stores/stores';
-import { getPlaybackLoopRange } from '../stores/timeStore';
-import { isAtRunEnd } from './runEnd';
+import type { RunStores } from '../stores/createRunStores';
+import { getPlaybackLoopRange } from '../stores/timeNavigationStore';
+import { isAtRunEnd } from './isAtRunEnd';
 
 interface LoopControllerOptions {
   readonly session: Session;

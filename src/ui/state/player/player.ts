@@ -6,15 +6,15 @@
 import type { Micros } from '../../../engine/protocol';
 import { scenarioHighlightHooks } from '../../../narration/keyEventList';
 import { getRunHistory } from '../../../narration/runHistory';
-import { advanceAutoPlayback } from '../../../narration/autoPlayback';
+import { advanceAutoPlayback } from '../../../narration/autoSpeedPlayback';
 import type { AutoPlaybackSpeed } from '../../../narration/playbackSpeed';
 import { computeAutoPlaybackSpeed, easePlaybackSpeed } from '../../../narration/playbackSpeed';
 import type { Session } from '../../../session/types';
 import type { FrameTiming, FrameLoop } from '../../lib/frameLoop';
 import { closeNotice, noticeStore, showNotice } from '../stores/noticeStore';
-import type { RunStores } from '../stores/stores';
+import type { RunStores } from '../stores/createRunStores';
 import { createReadingPauseTimer } from './readingPause';
-import { isAtRunEnd } from './runEnd';
+import { isAtRunEnd } from './isAtRunEnd';
 import { createLoopController } from './playbackLoop';
 import { roundSpeedForDisplay } from './playbackSpeed';
 
@@ -113,7 +113,8 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
    */
   const pauseAtHighlight = (from: number): boolean => {
     if (loop.canWrapAround() || stores.lesson.getState().active !== null) return false;
-    const event = scenarioHighlightHooks.findReached?.(session, from, session.playhead.event) ?? null;
+    const event =
+      scenarioHighlightHooks.findReached?.(session, from, session.playhead.event) ?? null;
     if (event === null) return false;
     session.seekEvent(event);
     exactUs = session.playhead.us;
@@ -199,7 +200,10 @@ function tickWhilePlaying(
     const sinceMs = wallMs - lastTickMs;
     const hasNewFacts = (): boolean =>
       goal === null && getRunHistory(session).factsIn(Math.min(lastEvent, event), event).length > 0;
-    if (sinceMs >= PANEL_UPDATE_INTERVAL_MS || (sinceMs >= URGENT_TICK_INTERVAL_MS && hasNewFacts())) {
+    if (
+      sinceMs >= PANEL_UPDATE_INTERVAL_MS ||
+      (sinceMs >= URGENT_TICK_INTERVAL_MS && hasNewFacts())
+    ) {
       lastTickMs = wallMs;
       lastEvent = event;
       stores.player.setState({ tick: tick + 1, computing: getSeekPercent(session, goal) });

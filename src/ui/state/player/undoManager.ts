@@ -3,10 +3,10 @@
  * view state. Each step pauses playback and returns the playhead to just before the change.
  */
 import type { UndoableChange, Session } from '../../../session/types';
-import type { RunStores } from '../stores/stores';
+import type { RunStores } from '../stores/createRunStores';
 import type { PlaybackDriver } from './player';
-import type { NodePositionChange, NodePositions, UndoStep } from './positionHistory';
-import { NodeMoveUndoHistory } from './positionHistory';
+import type { NodePositionChange, NodePositions, UndoStep } from './nodeMoveUndoHistory';
+import { NodeMoveUndoHistory } from './nodeMoveUndoHistory';
 
 export interface UndoDependencies {
   readonly session: Session;

@@ -3,7 +3,7 @@
  * blocked, progress lasts only until the page closes.
  */
 import { createStore } from 'zustand/vanilla';
-import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
+import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
 
 /** Whether the first answer to each question was correct, keyed by scene index. */
 export type FirstTryResults = { readonly [scene: number]: boolean };

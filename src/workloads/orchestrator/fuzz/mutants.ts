@@ -7,7 +7,7 @@ import {
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
-import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
+import { createWorkloadMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 const createMutant = createWorkloadMutantFactory('orchestrator');
 

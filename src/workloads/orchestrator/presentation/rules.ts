@@ -3,7 +3,7 @@
  * rules apply. Rules that run on a candidate are prefixed with the name of their layer (`app:OR1`).
  */
 import type { NodeId, RuleConditionValues } from '../../../engine/protocol';
-import { formatPseudocodeValue } from '../../../sdk/conditions';
+import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { buildWorkloadRules } from '../../shared/workloadRules';
 import type { WithWorkloadParams } from '../../types';
@@ -43,7 +43,9 @@ function readSentOrder({ step }: RuleCaptionContext<unknown, unknown>): RuleCond
   return order === undefined ? {} : { serve: order.message['serve'] === true };
 }
 
-const readReceivedOrder = ({ message }: RuleCaptionContext<unknown, unknown>): RuleConditionValues => ({
+const readReceivedOrder = ({
+  message,
+}: RuleCaptionContext<unknown, unknown>): RuleConditionValues => ({
   serve: (message as RuleConditionValues)['serve'] ?? null,
 });
 

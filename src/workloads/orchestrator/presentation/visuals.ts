@@ -14,8 +14,12 @@ import type {
 import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { ruleTexts, sentences } from './rules';
 import { englishTexts } from './texts';
-import type { ApiServerState, OrchestratorParams, OrchestratorWorkerState } from '../protocol/types';
-import { listAssignedApiServers } from '../protocol/worker';
+import type {
+  ApiServerState,
+  OrchestratorParams,
+  OrchestratorWorkerState,
+} from '../protocol/types';
+import { listAssignedApiServers } from '../protocol/workerAndApiServer';
 
 const messages: Presentation['messages'] = {
   Check: () => ({
@@ -75,7 +79,11 @@ function isFaulty({ candidates, params }: WorldView, node: NodeId): boolean {
 }
 
 /** Reports a faulty leader, or API servers that are still stopped by an earlier leader's order. */
-function describeLeaderProblem(_app: LayerState, world: WorldView, leader: NodeId): TranslatablePhrase | null {
+function describeLeaderProblem(
+  _app: LayerState,
+  world: WorldView,
+  leader: NodeId,
+): TranslatablePhrase | null {
   if (isFaulty(world, leader)) return { key: 'orchestrator.under.faulty', values: { leader } };
   const isOff = world.ids
     .map((id) => world.node(id))

@@ -1,6 +1,10 @@
 /** The orchestrator's properties, which apply with any underlying algorithm. */
-import { workersFollowOrdersProperty } from './orders';
-import { apiServerRestartsInTimeProperty, noSpontaneousRestartProperty, onlyLeaderRestartsWorkersProperty } from './restarts';
+import { workersFollowOrdersProperty } from './workersFollowOrders';
+import {
+  apiServerRestartsInTimeProperty,
+  noSpontaneousRestartProperty,
+  onlyLeaderRestartsWorkersProperty,
+} from './restartGuarantees';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

@@ -4,7 +4,7 @@
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { computePaymentMetrics } from '../metrics';
-import type { PropertyCheckedRun } from '../../../fuzz/observedRun';
+import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that must hold under every fault. */

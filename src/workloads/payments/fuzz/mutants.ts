@@ -10,7 +10,7 @@ import {
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
-import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
+import { createWorkloadMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 const as = <S>(state: object): S => state as S;
 

@@ -3,7 +3,7 @@
  * apply. Rules that run on a candidate are prefixed with the name of their layer (`app:PY1`).
  */
 import type { RuleConditionValues } from '../../../engine/protocol';
-import { formatPseudocodeValue } from '../../../sdk/conditions';
+import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { buildWorkloadRules } from '../../shared/workloadRules';
 import type { FencingMode } from '../protocol/types';

@@ -7,7 +7,7 @@ import {
   createViolation,
   createRewindableValue,
   createStatefulChecker,
-} from '../../../properties/rewindable';
+} from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
 import {
   explainDiskWipeViolation,
@@ -35,7 +35,9 @@ const getChargeToken: AcceptedTokenGetter = (step) => {
   const after = step.after as BankNodeState | null;
   if (before === null || after === null) return null;
   const invoice = Number(step.message?.['invoice']);
-  return getInvoiceChargeCount(after, invoice) > getInvoiceChargeCount(before, invoice) ? getToken(step) : null;
+  return getInvoiceChargeCount(after, invoice) > getInvoiceChargeCount(before, invoice)
+    ? getToken(step)
+    : null;
 };
 
 const getMarkToken: AcceptedTokenGetter = (step) => {

@@ -7,7 +7,7 @@ import {
   oneChargePerIdempotencyKeyProperty,
   noFalsePaymentConfirmationProperty,
   onlyLeaderAcceptsOrdersProperty,
-} from './charges';
+} from './chargeSafety';
 import { fencingAtBankProperty, fencingAtDatabaseProperty } from './fencing';
 import type { Property } from '../../../properties/types';
 

@@ -6,7 +6,7 @@ import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import { getCountAt } from '../../../lib/chunkedCounts';
 import type { BankNodeState, PaymentsParams } from '../protocol/types';
 import type { FaultStats } from '../../../properties/types';
-import { readWorkloadParams } from '../../../properties/steps';
+import { readWorkloadParams } from '../../../properties/stepAccessors';
 
 export const getPaymentsParams = readWorkloadParams<PaymentsParams>;
 

@@ -29,7 +29,11 @@ function getHigherToken(a: number | null, b: number | null): number | null {
   return Math.max(a, b);
 }
 
-function onCharge(s: BankNodeState, { invoice, token, key }: ChargeRequest, ctx: BankHandlerContext): void {
+function onCharge(
+  s: BankNodeState,
+  { invoice, token, key }: ChargeRequest,
+  ctx: BankHandlerContext,
+): void {
   const { fence } = ctx.params.workload;
   const { maxToken, charges } = s.stable;
   // A known idempotency key always gets the saved result, regardless of the sender or its token.
@@ -62,7 +66,11 @@ export const bankProtocolLayer: ProtocolLayer<
   sends: { ChargeReply: MESSAGES_TO_SERVERS.ChargeReply },
   timers: [],
   suspect: '',
-  init: () => ({ stable: { maxToken: null, charges: EMPTY_CHUNKED_COUNTS }, refused: null, refusals: 0 }),
+  init: () => ({
+    stable: { maxToken: null, charges: EMPTY_CHUNKED_COUNTS },
+    refused: null,
+    refusals: 0,
+  }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
   onStart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
   onRestart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
@@ -70,12 +78,20 @@ export const bankProtocolLayer: ProtocolLayer<
   timeouts: {},
 };
 
-function onLookup(s: DatabaseNodeState, { invoice }: DatabaseLookupRequest, ctx: BankHandlerContext): void {
+function onLookup(
+  s: DatabaseNodeState,
+  { invoice }: DatabaseLookupRequest,
+  ctx: BankHandlerContext,
+): void {
   ctx.rule('PD1');
   ctx.reply({ type: 'LookupReply', invoice, paid: getCountAt(s.stable.paid, invoice - 1) > 0 });
 }
 
-function onMark(s: DatabaseNodeState, { invoice, token }: MarkInvoicePaidRequest, ctx: BankHandlerContext): void {
+function onMark(
+  s: DatabaseNodeState,
+  { invoice, token }: MarkInvoicePaidRequest,
+  ctx: BankHandlerContext,
+): void {
   const { maxToken, paid } = s.stable;
   const { fence } = ctx.params.workload;
   const isStale = fence === 'database' && isStaleToken(token, maxToken);

@@ -41,7 +41,11 @@ function onOrderDue(s: CustomerNodeState, ctx: CustomerHandlerContext): void {
   for (const server of ctx.of(servers)) ctx.send(server, { type: 'Order', invoice: s.open ?? 0 });
 }
 
-function onPaid(s: CustomerNodeState, { invoice }: InvoicePaidNotice, ctx: CustomerHandlerContext): void {
+function onPaid(
+  s: CustomerNodeState,
+  { invoice }: InvoicePaidNotice,
+  ctx: CustomerHandlerContext,
+): void {
   if (!ctx.when('PC3', s.open === invoice, { invoice, open: s.open })) return;
   s.open = null;
   s.paid += 1;

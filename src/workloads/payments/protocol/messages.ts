@@ -2,7 +2,7 @@
  * Message schemas for customers, servers, the bank and the database. Fields are listed in the order
  * in which they are hashed.
  */
-import { intOrNull } from '../../../lib/nullableFields';
+import { intOrNull } from '../../../lib/nullableMessageFields';
 
 /** `done` is false if the request was rejected for a stale fencing token. */
 const RESULT_FIELDS = { invoice: 'int', done: 'bool' } as const;

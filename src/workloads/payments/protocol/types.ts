@@ -33,7 +33,6 @@ export interface PaymentsParams {
   readonly idempotency: boolean;
 }
 
-
 export type ServerMessages = MessagesOf<typeof MESSAGES_TO_SERVERS>;
 export type BankMessages = MessagesOf<typeof MESSAGES_TO_BANK>;
 export type DatabaseMessages = MessagesOf<typeof MESSAGES_TO_DATABASE>;
@@ -48,7 +47,6 @@ export type MarkInvoicePaidRequest = DatabaseMessages['Mark'];
 export type InvoicePaidNotice = CustomerMessages['Paid'];
 
 export type PaymentMessages = ServerMessages & BankMessages & DatabaseMessages & CustomerMessages;
-
 
 /**
  * A server's progress on one invoice: looking it up, processing it, charging it or marking it paid.
@@ -97,7 +95,6 @@ export interface CustomerNodeState {
   open: number | null;
   paid: number;
 }
-
 
 export type ServerTimerName = 'work' | 'patience';
 export type CustomerTimerName = 'order';

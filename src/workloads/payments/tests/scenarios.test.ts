@@ -1,6 +1,6 @@
 /** Each payments scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
-import type { Summary } from '../../../session/summary';
+import type { Summary } from '../../../session/runSummary';
 import { runPresetAndSummarize } from '../../testing/runSummary';
 import { scenarios } from '../scenarios';
 import { englishTexts } from '../presentation/texts';

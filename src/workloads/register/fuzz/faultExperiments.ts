@@ -4,7 +4,7 @@
  */
 import type { Scenario } from '../../../scenario/types';
 import { computeRegisterMetrics } from '../metrics';
-import type { PropertyCheckedRun } from '../../../fuzz/observedRun';
+import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 function hasStaleRead({ kernel }: PropertyCheckedRun): boolean {

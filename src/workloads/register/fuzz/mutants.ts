@@ -3,7 +3,7 @@ import type { AnyMessage, MessageContext } from '../../../engine/protocol';
 import type { ReadRequest, RegisterServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import { mutateWorkloadServers, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
-import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
+import { createWorkloadMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 const createMutant = createWorkloadMutantFactory('register');
 

@@ -3,12 +3,12 @@
  * apply. Rules that run on a candidate are prefixed with the name of their layer (`app:RL1`).
  */
 import type { RuleConditionValues } from '../../../engine/protocol';
-import { formatPseudocodeValue } from '../../../sdk/conditions';
+import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { buildWorkloadRules } from '../../shared/workloadRules';
 import type { WithWorkloadParams } from '../../types';
 import type { RegisterParams } from '../protocol/types';
-import { MAX_REDIRECTS } from '../protocol/user';
+import { MAX_REDIRECTS } from '../protocol/userClient';
 
 const QUORUM_SOURCE = 'Attiya, Bar-Noy and Dolev 1995: majority quorums for reads and writes';
 const READS_SOURCE = 'Ongaro 2014, 6.4: reads that bypass the log, using ReadIndex or a lease';

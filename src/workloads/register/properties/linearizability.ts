@@ -9,9 +9,14 @@ import {
   createRewindableMap,
   createRewindableList,
   createStatefulChecker,
-} from '../../../properties/rewindable';
-import type { PropertyAssumptionStatus, Violation, FaultStats, Property } from '../../../properties/types';
-import { readWorkloadParams } from '../../../properties/steps';
+} from '../../../properties/rewindableState';
+import type {
+  PropertyAssumptionStatus,
+  Violation,
+  FaultStats,
+  Property,
+} from '../../../properties/types';
+import { readWorkloadParams } from '../../../properties/stepAccessors';
 
 /** A finished operation, with its user and the event at which it finished. */
 interface CompletedOperation {

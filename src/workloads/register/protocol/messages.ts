@@ -1,7 +1,7 @@
 /**
  * Message schemas for users and servers. Fields are listed in the order in which they are hashed.
  */
-import { idOrNull } from '../../../lib/nullableFields';
+import { idOrNull } from '../../../lib/nullableMessageFields';
 
 export const MESSAGES_TO_SERVERS = {
   Write: { op: 'int', value: 'int' },

@@ -28,14 +28,22 @@ function canFollow(
 }
 
 /** Promises to follow this token, if allowed. The caller must persist the state. */
-export function tryFollowLeader(s: RegisterServerState, token: number, ctx: ServerHandlerContext): boolean {
+export function tryFollowLeader(
+  s: RegisterServerState,
+  token: number,
+  ctx: ServerHandlerContext,
+): boolean {
   if (!canFollow(s, token, ctx.now, ctx.params.workload)) return false;
   s.stable.promised = Math.max(s.stable.promised, token);
   s.boundUntil = ctx.now + ctx.params.workload.leaseUs;
   return true;
 }
 
-export function onFollowLeaderRequest(s: RegisterServerState, m: FollowLeaderRequest, ctx: ServerMessageContext): void {
+export function onFollowLeaderRequest(
+  s: RegisterServerState,
+  m: FollowLeaderRequest,
+  ctx: ServerMessageContext,
+): void {
   const { promised } = s.stable;
   const done = tryFollowLeader(s, m.token, ctx);
   ctx.when('RC1', done, { token: m.token, promised });
@@ -47,7 +55,11 @@ export function onFollowLeaderRequest(s: RegisterServerState, m: FollowLeaderReq
 }
 
 /** True if the copy is newer than the stored value. */
-function isNewerCopy(s: RegisterServerState, { token, seq }: ReplicateValueRequest, quorum: boolean): boolean {
+function isNewerCopy(
+  s: RegisterServerState,
+  { token, seq }: ReplicateValueRequest,
+  quorum: boolean,
+): boolean {
   const { stable } = s;
   if (quorum) return token > stable.token || (token === stable.token && seq > stable.seq);
   return seq > stable.seq || (seq === stable.seq && token > stable.token);
@@ -56,14 +68,22 @@ function isNewerCopy(s: RegisterServerState, { token, seq }: ReplicateValueReque
 /**
  * Stores the leader's copy if it is newer than the stored value. The caller must persist the state.
  */
-export function storeValueIfNewer(s: RegisterServerState, copy: ReplicateValueRequest, quorum: boolean): void {
+export function storeValueIfNewer(
+  s: RegisterServerState,
+  copy: ReplicateValueRequest,
+  quorum: boolean,
+): void {
   if (!isNewerCopy(s, copy, quorum)) return;
   const { promised } = s.stable;
   const { token, seq, value } = copy;
   s.stable = { promised, token, seq, value };
 }
 
-export function onReplicateValue(s: RegisterServerState, m: ReplicateValueRequest, ctx: ServerMessageContext): void {
+export function onReplicateValue(
+  s: RegisterServerState,
+  m: ReplicateValueRequest,
+  ctx: ServerMessageContext,
+): void {
   const { quorum } = ctx.params.workload;
   const { promised } = s.stable;
   const isStale = quorum && m.token < promised;

@@ -4,9 +4,14 @@
  * redirect users to the leader, unless reads are local. Start reading at `onLeads`.
  */
 import type { LeaderBeliefChange, NodeId, ProtocolLayer } from '../../../engine/protocol';
-import { recordConditionForRules } from '../../../sdk/conditions';
+import { recordConditionForRules } from '../../../sdk/ruleConditionHelpers';
 import type { WithWorkloadParams } from '../../types';
-import { tryFollowLeader, storeValueIfNewer, onReplicateValue, onFollowLeaderRequest } from './replication';
+import {
+  tryFollowLeader,
+  storeValueIfNewer,
+  onReplicateValue,
+  onFollowLeaderRequest,
+} from './replication';
 import { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './messages';
 import type {
   ReplicateValueReply,
@@ -90,7 +95,11 @@ function onFollowDue(s: RegisterServerState, ctx: ServerHandlerContext): void {
   if (ctx.when('RL1', !s.ready || reads === 'lease', { reads })) startFollowRound(s, ctx);
 }
 
-function onFollowReply(s: RegisterServerState, m: FollowLeaderReply, ctx: ServerMessageContext): void {
+function onFollowReply(
+  s: RegisterServerState,
+  m: FollowLeaderReply,
+  ctx: ServerMessageContext,
+): void {
   const { quorum } = ctx.params.workload;
   const { mine } = s;
   const follows = m.done && m.asked === s.token;
@@ -122,7 +131,11 @@ function recordAck(
 }
 
 /** Completes a pending operation if a quorum has acknowledged it. */
-function completeIfQuorum(s: RegisterServerState, one: OperationAwaitingQuorum, ctx: ServerHandlerContext): void {
+function completeIfQuorum(
+  s: RegisterServerState,
+  one: OperationAwaitingQuorum,
+  ctx: ServerHandlerContext,
+): void {
   const rule = one.what === 'read' ? 'RL6' : 'RL4';
   const acks = one.acks.length;
   if (!ctx.when(rule, acks >= getQuorumSize(ctx), { acks, needed: getQuorumSize(ctx) })) return;
@@ -140,7 +153,12 @@ function completeIfQuorum(s: RegisterServerState, one: OperationAwaitingQuorum, 
   if (one.user !== null) ctx.send(one.user, { type: 'WriteReply', op: one.op });
 }
 
-function replyToRead(s: RegisterServerState, user: NodeId, op: number, ctx: ServerHandlerContext): void {
+function replyToRead(
+  s: RegisterServerState,
+  user: NodeId,
+  op: number,
+  ctx: ServerHandlerContext,
+): void {
   ctx.send(user, { type: 'ReadReply', op, value: s.shown });
 }
 
@@ -169,7 +187,11 @@ function replicateWrite(
   completeIfQuorum(s, pending, ctx);
 }
 
-function onWrite(s: RegisterServerState, { op, value }: WriteRequest, ctx: ServerMessageContext): void {
+function onWrite(
+  s: RegisterServerState,
+  { op, value }: WriteRequest,
+  ctx: ServerMessageContext,
+): void {
   acceptRequest(s, { user: ctx.from, op, value }, ctx);
 }
 
@@ -178,12 +200,20 @@ function onRead(s: RegisterServerState, { op }: ReadRequest, ctx: ServerMessageC
 }
 
 /** True if this server answers the request itself instead of redirecting it. */
-function canServe(s: RegisterServerState, { value }: UserReadOrWriteRequest, { reads }: RegisterParams): boolean {
+function canServe(
+  s: RegisterServerState,
+  { value }: UserReadOrWriteRequest,
+  { reads }: RegisterParams,
+): boolean {
   return (value === null && reads === 'local') || (s.mine && s.ready);
 }
 
 /** Queues a request that takes time to process. Redirects are sent immediately. */
-function acceptRequest(s: RegisterServerState, request: UserReadOrWriteRequest, ctx: ServerHandlerContext): void {
+function acceptRequest(
+  s: RegisterServerState,
+  request: UserReadOrWriteRequest,
+  ctx: ServerHandlerContext,
+): void {
   const { workload } = ctx.params;
   const { workUs } = workload;
   const isQueued = workUs > 0 && canServe(s, request, workload);
@@ -211,12 +241,20 @@ function checkReady(
   ctx: ServerHandlerContext,
 ): boolean {
   const { mine, ready } = s;
-  if (recordConditionForRules(ctx, rules, mine, { mine }) && recordConditionForRules(ctx, rules, ready, { ready })) return true;
+  if (
+    recordConditionForRules(ctx, rules, mine, { mine }) &&
+    recordConditionForRules(ctx, rules, ready, { ready })
+  )
+    return true;
   ctx.send(user, { type: 'Redirect', op, leader: mine ? null : s.leader });
   return false;
 }
 
-function serve(s: RegisterServerState, request: UserReadOrWriteRequest, ctx: ServerHandlerContext): void {
+function serve(
+  s: RegisterServerState,
+  request: UserReadOrWriteRequest,
+  ctx: ServerHandlerContext,
+): void {
   const { user, op, value } = request;
   if (value === null) serveRead(s, request, ctx);
   else if (checkReady(s, request, ['RL3'], ctx)) {
@@ -227,7 +265,11 @@ function serve(s: RegisterServerState, request: UserReadOrWriteRequest, ctx: Ser
 
 const LEADER_READS = ['RL5', 'RL6'];
 
-function serveRead(s: RegisterServerState, request: UserReadOrWriteRequest, ctx: ServerHandlerContext): void {
+function serveRead(
+  s: RegisterServerState,
+  request: UserReadOrWriteRequest,
+  ctx: ServerHandlerContext,
+): void {
   const { reads, quorum } = ctx.params.workload;
   const { user, op } = request;
   if (ctx.when('RL7', reads === 'local', { reads })) {
@@ -246,13 +288,23 @@ function serveRead(s: RegisterServerState, request: UserReadOrWriteRequest, ctx:
   }
   s.round += 1;
   const { round, token } = s;
-  const pending: OperationAwaitingQuorum = { what: 'read', user, op, round, acks: getSelfAck(s, ctx) };
+  const pending: OperationAwaitingQuorum = {
+    what: 'read',
+    user,
+    op,
+    round,
+    acks: getSelfAck(s, ctx),
+  };
   s.pending = [...s.pending, pending];
   ctx.broadcast({ type: 'Follow', token, round });
   completeIfQuorum(s, pending, ctx);
 }
 
-function onCopyReply(s: RegisterServerState, m: ReplicateValueReply, ctx: ServerMessageContext): void {
+function onCopyReply(
+  s: RegisterServerState,
+  m: ReplicateValueReply,
+  ctx: ServerMessageContext,
+): void {
   const { mine } = s;
   const accepted = m.done && m.token === s.token;
   if (!ctx.given('RL4', mine, { mine }) || !ctx.given('RL4', accepted, { accepted })) return;

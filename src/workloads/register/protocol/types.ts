@@ -28,7 +28,6 @@ export interface RegisterParams {
   readonly workUs: Micros;
 }
 
-
 export type ServerMessages = MessagesOf<typeof MESSAGES_TO_SERVERS>;
 export type WriteRequest = ServerMessages['Write'];
 export type ReadRequest = ServerMessages['Read'];
@@ -43,7 +42,6 @@ export type ReadReply = UserMessages['ReadReply'];
 export type RedirectToLeaderReply = UserMessages['Redirect'];
 
 export type RegisterMessages = ServerMessages & UserMessages;
-
 
 /** A write or read for which the leader is collecting acknowledgments. */
 export type OperationAwaitingQuorum =
@@ -145,7 +143,6 @@ export interface RegisterUserState {
   /** True if the user's latest finished operation timed out. */
   hasLastFailed: boolean;
 }
-
 
 export type ServerTimerName = 'follow' | 'work';
 export type UserTimerName = 'opDue' | 'opWait';

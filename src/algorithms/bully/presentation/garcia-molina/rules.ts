@@ -5,14 +5,14 @@
  * them.
  */
 import type { RuleConditionValues } from '../../../../engine/protocol';
-import { formatPseudocodeValue } from '../../../../sdk/conditions';
+import { formatPseudocodeValue } from '../../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, TypedRuleTable, RuleCaptionContext } from '../../../../sdk/ruleTable';
 import {
   createRuleCondition,
   createEqualsCondition,
   HAS_INITIAL_LEADER_TEXT,
   NO_INITIAL_LEADER_TEXT,
-} from '../../../shared/ruleConditions';
+} from '../../../shared/ruleTableConditions';
 import { didStepApplyRule } from '../../../shared/stepPredicates';
 import type { GarciaMolinaParams, GarciaMolinaState } from '../../protocol/types';
 
@@ -69,7 +69,10 @@ const lastCallOr =
 // Helpers that fill in the step captions.
 
 /** Placeholder values that are available to every caption. */
-export function getGarciaMolinaCaptionValues({ before, after }: GarciaMolinaStep): RuleConditionValues {
+export function getGarciaMolinaCaptionValues({
+  before,
+  after,
+}: GarciaMolinaStep): RuleConditionValues {
   return {
     c: before.c ?? after.c,
     s: before.s,

@@ -56,7 +56,11 @@ function getHaltProgress(s: GarciaMolinaState, world: WorldView, node: NodeId): 
   return { kind: 'voters', notch: lowerNodes.length, voters, label: 'original.halted' };
 }
 
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
+function getDecorations(
+  state: LayerState,
+  world: WorldView,
+  node: NodeId,
+): readonly NodeDecoration[] {
   const s = state as GarciaMolinaState;
   if (s.stage === 'higher') return [{ kind: 'window', timer: 'callWait', label: 'until.callWait' }];
   if (s.stage === 'asking') return [{ kind: 'window', timer: 'pingWait', label: 'until.pingWait' }];

@@ -74,7 +74,11 @@ export function onNewCoordinator(
   startIdleTimer(s, ctx);
 }
 
-export function onReadyCall(s: GarciaMolinaState, m: ReadyCallMessage, ctx: GarciaMolinaMessageContext): void {
+export function onReadyCall(
+  s: GarciaMolinaState,
+  m: ReadyCallMessage,
+  ctx: GarciaMolinaMessageContext,
+): void {
   ctx.reply({ type: 'ReadyReply', call: m.call });
   if (!ctx.when('RD3', s.c === ctx.from && s.s === 'REORGANIZATION', { c: s.c, s: s.s })) {
     ctx.rule('RD4');

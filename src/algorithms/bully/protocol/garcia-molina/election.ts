@@ -12,7 +12,12 @@ import type {
   GarciaMolinaState,
   GarciaMolinaTimer,
 } from '../types';
-import { startSequentialCalls, finishCallAndCallNext, acceptReplyToPendingCall, cancelPendingCalls } from './remoteCalls';
+import {
+  startSequentialCalls,
+  finishCallAndCallNext,
+  acceptReplyToPendingCall,
+  cancelPendingCalls,
+} from './remoteCalls';
 import { getIdleRole, startIdleTimer } from './idleState';
 
 const TIMERS: readonly GarciaMolinaTimer[] = [

@@ -11,7 +11,12 @@ import type {
   GarciaMolinaMessageContext,
   GarciaMolinaState,
 } from '../types';
-import { startSequentialCalls, callNextNode, acceptReplyToPendingCall, cancelPendingCalls } from './remoteCalls';
+import {
+  startSequentialCalls,
+  callNextNode,
+  acceptReplyToPendingCall,
+  cancelPendingCalls,
+} from './remoteCalls';
 import { startElection, onElectionCallTimeout, onHigherNodeAlive } from './election';
 import { startIdleTimer } from './idleState';
 

@@ -1,7 +1,7 @@
 /**
  * The role and timer of a Garcia-Molina node that is idle, meaning that it has no call in progress.
  */
-import { startReplyTimeout } from '../deadline';
+import { startReplyTimeout } from '../inclusiveTimeout';
 import type { GarciaMolinaContext, GarciaMolinaState } from '../types';
 
 /** The role of a node that has no call in progress. */

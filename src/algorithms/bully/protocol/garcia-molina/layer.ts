@@ -3,7 +3,7 @@
  * then continue with the election procedure.
  */
 import type { ProtocolLayer } from '../../../../engine/protocol';
-import { deferTimeoutAfterMessages } from '../deadline';
+import { deferTimeoutAfterMessages } from '../inclusiveTimeout';
 import { GARCIA_MOLINA_MESSAGE_SCHEMAS } from '../messages';
 import type {
   GarciaMolinaMessages,
@@ -11,7 +11,13 @@ import type {
   GarciaMolinaState,
   GarciaMolinaTimer,
 } from '../types';
-import { onAreYouNormal, onAreYouThere, onHaltCall, onNewCoordinator, onReadyCall } from './callHandlers';
+import {
+  onAreYouNormal,
+  onAreYouThere,
+  onHaltCall,
+  onNewCoordinator,
+  onReadyCall,
+} from './callHandlers';
 import { onHaltReply, onNewCoordinatorReply, onReadyReply } from './election';
 import { onInitialState, onNodeStart } from './startup';
 import { copyGarciaMolinaState, createGarciaMolinaState } from './state';

@@ -4,7 +4,7 @@
  * node, is late and is ignored.
  */
 import type { NodeId } from '../../../../engine/protocol';
-import { startReplyTimeout } from '../deadline';
+import { startReplyTimeout } from '../inclusiveTimeout';
 import type {
   RemoteCallMessage,
   GarciaMolinaContext,

@@ -1,14 +1,17 @@
 /** Test checks that verify Bully's captions against messages, ranks and timeouts. */
 import type { BullyState } from '../../protocol/types';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../narration/testing/captionClaimHelpers';
 import {
   NODE_LIST_PATTERN,
   believesItIsLeader,
   listMatchesNodes,
   getNodeSnapshot,
   getMessageRecipients,
-} from '../../../../narration/testing/captionClaim';
-import { garciaMolinaCaptionClaims } from './originalBullyClaims';
+} from '../../../../narration/testing/captionClaimHelpers';
+import { garciaMolinaCaptionClaims } from './garciaMolinaClaims';
 
 const N = String.raw`(n\d+)`;
 const L = `(${NODE_LIST_PATTERN})`;
@@ -49,7 +52,8 @@ const electionClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`sends ELECTION to ${L}`),
-    holds: (context, list = '') => listMatchesNodes(list, getMessageRecipients(context, 'ELECTION')),
+    holds: (context, list = '') =>
+      listMatchesNodes(list, getMessageRecipients(context, 'ELECTION')),
   },
   {
     words: globalRegex('waits (\\d+(?:\\.\\d+)?) ms for an OK'),
@@ -99,7 +103,8 @@ const electionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} is already the coordinator, so it replies to ${N} with COORDINATOR`),
     holds: (context, node = '', whom = '') =>
-      believesItIsLeader(context.now, node) && getMessageRecipients(context, 'COORDINATOR').includes(whom),
+      believesItIsLeader(context.now, node) &&
+      getMessageRecipients(context, 'COORDINATOR').includes(whom),
   },
   {
     words: globalRegex('does not start an election'),
@@ -116,7 +121,8 @@ const coordinatorClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`sends COORDINATOR to ${L}\\.`),
-    holds: (context, list = '') => listMatchesNodes(list, getMessageRecipients(context, 'COORDINATOR')),
+    holds: (context, list = '') =>
+      listMatchesNodes(list, getMessageRecipients(context, 'COORDINATOR')),
   },
   {
     words: globalRegex('has the highest ID'),

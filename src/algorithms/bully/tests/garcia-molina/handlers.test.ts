@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { GarciaMolinaState } from '../../protocol/types';
-import { createTestNode } from './testNode';
+import { createTestNode } from './singleNodeHarness';
 
 const follower: Partial<GarciaMolinaState> = { s: 'NORMAL', c: 'n5', h: 'n5' };
 const leading: Partial<GarciaMolinaState> = { s: 'NORMAL', c: 'n3', h: 'n3' };

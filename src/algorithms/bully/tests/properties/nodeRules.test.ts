@@ -13,7 +13,7 @@ import {
   LEADER_CRASH_SCENARIO,
   createMutantWithHandlers,
   createMutantWithTimers,
-} from './mutants';
+} from './mutantBuilders';
 
 describe('violations of each B4 rule', () => {
   it('B4: detects a node that declares itself coordinator after receiving an OK', () => {
@@ -94,9 +94,10 @@ describe('violations of each B4 rule', () => {
         },
       },
     );
-    const run = startScenarioRun({ ...BASE_BULLY_TEST_SCENARIO, initial: { leader: 'n5' } }, noPingTimeout).to(
-      3000,
-    );
+    const run = startScenarioRun(
+      { ...BASE_BULLY_TEST_SCENARIO, initial: { leader: 'n5' } },
+      noPingTimeout,
+    ).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(/is waiting for a PONG with no timeout/);
   });

@@ -18,7 +18,7 @@ import {
   listViolations,
   LEADER_CRASH_SCENARIO,
   createMutantWithHandlers,
-} from './mutants';
+} from './mutantBuilders';
 
 /** A schedule of crashes, restarts and timeouts, dense enough to hit elections in progress. */
 function createRandomFaults(random: RandomStream, nodes: number): readonly Command[] {
@@ -385,7 +385,11 @@ describe('the Garcia-Molina variant', () => {
 
   it('lists only the properties that apply to each variant', () => {
     const listed = (params: object): readonly string[] =>
-      startScenarioRun({ ...BASE_BULLY_TEST_SCENARIO, params: { ...params }, initial: { leader: 'n5' } })
+      startScenarioRun({
+        ...BASE_BULLY_TEST_SCENARIO,
+        params: { ...params },
+        initial: { leader: 'n5' },
+      })
         .to(3000)
         .findings()
         .map(({ id }) => id);

@@ -1,13 +1,16 @@
 /** Test checks that verify Chubby's captions against ballots, leases, sessions and messages. */
 import type { ChubbyParams, ChubbyClientState, ChubbyReplicaState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
   getMajoritySize,
   getNodeSnapshot,
   getMessageRecipients,
-} from '../../../../narration/testing/captionClaim';
+} from '../../../../narration/testing/captionClaimHelpers';
 
 const N = String.raw`([nc]\d+)`;
 const COUNT = String.raw`(\d+)`;
@@ -17,9 +20,12 @@ const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
 const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const before = ({ step }: CaptionCheckContext): ChubbyReplicaState => step?.before as ChubbyReplicaState;
-const after = ({ step }: CaptionCheckContext): ChubbyReplicaState => step?.after as ChubbyReplicaState;
-const clientAfter = ({ step }: CaptionCheckContext): ChubbyClientState => step?.after as unknown as ChubbyClientState;
+const before = ({ step }: CaptionCheckContext): ChubbyReplicaState =>
+  step?.before as ChubbyReplicaState;
+const after = ({ step }: CaptionCheckContext): ChubbyReplicaState =>
+  step?.after as ChubbyReplicaState;
+const clientAfter = ({ step }: CaptionCheckContext): ChubbyClientState =>
+  step?.after as unknown as ChubbyClientState;
 const clientBefore = ({ step }: CaptionCheckContext): ChubbyClientState =>
   step?.before as unknown as ChubbyClientState;
 const params = ({ step }: CaptionCheckContext): ChubbyParams => step?.params as ChubbyParams;
@@ -29,7 +35,8 @@ const now = ({ step }: CaptionCheckContext): number =>
   step?.world.node(step.node ?? '').clock.localUs ?? 0;
 const isReceived = (context: CaptionCheckContext, type: string): boolean =>
   receivedMessage(context)?.type === type;
-const field = (context: CaptionCheckContext, name: string): unknown => receivedMessage(context)?.[name];
+const field = (context: CaptionCheckContext, name: string): unknown =>
+  receivedMessage(context)?.[name];
 const equalsNumber = (value: unknown, words: string): boolean => value === Number(words);
 const granted = (context: CaptionCheckContext): number =>
   after(context).votes.filter((vote) => vote.granted).length;
@@ -38,7 +45,12 @@ const isStepOf = (context: CaptionCheckContext, node: string, sender?: string): 
   self(context) === node && (sender === undefined || from(context) === sender);
 
 /** Returns true if the step sent a message of this type, with these fields, to this node. */
-function hasSent(context: CaptionCheckContext, type: string, to: string, fields: object = {}): boolean {
+function hasSent(
+  context: CaptionCheckContext,
+  type: string,
+  to: string,
+  fields: object = {},
+): boolean {
   return getMessageRecipients(context, type, (message) =>
     Object.entries(fields).every(([name, value]) => message[name] === value),
   ).includes(to);
@@ -137,7 +149,8 @@ const masterClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} sends RENEW to the other replicas`),
     holds: (context, node = '') =>
-      isStepOf(context, node) && getMessageRecipients(context, 'RENEW').length === context.ids.length - 1,
+      isStepOf(context, node) &&
+      getMessageRecipients(context, 'RENEW').length === context.ids.length - 1,
   },
   {
     words: globalRegex(
@@ -248,8 +261,11 @@ const sessionClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} answers a KeepAlive and extends the client’s session lease by ${MS}`),
     holds: (context, node = '', ms = '') =>
       isStepOf(context, node) &&
-      getMessageRecipients(context, 'KEEPALIVE_REPLY', ({ leaseLen }) => leaseLen === parseMsToUs(ms))
-        .length > 0,
+      getMessageRecipients(
+        context,
+        'KEEPALIVE_REPLY',
+        ({ leaseLen }) => leaseLen === parseMsToUs(ms),
+      ).length > 0,
   },
   {
     words: globalRegex(`^${N} opens a session for ${N}`),

@@ -4,12 +4,15 @@
  */
 import type { ConsulClientState, ConsulParams, ConsulServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
   getNodeSnapshot,
   getMessageRecipients,
-} from '../../../../narration/testing/captionClaim';
+} from '../../../../narration/testing/captionClaimHelpers';
 
 const N = String.raw`(n\d+)`;
 const S = String.raw`(s\d+)`;
@@ -17,9 +20,12 @@ const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const clientAfter = ({ step }: CaptionCheckContext): ConsulClientState => step?.after as ConsulClientState;
-const clientBefore = ({ step }: CaptionCheckContext): ConsulClientState => step?.before as ConsulClientState;
-const serverAfter = ({ step }: CaptionCheckContext): ConsulServerState => step?.after as unknown as ConsulServerState;
+const clientAfter = ({ step }: CaptionCheckContext): ConsulClientState =>
+  step?.after as ConsulClientState;
+const clientBefore = ({ step }: CaptionCheckContext): ConsulClientState =>
+  step?.before as ConsulClientState;
+const serverAfter = ({ step }: CaptionCheckContext): ConsulServerState =>
+  step?.after as unknown as ConsulServerState;
 const serverBefore = ({ step }: CaptionCheckContext): ConsulServerState =>
   step?.before as unknown as ConsulServerState;
 const params = ({ step }: CaptionCheckContext): ConsulParams => step?.params as ConsulParams;
@@ -28,7 +34,8 @@ const now = ({ step }: CaptionCheckContext): number =>
   step?.world.node(step.node ?? '').clock.localUs ?? 0;
 const isStepOf = ({ step }: CaptionCheckContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
-const field = (context: CaptionCheckContext, name: string): unknown => receivedMessage(context)?.[name];
+const field = (context: CaptionCheckContext, name: string): unknown =>
+  receivedMessage(context)?.[name];
 const key = (context: CaptionCheckContext) => serverAfter(context).database.key;
 
 const serverClaims: readonly CaptionClaim[] = [
@@ -190,8 +197,11 @@ const clientClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} sends SessionRenew`),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
-      getMessageRecipients(context, 'SessionRenew', (m) => m['session'] === clientAfter(context).session)
-        .length === 1,
+      getMessageRecipients(
+        context,
+        'SessionRenew',
+        (m) => m['session'] === clientAfter(context).session,
+      ).length === 1,
   },
   {
     words: globalRegex(

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { ConsulClientState, ConsulServerState } from '../../protocol/types';
 import type { Algorithm, Json, ProtocolLayer } from '../../../../engine/protocol';
-import { PropertyCheckedRun } from '../../../../fuzz/observedRun';
+import { PropertyCheckedRun } from '../../../../fuzz/propertyCheckedRun';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';

@@ -2,14 +2,23 @@
  * Test checks that verify etcd's captions against leases, keys and messages. Captions of the
  * embedded Raft layer are verified with Raft.
  */
-import type { EtcdClientState, EtcdParams, LeaseExpiry, KeyValueEntry, EtcdServerState } from '../../protocol/types';
+import type {
+  EtcdClientState,
+  EtcdParams,
+  LeaseExpiry,
+  KeyValueEntry,
+  EtcdServerState,
+} from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
   getNodeSnapshot,
   getMessageRecipients,
-} from '../../../../narration/testing/captionClaim';
+} from '../../../../narration/testing/captionClaimHelpers';
 
 const N = String.raw`(n\d+)`;
 const S = String.raw`(s\d+)`;
@@ -18,10 +27,14 @@ const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const clientAfter = ({ step }: CaptionCheckContext): EtcdClientState => step?.after as EtcdClientState;
-const clientBefore = ({ step }: CaptionCheckContext): EtcdClientState => step?.before as EtcdClientState;
-const storeAfter = ({ step }: CaptionCheckContext): EtcdServerState => step?.after as unknown as EtcdServerState;
-const storeBefore = ({ step }: CaptionCheckContext): EtcdServerState => step?.before as unknown as EtcdServerState;
+const clientAfter = ({ step }: CaptionCheckContext): EtcdClientState =>
+  step?.after as EtcdClientState;
+const clientBefore = ({ step }: CaptionCheckContext): EtcdClientState =>
+  step?.before as EtcdClientState;
+const storeAfter = ({ step }: CaptionCheckContext): EtcdServerState =>
+  step?.after as unknown as EtcdServerState;
+const storeBefore = ({ step }: CaptionCheckContext): EtcdServerState =>
+  step?.before as unknown as EtcdServerState;
 /** Returns the time on the clock that the stepping node uses. */
 const now = ({ step }: CaptionCheckContext): number => {
   if (step === null) return 0;
@@ -29,15 +42,22 @@ const now = ({ step }: CaptionCheckContext): number => {
   const { wallClock } = step.params as EtcdParams;
   return kind === 'replica' && wallClock ? clock.wallUs : clock.localUs;
 };
-const field = (context: CaptionCheckContext, name: string): unknown => receivedMessage(context)?.[name];
+const field = (context: CaptionCheckContext, name: string): unknown =>
+  receivedMessage(context)?.[name];
 const isStepOf = ({ step }: CaptionCheckContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
-const keys = (context: CaptionCheckContext): readonly KeyValueEntry[] => storeAfter(context).database.keys;
+const keys = (context: CaptionCheckContext): readonly KeyValueEntry[] =>
+  storeAfter(context).database.keys;
 const hasKey = (context: CaptionCheckContext, rev: unknown): boolean =>
   keys(context).some(({ createRev }) => createRev === rev);
 const isExpired = (context: CaptionCheckContext, { endUs, revoking }: LeaseExpiry): boolean =>
   revoking || now(context) >= endUs;
-const sendsOneWith = (context: CaptionCheckContext, type: string, name: string, value: unknown): boolean =>
+const sendsOneWith = (
+  context: CaptionCheckContext,
+  type: string,
+  name: string,
+  value: unknown,
+): boolean =>
   getMessageRecipients(context, type, (message) => message[name] === value).length === 1;
 const asksForLease = (context: CaptionCheckContext): boolean =>
   getMessageRecipients(context, 'LeaseGrant').length === 1 && clientAfter(context).lease === null;
@@ -128,7 +148,9 @@ const replicaClaims: readonly CaptionClaim[] = [
         (one) =>
           one.lease === field(context, 'lease') && one.fromUs === now(context) && !one.revoking,
       ) &&
-      getMessageRecipients(context, 'LeaseKeepAliveReply', ({ ttl }) => Number(ttl) > 0).includes(from),
+      getMessageRecipients(context, 'LeaseKeepAliveReply', ({ ttl }) => Number(ttl) > 0).includes(
+        from,
+      ),
   },
   {
     words: globalRegex(`^${S} cannot renew ${N}’s lease because the lease no longer exists`),
@@ -332,7 +354,9 @@ const campaignClaims: readonly CaptionClaim[] = [
       believesItIsLeader(context.was, node) === how.startsWith('steps down') &&
       isStepOf(context, node) &&
       !believesItIsLeader(context.now, node) &&
-      getMessageRecipients(context, 'Resign').length + getMessageRecipients(context, 'LeaseRevoke').length === 1,
+      getMessageRecipients(context, 'Resign').length +
+        getMessageRecipients(context, 'LeaseRevoke').length ===
+        1,
   },
   {
     words: globalRegex(`^${N} learns that ${N} is first in the queue`),

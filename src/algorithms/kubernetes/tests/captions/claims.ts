@@ -4,12 +4,15 @@
  */
 import type { CandidateState, KubernetesParams, ApiServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
   getNodeSnapshot,
   getMessageRecipients,
-} from '../../../../narration/testing/captionClaim';
+} from '../../../../narration/testing/captionClaimHelpers';
 
 const N = String.raw`(n\d+)`;
 const S = String.raw`(s\d+)`;
@@ -20,17 +23,20 @@ const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => st
 const after = ({ step }: CaptionCheckContext): CandidateState => step?.after as CandidateState;
 const before = ({ step }: CaptionCheckContext): CandidateState => step?.before as CandidateState;
 const stored = ({ step }: CaptionCheckContext) => (step!.after as unknown as ApiServerState).stable;
-const params = ({ step }: CaptionCheckContext): KubernetesParams => step?.params as KubernetesParams;
+const params = ({ step }: CaptionCheckContext): KubernetesParams =>
+  step?.params as KubernetesParams;
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
 const now = ({ step }: CaptionCheckContext): number =>
   step?.world.node(step.node ?? '').clock.localUs ?? 0;
 const isStepOf = ({ step }: CaptionCheckContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
-const field = (context: CaptionCheckContext, name: string): unknown => receivedMessage(context)?.[name];
+const field = (context: CaptionCheckContext, name: string): unknown =>
+  receivedMessage(context)?.[name];
 /** Extracts the node ID from a lease holder's process identity. */
 const getHolderNode = (holder: unknown): string => String(holder ?? '').replace(/_.*/, '');
 const triesToAcquire = (context: CaptionCheckContext): boolean =>
-  getMessageRecipients(context, 'Update', (m) => m['holder'] === after(context).identity).length === 1;
+  getMessageRecipients(context, 'Update', (m) => m['holder'] === after(context).identity).length ===
+  1;
 
 /** Matches a duration as captions write it: in seconds to one decimal, or in milliseconds. */
 const SPAN = String.raw`(\d+(?:\.\d)?) (ms|s)\.`;
@@ -62,8 +68,8 @@ const candidateClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       before(context).observed?.holder === before(context).identity &&
-      getMessageRecipients(context, 'Update', (m) => m['holder'] === before(context).identity).length ===
-        1,
+      getMessageRecipients(context, 'Update', (m) => m['holder'] === before(context).identity)
+        .length === 1,
   },
   {
     words: globalRegex(`^${N} sends Get to check who holds the lease`),
@@ -75,7 +81,8 @@ const candidateClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       field(context, 'found') === false &&
-      getMessageRecipients(context, 'Create', (m) => m['holder'] === after(context).identity).length === 1,
+      getMessageRecipients(context, 'Create', (m) => m['holder'] === after(context).identity)
+        .length === 1,
   },
   {
     words: globalRegex(

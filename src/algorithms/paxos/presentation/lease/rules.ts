@@ -4,14 +4,14 @@
  * a restart.
  */
 import type { Json, Step, RuleConditionValues } from '../../../../engine/protocol';
-import { formatPseudocodeValue } from '../../../../sdk/conditions';
+import { formatPseudocodeValue } from '../../../../sdk/ruleConditionHelpers';
 import { buildPseudocode } from '../../../../sdk/ruleTable';
 import type { RuleCondition, TypedRuleTable, RuleCaptionContext } from '../../../../sdk/ruleTable';
 import { didStepApplyRule } from '../../../shared/stepPredicates';
-import { formatLeaseBallot } from '../../protocol/lease/ballot';
+import { formatLeaseBallot } from '../../protocol/lease/ballotEncoding';
 import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/lease/types';
-import { defineRuleCondition } from '../conditions';
-import { findTimerDurationMs, getCommonCaptionValues } from '../sentenceValues';
+import { defineRuleCondition } from '../ruleTableConditions';
+import { findTimerDurationMs, getCommonCaptionValues } from '../captionValues';
 
 const BASIC = 'PaxosLease, section 3';
 const RELEASING = 'PaxosLease, section 7: releasing leases';
@@ -60,7 +60,9 @@ function compareBallots(text: string): RuleCondition {
  * Returns the placeholder values for PaxosLease captions. `from` is always a node ID, while `asker`
  * (the sender) and `whom` (the receiver) may be "itself".
  */
-export function getLeaseCaptionValues(input: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
+export function getLeaseCaptionValues(
+  input: RuleCaptionContext<unknown, unknown>,
+): RuleConditionValues {
   const { from, node } = input.step;
   const [asker, whom] = from === node ? ['itself', 'itself'] : [from, node];
   return { ...getCommonCaptionValues(input), from, asker, whom };

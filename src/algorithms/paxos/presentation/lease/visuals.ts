@@ -16,8 +16,11 @@ import type {
 } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
 import { didStepApplyRule } from '../../../shared/stepPredicates';
-import { holdsLease } from '../../protocol/lease/authority';
-import { getBallotProposerPosition, getBallotRunCounter } from '../../protocol/lease/ballot';
+import { holdsLease } from '../../protocol/lease/effectiveLeader';
+import {
+  getBallotProposerPosition,
+  getBallotRunCounter,
+} from '../../protocol/lease/ballotEncoding';
 import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
 import { getLeaseCaptionValues, leaseRuleTable } from './rules';
 import { englishTexts } from './texts';
@@ -158,7 +161,11 @@ function createReplyRing(
   };
 }
 
-function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly NodeDecoration[] {
+function getDecorations(
+  state: LayerState,
+  world: WorldView,
+  node: NodeId,
+): readonly NodeDecoration[] {
   const s = state as PaxosLeaseNodeState;
   const wholeUs = (world.params as LeaseParams).leaseUs;
   if (s.held !== null) {
@@ -240,7 +247,11 @@ export const leasePresentation: Presentation = {
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
   },
   deviations: [
-    { key: 'about.differs.4', appliesTo: (step) => didStepApplyRule(step, 'LST4'), isRoutine: true },
+    {
+      key: 'about.differs.4',
+      appliesTo: (step) => didStepApplyRule(step, 'LST4'),
+      isRoutine: true,
+    },
   ],
   layout: 'circle',
   texts: { en: englishTexts },

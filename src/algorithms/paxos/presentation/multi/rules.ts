@@ -3,11 +3,16 @@
  * rule applies. `i` is the node itself, which is proposer, acceptor and learner.
  */
 import type { Json, Step, RuleConditionValues } from '../../../../engine/protocol';
-import { formatPseudocodeValue } from '../../../../sdk/conditions';
+import { formatPseudocodeValue } from '../../../../sdk/ruleConditionHelpers';
 import { buildPseudocode } from '../../../../sdk/ruleTable';
 import type { TypedRuleTable } from '../../../../sdk/ruleTable';
 import type { MultiPaxosParams, MultiPaxosNodeState, NumberedLogEntry } from '../../protocol/types';
-import { NACKS_DISABLED_CONDITION, defineRuleCondition, defineEqualityCondition, formatNackSetting } from '../conditions';
+import {
+  NACKS_DISABLED_CONDITION,
+  defineRuleCondition,
+  defineEqualityCondition,
+  formatNackSetting,
+} from '../ruleTableConditions';
 
 const PROMISES = 'Lamport, Paxos Made Simple, section 2.2';
 const LOG = 'Lamport, Paxos Made Simple, section 3';

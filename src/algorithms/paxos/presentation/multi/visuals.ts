@@ -14,7 +14,7 @@ import { getListItem } from '../../../../lib/persistentList';
 import { createReplyRingDecoration, createBallotMessageStyle } from '../single/visuals';
 import type { MultiPaxosParams, MultiPaxosNodeState, NumberedLogEntry } from '../../protocol/types';
 import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
-import { getCommonCaptionValues } from '../sentenceValues';
+import { getCommonCaptionValues } from '../captionValues';
 import { multiPaxosRuleTable } from './rules';
 import { englishTexts } from './texts';
 
@@ -64,7 +64,9 @@ function getDecorations(state: LayerState, world: WorldView): readonly NodeDecor
   const s = state as MultiPaxosNodeState;
   const shown: NodeDecoration[] = [];
   if (s.role === 'preparing') {
-    shown.push(createReplyRingDecoration(world.candidates, s.promises, s.refusals, 'paxos.promises'));
+    shown.push(
+      createReplyRingDecoration(world.candidates, s.promises, s.refusals, 'paxos.promises'),
+    );
   }
   const open = s.proposals[0];
   if (s.role === 'leader' && open !== undefined) {

@@ -3,12 +3,17 @@
  * decide which rule applies. `i` is the node itself, which is proposer, acceptor and learner. A
  * value is a node ID.
  */
-import { isWaitingForDisk } from '../../../../sdk/conditions';
+import { isWaitingForDisk } from '../../../../sdk/ruleConditionHelpers';
 import { buildPseudocode } from '../../../../sdk/ruleTable';
 import type { TypedRuleTable } from '../../../../sdk/ruleTable';
 import type { SingleDecreeParams, SingleDecreeNodeState } from '../../protocol/types';
-import { NACKS_DISABLED_CONDITION, defineRuleCondition, defineEqualityCondition, formatNackSetting } from '../conditions';
-import { findTimerDurationMs } from '../sentenceValues';
+import {
+  NACKS_DISABLED_CONDITION,
+  defineRuleCondition,
+  defineEqualityCondition,
+  formatNackSetting,
+} from '../ruleTableConditions';
+import { findTimerDurationMs } from '../captionValues';
 
 const SIMPLE = 'Lamport, Paxos Made Simple, section 2.2';
 const LEARNING = 'Lamport, Paxos Made Simple, section 2.3';

@@ -17,7 +17,7 @@ import type {
 import { getMajoritySize } from '../../../shared/quorum';
 import type { SingleDecreeParams, SingleDecreeNodeState } from '../../protocol/types';
 import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
-import { getCommonCaptionValues } from '../sentenceValues';
+import { getCommonCaptionValues } from '../captionValues';
 import { singleDecreeRuleTable } from './rules';
 import { englishTexts } from './texts';
 
@@ -68,7 +68,11 @@ export function createReplyRingDecoration(
   };
 }
 
-function getDecorations(state: LayerState, world: WorldView, _node: NodeId): readonly NodeDecoration[] {
+function getDecorations(
+  state: LayerState,
+  world: WorldView,
+  _node: NodeId,
+): readonly NodeDecoration[] {
   const { phase, ballot, promises, refusals, acceptances, stable } = state as SingleDecreeNodeState;
   const shown: NodeDecoration[] = [];
   if (phase === 'preparing') {

@@ -8,9 +8,13 @@ import {
   createViolation,
   createRewindableValue,
   createStatefulChecker,
-} from '../../../../properties/rewindable';
+} from '../../../../properties/rewindableState';
 import type { Violation, Property } from '../../../../properties/types';
-import { LEASE_ASSUMPTIONS_TEXT, evaluateAssumptions, createAssumptionTracker } from './assumptions';
+import {
+  LEASE_ASSUMPTIONS_TEXT,
+  evaluateAssumptions,
+  createAssumptionTracker,
+} from './assumptionTracker';
 import {
   usToMs,
   restrictToLeaseVariant,

@@ -8,7 +8,7 @@ import {
   createRewindableMap,
   createStatefulChecker,
   createStatelessChecker,
-} from '../../../../properties/rewindable';
+} from '../../../../properties/rewindableState';
 import type { Violation, Property } from '../../../../properties/types';
 import {
   getHandledMessage,
@@ -22,13 +22,16 @@ import {
   getLeaseNodeTransition,
 } from './stateAccessors';
 import type { LeaseNodeTransition } from './stateAccessors';
-import { getMajoritySize } from '../../../../properties/steps';
+import { getMajoritySize } from '../../../../properties/stepAccessors';
 
 /**
  * The proposer must start its lease timer, for the proposed duration, before it sends the first
  * Propose.
  */
-function checkTimerStartsBeforePropose(step: Step, { node }: LeaseNodeTransition): Violation | null {
+function checkTimerStartsBeforePropose(
+  step: Step,
+  { node }: LeaseNodeTransition,
+): Violation | null {
   let startedUs: Micros = 0;
   for (const effect of step.effects) {
     if (effect.do === 'setTimer' && effect.name === 'lease') startedUs = effect.us;
@@ -120,7 +123,10 @@ export const restartWaitProperty: Property = restrictToLeaseVariant({
  * The promised ballot never decreases, replies respect it, and an accepted proposal is dropped only
  * when it is replaced, released or expired.
  */
-function checkPromiseKept(step: Step, { node, before, after }: LeaseNodeTransition): Violation | null {
+function checkPromiseKept(
+  step: Step,
+  { node, before, after }: LeaseNodeTransition,
+): Violation | null {
   if (step.event.kind === 'restart') return null;
   if (after.promised < before.promised) {
     return createViolation(step, `${node} lowers its promised ballot`, [node]);

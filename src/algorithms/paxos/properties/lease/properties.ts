@@ -11,7 +11,7 @@ import {
   restartWaitProperty,
 } from './nodeInvariants';
 import { singleSelfBelievedHolderProperty, singleLeaseholderProperty } from './mutualExclusion';
-import { leaseLivenessProperty } from './progress';
+import { leaseLivenessProperty } from './liveness';
 
 export const leaseProperties: readonly Property[] = [
   singleLeaseholderProperty,

@@ -12,9 +12,9 @@ import type {
   WorldView,
 } from '../../../../engine/protocol';
 import type { Property } from '../../../../properties/types';
-import { readNodeTransition } from '../../../../properties/steps';
-import type { NodeTransition as SteppedNode } from '../../../../properties/steps';
-import { checkPropertyOnlyIf } from '../../../../properties/inactive';
+import { readNodeTransition } from '../../../../properties/stepAccessors';
+import type { NodeTransition as SteppedNode } from '../../../../properties/stepAccessors';
+import { checkPropertyOnlyIf } from '../../../../properties/conditionalProperties';
 
 /** A node's state before and after a step. */
 export type LeaseNodeTransition = SteppedNode<PaxosLeaseNodeState>;

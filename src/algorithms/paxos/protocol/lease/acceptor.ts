@@ -3,7 +3,7 @@
  * and, for the lease duration, one proposal. Neither is on disk, so a restarted acceptor stays
  * silent until anything it accepted has expired.
  */
-import { ballotToAttemptNumber, getBallotRunCounter } from './ballot';
+import { ballotToAttemptNumber, getBallotRunCounter } from './ballotEncoding';
 import { startPrepareRound, getMinUsableLeaseUs, listProposers } from './proposer';
 import type {
   LeaseHandlerContext,
@@ -36,7 +36,11 @@ function admitBallot(
   return ctx.when(rule, b >= promised, { b, promised });
 }
 
-export function onPrepare(s: PaxosLeaseNodeState, m: LeasePrepareMessage, ctx: LeaseMessageContext): void {
+export function onPrepare(
+  s: PaxosLeaseNodeState,
+  m: LeasePrepareMessage,
+  ctx: LeaseMessageContext,
+): void {
   const { b } = m;
   observeBallot(s, b);
   if (ctx.when('LAC7', s.silent)) return;
@@ -46,7 +50,11 @@ export function onPrepare(s: PaxosLeaseNodeState, m: LeasePrepareMessage, ctx: L
   ctx.reply({ type: 'PrepareReply', b, accepted: ballot, owner, extends: m.extends });
 }
 
-export function onPropose(s: PaxosLeaseNodeState, m: LeaseProposeMessage, ctx: LeaseMessageContext): void {
+export function onPropose(
+  s: PaxosLeaseNodeState,
+  m: LeaseProposeMessage,
+  ctx: LeaseMessageContext,
+): void {
   const { b, owner, forUs } = m;
   observeBallot(s, b);
   if (ctx.when('LAC7', s.silent)) return;
@@ -67,7 +75,11 @@ export function onRestartWaitExpired(s: PaxosLeaseNodeState, ctx: LeaseHandlerCo
   if (ctx.when('LAC8', s.silent)) s.silent = false;
 }
 
-export function onLeaseReleased(s: PaxosLeaseNodeState, { b }: LeaseReleaseMessage, ctx: LeaseMessageContext): void {
+export function onLeaseReleased(
+  s: PaxosLeaseNodeState,
+  { b }: LeaseReleaseMessage,
+  ctx: LeaseMessageContext,
+): void {
   if (!ctx.when('LAC7', s.silent)) {
     const accepted = s.accepted?.ballot ?? null;
     if (ctx.when('LAC5', accepted === b, { accepted, b })) {
@@ -87,7 +99,11 @@ export function onLeaseReleased(s: PaxosLeaseNodeState, { b }: LeaseReleaseMessa
  * Records that another node holds the lease. This is only a hint, which affects when this node next
  * tries to acquire it.
  */
-export function onLearnLeaseholder(s: PaxosLeaseNodeState, m: LeaseLearnMessage, ctx: LeaseMessageContext): void {
+export function onLearnLeaseholder(
+  s: PaxosLeaseNodeState,
+  m: LeaseLearnMessage,
+  ctx: LeaseMessageContext,
+): void {
   observeBallot(s, m.b);
   const hintUs = m.forUs - getMinUsableLeaseUs(ctx.params.leaseUs);
   const isBusy = s.held !== null || s.phase === 'propose';
@@ -115,6 +131,7 @@ function clearHint(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerContext
   s.hint = null;
   ctx.believes(null, null);
   const proposers = listProposers(ctx);
-  if (ctx.given('LPR1', proposers.includes(ctx.self), { proposers })) startPrepareRound(s, why, ctx);
+  if (ctx.given('LPR1', proposers.includes(ctx.self), { proposers }))
+    startPrepareRound(s, why, ctx);
   else ctx.becomes('waiting', why);
 }

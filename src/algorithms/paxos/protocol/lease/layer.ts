@@ -26,7 +26,12 @@ import { LEASE_MESSAGE_SCHEMAS } from './messages';
 import { copyLeaseNodeState, createLeaseNodeState } from './state';
 import type { LeaseMessages, LeaseParams, PaxosLeaseNodeState, PaxosLeaseTimerName } from './types';
 
-export const leaseLayer: ProtocolLayer<PaxosLeaseNodeState, LeaseMessages, PaxosLeaseTimerName, LeaseParams> = {
+export const leaseLayer: ProtocolLayer<
+  PaxosLeaseNodeState,
+  LeaseMessages,
+  PaxosLeaseTimerName,
+  LeaseParams
+> = {
   messages: LEASE_MESSAGE_SCHEMAS,
   timers: ['retry', 'extend', 'lease', 'accepted', 'silence', 'hint'],
   suspect: 'retry',

@@ -3,7 +3,7 @@
  * extending a lease it holds. The protocol logic does not depend on that flag.
  */
 import type { AnyMessage, ElectionMessages } from '../../../../engine/protocol';
-import { idOrNull, intOrNull } from '../../../../lib/nullableFields';
+import { idOrNull, intOrNull } from '../../../../lib/nullableMessageFields';
 
 export const LEASE_MESSAGE_SCHEMAS = {
   Prepare: { b: 'int', extends: 'bool' },

@@ -6,8 +6,8 @@
  */
 import type { NodeEnv, Micros, NodeId } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
-import { selectProposers } from '../ballots';
-import { ballotToAttemptNumber, encodeBallot, getBallotRunCounter } from './ballot';
+import { selectProposers } from '../ballotNumbering';
+import { ballotToAttemptNumber, encodeBallot, getBallotRunCounter } from './ballotEncoding';
 import type {
   LeaseHandlerContext,
   LeaseMessageContext,
@@ -48,7 +48,11 @@ export function startRetryTimer(ctx: LeaseHandlerContext): Micros {
  * Starts a round with a ballot above all ballots seen (rule LPR1). `why` is the reason shown for
  * the role change.
  */
-export function startPrepareRound(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerContext): void {
+export function startPrepareRound(
+  s: PaxosLeaseNodeState,
+  why: string,
+  ctx: LeaseHandlerContext,
+): void {
   ctx.rule('LPR1');
   dropProposal(s, ctx);
   const isHolder = s.held !== null;
@@ -169,7 +173,11 @@ function acquireLease(s: PaxosLeaseNodeState, remainingUs: Micros, ctx: LeaseHan
 /**
  * An acceptor has promised a higher ballot, so this node's next ballot must exceed it (rule LNK1).
  */
-export function onNack(s: PaxosLeaseNodeState, { b, maxBal }: LeaseNack, ctx: LeaseMessageContext): void {
+export function onNack(
+  s: PaxosLeaseNodeState,
+  { b, maxBal }: LeaseNack,
+  ctx: LeaseMessageContext,
+): void {
   s.run = Math.max(s.run, getBallotRunCounter(maxBal));
   const isCurrentRound = s.phase !== 'none' && b === s.ballot;
   if (ctx.when('LNK1', isCurrentRound && !s.against.includes(ctx.from)))
@@ -182,7 +190,8 @@ export function onNack(s: PaxosLeaseNodeState, { b, maxBal }: LeaseNack, ctx: Le
  */
 export function onRetryTimer(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   const proposers = listProposers(ctx);
-  if (ctx.when('LRT1', proposers.includes(ctx.self), { proposers })) startPrepareRound(s, 'tries', ctx);
+  if (ctx.when('LRT1', proposers.includes(ctx.self), { proposers }))
+    startPrepareRound(s, 'tries', ctx);
 }
 
 export function onExtendLeaseTimer(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
@@ -190,7 +199,11 @@ export function onExtendLeaseTimer(s: PaxosLeaseNodeState, ctx: LeaseHandlerCont
 }
 
 /** Handles the expiry of the lease, or of a proposal that a majority did not accept in time. */
-export function onLeaseExpired(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext, key: string): void {
+export function onLeaseExpired(
+  s: PaxosLeaseNodeState,
+  ctx: LeaseHandlerContext,
+  key: string,
+): void {
   const isLease = s.held?.timer === key;
   const isProposal = s.phase === 'propose' && s.timer === key;
   // A manually fired timer may belong to neither the lease nor a pending proposal.

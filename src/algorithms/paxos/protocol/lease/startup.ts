@@ -3,8 +3,8 @@
  * restart counter is written to disk.
  */
 import type { InitialState } from '../../../../engine/protocol';
-import { selectProposers } from '../ballots';
-import { ballotToAttemptNumber, encodeBallot } from './ballot';
+import { selectProposers } from '../ballotNumbering';
+import { ballotToAttemptNumber, encodeBallot } from './ballotEncoding';
 import {
   startPrepareRound,
   getLeaseExtensionDelayUs,
@@ -53,7 +53,11 @@ export function onNodeRestart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext):
 }
 
 /** Starts the node as if the scenario's initial leader had just acquired the lease (rule LST6). */
-export function onInitialState(s: PaxosLeaseNodeState, { leader }: InitialState, ctx: LeaseHandlerContext): void {
+export function onInitialState(
+  s: PaxosLeaseNodeState,
+  { leader }: InitialState,
+  ctx: LeaseHandlerContext,
+): void {
   if (!ctx.when('LST6', leader !== null) || leader === null) {
     onNodeStart(s, ctx);
     return;

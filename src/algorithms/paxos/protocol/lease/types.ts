@@ -123,5 +123,15 @@ export interface LeaseParams {
   readonly restartWaitUs: Micros | null;
 }
 
-export type LeaseHandlerContext = Context<LeaseMessages, PaxosLeaseTimerName, LeaseParams, PaxosLeaseRuleId>;
-export type LeaseMessageContext = MessageContext<LeaseMessages, PaxosLeaseTimerName, LeaseParams, PaxosLeaseRuleId>;
+export type LeaseHandlerContext = Context<
+  LeaseMessages,
+  PaxosLeaseTimerName,
+  LeaseParams,
+  PaxosLeaseRuleId
+>;
+export type LeaseMessageContext = MessageContext<
+  LeaseMessages,
+  PaxosLeaseTimerName,
+  LeaseParams,
+  PaxosLeaseRuleId
+>;

@@ -4,7 +4,13 @@
  * 3.
  */
 import type { MultiPaxosRuleId } from '../../presentation/multi/rules';
-import type { Ballot, MultiPaxosAccept, MultiPaxosMessageContext, MultiPaxosPrepare, MultiPaxosNodeState } from '../types';
+import type {
+  Ballot,
+  MultiPaxosAccept,
+  MultiPaxosMessageContext,
+  MultiPaxosPrepare,
+  MultiPaxosNodeState,
+} from '../types';
 import {
   setKnownLeader,
   followLeader,
@@ -12,9 +18,13 @@ import {
   stepDown,
   resetElectionTimer,
 } from './follower';
-import { listAcceptedFromSlot, copyLogWithSlot } from './slots';
+import { listAcceptedFromSlot, copyLogWithSlot } from './logSlotHelpers';
 
-export function onPrepare(s: MultiPaxosNodeState, m: MultiPaxosPrepare, ctx: MultiPaxosMessageContext): void {
+export function onPrepare(
+  s: MultiPaxosNodeState,
+  m: MultiPaxosPrepare,
+  ctx: MultiPaxosMessageContext,
+): void {
   const { maxBal } = s.stable;
   if (!ctx.when('MPP1', m.b > maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'MPP2', 'MPP3', ctx);
@@ -31,7 +41,11 @@ export function onPrepare(s: MultiPaxosNodeState, m: MultiPaxosPrepare, ctx: Mul
   ctx.reply({ type: 'Promise', b: m.b, slots: listAcceptedFromSlot(s.stable.accepted, m.first) });
 }
 
-export function onAccept(s: MultiPaxosNodeState, m: MultiPaxosAccept, ctx: MultiPaxosMessageContext): void {
+export function onAccept(
+  s: MultiPaxosNodeState,
+  m: MultiPaxosAccept,
+  ctx: MultiPaxosMessageContext,
+): void {
   const { maxBal } = s.stable;
   if (!ctx.when('MAC1', m.b >= maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'MAC2', 'MAC3', ctx);

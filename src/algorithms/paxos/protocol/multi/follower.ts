@@ -4,7 +4,7 @@
  * (2001), section 3.
  */
 import type { NodeId } from '../../../../engine/protocol';
-import { getBallotOwner, selectProposers } from '../ballots';
+import { getBallotOwner, selectProposers } from '../ballotNumbering';
 import type { Ballot, MultiPaxosHandlerContext, MultiPaxosNodeState } from '../types';
 
 export function isProposer({ self, all, rank, params }: MultiPaxosHandlerContext): boolean {
@@ -51,7 +51,11 @@ export function isCurrentBallot(s: MultiPaxosNodeState, ballot: Ballot): boolean
 }
 
 /** Follows the owner of this ballot and restarts the election timeout. */
-export function followLeader(s: MultiPaxosNodeState, ballot: Ballot, ctx: MultiPaxosHandlerContext): void {
+export function followLeader(
+  s: MultiPaxosNodeState,
+  ballot: Ballot,
+  ctx: MultiPaxosHandlerContext,
+): void {
   const leader = getBallotOwner(ballot, ctx.all);
   if (leader === ctx.self) return;
   if (ballot > s.ballot) stepDown(s, 'deposed', ctx);

@@ -3,9 +3,9 @@
  * all entries as no-ops, so that the logs cannot conflict.
  */
 import type { InitialState } from '../../../../engine/protocol';
-import { getOwnProperty } from '../../../../lib/getOwn';
+import { getOwnProperty } from '../../../../lib/getOwnProperty';
 import { appendToList, emptyList } from '../../../../lib/persistentList';
-import { getNextBallot } from '../ballots';
+import { getNextBallot } from '../ballotNumbering';
 import type { MultiPaxosHandlerContext, MultiPaxosNodeState, PaxosLogEntry } from '../types';
 import { setKnownLeader, resetElectionTimer } from './follower';
 import { proposeCommand, sendHeartbeat } from './leader';
@@ -23,7 +23,10 @@ export function onInitialState(
     highest = ballots.reduce((most, ballot) => Math.max(most, ballot), highest);
     longest = Math.max(longest, ballots.length);
   }
-  const own = (getOwnProperty(logs, ctx.self) ?? []).map((bal): PaxosLogEntry => ({ bal, command: null }));
+  const own = (getOwnProperty(logs, ctx.self) ?? []).map((bal): PaxosLogEntry => ({
+    bal,
+    command: null,
+  }));
   const ballot = leader === null ? highest : getNextBallot(highest, leader, ctx.all);
   s.stable.accepted = appendToList(emptyList<PaxosLogEntry | null>(), ...own);
   s.stable.maxBal = ballot;

@@ -3,7 +3,12 @@
  * here.
  */
 import type { ProtocolLayer } from '../../../../engine/protocol';
-import type { MultiPaxosMessages, MultiPaxosParams, MultiPaxosNodeState, MultiPaxosTimerName } from '../types';
+import type {
+  MultiPaxosMessages,
+  MultiPaxosParams,
+  MultiPaxosNodeState,
+  MultiPaxosTimerName,
+} from '../types';
 import { onAccept, onPrepare } from './acceptor';
 import { onAccepted, onHeartbeatDue, onHeartbeatReply, onClientRequest } from './leader';
 import { onValueChosen, onHeartbeat } from './learner';
@@ -12,7 +17,12 @@ import { MULTI_PAXOS_MESSAGE_SCHEMAS } from '../messages';
 import { onInitialState } from './initialState';
 import { copyMultiPaxosState, createMultiPaxosState } from './state';
 
-export const multiPaxosLayer: ProtocolLayer<MultiPaxosNodeState, MultiPaxosMessages, MultiPaxosTimerName, MultiPaxosParams> = {
+export const multiPaxosLayer: ProtocolLayer<
+  MultiPaxosNodeState,
+  MultiPaxosMessages,
+  MultiPaxosTimerName,
+  MultiPaxosParams
+> = {
   messages: MULTI_PAXOS_MESSAGE_SCHEMAS,
   timers: ['retry', 'heartbeat'],
   suspect: 'retry',

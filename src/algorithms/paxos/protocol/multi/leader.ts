@@ -27,7 +27,11 @@ function createAccept(s: MultiPaxosNodeState, { slot, command }: PendingProposal
 }
 
 /** Sends Accept to all acceptors for the next free slot. */
-export function proposeCommand(s: MultiPaxosNodeState, command: string | null, ctx: MultiPaxosHandlerContext): void {
+export function proposeCommand(
+  s: MultiPaxosNodeState,
+  command: string | null,
+  ctx: MultiPaxosHandlerContext,
+): void {
   const proposal: PendingProposal = { slot: s.nextSlot, command, from: [] };
   s.nextSlot += 1;
   s.proposals = [...s.proposals, proposal];
@@ -37,7 +41,11 @@ export function proposeCommand(s: MultiPaxosNodeState, command: string | null, c
 }
 
 /** Handles a client request. Only the leader can assign it a slot. */
-export function onClientRequest(s: MultiPaxosNodeState, op: ClientOperation, ctx: MultiPaxosHandlerContext): void {
+export function onClientRequest(
+  s: MultiPaxosNodeState,
+  op: ClientOperation,
+  ctx: MultiPaxosHandlerContext,
+): void {
   if (!ctx.when('MCR1', s.role === 'leader', { role: s.role })) {
     ctx.rule('MCR2');
     ctx.note(s.leader === null ? 'refused: no leader known' : `refused: ask ${s.leader}`);
@@ -47,7 +55,11 @@ export function onClientRequest(s: MultiPaxosNodeState, op: ClientOperation, ctx
   proposeCommand(s, JSON.stringify(op), ctx);
 }
 
-export function onAccepted(s: MultiPaxosNodeState, m: MultiPaxosAccepted, ctx: MultiPaxosMessageContext): void {
+export function onAccepted(
+  s: MultiPaxosNodeState,
+  m: MultiPaxosAccepted,
+  ctx: MultiPaxosMessageContext,
+): void {
   const proposal =
     s.role === 'leader' && m.b === s.ballot
       ? s.proposals.find(({ slot }) => slot === m.slot)
@@ -97,7 +109,11 @@ export function sendHeartbeat(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerCont
 }
 
 /** Sends a follower the values it missed among those chosen before the last heartbeat. */
-export function onHeartbeatReply(s: MultiPaxosNodeState, m: HeartbeatReply, ctx: MultiPaxosMessageContext): void {
+export function onHeartbeatReply(
+  s: MultiPaxosNodeState,
+  m: HeartbeatReply,
+  ctx: MultiPaxosMessageContext,
+): void {
   const { role, ballot, beatLedger } = s;
   if (ctx.when('MHR3', role !== 'leader' || m.b !== ballot, { role, b: m.b, ballot })) return;
   if (ctx.when('MHR1', m.chosen >= beatLedger, { chosen: m.chosen, beatLedger })) return;

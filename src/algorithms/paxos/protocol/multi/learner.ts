@@ -33,7 +33,11 @@ export function recordChosenValue(s: MultiPaxosNodeState, chosen: NumberedLogEnt
   s.beyond = beyond;
 }
 
-export function onValueChosen(s: MultiPaxosNodeState, m: MultiPaxosChosenMessage, ctx: MultiPaxosMessageContext): void {
+export function onValueChosen(
+  s: MultiPaxosNodeState,
+  m: MultiPaxosChosenMessage,
+  ctx: MultiPaxosMessageContext,
+): void {
   if (
     !ctx.when('MCH1', !isSlotLearned(s, m.slot), {
       slot: m.slot,
@@ -46,7 +50,11 @@ export function onValueChosen(s: MultiPaxosNodeState, m: MultiPaxosChosenMessage
   recordChosenValue(s, { slot: m.slot, bal: m.b, command: m.command });
 }
 
-export function onHeartbeat(s: MultiPaxosNodeState, m: HeartbeatMessage, ctx: MultiPaxosMessageContext): void {
+export function onHeartbeat(
+  s: MultiPaxosNodeState,
+  m: HeartbeatMessage,
+  ctx: MultiPaxosMessageContext,
+): void {
   const { maxBal } = s.stable;
   if (
     !ctx.when('MHB3', isCurrentBallot(s, m.b), { b: m.b, maxBal, leaderBallot: s.leaderBallot })

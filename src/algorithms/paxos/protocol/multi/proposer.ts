@@ -5,7 +5,7 @@
  */
 import { getMajoritySize } from '../../../shared/quorum';
 import type { MultiPaxosRuleId } from '../../presentation/multi/rules';
-import { getNextBallot } from '../ballots';
+import { getNextBallot } from '../ballotNumbering';
 import type {
   Ballot,
   MultiPaxosHandlerContext,
@@ -17,7 +17,7 @@ import type {
 } from '../types';
 import { setKnownLeader, stepDown, resetElectionTimer } from './follower';
 import { proposeCommand, sendHeartbeat } from './leader';
-import { mergeByHighestBallot } from './slots';
+import { mergeByHighestBallot } from './logSlotHelpers';
 
 /** Starts a ballot when the node has not heard from a leader or its previous ballot timed out. */
 export function onElectionTimeout(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): void {
@@ -61,7 +61,11 @@ function whenPreparing(
   );
 }
 
-export function onPromiseMessage(s: MultiPaxosNodeState, m: MultiPaxosPromiseMessage, ctx: MultiPaxosMessageContext): void {
+export function onPromiseMessage(
+  s: MultiPaxosNodeState,
+  m: MultiPaxosPromiseMessage,
+  ctx: MultiPaxosMessageContext,
+): void {
   const isCurrent = whenPreparing('MPM1', s, m.b, ctx);
   if (ctx.when('MPM5', !isCurrent, { b: m.b, ballot: s.ballot, role: s.role })) return;
   if (!s.promises.includes(ctx.from)) s.promises = [...s.promises, ctx.from];
@@ -92,7 +96,11 @@ function becomeLeader(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): vo
 }
 
 /** A Nack means that an acceptor has promised a higher ballot. */
-export function onNack(s: MultiPaxosNodeState, m: NackMessage, ctx: MultiPaxosMessageContext): void {
+export function onNack(
+  s: MultiPaxosNodeState,
+  m: NackMessage,
+  ctx: MultiPaxosMessageContext,
+): void {
   if (m.maxBal > s.heard) s.heard = m.maxBal;
   const { role, ballot } = s;
   if (

@@ -4,9 +4,19 @@
  * Paxos: Phase1b needs a strictly higher ballot, Phase2b one at least as high.
  */
 import type { SingleDecreeRuleId } from '../../presentation/single/rules';
-import type { AcceptMessage, Ballot, PrepareMessage, SingleDecreeMessageContext, SingleDecreeNodeState } from '../types';
+import type {
+  AcceptMessage,
+  Ballot,
+  PrepareMessage,
+  SingleDecreeMessageContext,
+  SingleDecreeNodeState,
+} from '../types';
 
-export function onPrepare(s: SingleDecreeNodeState, m: PrepareMessage, ctx: SingleDecreeMessageContext): void {
+export function onPrepare(
+  s: SingleDecreeNodeState,
+  m: PrepareMessage,
+  ctx: SingleDecreeMessageContext,
+): void {
   const { maxBal } = s.stable;
   if (!ctx.when('PP1', m.b > maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'PP2', 'PP3', ctx);
@@ -17,7 +27,11 @@ export function onPrepare(s: SingleDecreeNodeState, m: PrepareMessage, ctx: Sing
   ctx.reply({ type: 'Promise', b: m.b, vBal: s.stable.maxVBal, vVal: s.stable.maxVal });
 }
 
-export function onAccept(s: SingleDecreeNodeState, m: AcceptMessage, ctx: SingleDecreeMessageContext): void {
+export function onAccept(
+  s: SingleDecreeNodeState,
+  m: AcceptMessage,
+  ctx: SingleDecreeMessageContext,
+): void {
   const { maxBal } = s.stable;
   if (!ctx.when('AC1', m.b >= maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'AC2', 'AC3', ctx);

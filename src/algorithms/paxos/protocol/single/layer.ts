@@ -3,7 +3,12 @@
  * reading here.
  */
 import type { ProtocolLayer } from '../../../../engine/protocol';
-import type { SingleDecreeMessages, SingleDecreeParams, SingleDecreeNodeState, SingleDecreeTimerName } from '../types';
+import type {
+  SingleDecreeMessages,
+  SingleDecreeParams,
+  SingleDecreeNodeState,
+  SingleDecreeTimerName,
+} from '../types';
 import { onAccept, onPrepare } from './acceptor';
 import { onAccepted, onValueChosen } from './learner';
 import { onNack, onPromiseMessage, createProposeTimerHandler } from './proposer';

@@ -18,7 +18,11 @@ import type {
 /** The learner keeps acceptances only for this many of the highest ballots. */
 const MAX_TRACKED_BALLOTS = 32;
 
-export function onAccepted(s: SingleDecreeNodeState, m: AcceptedMessage, ctx: SingleDecreeMessageContext): void {
+export function onAccepted(
+  s: SingleDecreeNodeState,
+  m: AcceptedMessage,
+  ctx: SingleDecreeMessageContext,
+): void {
   if (!ctx.when('AD1', s.chosen === null, { chosen: s.chosen })) {
     ctx.rule('AD3');
     return;
@@ -46,7 +50,11 @@ function addAcceptance(
   return all.sort((a, b) => a.ballot - b.ballot).slice(-MAX_TRACKED_BALLOTS);
 }
 
-export function onValueChosen(s: SingleDecreeNodeState, m: ChosenMessage, ctx: SingleDecreeMessageContext): void {
+export function onValueChosen(
+  s: SingleDecreeNodeState,
+  m: ChosenMessage,
+  ctx: SingleDecreeMessageContext,
+): void {
   if (!ctx.when('CH2', s.chosen === null, { chosen: s.chosen })) {
     ctx.rule('CH3');
     return;

@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
-import { getNextBallot } from '../ballots';
+import { getNextBallot } from '../ballotNumbering';
 import type {
   NackMessage,
   ReceivedPromise,
@@ -16,10 +16,15 @@ import type {
   SingleDecreeNodeState,
 } from '../types';
 
-type Message = { [K in keyof SingleDecreeMessages]: { readonly type: K } & SingleDecreeMessages[K] };
+type Message = {
+  [K in keyof SingleDecreeMessages]: { readonly type: K } & SingleDecreeMessages[K];
+};
 
 /** Sends to the other nodes and then to the proposer itself, which is also an acceptor. */
-export function sendToAllAcceptors(message: Message[keyof Message], ctx: SingleDecreeHandlerContext): void {
+export function sendToAllAcceptors(
+  message: Message[keyof Message],
+  ctx: SingleDecreeHandlerContext,
+): void {
   ctx.broadcast(message);
   ctx.send(ctx.self, message);
 }
@@ -33,7 +38,11 @@ export function startRetryTimer(ctx: SingleDecreeHandlerContext): void {
  * Runs phase 1a with a ballot above all ballots seen. `why` is the reason shown for the role
  * change.
  */
-export function beginBallot(s: SingleDecreeNodeState, why: string, ctx: SingleDecreeHandlerContext): void {
+export function beginBallot(
+  s: SingleDecreeNodeState,
+  why: string,
+  ctx: SingleDecreeHandlerContext,
+): void {
   ctx.rule('BB1');
   const { lastTried, maxBal } = s.stable;
   const ballot = getNextBallot(Math.max(lastTried, maxBal, s.heard), ctx.self, ctx.all);
@@ -79,7 +88,11 @@ export function findHighestAcceptedValue(promises: readonly ReceivedPromise[]): 
   return value;
 }
 
-export function onPromiseMessage(s: SingleDecreeNodeState, m: PromiseMessage, ctx: SingleDecreeMessageContext): void {
+export function onPromiseMessage(
+  s: SingleDecreeNodeState,
+  m: PromiseMessage,
+  ctx: SingleDecreeMessageContext,
+): void {
   const { ballot, phase } = s;
   const isCurrent =
     ctx.given('PM1', m.b === ballot, { b: m.b, ballot }) &&
@@ -107,7 +120,11 @@ export function onPromiseMessage(s: SingleDecreeNodeState, m: PromiseMessage, ct
  * An acceptor has promised a higher ballot, so the current ballot may fail and the next one must
  * exceed it.
  */
-export function onNack(s: SingleDecreeNodeState, m: NackMessage, ctx: SingleDecreeMessageContext): void {
+export function onNack(
+  s: SingleDecreeNodeState,
+  m: NackMessage,
+  ctx: SingleDecreeMessageContext,
+): void {
   if (m.maxBal > s.heard) s.heard = m.maxBal;
   const { ballot, phase } = s;
   const isCurrent =

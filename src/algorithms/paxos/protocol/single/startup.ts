@@ -3,7 +3,7 @@
  * scenario declares as chosen.
  */
 import type { InitialState, Micros } from '../../../../engine/protocol';
-import { getNextBallot, selectProposers } from '../ballots';
+import { getNextBallot, selectProposers } from '../ballotNumbering';
 import type { SingleDecreeHandlerContext, SingleDecreeNodeState } from '../types';
 import { recordChosenValue } from './learner';
 import { beginBallot, startRetryTimer } from './proposer';
@@ -46,7 +46,11 @@ export function onNodeRestart(_s: SingleDecreeNodeState, ctx: SingleDecreeHandle
 }
 
 /** Starts as if all nodes had accepted and learned the initial leader in its first ballot. */
-export function onInitialState(s: SingleDecreeNodeState, { leader }: InitialState, ctx: SingleDecreeHandlerContext): void {
+export function onInitialState(
+  s: SingleDecreeNodeState,
+  { leader }: InitialState,
+  ctx: SingleDecreeHandlerContext,
+): void {
   if (!ctx.when('ST5', leader !== null) || leader === null) {
     onNodeStart(s, ctx);
     return;

@@ -8,7 +8,7 @@ import {
   formatLeaseBallot,
   encodeBallot,
   getBallotRunCounter,
-} from '../../protocol/lease/ballot';
+} from '../../protocol/lease/ballotEncoding';
 import { getLeaseExtensionDelayUs, getMinUsableLeaseUs } from '../../protocol/lease/proposer';
 import { createLeaseRun } from './runScenario';
 
@@ -34,7 +34,9 @@ describe('ballots', () => {
       '2.n1',
     ]);
     expect(getBallotRunCounter(encode(7, 3, 'n2'))).toBe(7);
-    expect(ballotToAttemptNumber(encode(1, 1, 'n1'))).toBe(ballotToAttemptNumber(encode(1, 0, 'n1')));
+    expect(ballotToAttemptNumber(encode(1, 1, 'n1'))).toBe(
+      ballotToAttemptNumber(encode(1, 0, 'n1')),
+    );
   });
 });
 

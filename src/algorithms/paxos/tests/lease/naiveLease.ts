@@ -5,8 +5,8 @@
  */
 import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import { algorithm } from '../../index';
-import { encodeBallot } from '../../protocol/lease/ballot';
-import { paxosLeaseVariant } from '../../variants/lease';
+import { encodeBallot } from '../../protocol/lease/ballotEncoding';
+import { paxosLeaseVariant } from '../../variants/paxosLease';
 import { leaseLayer } from '../../protocol/lease/layer';
 import { startRetryTimer } from '../../protocol/lease/proposer';
 import type {
@@ -31,7 +31,12 @@ function proposeWithoutPrepare(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext)
   for (const to of ctx.all) ctx.send(to, { type: 'Propose', ...proposal });
 }
 
-const naiveLayer: ProtocolLayer<PaxosLeaseNodeState, LeaseMessages, PaxosLeaseTimerName, LeaseParams> = {
+const naiveLayer: ProtocolLayer<
+  PaxosLeaseNodeState,
+  LeaseMessages,
+  PaxosLeaseTimerName,
+  LeaseParams
+> = {
   ...leaseLayer,
   onStart: proposeWithoutPrepare,
   on: {

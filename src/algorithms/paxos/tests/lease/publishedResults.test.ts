@@ -10,7 +10,7 @@ import type { Algorithm, NodeId } from '../../../../engine/protocol';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../../scenario/types';
 import { algorithm } from '../../index';
-import { paxosLeaseVariant } from '../../variants/lease';
+import { paxosLeaseVariant } from '../../variants/paxosLease';
 import { naiveLeaseAlgorithm } from './naiveLease';
 import { createLeaseRun, runLeasePreset } from './runScenario';
 

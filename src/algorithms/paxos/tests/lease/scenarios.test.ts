@@ -1,6 +1,6 @@
 /** Checks that each PaxosLease preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { findLeaseholder } from '../../protocol/lease/authority';
+import { findLeaseholder } from '../../protocol/lease/effectiveLeader';
 import { runLeasePreset } from './runScenario';
 
 describe('presets of PaxosLease', () => {

@@ -1,13 +1,16 @@
 /** Test checks that verify Raft's captions against messages, votes and logs. */
 import type { RaftState } from '../../protocol/types';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
   getNodeSnapshot,
   haveSameMembers,
   getMessageRecipients,
   hasPendingDiskWrite,
-} from '../../../../narration/testing/captionClaim';
+} from '../../../../narration/testing/captionClaimHelpers';
 import {
   getOtherVoters,
   getVoterMajoritySize as majority,
@@ -15,7 +18,7 @@ import {
   snapshotCaptionClaims,
   getVotersBeforeStep,
 } from './membershipClaims';
-import { optionalFeatureCaptionClaims } from './extensionClaims';
+import { optionalFeatureCaptionClaims } from './optionalFeatureClaims';
 
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
@@ -88,7 +91,11 @@ const votingClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} (?:.* )?votes for ${N}(?: in term (\\d+) and|\\.)`),
     holds: (context, node, whom = '', inTerm = '') => {
       const { votedFor, currentTerm } = after(context).stable;
-      const isGranted = getMessageRecipients(context, 'RequestVoteReply', (m) => m['granted'] === true);
+      const isGranted = getMessageRecipients(
+        context,
+        'RequestVoteReply',
+        (m) => m['granted'] === true,
+      );
       return (
         self(context) === node &&
         votedFor === whom &&
@@ -116,7 +123,11 @@ const votingClaims: readonly CaptionClaim[] = [
     ),
     holds: (context, node, whom = '') => {
       const no = getMessageRecipients(context, 'RequestVoteReply', (m) => m['granted'] === false);
-      const late = getMessageRecipients(context, 'AppendEntriesReply', (m) => m['success'] === false);
+      const late = getMessageRecipients(
+        context,
+        'AppendEntriesReply',
+        (m) => m['success'] === false,
+      );
       return (
         self(context) === node &&
         (hasPendingDiskWrite(context) || no.includes(whom) || late.includes(whom))

@@ -3,12 +3,15 @@
  * current voters from a node's log.
  */
 import type { ClusterConfiguration, LogEntry, RaftState } from '../../protocol/types';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
   listMatchesNodes,
   getMessageRecipients,
-} from '../../../../narration/testing/captionClaim';
+} from '../../../../narration/testing/captionClaimHelpers';
 
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
@@ -216,8 +219,11 @@ export const snapshotCaptionClaims: readonly CaptionClaim[] = [
     ),
     holds: (context, whom, node, first) =>
       self(context) === node &&
-      getMessageRecipients(context, 'InstallSnapshot', (m) => m['lastIndex'] === Number(first)).join() ===
-        whom,
+      getMessageRecipients(
+        context,
+        'InstallSnapshot',
+        (m) => m['lastIndex'] === Number(first),
+      ).join() === whom,
   },
   {
     words: globalRegex(`installs ${N}'s snapshot, which covers the log up to index (\\d+)`),

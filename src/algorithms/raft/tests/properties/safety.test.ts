@@ -8,7 +8,7 @@ import { getLastLogIndex, getLogTermAt } from '../../protocol/log';
 import { raftLayer as part } from '../../protocol/layer';
 import { commitAndApplyUpTo } from '../../protocol/stateMachine';
 import { becomeLeader } from '../../protocol/leaderReplication';
-import { createLogFromTerms } from '../testServer';
+import { createLogFromTerms } from '../singleServerHarness';
 import { runRaftScenario } from '../runScenario';
 import type { RaftMessageContext } from '../../protocol/types';
 import { getHighestReachedByMajority } from '../../../shared/quorum';
@@ -22,7 +22,7 @@ import {
   createPutCommand,
   createScriptedScenario,
   createMutantWithMessageHandlers,
-} from './mutants';
+} from './mutantBuilders';
 import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
 /** n3 votes for n1, restarts, and receives a vote request from n2 in the same term. */
@@ -291,7 +291,8 @@ describe('R9', () => {
 
   it('detects a follower that replies without persisting', () => {
     const volatile = createMutantWithMessageHandlers({
-      AppendEntries: (s, m, ctx) => part.on.AppendEntries(s, m, createContextWithoutPersistence(ctx)),
+      AppendEntries: (s, m, ctx) =>
+        part.on.AppendEntries(s, m, createContextWithoutPersistence(ctx)),
     });
 
     expect(findViolatedProperties(commits, volatile, 100)).toContain('R9');

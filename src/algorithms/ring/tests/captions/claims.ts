@@ -1,12 +1,15 @@
 /** Test checks that verify the ring elections' captions against IDs, messages and timeouts. */
 import type { RingParams, RingNodeState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
   getNodeSnapshot,
   getMessageRecipients,
-} from '../../../../narration/testing/captionClaim';
+} from '../../../../narration/testing/captionClaimHelpers';
 
 const N = String.raw`(n\d+)`;
 const ID = String.raw`(\d+)`;
@@ -67,12 +70,18 @@ const startClaims: readonly CaptionClaim[] = [
     words: globalRegex(`sends ELECTION\\(${ID}\\) to its successor, ${N}`),
     holds: (context, id, to = '') =>
       ownId(context) === Number(id) &&
-      getMessageRecipients(context, 'ELECTION', (message) => message['id'] === Number(id)).includes(to),
+      getMessageRecipients(context, 'ELECTION', (message) => message['id'] === Number(id)).includes(
+        to,
+      ),
   },
   {
     words: globalRegex(`sends ELECTION to ${N}, with only itself on the list`),
     holds: (context, to = '') =>
-      getMessageRecipients(context, 'ELECTION', ({ list }) => String(list) === self(context)).includes(to),
+      getMessageRecipients(
+        context,
+        'ELECTION',
+        ({ list }) => String(list) === self(context),
+      ).includes(to),
   },
   {
     words: globalRegex(`sends PROBE\\(${ID}\\) to both of its neighbors`),
@@ -244,9 +253,11 @@ const comparisonClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`(?:sends|forwards) (${TOKENS.join('|')})(?:\\(${ID}\\))? to ${N}`),
     holds: (context, type = '', id = '', to = '') =>
-      getMessageRecipients(context, type, (message) => id === '' || message['id'] === Number(id)).includes(
-        to,
-      ),
+      getMessageRecipients(
+        context,
+        type,
+        (message) => id === '' || message['id'] === Number(id),
+      ).includes(to),
   },
   {
     words: globalRegex(`^${N} learns that ${N} is the coordinator`),
@@ -272,8 +283,11 @@ const listClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} adds itself to the list started by ${N}`),
     holds: (context, node = '', initiator) =>
       receivedMessage(context)?.['initiator'] === initiator &&
-      getMessageRecipients(context, 'ELECTION', ({ list }) => (list as readonly string[]).at(-1) === node)
-        .length === 1,
+      getMessageRecipients(
+        context,
+        'ELECTION',
+        ({ list }) => (list as readonly string[]).at(-1) === node,
+      ).length === 1,
   },
   {
     words: globalRegex(`^The list .* returns to ${N}, and ${N} has the (highest|lowest) ID on it`),
@@ -316,7 +330,8 @@ const phaseClaims: readonly CaptionClaim[] = [
     words: globalRegex(`doubles the distance and sends PROBE ${ID} hops each way`),
     holds: (context, hops = '') =>
       after(context).phase === before(context).phase + 1 &&
-      getMessageRecipients(context, 'PROBE', ({ hopsLeft }) => hopsLeft === Number(hops)).length > 0,
+      getMessageRecipients(context, 'PROBE', ({ hopsLeft }) => hopsLeft === Number(hops)).length >
+        0,
   },
   {
     words: globalRegex('message, which it was not expecting'),

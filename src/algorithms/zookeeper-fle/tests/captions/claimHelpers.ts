@@ -4,8 +4,11 @@
  */
 import type { FleParams, FleServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionCheckContext } from '../../../../narration/testing/captionClaim';
-import { getNodeSnapshot, getMessageRecipients } from '../../../../narration/testing/captionClaim';
+import type { CaptionCheckContext } from '../../../../narration/testing/captionClaimHelpers';
+import {
+  getNodeSnapshot,
+  getMessageRecipients,
+} from '../../../../narration/testing/captionClaimHelpers';
 
 export const NODE_ID_PATTERN = String.raw`(n\d+)`;
 export const NUMBER_PATTERN = String.raw`(\d+)`;
@@ -17,7 +20,8 @@ export const getMessageSender = ({ step }: CaptionCheckContext): string => step?
 export const getFleParams = ({ step }: CaptionCheckContext): FleParams => step?.params as FleParams;
 export const getStateBeforeStep = ({ step }: CaptionCheckContext): FleServerState =>
   (step?.before ?? step?.after) as FleServerState;
-export const getStateAfterStep = ({ step }: CaptionCheckContext): FleServerState => step?.after as FleServerState;
+export const getStateAfterStep = ({ step }: CaptionCheckContext): FleServerState =>
+  step?.after as FleServerState;
 export const getReceivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null =>
   step?.message ?? null;
 export const isReceivedMessageType = (context: CaptionCheckContext, type: string): boolean =>

@@ -3,14 +3,17 @@
  * and logs.
  */
 import type { FleServerState, ReceivedVote, VotesByServer } from '../../protocol/types';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
   getMajoritySize,
   getNodeSnapshot,
   getMessageRecipients,
-} from '../../../../narration/testing/captionClaim';
-import { syncAndBroadcastCaptionClaims } from './servingClaims';
+} from '../../../../narration/testing/captionClaimHelpers';
+import { syncAndBroadcastCaptionClaims } from './syncAndBroadcastClaims';
 import {
   NODE_ID_PATTERN,
   NUMBER_PATTERN,
@@ -62,7 +65,8 @@ function isConfirmed(context: CaptionCheckContext, leader: string): boolean {
     countVotesFor(votes, received, getMessageSender(context), leader),
   );
   if (Math.max(...known) < getMajoritySize(context)) return false;
-  if (leader === getNodeOfStep(context)) return received.round === getStateBeforeStep(context).round;
+  if (leader === getNodeOfStep(context))
+    return received.round === getStateBeforeStep(context).round;
   const leaderVotes = [
     recvset[leader],
     outofelection[leader],
@@ -84,7 +88,9 @@ const lookingClaims: readonly CaptionClaim[] = [
       context.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
   },
   {
-    words: createGlobalRegex(`in the LOOKING state and votes for itself in round ${NUMBER_PATTERN}`),
+    words: createGlobalRegex(
+      `in the LOOKING state and votes for itself in round ${NUMBER_PATTERN}`,
+    ),
     holds: (context, round = '') => isLookingInRound(context, round),
   },
   {
@@ -96,7 +102,9 @@ const lookingClaims: readonly CaptionClaim[] = [
     holds: (context, zxid) => formatLastZxid(getStateAfterStep(context)) === zxid,
   },
   {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} times out waiting to hear from ${NODE_ID_PATTERN}`),
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} times out waiting to hear from ${NODE_ID_PATTERN}`,
+    ),
     holds: (context, node = '', leader) =>
       getStateBeforeStep(context).vote.leader === leader &&
       getNodeSnapshot(context.was, node).role !== 'looking' &&
@@ -109,7 +117,9 @@ const lookingClaims: readonly CaptionClaim[] = [
       getStateBeforeStep(context).vote.leader === leader,
   },
   {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} times out while trying to join ${NODE_ID_PATTERN}`),
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} times out while trying to join ${NODE_ID_PATTERN}`,
+    ),
     holds: (context, node = '', leader) =>
       getNodeSnapshot(context.was, node).role === 'joining' &&
       getStateBeforeStep(context).vote.leader === leader,
@@ -119,7 +129,9 @@ const lookingClaims: readonly CaptionClaim[] = [
     holds: (context, node = '') => getNodeSnapshot(context.was, node).role === 'elected',
   },
   {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} has closed the connection, so ${NODE_ID_PATTERN}`),
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} has closed the connection, so ${NODE_ID_PATTERN}`,
+    ),
     holds: (context, leader, node) =>
       isReceivedMessageType(context, 'CLOSE') &&
       getMessageSender(context) === leader &&
@@ -145,7 +157,9 @@ const lookingClaims: readonly CaptionClaim[] = [
       Number(epoch) < Number(accepted),
   },
   {
-    words: createGlobalRegex(`^An earlier message from ${NODE_ID_PATTERN} never reached ${NODE_ID_PATTERN}`),
+    words: createGlobalRegex(
+      `^An earlier message from ${NODE_ID_PATTERN} never reached ${NODE_ID_PATTERN}`,
+    ),
     holds: (context, leader, node) =>
       getMessageSender(context) === leader && getNodeOfStep(context) === node,
   },
@@ -169,8 +183,8 @@ const votes: readonly CaptionClaim[] = [
       getMessageSender(context) === sender &&
       getStateAfterStep(context).vote.leader === leader &&
       getReceivedMessage(context)?.['leader'] === leader &&
-      getMessageRecipients(context, 'NOTIFICATION', (message) => message['leader'] === leader).length >=
-        context.ids.filter((id) => id !== node).length,
+      getMessageRecipients(context, 'NOTIFICATION', (message) => message['leader'] === leader)
+        .length >= context.ids.filter((id) => id !== node).length,
   },
   {
     words: createGlobalRegex(`^${NODE_ID_PATTERN} counts its own vote for ${NODE_ID_PATTERN}`),
@@ -279,7 +293,9 @@ const decisionClaims: readonly CaptionClaim[] = [
       isJoiningLeader(context, leader) && getStateBeforeStep(context).vote.leader === leader,
   },
   {
-    words: createGlobalRegex(`so ${NODE_ID_PATTERN} sends FOLLOWERINFO to join ${NODE_ID_PATTERN}\\.`),
+    words: createGlobalRegex(
+      `so ${NODE_ID_PATTERN} sends FOLLOWERINFO to join ${NODE_ID_PATTERN}\\.`,
+    ),
     holds: (context, node, leader = '') =>
       getNodeOfStep(context) === node && isJoiningLeader(context, leader),
   },

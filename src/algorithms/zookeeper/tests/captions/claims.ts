@@ -2,17 +2,27 @@
  * Test checks that verify the ZooKeeper election recipe's captions against the znode queue,
  * sessions and messages.
  */
-import type { ZooKeeperClientState, ZooKeeperServerState, ZooKeeperParams } from '../../protocol/types';
+import type {
+  ZooKeeperClientState,
+  ZooKeeperServerState,
+  ZooKeeperParams,
+} from '../../protocol/types';
 import { FLE_EMBEDDING } from '../../presentation/visuals';
-import { projectStepOntoEmbeddedLayer, getEmbeddedLayerWorldView } from '../../../../engine/embeddedView';
+import {
+  projectStepOntoEmbeddedLayer,
+  getEmbeddedLayerWorldView,
+} from '../../../../engine/embeddedView';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
   getNodeSnapshot,
   haveSameMembers,
   getMessageRecipients,
-} from '../../../../narration/testing/captionClaim';
+} from '../../../../narration/testing/captionClaimHelpers';
 import { claims as claimsOfElection } from '../../../zookeeper-fle/tests/captions/claims';
 import type { ClusterSnapshot } from '../../../../narration/testing/independentRunRecord';
 
@@ -24,10 +34,14 @@ const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
 const isReceived = (context: CaptionCheckContext, type: string): boolean =>
   receivedMessage(context)?.type === type;
-const field = (context: CaptionCheckContext, name: string): unknown => receivedMessage(context)?.[name];
-const clientAfter = ({ step }: CaptionCheckContext): ZooKeeperClientState => step?.after as ZooKeeperClientState;
-const clientBefore = ({ step }: CaptionCheckContext): ZooKeeperClientState => step?.before as ZooKeeperClientState;
-const serverAfter = ({ step }: CaptionCheckContext): ZooKeeperServerState => step?.after as unknown as ZooKeeperServerState;
+const field = (context: CaptionCheckContext, name: string): unknown =>
+  receivedMessage(context)?.[name];
+const clientAfter = ({ step }: CaptionCheckContext): ZooKeeperClientState =>
+  step?.after as ZooKeeperClientState;
+const clientBefore = ({ step }: CaptionCheckContext): ZooKeeperClientState =>
+  step?.before as ZooKeeperClientState;
+const serverAfter = ({ step }: CaptionCheckContext): ZooKeeperServerState =>
+  step?.after as unknown as ZooKeeperServerState;
 const serverBefore = ({ step }: CaptionCheckContext): ZooKeeperServerState =>
   step?.before as unknown as ZooKeeperServerState;
 const params = ({ step }: CaptionCheckContext): ZooKeeperParams => step?.params as ZooKeeperParams;
@@ -352,7 +366,9 @@ const serverClaims: readonly CaptionClaim[] = [
     ),
     holds: (context, node = '', to = '', _again = '', ms = '') =>
       isStepOf(context, node) &&
-      getMessageRecipients(context, 'ConnectReply', ({ session }) => session !== null).includes(to) &&
+      getMessageRecipients(context, 'ConnectReply', ({ session }) => session !== null).includes(
+        to,
+      ) &&
       params(context).sessionTimeoutUs === parseMsToUs(ms),
   },
   {
@@ -477,7 +493,6 @@ function isSessionExpired(context: CaptionCheckContext, session: number): boolea
   const isKept = tracked.some((one) => one.session === session) && !closing.includes(session);
   return known !== undefined && known.expireUs <= nowUs && !isKept;
 }
-
 
 /**
  * Returns a snapshot in which each server's belief refers to the ensemble leader instead of the

@@ -8,7 +8,7 @@ import type { ZooKeeperServerState, DataTree } from '../../protocol/types';
 import type { Fact, LayerState, Step } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
-import { buildRunSummary } from '../../../../session/summary';
+import { buildRunSummary } from '../../../../session/runSummary';
 import type { Property, CheckerRunInfo } from '../../../../properties/types';
 import { loadProperties } from '../../../../properties/registry';
 import { properties } from '../../properties/index';
@@ -16,13 +16,13 @@ import {
   noSplitBrainProperty,
   readsQueueBeforeLeadingProperty,
   stepsDownOnSessionLossProperty,
-} from '../../properties/clients';
+} from '../../properties/clientLeadership';
 import {
   oneZnodePerSessionProperty,
   serversAgreeOnQueueProperty,
   notifiesOnlySuccessorProperty,
   fencingTokensIncreaseProperty,
-} from '../../properties/service';
+} from '../../properties/serverSafety';
 import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
 const played = startRunFromDocument({
@@ -154,7 +154,9 @@ describe('property checkers', () => {
       ...tree,
       nodes: tree.nodes.map((child) => ({ ...child, czxid: 100 - tree.zxid })),
     }));
-    expect(findViolations(fencingTokensIncreaseProperty, older)[0]).toMatch(/lower than the earlier token/);
+    expect(findViolations(fencingTokensIncreaseProperty, older)[0]).toMatch(
+      /lower than the earlier token/,
+    );
   });
 });
 

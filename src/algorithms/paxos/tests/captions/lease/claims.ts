@@ -1,13 +1,16 @@
 /** Test checks that verify the captions of PaxosLease against ballots, timers and messages. */
 import type { LeaseParams, PaxosLeaseNodeState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
   getMajoritySize,
   getNodeSnapshot,
   getMessageRecipients,
-} from '../../../../../narration/testing/captionClaim';
+} from '../../../../../narration/testing/captionClaimHelpers';
 
 const N = String.raw`(n\d+|itself)`;
 const COUNT = String.raw`(\d+)`;
@@ -17,8 +20,10 @@ const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
 const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const before = ({ step }: CaptionCheckContext): PaxosLeaseNodeState => step?.before as PaxosLeaseNodeState;
-const after = ({ step }: CaptionCheckContext): PaxosLeaseNodeState => step?.after as PaxosLeaseNodeState;
+const before = ({ step }: CaptionCheckContext): PaxosLeaseNodeState =>
+  step?.before as PaxosLeaseNodeState;
+const after = ({ step }: CaptionCheckContext): PaxosLeaseNodeState =>
+  step?.after as PaxosLeaseNodeState;
 const params = ({ step }: CaptionCheckContext): LeaseParams => step?.params as LeaseParams;
 const kind = ({ step }: CaptionCheckContext): string => step?.event.kind ?? '';
 const timer = ({ step }: CaptionCheckContext): string => step?.event.timer?.name ?? '';

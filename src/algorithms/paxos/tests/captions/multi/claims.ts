@@ -2,13 +2,16 @@
  * Test checks that verify the captions of Multi-Paxos against messages, node states and the ledger.
  */
 import type { MultiPaxosNodeState } from '../../../protocol/types';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../../narration/testing/captionClaimHelpers';
 import {
   getMajoritySize,
   getNodeSnapshot,
   getMessageRecipients,
   hasPendingDiskWrite,
-} from '../../../../../narration/testing/captionClaim';
+} from '../../../../../narration/testing/captionClaimHelpers';
 import {
   NUMBER_PATTERN,
   NODE_ID_PATTERN,
@@ -22,8 +25,10 @@ import {
   countSentMessages,
 } from '../single/claims';
 
-const stateAfter = ({ step }: CaptionCheckContext): MultiPaxosNodeState => step?.after as MultiPaxosNodeState;
-const stateBefore = ({ step }: CaptionCheckContext): MultiPaxosNodeState => step?.before as MultiPaxosNodeState;
+const stateAfter = ({ step }: CaptionCheckContext): MultiPaxosNodeState =>
+  step?.after as MultiPaxosNodeState;
+const stateBefore = ({ step }: CaptionCheckContext): MultiPaxosNodeState =>
+  step?.before as MultiPaxosNodeState;
 
 /** Parses the slots that a caption names, such as `3` or `2 to 5`. */
 function parseSlots(text: string): readonly number[] {
@@ -75,11 +80,13 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
   {
     words: createGlobalRegex('It has no accepted values to report'),
     holds: (context) =>
-      getMessageRecipients(context, 'Promise', ({ slots }) => (slots as unknown[]).length === 0).length >
-      0,
+      getMessageRecipients(context, 'Promise', ({ slots }) => (slots as unknown[]).length === 0)
+        .length > 0,
   },
   {
-    words: createGlobalRegex(`reports the values? it has accepted for (one|${NUMBER_PATTERN}) slot`),
+    words: createGlobalRegex(
+      `reports the values? it has accepted for (one|${NUMBER_PATTERN}) slot`,
+    ),
     holds: (context, count) =>
       getMessageRecipients(
         context,
@@ -88,7 +95,9 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
       ).length > 0,
   },
   {
-    words: createGlobalRegex(`promised ballot ${NUMBER_PATTERN}, so ${NODE_ID_PATTERN} is the leader`),
+    words: createGlobalRegex(
+      `promised ballot ${NUMBER_PATTERN}, so ${NODE_ID_PATTERN} is the leader`,
+    ),
     holds: (context, b = '', node = '') =>
       getNodeSnapshot(context.now, node).leader === node &&
       getNodeSnapshot(context.now, node).attempt === Number(b),
@@ -136,7 +145,9 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
     holds: (context) => stateBefore(context).role !== 'leader' && countSentMessages(context) === 0,
   },
   {
-    words: createGlobalRegex(`rejects the request\\. It believes that ${NODE_ID_PATTERN} is the leader`),
+    words: createGlobalRegex(
+      `rejects the request\\. It believes that ${NODE_ID_PATTERN} is the leader`,
+    ),
     holds: (context, leader) => stateBefore(context).leader === leader,
   },
   {
@@ -149,7 +160,8 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
   {
     words: createGlobalRegex(`accepts .* and sends Accepted to ${NODE_OR_SELF_PATTERN}\\.`),
     holds: (context, whom = '') =>
-      isMessageSender(context, whom) && getMessageRecipients(context, 'Accepted').join() === getMessageSender(context),
+      isMessageSender(context, whom) &&
+      getMessageRecipients(context, 'Accepted').join() === getMessageSender(context),
   },
   {
     words: createGlobalRegex('writes the value to disk before replying'),
@@ -208,7 +220,8 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
   },
   {
     words: createGlobalRegex('sends a Heartbeat to the other nodes'),
-    holds: (context) => getMessageRecipients(context, 'Heartbeat').length === context.ids.length - 1,
+    holds: (context) =>
+      getMessageRecipients(context, 'Heartbeat').length === context.ids.length - 1,
   },
   {
     words: createGlobalRegex(`resends Accept for pending slots? (\\d+(?: to \\d+)?)`),
@@ -232,8 +245,11 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
       getMessageSender(context) === whom && messageFieldEquals(context, 'b', b),
   },
   {
-    words: createGlobalRegex(`learns from a HeartbeatReply that ${NODE_ID_PATTERN}’s ledger is up to date`),
-    holds: (context, whom) => getMessageSender(context) === whom && countSentMessages(context) === 0,
+    words: createGlobalRegex(
+      `learns from a HeartbeatReply that ${NODE_ID_PATTERN}’s ledger is up to date`,
+    ),
+    holds: (context, whom) =>
+      getMessageSender(context) === whom && countSentMessages(context) === 0,
   },
   {
     words: createGlobalRegex(
@@ -246,7 +262,8 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
   },
   {
     words: createGlobalRegex(`is no longer the leader in ballot ${NUMBER_PATTERN}`),
-    holds: (context, b = '') => messageFieldEquals(context, 'b', b) && countSentMessages(context) === 0,
+    holds: (context, b = '') =>
+      messageFieldEquals(context, 'b', b) && countSentMessages(context) === 0,
   },
 ];
 

@@ -4,13 +4,16 @@
  */
 import type { CommonPaxosParams, SingleDecreeNodeState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
-import type { CaptionClaim, CaptionCheckContext } from '../../../../../narration/testing/captionClaim';
+import type {
+  CaptionClaim,
+  CaptionCheckContext,
+} from '../../../../../narration/testing/captionClaimHelpers';
 import {
   getMajoritySize,
   getNodeSnapshot,
   getMessageRecipients,
   hasPendingDiskWrite,
-} from '../../../../../narration/testing/captionClaim';
+} from '../../../../../narration/testing/captionClaimHelpers';
 
 export const NODE_ID_PATTERN = String.raw`(n\d+)`;
 export const NODE_OR_SELF_PATTERN = String.raw`(n\d+|itself)`;
@@ -21,15 +24,23 @@ export const createGlobalRegex = (source: string): RegExp => new RegExp(source, 
 const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
 export const getMessageSender = ({ step }: CaptionCheckContext): string => step?.from ?? '';
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const before = ({ step }: CaptionCheckContext): SingleDecreeNodeState => step?.before as SingleDecreeNodeState;
-const after = ({ step }: CaptionCheckContext): SingleDecreeNodeState => step?.after as SingleDecreeNodeState;
+const before = ({ step }: CaptionCheckContext): SingleDecreeNodeState =>
+  step?.before as SingleDecreeNodeState;
+const after = ({ step }: CaptionCheckContext): SingleDecreeNodeState =>
+  step?.after as SingleDecreeNodeState;
 
 /** Returns true if `whom`, a node ID or "itself", names the sender of the handled message. */
 export function isMessageSender(context: CaptionCheckContext, whom: string): boolean {
-  return whom === 'itself' ? getMessageSender(context) === self(context) : getMessageSender(context) === whom;
+  return whom === 'itself'
+    ? getMessageSender(context) === self(context)
+    : getMessageSender(context) === whom;
 }
 
-export function messageFieldEquals(context: CaptionCheckContext, field: string, value: string): boolean {
+export function messageFieldEquals(
+  context: CaptionCheckContext,
+  field: string,
+  value: string,
+): boolean {
   return String(receivedMessage(context)?.[field]) === value;
 }
 
@@ -39,7 +50,11 @@ function sendsToAll(
   type: string,
   matches?: (message: AnyMessage) => boolean,
 ): boolean {
-  const to = getMessageRecipients(context, type, (message) => matches?.(message as AnyMessage) ?? true);
+  const to = getMessageRecipients(
+    context,
+    type,
+    (message) => matches?.(message as AnyMessage) ?? true,
+  );
   return context.ids.every((id) => to.includes(id));
 }
 
@@ -159,7 +174,8 @@ export const sharedBallotCaptionClaims: readonly CaptionClaim[] = [
   },
   {
     words: createGlobalRegex(`ignores a late Promise for ballot ${NUMBER_PATTERN}`),
-    holds: (context, b = '') => messageFieldEquals(context, 'b', b) && countSentMessages(context) === 0,
+    holds: (context, b = '') =>
+      messageFieldEquals(context, 'b', b) && countSentMessages(context) === 0,
   },
   {
     words: createGlobalRegex(`^Ballot ${NUMBER_PATTERN} can no longer win a majority`),
@@ -176,7 +192,10 @@ export const sharedBallotCaptionClaims: readonly CaptionClaim[] = [
       messageFieldEquals(context, 'b', b) &&
       messageFieldEquals(context, 'maxBal', maxBal),
   },
-  { words: createGlobalRegex('silently ignores'), holds: (context) => countSentMessages(context) === 0 },
+  {
+    words: createGlobalRegex('silently ignores'),
+    holds: (context) => countSentMessages(context) === 0,
+  },
 ];
 
 const singleDecreeClaims: readonly CaptionClaim[] = [
@@ -194,7 +213,8 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
   },
   {
     words: createGlobalRegex(`will send its first Prepare in ${MS}`),
-    holds: (context, ms = '') => setsTimer(context, 'propose', ms) && countSentMessages(context) === 0,
+    holds: (context, ms = '') =>
+      setsTimer(context, 'propose', ms) && countSentMessages(context) === 0,
   },
   {
     words: createGlobalRegex(`${NODE_ID_PATTERN} (?:starts|restarts)\\. It is not a proposer`),
@@ -224,7 +244,9 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
     holds: (context) => before(context).stable.maxVal === null,
   },
   {
-    words: createGlobalRegex(`report(?:s)? that it accepted ${NODE_ID_PATTERN} in ballot ${NUMBER_PATTERN}`),
+    words: createGlobalRegex(
+      `report(?:s)? that it accepted ${NODE_ID_PATTERN} in ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, value, b) =>
       before(context).stable.maxVal === value && before(context).stable.maxVBal === Number(b),
   },
@@ -252,7 +274,9 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
       after(context).promises.some(({ vBal, vVal }) => vBal === Number(b) && vVal === value),
   },
   {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} accepts ${NODE_ID_PATTERN} in ballot ${NUMBER_PATTERN}`),
+    words: createGlobalRegex(
+      `^${NODE_ID_PATTERN} accepts ${NODE_ID_PATTERN} in ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, _node, value = '', b = '') =>
       messageFieldEquals(context, 'v', value) &&
       messageFieldEquals(context, 'b', b) &&
@@ -297,7 +321,9 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
         Number(yes),
   },
   {
-    words: createGlobalRegex(`^A majority has accepted ${NODE_ID_PATTERN} in ballot ${NUMBER_PATTERN}`),
+    words: createGlobalRegex(
+      `^A majority has accepted ${NODE_ID_PATTERN} in ballot ${NUMBER_PATTERN}`,
+    ),
     holds: (context, value, b) =>
       before(context).chosen === null &&
       after(context).chosen === value &&
@@ -320,4 +346,7 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [...sharedBallotCaptionClaims, ...singleDecreeClaims];
+export const claims: readonly CaptionClaim[] = [
+  ...sharedBallotCaptionClaims,
+  ...singleDecreeClaims,
+];

@@ -1,0 +1,208 @@
+/**
+ * Measures page load: the initial download size, the time to interactive relative to a minimal
+ * React page, and layout shifts.
+ */
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import type { Browser, Page } from 'playwright/test';
+import { preview } from 'vite';
+import { ConclavePage } from '../support/conclavePageObject';
+import { expect, test } from '../support/playwrightFixtures';
+import { TimelinePage } from '../support/timelinePageObject';
+import { buildBaselinePage } from './baselinePage';
+import { reportBenchmarkResult } from './frameTiming';
+
+const LOADS = 9;
+const MAX_KB = 320;
+/**
+ * One hundredth of the layout shift score that Web Vitals rates as good. A digit that changes width
+ * stays far below this limit, and a panel that jumps exceeds it.
+ */
+const MAX_LAYOUT_SHIFT = 0.001;
+const MAX_BASELINE_RATIO = 5;
+
+/**
+ * Injected before the page's scripts. Clicks Pause until the page responds, and records the time.
+ */
+function recordFirstResponse(): void {
+  const press = (): void => {
+    const { body } = document;
+    const button = body?.querySelector<HTMLElement>('button[aria-label="Pause"]');
+    if (body?.querySelector('button[aria-label="Play"]')) {
+      requestAnimationFrame(() => {
+        document.documentElement.dataset['answeredMs'] = String(performance.now());
+      });
+      return;
+    }
+    button?.click();
+    next.port2.postMessage(null);
+  };
+  const next = new MessageChannel();
+  next.port1.onmessage = press;
+  // Wait for the button instead of polling, which would take CPU time from the page being measured.
+  new MutationObserver((_, watch) => {
+    if (document.querySelector('button[aria-label="Pause"]') === null) return;
+    watch.disconnect();
+    press();
+  }).observe(document, { childList: true, subtree: true });
+}
+
+/**
+ * Returns the time from the start of an uncached load to the first frame after the page responds to
+ * a click.
+ */
+async function measureTimeToInteractive(browser: Browser, url: string): Promise<number> {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
+  try {
+    const page = await context.newPage();
+    await page.addInitScript(recordFirstResponse);
+    await page.goto(url);
+    const answered = page.locator('html[data-answered-ms]');
+    await answered.waitFor({ state: 'attached', timeout: 30_000 });
+    return Number(await answered.getAttribute('data-answered-ms'));
+  } finally {
+    await context.close();
+  }
+}
+
+const median = (values: readonly number[]): number =>
+  [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? NaN;
+
+/** Starts a preview server, so that both pages are served in the same way. */
+async function serve(root: string): Promise<{ readonly url: string; close(): Promise<void> }> {
+  const server = await preview({
+    root,
+    configFile: false,
+    logLevel: 'error',
+    preview: { host: '127.0.0.1', port: 0, open: false },
+  });
+  const address = server.httpServer.address();
+  const port = typeof address === 'object' ? address?.port : undefined;
+  return { url: `http://127.0.0.1:${port}/`, close: () => server.close() };
+}
+
+test('time to interactive stays within budget relative to a minimal React page', async ({
+  browser,
+}, info) => {
+  const bare = await serve(await buildBaselinePage(info.outputPath()));
+  const ours = await serve(process.cwd());
+  try {
+    const times = { bare: [] as number[], ours: [] as number[] };
+    // The first load of each page only warms the disk cache.
+    for (let load = -1; load < LOADS; load += 1) {
+      const [one, other] = [
+        await measureTimeToInteractive(browser, bare.url),
+        await measureTimeToInteractive(browser, ours.url),
+      ];
+      if (load >= 0) {
+        times.bare.push(one);
+        times.ours.push(other);
+      }
+    }
+    const [baselineMs, appMs] = [median(times.bare), median(times.ours)];
+    const ratio = appMs / baselineMs;
+    reportBenchmarkResult('load/interactive, bare React', baselineMs, 'ms', '', null);
+    reportBenchmarkResult('load/interactive, Conclave', appMs, 'ms', '', null);
+    reportBenchmarkResult(
+      'load/ratio to bare React',
+      ratio,
+      '',
+      `<= ${MAX_BASELINE_RATIO}`,
+      ratio <= MAX_BASELINE_RATIO,
+    );
+    expect(ratio).toBeLessThanOrEqual(MAX_BASELINE_RATIO);
+  } finally {
+    await Promise.all([bare.close(), ours.close()]);
+  }
+});
+
+test('the initial download stays within the size budget', async () => {
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    'scripts/checkBundleSize.mjs',
+  ]).catch((failed: { stdout: string }) => failed);
+  const kB = Number(/([\d.]+) kB\s+[\d.]+ kB\s+first load/.exec(stdout)?.[1]);
+  reportBenchmarkResult('load/scripts, gzip', kB, 'kB', `<= ${MAX_KB}`, kB <= MAX_KB);
+  expect(kB).toBeLessThanOrEqual(MAX_KB);
+});
+
+interface Shift {
+  readonly value: number;
+  readonly asked: boolean;
+  /** The class names of the elements that moved. */
+  readonly what: string;
+}
+
+/** Records every layout shift from page load onward. */
+async function recordLayoutShifts(page: Page): Promise<() => Promise<readonly Shift[]>> {
+  await page.addInitScript(() => {
+    const shifts: Shift[] = [];
+    Object.assign(window, { shifts });
+    new PerformanceObserver((list) => {
+      for (const entry of list.getEntries()) {
+        const { value, hadRecentInput, sources } = entry as PerformanceEntry & {
+          readonly value: number;
+          readonly hadRecentInput: boolean;
+          readonly sources: readonly { readonly node: Node | null }[];
+        };
+        const around = sources.map(({ node }) =>
+          node instanceof Element ? node : node?.parentElement,
+        );
+        // Shifts of visually hidden elements cannot be seen.
+        if (around.every((element) => element?.closest('.visually-hidden'))) continue;
+        const names = around.map((element) => element?.getAttribute('class') || element?.tagName);
+        shifts.push({ value, asked: hadRecentInput, what: names.join(', ') });
+      }
+    }).observe({ type: 'layout-shift', buffered: true });
+  });
+  return () => page.evaluate(() => (window as unknown as { shifts: Shift[] }).shifts.splice(0));
+}
+
+/** Reports the layout shifts that no input caused, and returns whether their sum is within the limit. */
+function reportLayoutShifts(id: string, shifts: readonly Shift[]): boolean {
+  const unexpected = shifts.filter(({ asked }) => !asked);
+  const total = unexpected.reduce((all, { value }) => all + value, 0);
+  for (const { value, what } of unexpected) console.log(`  ${value.toPrecision(2)} ${what}`);
+  const isStill = total <= MAX_LAYOUT_SHIFT;
+  reportBenchmarkResult(id, total, '', `<= ${MAX_LAYOUT_SHIFT}`, isStill);
+  return isStill;
+}
+
+/** Waits for pending requests and two more frames. */
+async function settle(page: Page): Promise<void> {
+  await page.waitForLoadState('networkidle');
+  await page.evaluate(
+    () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
+  );
+}
+
+test('the layout does not shift after loading', async ({ page }) => {
+  const shifts = await recordLayoutShifts(page);
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  await conclave.expectPlaying(true);
+  await settle(page);
+  const isStill = [reportLayoutShifts('layout shift/load', await shifts())];
+  await conclave.pause();
+  await settle(page);
+  await shifts();
+  const getNodePositions = (): Promise<readonly string[]> =>
+    conclave.nodes.evaluateAll((all) =>
+      all.map((node) => {
+        const { x, y } = node.getBoundingClientRect();
+        return `${Math.round(x)} ${Math.round(y)}`;
+      }),
+    );
+  const before = await getNodePositions();
+  await conclave.openPanel('Why');
+  await expect(conclave.details.getByRole('tabpanel')).toBeVisible();
+  await settle(page);
+  isStill.push(reportLayoutShifts('layout shift/panel changes', await shifts()));
+  const after = await getNodePositions();
+  const moved = after.filter((place, index) => place !== before[index]).length;
+  await new TimelinePage(conclave).open();
+  await settle(page);
+  isStill.push(reportLayoutShifts('layout shift/timeline open', await shifts()));
+  reportBenchmarkResult('layout shift/nodes moved by the panel', moved, '', '<= 0', moved === 0);
+  expect(isStill).toEqual([true, true, true]);
+  expect(moved).toBe(0);
+});

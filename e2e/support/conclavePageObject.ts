@@ -1,0 +1,271 @@
+/**
+ * The page object for the app. It finds elements by role and accessible name, and reads the run's
+ * state only from the page and the URL.
+ */
+import type { Locator, Page } from 'playwright/test';
+import type { DecodedShareLink } from '../../src/scenario/shareLink';
+import { decodeShareLink } from '../../src/scenario/shareLink';
+import { findTimeMs, TIME } from './displayedTime';
+import { expect } from './playwrightFixtures';
+
+const LEADER_LABEL = /is the leader/;
+
+/** The items of the Tools menu, which is a submenu of More on narrow pages. */
+const TOOLS_ITEMS = [
+  'Compare',
+  'Run many times',
+  'Breakpoints and loop',
+  'Export',
+  'Draw a partition',
+  'Actions for all links',
+  'Choose what happens next',
+  'Present',
+  'Create a lesson',
+];
+
+/** The submenus of More, with the items that tests use. Wide pages show the Help items directly. */
+const SUBMENU_ITEMS: Readonly<Record<string, readonly string[]>> = {
+  Tools: TOOLS_ITEMS,
+  Playback: ['Skip to the next leader', 'Go to an event or time'],
+  'Theme and messages': [
+    'Light mode',
+    'Dark mode',
+    'Match the system',
+    'De-emphasize heartbeats',
+    'Label every message',
+  ],
+  Help: ['Start or continue the course', 'Glossary', 'Legend', 'Shortcuts', 'Search commands'],
+};
+
+export class ConclavePage {
+  /** The cluster view, which contains one button per node. */
+  readonly stage: Locator;
+  readonly nodes: Locator;
+  /** The nodes that are shown as established leaders. */
+  readonly leaders: Locator;
+  /** The list of node states that is provided for screen readers. */
+  readonly nodeStates: Locator;
+  /** The leader bar, which is also the seek slider. */
+  readonly leaderBar: Locator;
+  /** The caption's live region, which screen readers announce. */
+  readonly caption: Locator;
+  readonly clock: Locator;
+  /** The event counter next to the clock. */
+  readonly events: Locator;
+  /** The button that opens the Speed menu. Its name includes the chosen speed. */
+  readonly speed: Locator;
+  readonly details: Locator;
+  readonly notices: Locator;
+  readonly dialog: Locator;
+
+  constructor(readonly page: Page) {
+    this.stage = page.getByRole('group', { name: 'Cluster view' });
+    this.nodes = this.stage.getByRole('button');
+    this.leaders = this.stage.getByRole('button', { name: LEADER_LABEL });
+    this.nodeStates = page.getByRole('list', { name: 'Node states' });
+    this.leaderBar = page.getByRole('slider', { name: 'Leader bar' });
+    this.caption = page.getByRole('status', { name: 'Caption' });
+    this.clock = page.getByText('Simulated time', { exact: true }).locator('xpath=..');
+    this.events = this.clock.locator('xpath=..').getByText(/^event /);
+    this.speed = page.getByRole('button', { name: /^Speed: / });
+    this.details = page.getByRole('complementary', { name: 'Details' });
+    this.notices = page.getByRole('log', { name: 'Notifications' });
+    this.dialog = page.getByRole('dialog');
+  }
+
+  /** Opens the page with an optional URL fragment, and waits until the cluster is drawn. */
+  async open(fragment = ''): Promise<void> {
+    await this.page.goto(`./${fragment}`);
+    await expect(this.nodes.first()).toBeVisible();
+  }
+
+  /** Forces a full page load rather than only a fragment change. */
+  async openWithFullLoad(fragment = ''): Promise<void> {
+    await this.page.goto('about:blank');
+    await this.open(fragment);
+  }
+
+  /** Finds a button by its exact name. */
+  button(name: string): Locator {
+    return this.page.getByRole('button', { name, exact: true });
+  }
+
+  /** Shows a tab of the details panel, opening the panel first if it is closed. */
+  async openPanel(name: 'Overview' | 'Why' | 'Node' | 'Events' | 'Checks'): Promise<void> {
+    if (!(await this.details.isVisible())) await this.button('Details').click();
+    await this.details.getByRole('tab', { name }).click();
+  }
+
+  /** On a wide screen, the panel then stays closed across page loads. */
+  async closePanel(): Promise<void> {
+    await this.button('Close details').click();
+    await expect(this.details).toHaveCount(0);
+  }
+
+  /** Finds an item of an open menu by its exact name. */
+  menuItem(name: string): Locator {
+    const options = { name, exact: true };
+    return this.page
+      .getByRole('menuitem', options)
+      .or(this.page.getByRole('menuitemradio', options));
+  }
+
+  /** Opens the menu that has this item at the current page size, and returns the item. */
+  async revealMenuItem(name: string): Promise<Locator> {
+    const [tools, more] = [this.button('Tools'), this.button('More options')];
+    await expect(more).toBeVisible();
+    await (TOOLS_ITEMS.includes(name) && (await tools.isVisible()) ? tools : more).click();
+    await expect(this.page.getByRole('menuitem').first()).toBeVisible();
+    const item = this.menuItem(name);
+    const submenu = Object.keys(SUBMENU_ITEMS).find((one) => SUBMENU_ITEMS[one]?.includes(name));
+    if (submenu !== undefined && (await item.count()) === 0) await this.menuItem(submenu).click();
+    return item;
+  }
+
+  /** Opens the Tools or More menu and clicks an item. */
+  async chooseFromMenu(name: string): Promise<void> {
+    await (await this.revealMenuItem(name)).click();
+  }
+
+  /** Opens the timeline with its button, or from the More menu on a phone. */
+  async openTimeline(): Promise<void> {
+    const button = this.button('Timeline');
+    await expect(this.leaderBar).toBeVisible();
+    if (await button.isVisible()) await button.click();
+    else await this.chooseFromMenu('Timeline');
+  }
+
+  /** Opens the Nodes and seed dialog and returns its Seed field. */
+  async openSeedField(): Promise<Locator> {
+    await this.chooseFromMenu('Nodes and seed');
+    return this.dialog.getByRole('textbox', { name: 'Seed' });
+  }
+
+  /** Waits until the run in the URL has this seed. */
+  async expectSeed(seed: unknown): Promise<void> {
+    await expect.poll(() => this.getLinkInUrl()?.document['seed']).toBe(seed);
+  }
+
+  node(id: string): Locator {
+    return this.stage.getByRole('button', { name: new RegExp(`^${id}:`) });
+  }
+
+  toolbar(id: string): Locator {
+    return this.page.getByRole('toolbar', { name: `Actions for ${id}` });
+  }
+
+  /** Waits for exactly one leader and returns its ID. */
+  async leader(): Promise<string> {
+    await expect(this.leaders).toHaveCount(1);
+    return parseNodeIdFromAriaLabel(await this.leaders.getAttribute('aria-label'));
+  }
+
+  /**
+   * Waits until no leader is shown. Waiting is needed because a key press returns before the page
+   * has handled it.
+   */
+  async expectNoLeader(): Promise<void> {
+    await expect(this.leaders).toHaveCount(0);
+  }
+
+  /**
+   * Waits until this node is the only leader. The previous run's leader may still be shown at
+   * first.
+   */
+  async expectLeader(id: string): Promise<void> {
+    await expect
+      .poll(async () => {
+        const names = await this.leaders.evaluateAll((all) =>
+          all.map((node) => node.getAttribute('aria-label') ?? ''),
+        );
+        return names.map((name) => parseNodeIdFromAriaLabel(name)).join(' ');
+      })
+      .toBe(id);
+  }
+
+  /** Returns each node's accessible name, such as `n1: follower, term 1, follows n3`. */
+  async getNodeLabels(): Promise<readonly string[]> {
+    return this.nodes.evaluateAll((all) =>
+      all.map((node) => node.getAttribute('aria-label') ?? ''),
+    );
+  }
+
+  async expectPlaying(playing: boolean): Promise<void> {
+    await expect(this.button(playing ? 'Pause' : 'Play')).toBeVisible();
+  }
+
+  /** Does nothing if the run is already paused. */
+  async pause(): Promise<void> {
+    const pause = this.button('Pause');
+    if (await pause.isVisible()) await pause.click();
+    await this.expectPlaying(false);
+  }
+
+  /** Returns the simulated time shown on the clock. */
+  async ms(): Promise<number> {
+    // The clock is rendered before it has a value.
+    await expect(this.clock).toContainText(TIME);
+    const text = (await this.clock.textContent()) ?? '';
+    const ms = findTimeMs(text);
+    if (ms === null) throw new Error(`the clock says ${text}`);
+    return ms;
+  }
+
+  /** Returns the event count shown next to the clock. */
+  async event(): Promise<number> {
+    const text = (await this.events.textContent()) ?? '';
+    return Number(text.replaceAll(/\D/g, ''));
+  }
+
+  /** Waits until the clock shows this time, to within 0.1 ms. */
+  async expectMs(us: number): Promise<void> {
+    await expect.poll(async () => Math.abs((await this.ms()) - us / 1000)).toBeLessThan(0.1);
+  }
+
+  /** Returns all commands of the run in the URL. */
+  getCommands(): readonly Readonly<Record<string, unknown>>[] {
+    const commands = this.getLinkInUrl()?.document['commands'];
+    return Array.isArray(commands) ? (commands as Readonly<Record<string, unknown>>[]) : [];
+  }
+
+  /** Returns only the user's commands, without the scenario's scripted ones. */
+  getUserCommands(): readonly Readonly<Record<string, unknown>>[] {
+    return this.getCommands().filter(({ origin }) => origin === 'hand');
+  }
+
+  /** Decodes the share link in the URL. Returns null if there is none. */
+  getLinkInUrl(): DecodedShareLink | null {
+    const link = decodeShareLink(new URL(this.page.url()).hash);
+    return link.ok ? link.value : null;
+  }
+
+  /** Waits until the URL refers to the event shown on the page, and returns that position. */
+  async waitForUrlPosition(): Promise<{ readonly event: number; readonly hash: string }> {
+    await expect
+      .poll(async () => this.getLinkInUrl()?.at?.event === (await this.event()), {
+        timeout: 10_000,
+      })
+      .toBe(true);
+    const position = this.getLinkInUrl()?.at;
+    if (position === undefined) throw new Error('the address lost its place');
+    return position;
+  }
+
+  /** Returns the node's center in viewport coordinates. */
+  async getNodeCenter(id: string): Promise<{ readonly x: number; readonly y: number }> {
+    const box = await this.node(id).boundingBox();
+    if (box === null) throw new Error(`${id} is not drawn`);
+    return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  }
+
+  async chooseTheme(theme: 'paper' | 'night'): Promise<void> {
+    await this.chooseFromMenu(theme === 'night' ? 'Dark mode' : 'Light mode');
+  }
+}
+
+/** Extracts `n3` from an accessible name such as `n3: leader, term 1`. */
+export function parseNodeIdFromAriaLabel(name: string | null): string {
+  const id = name?.split(':')[0];
+  if (!id) throw new Error(`no node is called ${name}`);
+  return id;
+}

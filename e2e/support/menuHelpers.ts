@@ -1,0 +1,85 @@
+/** Helpers for using action menus by mouse and by keyboard. */
+import type { Locator, Page } from 'playwright/test';
+import type { ConclavePage } from './conclavePageObject';
+import { expect } from './playwrightFixtures';
+
+/** An exact name, or a pattern for an item whose name contains varying numbers. */
+export type MenuItemName = string | RegExp;
+
+function getMenuItem(page: Page, name: MenuItemName): Locator {
+  return page.getByRole('menuitem', typeof name === 'string' ? { name, exact: true } : { name });
+}
+
+/** Clicks each item of `path` in the open menu. */
+export async function selectMenuPathByMouse(
+  page: Page,
+  path: readonly MenuItemName[],
+): Promise<void> {
+  for (const name of path) await getMenuItem(page, name).click();
+  await expect(page.getByRole('menu')).toHaveCount(0);
+}
+
+/** Selects each item of `path` in the open menu with the arrow keys and Enter. */
+export async function selectMenuPathByKeyboard(
+  page: Page,
+  path: readonly MenuItemName[],
+): Promise<void> {
+  for (const name of path) {
+    const target = getMenuItem(page, name);
+    await expect(target).toBeVisible();
+    const items = page.getByRole('menuitem');
+    await expect(items.first(), 'the menu takes the focus').toBeFocused();
+    const count = await items.count();
+    for (let presses = 0; presses < count; presses += 1) {
+      if (await target.evaluate((item) => item === document.activeElement)) break;
+      await page.keyboard.press('ArrowDown');
+    }
+    await expect(target).toBeFocused();
+    await page.keyboard.press('Enter');
+  }
+  await expect(page.getByRole('menu')).toHaveCount(0);
+}
+
+/** Opens a node's menu with the More button in its toolbar. */
+export async function openNodeMenuByMouse(conclave: ConclavePage, id: string): Promise<void> {
+  await conclave.node(id).click();
+  await conclave.toolbar(id).getByRole('button', { name: 'More' }).click();
+  await expect(conclave.page.getByRole('menu', { name: id, exact: true })).toBeVisible();
+}
+
+/** Opens a node's menu by pressing the node's digit and then M. */
+export async function openNodeMenuByKeyboard(conclave: ConclavePage, id: string): Promise<void> {
+  await conclave.page.keyboard.press(id.slice(1));
+  await expect(conclave.node(id)).toHaveAttribute('aria-pressed', 'true');
+  await conclave.page.keyboard.press('m');
+  await expect(conclave.page.getByRole('menu', { name: id, exact: true })).toBeVisible();
+}
+
+/** Opens a network link's menu by clicking 40% of the way from node `from` to node `to`. */
+export async function openLinkMenuByMouse(
+  conclave: ConclavePage,
+  from: string,
+  to: string,
+): Promise<void> {
+  const [a, b] = [await conclave.getNodeCenter(from), await conclave.getNodeCenter(to)];
+  await conclave.page.mouse.click(a.x + (b.x - a.x) * 0.4, a.y + (b.y - a.y) * 0.4);
+  await expect(conclave.page.getByRole('menu', { name: /^Link/ })).toBeVisible();
+}
+
+/**
+ * Opens a network link's menu by pressing the digit of node `from` and L, and then selecting node
+ * `to`.
+ */
+export async function openLinkMenuByKeyboard(
+  conclave: ConclavePage,
+  from: string,
+  to: string,
+): Promise<void> {
+  await conclave.page.keyboard.press(from.slice(1));
+  await expect(conclave.node(from)).toHaveAttribute('aria-pressed', 'true');
+  await conclave.page.keyboard.press('l');
+  const target = getMenuItem(conclave.page, to);
+  await expect(target).toBeVisible();
+  await target.press('Enter');
+  await expect(conclave.page.getByRole('menu', { name: /^Link/ })).toBeVisible();
+}

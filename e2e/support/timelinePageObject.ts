@@ -1,0 +1,76 @@
+/** The page object for the timeline. */
+import type { Locator } from 'playwright/test';
+import {
+  computeTimelinePlotArea,
+  timeToX,
+  laneToY,
+} from '../../src/scene/timeline/buildTimelineScene';
+import type { TimelineView } from '../../src/scene/timeline/types';
+import { findTimeMs } from './displayedTime';
+import type { ConclavePage } from './conclavePageObject';
+import { expect } from './playwrightFixtures';
+
+export class TimelinePage {
+  readonly region: Locator;
+  /** The grid with one row per node. It receives keyboard input. */
+  readonly grid: Locator;
+  readonly divider: Locator;
+  readonly list: Locator;
+
+  constructor(readonly conclave: ConclavePage) {
+    const { page } = conclave;
+    this.region = page.getByRole('region', { name: /^Timeline/ });
+    this.grid = this.region.getByRole('grid');
+    this.divider = this.region.getByRole('separator');
+    this.list = this.region.getByRole('list', { name: 'Events in this time range' });
+  }
+
+  /** Opens the timeline and waits until it is drawn. */
+  async open(): Promise<void> {
+    await this.conclave.openTimeline();
+    await expect(this.region.locator('canvas[data-lines]')).toBeAttached();
+  }
+
+  button(name: string): Locator {
+    return this.region.getByRole('button', { name, exact: true });
+  }
+
+  /** Returns the number of messages drawn as lines. */
+  async lines(): Promise<number> {
+    return Number(await this.region.locator('canvas').getAttribute('data-lines'));
+  }
+
+  /** Returns the visible loop markers, such as `AB`. */
+  async loop(): Promise<string> {
+    return (await this.region.locator('canvas').getAttribute('data-loop-marks')) ?? '';
+  }
+
+  /** The visible time range, read from its label: "1,100 ms to 1,500 ms (400 ms)". */
+  async window(): Promise<{ readonly fromMs: number; readonly toMs: number }> {
+    const label = this.region.getByRole('group', { name: /^[\d,.:]+ (ms|s|min) to .+ \(.+\)$/ });
+    const name = (await label.getAttribute('aria-label')) ?? '';
+    const [from = '', to = ''] = name.split(' to ');
+    return { fromMs: findTimeMs(from) ?? NaN, toMs: findTimeMs(to) ?? NaN };
+  }
+
+  /**
+   * Returns the description of the event under the keyboard cursor, or an empty string if there is
+   * no cursor.
+   */
+  async getCursorDescription(): Promise<string> {
+    const id = await this.grid.getAttribute('aria-activedescendant');
+    if (id === null) return '';
+    return (await this.grid.locator(`#${id}`).textContent()) ?? '';
+  }
+
+  /** Returns the viewport coordinates of a time on a lane. */
+  async getPointOnLane(ms: number, lane: number, lanes: number): Promise<{ x: number; y: number }> {
+    const box = await this.grid.locator('canvas').boundingBox();
+    if (box === null) throw new Error('no timeline');
+    const { fromMs, toMs } = await this.window();
+    const window = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
+    const view = { width: box.width, height: box.height, window } as TimelineView;
+    const plot = computeTimelinePlotArea(view, lanes);
+    return { x: box.x + timeToX(plot, ms * 1000), y: box.y + laneToY(plot, lane) };
+  }
+}

@@ -1,0 +1,139 @@
+/**
+ * Captures the raw DOM data for vote rings, beliefs, message outlines, links and the legend.
+ * `readStageLeadershipClaims` interprets it.
+ */
+
+/** One node's vote ring, as SVG path data for each kind of vote. */
+export interface VoteRingSnapshot {
+  readonly yes: string;
+  readonly no: string;
+  readonly pending: string;
+  /**
+   * The SVG path of the single vote gauge that replaces per-voter segments in a large cluster.
+   * `notch` marks the count needed to win.
+   */
+  readonly gauge: string;
+  readonly notch: string;
+  /** The voters in order, such as `n1 yes`. Empty if there is no space for names. */
+  readonly names: readonly string[];
+}
+
+export interface StageMarksSnapshot {
+  readonly votes: { readonly [node: string]: VoteRingSnapshot };
+  /** The count shown next to each node, such as `1 of 3` or `has 1, needs 3`. */
+  readonly tallies: { readonly [node: string]: string };
+  /** The belief in each node's label, such as `follows n1`. `full` means that it is highlighted. */
+  readonly flags: { readonly [node: string]: { readonly word: string; readonly full: boolean } };
+  /** The shape and position of each labeled message. */
+  readonly outlines: readonly {
+    readonly shape: string;
+    /** Whether the message has a check mark or a cross. */
+    readonly signed: boolean;
+    readonly text: string;
+    readonly x: number;
+    readonly y: number;
+  }[];
+  /** SVG path data by link style (`whole`, `cut`, `stub`, `open`), and for ring successors. */
+  readonly links: { readonly [look: string]: string };
+  /** The CSS classes of each legend entry's icon, and its label. */
+  readonly legend: readonly { readonly look: string; readonly words: string }[];
+  readonly linksInWords: readonly string[];
+  /** The algorithm, node count and seed in the header. */
+  readonly title: readonly string[];
+  /** The Why panel's description of the event, or an empty string if the panel is closed. */
+  readonly why: string;
+}
+
+/**
+ * Reads the vote rings, leader flags, message outlines, links and legend from the DOM. Runs in the
+ * page.
+ */
+export function captureStageMarks(): StageMarksSnapshot {
+  const all = (selector: string, within: ParentNode = document): Element[] => [
+    ...within.querySelectorAll(selector),
+  ];
+  const isShown = (element: Element | null): element is Element => {
+    for (let at = element; at !== null && at.tagName !== 'svg'; at = at.parentElement) {
+      if (at.getAttribute('display') === 'none') return false;
+    }
+    return element !== null;
+  };
+  const text = (element: Element | null): string =>
+    (element?.textContent ?? '').replace(/\s+/g, ' ').trim();
+  const path = (selector: string, within: ParentNode): string => {
+    const found = within.querySelector(selector);
+    return isShown(found) ? (found.getAttribute('d') ?? '') : '';
+  };
+  const stage = document.querySelector('svg[data-us]') ?? document;
+  const votes: Record<string, VoteRingSnapshot> = {};
+  for (const node of all('[data-node]', stage)) {
+    const ring = node.querySelector('.votes');
+    if (!isShown(ring)) continue;
+    votes[node.getAttribute('data-node') ?? ''] = {
+      yes: path('.vote-yes', ring),
+      no: path('.vote-no', ring),
+      pending: path('.vote-pending', ring),
+      gauge: path('.gauge', ring),
+      notch: path('.vote-notch', ring),
+      names: all('.vote-name', ring)
+        .filter((name) => isShown(name))
+        .map((name) => `${text(name)} ${/--(\w+)/.exec(name.getAttribute('class') ?? '')?.[1]}`),
+    };
+  }
+  const tallies: Record<string, string> = {};
+  const flags: Record<string, { readonly word: string; readonly full: boolean }> = {};
+  for (const label of all('[data-label]', stage)) {
+    const id = label.getAttribute('data-label') ?? '';
+    const tally = label.querySelector('.tally-word');
+    const flag = label.querySelector('.belief-word');
+    if (isShown(tally)) tallies[id] = text(tally);
+    if (isShown(flag))
+      flags[id] = { word: text(flag), full: flag.classList.contains('is-different') };
+  }
+  const outlines = all('[data-mark="pill"]', stage)
+    .filter((pill) => isShown(pill))
+    .map((pill) => {
+      const [, x = '0', y = '0'] =
+        /translate\(\s*(-?[\d.]+)[ ,]+(-?[\d.]+)/.exec(pill.getAttribute('transform') ?? '') ?? [];
+      return {
+        shape: /pill--(\w+)/.exec(pill.getAttribute('class') ?? '')?.[1] ?? '',
+        signed: path('.pill-sign', pill) !== '',
+        text: text(pill.querySelector('.pill-word')),
+        x: Number(x),
+        y: Number(y),
+      };
+    });
+  const field = (element: Element | null): string =>
+    element instanceof HTMLSelectElement || element instanceof HTMLInputElement
+      ? element.value
+      : '';
+  return {
+    votes,
+    tallies,
+    flags,
+    outlines,
+    links: {
+      whole: path('.stage-link:not([class*="--"]), .stage-link.stage-link--many', stage),
+      cut: path('.stage-link--cut', stage),
+      stub: path('.stage-link--stub', stage),
+      open: path('.stage-link--open', stage),
+      tear: path('.stage-tear', stage),
+      // An isolated group gets a tinted background when there is no space to draw the partition.
+      ground: all('.stage-ground', stage)
+        .filter((one) => isShown(one))
+        .map((one) => one.getAttribute('class'))
+        .join(),
+      step: path('.ring-step:not(.ring-step--closed)', stage),
+      closed: path('.ring-step--closed', stage),
+    },
+    legend: all('.legend [data-entry]').map((entry) => ({
+      look: all('svg *', entry)
+        .map((part) => part.getAttribute('class') ?? '')
+        .join(' '),
+      words: text(entry),
+    })),
+    linksInWords: all('ul[aria-label="Network links"] > li').map((item) => text(item)),
+    title: all('.title-row select').map((one) => field(one)),
+    why: text(document.querySelector('.why__said')),
+  };
+}

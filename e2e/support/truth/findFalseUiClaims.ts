@@ -1,0 +1,246 @@
+/**
+ * Compares what the page shows about a run (its claims) with the expected state, and describes each
+ * mismatch.
+ */
+import type { UiClaim, TimelineLaneStyle } from './uiClaimTypes';
+import { formatUiClaim } from './uiClaimTypes';
+import type { LeadershipUiClaim, ExpectedLeadershipContext } from './checkLeadershipClaims';
+import { isLeadershipUiClaim, checkLeadershipUiClaim } from './checkLeadershipClaims';
+import type {
+  ExpectedInFlightMessage,
+  ExpectedNodeState,
+  ExpectedRunState,
+} from './referenceSimulation';
+
+/** Something that the page shows and that contradicts the expected state of the run. */
+export interface UiClaimMismatch {
+  readonly claim: UiClaim;
+  /** The failure message, with the UI area, the claim and the actual value. */
+  readonly said: string;
+}
+
+export function findFalseUiClaims(
+  claims: readonly UiClaim[],
+  expected: ExpectedRunState,
+): readonly UiClaimMismatch[] {
+  return claims.flatMap((claim) => {
+    const actual = checkClaim(claim, expected);
+    if (actual === null) return [];
+    return [{ claim, said: `${claim.by}: ${formatUiClaim(claim)}. In truth: ${actual}` }];
+  });
+}
+
+/** Returns the actual value, or null if the claim is true. */
+function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
+  if (isLeadershipUiClaim(claim))
+    return checkLeadershipUiClaim(claim, getLeadershipContext(expected));
+  if ('node' in claim) {
+    const node = expected.nodes.get(claim.node);
+    if (node === undefined) return 'there is no such node';
+    // A state that began at this exact time has no width on the lane yet, so the previous state is
+    // also accepted.
+    const before = claim.by === 'timeline' ? expected.before.get(claim.node) : undefined;
+    const actual = checkNodeClaim(claim, node, expected);
+    return before !== undefined && checkNodeClaim(claim, before, expected) === null ? null : actual;
+  }
+  switch (claim.on) {
+    case 'nodes': {
+      const ids = [...expected.nodes.keys()];
+      return ids.join() === claim.ids.join() ? null : `they are ${ids.join(', ')}`;
+    }
+    case 'tiers':
+      return actualUnless(claim.is === expected.tiers, expected.tiers || 'none');
+    case 'leaders':
+      return checkNodeSet(
+        claim,
+        filterNodes(expected, ({ seated }) => seated),
+      );
+    case 'pretenders':
+      return checkNodeSet(claim, filterNodes(expected, isUnestablishedLeader));
+    case 'instant': {
+      const ms = expected.us / 1000;
+      return Math.abs(claim.ms - ms) <= claim.within ? null : `it is ${ms} ms`;
+    }
+    case 'events':
+      return actualUnless(claim.count === expected.events, expected.events);
+    case 'sending': {
+      const { from, to, word } = claim;
+      const same = expected.flights.filter(
+        (one) => one.from === from && one.to === to && one.accessibleLabel === word,
+      );
+      // Routine messages may only be counted, even if another message with the same label is
+      // listed.
+      const least = same.filter(({ routine }) => !routine).length;
+      return actualUnless(claim.count >= least && claim.count <= same.length, same.length);
+    }
+    case 'messages':
+      return checkMessageLabels(claim.words, claim.some, expected.flights);
+    case 'flight': {
+      const same = expected.flights.filter((one) => hasLabel(one, claim.word));
+      const isNear = same.some(({ from, to }) => claim.ways.includes(`${from}>${to}`));
+      return isNear ? null : `it flies ${same.map(({ from, to }) => `${from}>${to}`).join(', ')}`;
+    }
+    case 'count':
+      return actualUnless(claim.of === expected.flights.length, expected.flights.length);
+    case 'actor':
+      return actualUnless(
+        expected.actor === null || claim.among.includes(expected.actor),
+        expected.actor,
+      );
+    case 'tries':
+      return claim.are.every((one) => expected.numbers.has(one)) ? null : 'nobody has spoken of it';
+    case 'live': {
+      const live = filterNodes(expected, ({ up }) => up).length;
+      return actualUnless(claim.count === live, live);
+    }
+    case 'unreadable':
+      return 'it must be readable';
+  }
+}
+
+type NodeClaim = Exclude<Extract<UiClaim, { readonly node: string }>, LeadershipUiClaim>;
+
+function getLeadershipContext({
+  standing,
+  heard,
+  setup,
+  flights,
+}: ExpectedRunState): ExpectedLeadershipContext {
+  return {
+    standing,
+    heard,
+    setup,
+    flights: flights.map(({ from, to, written, short, refuses, asks }) => ({
+      way: `${from}>${to}`,
+      words: [written, short],
+      refuses,
+      asks,
+    })),
+  };
+}
+
+function checkNodeClaim(
+  claim: NodeClaim,
+  node: ExpectedNodeState,
+  { flights, us }: ExpectedRunState,
+): string | null {
+  switch (claim.on) {
+    case 'up':
+      return actualUnless(claim.is === node.up, node.up ? 'it is up' : 'it is down');
+    case 'paused':
+      return actualUnless(claim.is === node.paused, node.paused ? 'it is' : 'it is not');
+    case 'role':
+      return actualUnless(claim.is === node.roleWord, node.roleWord);
+    case 'glyph':
+      return actualUnless(claim.is === node.glyph, node.glyph);
+    case 'badge':
+      return actualUnless(claim.is === node.badge, node.badge);
+    case 'seated':
+      return actualUnless(claim.is === node.seated, node.seated ? 'it does' : 'it does not');
+    case 'believes':
+      return actualUnless(claim.is === node.believes, node.believes ?? 'nobody');
+    case 'knows': {
+      const known = [node.believes ?? 'nobody', ...node.knows];
+      return actualUnless(known.includes(claim.is), known.join(', '));
+    }
+    case 'look': {
+      const look = getLaneStyle(node, claim.node);
+      return actualUnless(claim.among.includes(look), look);
+    }
+    case 'sent': {
+      const own = flights.filter(({ from }) => from === claim.node);
+      const drawn = own.filter(({ sentUs }) => sentUs < us).length;
+      return actualUnless(own.length >= claim.least && drawn <= claim.most, own.length);
+    }
+    case 'number':
+      return actualUnless(claim.is === node.number, node.number);
+    case 'votes':
+      return actualUnless(claim.is === node.votes, node.votes);
+    case 'variable': {
+      const value = node.variables.get(claim.name);
+      const is = normalizeValue(claim.is);
+      // A variable that no longer exists is shown as empty.
+      if (value === undefined) return is === '' ? null : 'it has no such variable';
+      return actualUnless(is === normalizeValue(JSON.stringify(value)), JSON.stringify(value));
+    }
+    case 'timers':
+      return actualUnless(claim.count === node.timers, node.timers);
+    case 'inbox':
+      return actualUnless(claim.count === node.inbox, node.inbox);
+  }
+}
+
+/** Strips punctuation and truncates, so that formatting differences are ignored. */
+function normalizeValue(written: string): string {
+  return written
+    .replaceAll(/\bnull\b/g, '')
+    .replace(/^empty$/, '')
+    .replaceAll(/\\n/g, '')
+    .replaceAll(/[^\w.-]/g, '')
+    .slice(0, 200);
+}
+
+function actualUnless(isTrue: boolean, actual: string | number | null): string | null {
+  return isTrue ? null : String(actual);
+}
+
+function filterNodes(
+  expected: ExpectedRunState,
+  predicate: (node: ExpectedNodeState, id: string) => boolean,
+): readonly string[] {
+  return [...expected.nodes].flatMap(([id, node]) => (predicate(node, id) ? [id] : []));
+}
+
+/** True for a running node that believes it is the leader but is not established. */
+function isUnestablishedLeader({ up, seated, believes }: ExpectedNodeState, id: string): boolean {
+  return up && !seated && believes === id;
+}
+
+function getLaneStyle(
+  { up, seated, glyph, believes }: ExpectedNodeState,
+  id: string,
+): TimelineLaneStyle {
+  if (!up) return 'down';
+  if (seated) return 'leads';
+  if (glyph === 'crown' || believes === id) return 'claims';
+  return glyph === 'hand' || glyph === 'electing' ? 'stands' : 'plain';
+}
+
+/**
+ * Every `sure` node must be in the actual set, and every actual node must be in `sure` or `maybe`.
+ */
+function checkNodeSet(
+  { sure, maybe }: { readonly sure: readonly string[]; readonly maybe: readonly string[] },
+  actualIds: readonly string[],
+): string | null {
+  const isTrue =
+    sure.every((id) => actualIds.includes(id)) &&
+    actualIds.every((id) => sure.includes(id) || maybe.includes(id));
+  return isTrue ? null : actualIds.length === 0 ? 'none' : actualIds.join(', ');
+}
+
+const hasLabel = ({ written, short }: ExpectedInFlightMessage, text: string): boolean =>
+  text === written || text === short;
+
+/** Checks that each label matches a message in flight, and that no required message is missing. */
+function checkMessageLabels(
+  words: readonly string[],
+  some: boolean,
+  flights: readonly ExpectedInFlightMessage[],
+): string | null {
+  // Match non-routine messages first, so that only optional ones are left over.
+  const unmatched = [...flights].sort((a, b) => Number(a.routine) - Number(b.routine));
+  const take = (isIt: (flight: ExpectedInFlightMessage) => boolean): boolean => {
+    const at = unmatched.findIndex(isIt);
+    if (at >= 0) unmatched.splice(at, 1);
+    return at >= 0;
+  };
+  // Match full labels first, because many messages can share a short form.
+  const shorts = words.filter((word) => !take(({ written }) => written === word));
+  if (!shorts.every((word) => take(({ short }) => short === word))) return formatFlights(flights);
+  return unmatched.every(({ routine }) => some && routine) ? null : formatFlights(flights);
+}
+
+function formatFlights(flights: readonly ExpectedInFlightMessage[]): string {
+  return flights.map(({ from, to, written }) => `“${written}” ${from}>${to}`).join(', ') || 'none';
+}

@@ -1,0 +1,65 @@
+/**
+ * Collects everything that each area of the page states about the run, and finds the statements
+ * that are false.
+ */
+import type { UiClaim } from './uiClaimTypes';
+import type { UiClaimMismatch } from './findFalseUiClaims';
+import { findFalseUiClaims } from './findFalseUiClaims';
+import {
+  readStageLeadershipClaims,
+  readLegendClaims,
+  readCutLinkTextClaims,
+  readPageHeaderClaims,
+} from './readLeadershipClaims';
+import { readCaptionLeaderClaims } from './readCaptionLeaders';
+import { readTimelineClaims } from './readTimelineClaims';
+import type { PageSnapshot } from './pageSnapshot';
+import { readCaptionClaims } from './readCaptionClaims';
+import { readNodeAriaLabelClaims, readStageClaims } from './readStageClaims';
+import { readLeaderBarClaims, readLeaderBarTextClaims } from './readLeaderBarClaims';
+import {
+  readClockClaims,
+  readNodePanelClaims,
+  readNodeStateListClaims,
+  readRunSummaryClaims,
+} from './readTextClaims';
+import type { ExpectedRunState } from './referenceSimulation';
+
+const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
+  readStageClaims,
+  readNodeAriaLabelClaims,
+  readLeaderBarClaims,
+  readLeaderBarTextClaims,
+  readTimelineClaims,
+  readNodePanelClaims,
+  readCaptionClaims,
+  readNodeStateListClaims,
+  readRunSummaryClaims,
+  readClockClaims,
+  readStageLeadershipClaims,
+  readLegendClaims,
+  readCutLinkTextClaims,
+  readPageHeaderClaims,
+  readCaptionLeaderClaims,
+];
+
+export function readAllUiClaims(snapshot: PageSnapshot): readonly UiClaim[] {
+  return READERS.flatMap((read) => read(snapshot));
+}
+
+/**
+ * If several events share a timestamp, the page may show the state after any of them, but all areas
+ * must show the same one.
+ */
+export function findUiMismatches(
+  snapshot: PageSnapshot,
+  states: readonly ExpectedRunState[],
+): readonly UiClaimMismatch[] {
+  const claims = readAllUiClaims(snapshot);
+  let fewest: readonly UiClaimMismatch[] | null = null;
+  for (const state of states) {
+    const found = findFalseUiClaims(claims, state);
+    if (fewest === null || found.length < fewest.length) fewest = found;
+  }
+  return fewest ?? [];
+}

@@ -1,0 +1,158 @@
+/**
+ * Injects errors into one area of a page snapshot, to prove that the consistency check detects
+ * them. Each one is modeled on a real bug.
+ */
+import type { UiArea } from './uiClaimTypes';
+import type { PageSnapshot } from './pageSnapshot';
+
+export interface InjectedSnapshotError {
+  readonly lie: string;
+  readonly by: UiArea;
+  readonly painted: PageSnapshot;
+}
+
+/**
+ * Returns copies of a page snapshot, each with one injected error. The snapshot must show an
+ * established leader, a follower, a message and an open timeline.
+ */
+export function injectGeneralSnapshotErrors(
+  painted: PageSnapshot,
+): readonly InjectedSnapshotError[] {
+  const { nodes, strip, timeline, panel, caption } = painted;
+  const leader = nodes.find(({ classes }) => classes.includes('is-seated'));
+  const other = nodes.find(({ classes }) => !classes.includes('is-seated'));
+  if (leader === undefined || other === undefined || timeline === null || panel === null) {
+    throw new Error('nothing to lie about');
+  }
+  const inject = (
+    by: UiArea,
+    lie: string,
+    changes: Partial<PageSnapshot>,
+  ): InjectedSnapshotError => ({
+    by,
+    lie,
+    painted: { ...painted, ...changes },
+  });
+  const node = (
+    id: string,
+    change: Partial<PageSnapshot['nodes'][number]>,
+  ): Partial<PageSnapshot> => ({
+    nodes: nodes.map((each) => (each.id === id ? { ...each, ...change } : each)),
+  });
+  const label = (change: Partial<PageSnapshot['labels'][number]>): Partial<PageSnapshot> => ({
+    labels: painted.labels.map((each, index) => (index === 0 ? { ...each, ...change } : each)),
+  });
+  const [pill, ...pills] = painted.pills;
+  return [
+    inject('stage', 'the leader is not marked', node(leader.id, { classes: ['node'] })),
+    inject('stage', 'another one has its colour', node(other.id, { fill: painted.lead })),
+    inject(
+      'stage',
+      'one that is up is drawn as down',
+      node(other.id, { classes: ['node', 'is-down'] }),
+    ),
+    inject('stage', 'a crown on one that follows', node(other.id, { glyph: 'crown' })),
+    inject('stage', 'the badge shows an old term', label({ badge: 'term 0' })),
+    inject('stage', 'a message with another word', {
+      pills: [...pills, ...(pill === undefined ? [] : [{ ...pill, text: 'Nonsense' }])],
+    }),
+    inject('stage', 'a message too few', { pills }),
+    inject('stage', 'a message far from its way', {
+      pills: [...pills, ...(pill === undefined ? [] : [{ ...pill, x: -900, y: -900 }])],
+    }),
+    inject('names of the nodes', 'a crashed leader still named', {
+      ...node(other.id, { name: `${other.id}: leader, term 1, is the leader` }),
+    }),
+    inject('strip', 'who led leads still, or who leads led', {
+      strip: {
+        ...strip,
+        bands: strip.bands.map((each) => ({ ...each, said: flipTense(each.said) })),
+      },
+    }),
+    inject('strip', 'nobody reigns', { strip: { ...strip, bands: [] } }),
+    inject('strip', 'a leader that no longer reigns beside the one that does', {
+      strip: {
+        ...strip,
+        bands: [
+          ...strip.bands,
+          {
+            x: 0,
+            width: strip.box.width,
+            tint: (nodes.indexOf(other) % 6) + 1,
+            pattern: (Math.floor(nodes.indexOf(other) / 6) + nodes.indexOf(other)) % 4,
+            label: '',
+            said: '',
+          },
+        ],
+      },
+    }),
+    inject('strip', 'the band of another node', {
+      strip: {
+        ...strip,
+        bands: strip.bands.map((each) => ({ ...each, label: '', tint: (each.tint % 6) + 1 })),
+      },
+    }),
+    inject('strip in words', 'another leader', {
+      strip: { ...strip, words: strip.words.replace(leader.id, other.id) },
+    }),
+    inject('timeline', 'the leader’s lane in no colour of leadership', {
+      timeline: {
+        ...timeline,
+        drawn: timeline.drawn.map((each) =>
+          each.call === 'fillRect' && each.style === timeline.lead
+            ? { ...each, style: '#ffffff' }
+            : each,
+        ),
+      },
+    }),
+    inject('timeline', 'each message twice', {
+      timeline: {
+        ...timeline,
+        drawn: timeline.drawn.map((each) =>
+          each.call === 'stroke' &&
+          each.lines.every(([x1, y1, , y2]) => x1 !== undefined && y1 !== y2)
+            ? { ...each, lines: [...each.lines, ...each.lines] }
+            : each,
+        ),
+      },
+    }),
+    inject('panel', 'a variable of the state before', {
+      panel: { ...panel, rows: panel.rows.map(({ name }) => ({ name, value: '17' })) },
+    }),
+    inject('panel', 'down, though it is up', { panel: { ...panel, words: 'down' } }),
+    inject('panel', 'queued items in an empty inbox', {
+      panel: { ...panel, lines: [...panel.lines, '2 items are queued:'] },
+    }),
+    inject('caption', 'names a node that had nothing to do with it', {
+      caption: {
+        ...caption,
+        text: caption.text
+          .replaceAll(/\bn\d+/g, 'n99')
+          .replace('n99', findUnmentionedNode(caption.text, nodes)),
+      },
+    }),
+    inject('caption', 'a term that nobody has spoken of', {
+      caption: { ...caption, text: `${caption.text} This is term 77.` },
+    }),
+    inject('text twin', 'an old term', {
+      twin: painted.twin.map((line) => line.replace(/term \d+/, 'term 0')),
+    }),
+    inject('text twin', 'a leader that is none', {
+      twinNow: painted.twinNow.replace(/Leaders?: [^.]*/, `Leader: ${other.id}`),
+    }),
+    inject('text twin', 'a message that is not on its way', {
+      twinMessages: [...painted.twinMessages, `RequestVote from ${other.id} to ${leader.id}`],
+    }),
+    inject('clock', 'an event too many', { event: 'event 1' }),
+    inject('text twin', 'a node missing', { twin: painted.twin.slice(1) }),
+    inject('clock', 'a frame behind', { clock: `${(painted.us / 1000 - 1.6).toFixed(1)} ms` }),
+  ];
+}
+
+function findUnmentionedNode(text: string, nodes: PageSnapshot['nodes']): string {
+  return nodes.find(({ id }) => !new RegExp(`\\b${id}\\b`).test(text))?.id ?? '';
+}
+
+function flipTense(verb: string): string {
+  return verb === 'is' ? 'was' : verb === 'was' ? 'is' : verb;
+}

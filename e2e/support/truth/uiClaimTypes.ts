@@ -1,0 +1,172 @@
+/**
+ * A claim is a statement about the run, read from one area of the page. All areas share these claim
+ * types, so they can be checked against the same expected state.
+ */
+
+import type { LeadershipUiClaim } from './checkLeadershipClaims';
+import { formatLeadershipUiClaim } from './checkLeadershipClaims';
+
+/** The areas of the page that show the run's state. */
+export type UiArea =
+  | 'stage'
+  | 'names of the nodes'
+  | 'strip'
+  | 'strip in words'
+  | 'timeline'
+  | 'panel'
+  | 'caption'
+  | 'why'
+  | 'legend'
+  | 'title row'
+  | 'text twin'
+  | 'clock';
+
+/** How a timeline lane is drawn at a given time. */
+export type TimelineLaneStyle = 'leads' | 'claims' | 'stands' | 'down' | 'plain';
+
+/** One statement that can be read from a UI area. */
+export type UiClaim = { readonly by: UiArea } & (
+  | LeadershipUiClaim
+  | { readonly on: 'nodes'; readonly ids: readonly string[] }
+  | { readonly on: 'up'; readonly node: string; readonly is: boolean }
+  | { readonly on: 'paused'; readonly node: string; readonly is: boolean }
+  /** The role's label, or an empty string if the node has no role yet. */
+  | { readonly on: 'role'; readonly node: string; readonly is: string }
+  | { readonly on: 'glyph'; readonly node: string; readonly is: string }
+  /** The node's term or equivalent counter as displayed, such as `term 2`. */
+  | { readonly on: 'badge'; readonly node: string; readonly is: string }
+  | { readonly on: 'seated'; readonly node: string; readonly is: boolean }
+  | { readonly on: 'believes'; readonly node: string; readonly is: string | null }
+  /**
+   * The node or one of its protocol layers considers `is` the leader. For a service's server, this
+   * can be the service's leader.
+   */
+  | { readonly on: 'knows'; readonly node: string; readonly is: string }
+  /**
+   * `n over c` means that nodes starting with n are drawn above those starting with c. Empty if
+   * there are no tiers.
+   */
+  | { readonly on: 'tiers'; readonly is: string }
+  /**
+   * The complete set of leaders shown. `maybe` lists leaders whose period starts or ends too close
+   * to the playhead to be read reliably.
+   */
+  | { readonly on: 'leaders'; readonly sure: readonly string[]; readonly maybe: readonly string[] }
+  /** The nodes that believe they are the leader but are not established. */
+  | {
+      readonly on: 'pretenders';
+      readonly sure: readonly string[];
+      readonly maybe: readonly string[];
+    }
+  /** The lane has one of these styles. There are several if the playhead is close to an edge. */
+  | { readonly on: 'look'; readonly node: string; readonly among: readonly TimelineLaneStyle[] }
+  /** The number of events handled so far. */
+  | { readonly on: 'events'; readonly count: number }
+  | { readonly on: 'instant'; readonly ms: number; readonly within: number }
+  /**
+   * The full or short labels of all messages in flight. With `some`, routine messages may be
+   * omitted.
+   */
+  | { readonly on: 'messages'; readonly words: readonly string[]; readonly some: boolean }
+  /** The number of messages with this label in flight from one node to another. */
+  | {
+      readonly on: 'sending';
+      readonly from: string;
+      readonly to: string;
+      readonly word: string;
+      readonly count: number;
+    }
+  /** A message with this label is drawn between one of these pairs of nodes. */
+  | { readonly on: 'flight'; readonly word: string; readonly ways: readonly string[] }
+  | { readonly on: 'count'; readonly of: number }
+  /** The number of this node's messages in flight is between `least` and `most`. */
+  | { readonly on: 'sent'; readonly node: string; readonly least: number; readonly most: number }
+  /** The number in the node's disc, or an empty string. */
+  | { readonly on: 'number'; readonly node: string; readonly is: string }
+  /** The vote count, such as `2 of 3`. Empty if the node is not requesting votes. */
+  | { readonly on: 'votes'; readonly node: string; readonly is: string }
+  /** A state variable and its displayed value. */
+  | { readonly on: 'variable'; readonly node: string; readonly name: string; readonly is: string }
+  | { readonly on: 'timers'; readonly node: string; readonly count: number }
+  | { readonly on: 'inbox'; readonly node: string; readonly count: number }
+  /** The node that handled the last event is one of the nodes in `among`. */
+  | { readonly on: 'actor'; readonly among: readonly string[] }
+  /** Each of these term, ballot or round numbers appears in a node's state or a recent message. */
+  | { readonly on: 'tries'; readonly word: string; readonly are: readonly number[] }
+  /** The number of running nodes. */
+  | { readonly on: 'live'; readonly count: number }
+  /** The content could not be parsed. */
+  | { readonly on: 'unreadable'; readonly text: string }
+);
+
+const formatList = (ids: readonly (string | number)[]): string =>
+  ids.length === 0 ? 'none' : ids.join(', ');
+
+export function formatUiClaim(claim: UiClaim): string {
+  switch (claim.on) {
+    case 'nodes':
+      return `the nodes are ${formatList(claim.ids)}`;
+    case 'up':
+      return `${claim.node} is ${claim.is ? 'up' : 'down'}`;
+    case 'paused':
+      return `${claim.node} is ${claim.is ? '' : 'not '}paused`;
+    case 'role':
+      return `${claim.node} is ${claim.is === '' ? 'without a role' : claim.is}`;
+    case 'glyph':
+      return `${claim.node} wears the mark ${claim.is}`;
+    case 'badge':
+      return `${claim.node} is in ${claim.is}`;
+    case 'seated':
+      return `${claim.node} ${claim.is ? 'leads' : 'does not lead'} with a mandate`;
+    case 'knows':
+      return `${claim.node} takes ${claim.is} for its leader`;
+    case 'believes':
+      return `${claim.node} believes in ${claim.is ?? 'nobody'}`;
+    case 'tiers':
+      return `the tiers are ${claim.is || 'none'}`;
+    case 'leaders':
+      return `${formatList(claim.sure)} lead${formatUncertain(claim.maybe)}`;
+    case 'pretenders':
+      return `${formatList(claim.sure)} claim to lead without reigning${formatUncertain(claim.maybe)}`;
+    case 'look':
+      return `the lane of ${claim.node} is drawn as ${claim.among.join(' or ')}`;
+    case 'instant':
+      return `it is ${claim.ms} ms`;
+    case 'events':
+      return `${claim.count} events have happened`;
+    case 'messages':
+      return `under way: ${formatList(claim.words)}`;
+    case 'flight':
+      return `“${claim.word}” is drawn near ${formatList(claim.ways)}`;
+    case 'sending':
+      return `${claim.count} “${claim.word}” fly from ${claim.from} to ${claim.to}`;
+    case 'count':
+      return `${claim.of} messages are under way`;
+    case 'sent':
+      return `${claim.least} to ${claim.most} messages of ${claim.node} are under way`;
+    case 'number':
+      return `${claim.node} bears the number ${claim.is || 'of nothing'}`;
+    case 'votes':
+      return `${claim.node} has ${claim.is || 'asked for no'} votes`;
+    case 'variable':
+      return `${claim.name} of ${claim.node} is ${claim.is}`;
+    case 'timers':
+      return `${claim.node} has ${claim.count} timers`;
+    case 'inbox':
+      return `${claim.count} messages wait at ${claim.node}`;
+    case 'actor':
+      return `what has just happened concerns ${formatList(claim.among)}`;
+    case 'tries':
+      return `it speaks of ${claim.word} ${formatList(claim.are)}`;
+    case 'live':
+      return `${claim.count} nodes are up`;
+    case 'unreadable':
+      return `“${claim.text}”, which this test cannot read`;
+    default:
+      return formatLeadershipUiClaim(claim);
+  }
+}
+
+function formatUncertain(maybe: readonly string[]): string {
+  return maybe.length === 0 ? '' : ` (at an edge: ${maybe.join(', ')})`;
+}

@@ -1,0 +1,254 @@
+/**
+ * The master's side of sessions: master lookup, held KeepAlives, and which calls a new master
+ * accepts at each stage of failover (sections 2.8 and 2.9). Nothing here changes the database.
+ */
+import type { NodeId, Micros } from '../../../engine/protocol';
+import { recordConditionForRules } from '../../../sdk/ruleConditionHelpers';
+import { isBeforeDeadline } from './masterElection';
+import type {
+  AcquireLockRequest,
+  ChubbyParams,
+  KeepAliveRequest,
+  SessionLease,
+  DeferredKeepAlive,
+  ReplicaHandlerContext,
+  ReplicaMessageContext,
+  ChubbyReplicaState,
+  WhoIsMasterRequest,
+} from './types';
+
+/** Notifies a session of a failover. The client flushes its cache and acknowledges the event. */
+export const FAILOVER_EVENT = 'failover';
+/** Notifies a session that the master serves all requests again. */
+export const SERVICE_RESUMED_EVENT = 'open';
+/** Notifies a session that the lock is available. */
+export const LOCK_FREE_EVENT = 'lockFree';
+
+export function onWhoIsMaster(
+  s: ChubbyReplicaState,
+  m: WhoIsMasterRequest,
+  ctx: ReplicaMessageContext,
+): void {
+  ctx.rule('SE1');
+  ctx.reply({ type: 'MASTER', master: s.master, number: m.number });
+}
+
+// Each of the following checks sends an error reply if the client's call fails it, and records its
+// result as a condition of the given rules.
+
+/** Only the master serves calls. Any other replica redirects the caller. */
+export function requireMasterOrRedirect(
+  s: ChubbyReplicaState,
+  number: number | null,
+  rules: readonly string[],
+  ctx: ReplicaMessageContext,
+): boolean {
+  const { role, master } = s;
+  if (ctx.when('SE2', role !== 'master', { role })) ctx.reply({ type: 'MASTER', master, number });
+  return recordConditionForRules(ctx, rules, role === 'master', { role });
+}
+
+function checkEpoch(
+  s: ChubbyReplicaState,
+  client: NodeId,
+  callerEpoch: number,
+  rules: readonly string[],
+  ctx: ReplicaHandlerContext,
+): boolean {
+  const { epoch } = s.stable.database;
+  if (ctx.when('SE5', callerEpoch !== epoch, { callerEpoch, epoch })) {
+    ctx.send(client, { type: 'WRONG_EPOCH', epoch });
+  }
+  return recordConditionForRules(ctx, rules, callerEpoch === epoch, { callerEpoch, epoch });
+}
+
+/** Returns the session's lease, if the session is known. */
+function checkSession(
+  s: ChubbyReplicaState,
+  client: NodeId,
+  session: number,
+  rules: readonly string[],
+  ctx: ReplicaHandlerContext,
+): SessionLease | undefined {
+  const lease = findSessionLease(s, session);
+  if (ctx.when('SE4', lease === undefined, { session })) {
+    ctx.send(client, { type: 'SESSION_EXPIRED', session });
+  }
+  recordConditionForRules(ctx, rules, lease !== undefined, { session });
+  return lease;
+}
+
+export function findSessionLease(s: ChubbyReplicaState, session: number): SessionLease | undefined {
+  return s.leases.find((lease) => lease.session === session);
+}
+
+function replaceLease(s: ChubbyReplicaState, lease: SessionLease): void {
+  s.leases = s.leases.map((one) => (one.session === lease.session ? lease : one));
+}
+
+/** Grants a full session lease, starting now. */
+export function grantSessionLease(
+  s: ChubbyReplicaState,
+  { session, client }: { readonly session: number; readonly client: NodeId },
+  acknowledged: boolean,
+  ctx: ReplicaHandlerContext,
+): void {
+  const { sessionLeaseUs } = ctx.params;
+  const endUs = ctx.now + sessionLeaseUs;
+  const events = acknowledged ? [] : [FAILOVER_EVENT];
+  s.leases = [
+    ...s.leases,
+    { session, client, endUs, fromUs: ctx.now, acknowledged, kept: null, events },
+  ];
+  ctx.setTimer('session', sessionLeaseUs, String(session));
+}
+
+export function onKeepAlive(
+  s: ChubbyReplicaState,
+  m: KeepAliveRequest,
+  ctx: ReplicaMessageContext,
+): void {
+  if (!requireMasterOrRedirect(s, m.number, ['SE3', 'SE4', 'SE5', 'SE6'], ctx)) return;
+  const { stage } = s;
+  const isEarly = stage === 'elected' || stage === 'epoch';
+  recordConditionForRules(ctx, ['SE4', 'SE5', 'SE6'], !isEarly, { stage });
+  if (ctx.when('SE3', isEarly, { stage })) {
+    const { session, epoch, number } = m;
+    const others = s.parked.filter(({ client }) => client !== ctx.from);
+    s.parked = [...others, { client: ctx.from, session, epoch, number }];
+    return;
+  }
+  acceptKeepAlive(s, { client: ctx.from, ...m }, m.acks, ctx);
+}
+
+/** Validates a KeepAlive, then holds it or replies at once. */
+function acceptKeepAlive(
+  s: ChubbyReplicaState,
+  { client, session, epoch, number }: DeferredKeepAlive,
+  acks: readonly string[],
+  ctx: ReplicaHandlerContext,
+): void {
+  const lease = checkSession(s, client, session, ['SE5', 'SE6'], ctx);
+  if (lease === undefined || !checkEpoch(s, client, epoch, ['SE6'], ctx)) return;
+  ctx.rule('SE6');
+  const acknowledged = lease.acknowledged || acks.includes(FAILOVER_EVENT);
+  replaceLease(s, { ...lease, acknowledged, kept: { number, sinceUs: ctx.now } });
+  const due = isReplyDue(findSessionLease(s, session), ctx.now, ctx.params);
+  if (ctx.given('SE7', due, { due })) replyToHeldKeepAlive(s, session, ctx);
+  else ctx.setTimer('hold', lease.fromUs + ctx.params.holdUs - ctx.now, String(session));
+  resumeServiceIfAllAcked(s, ctx);
+}
+
+/**
+ * True if a held KeepAlive needs a reply now, because the lease is about to expire or an event is
+ * pending.
+ */
+function isReplyDue(
+  lease: SessionLease | undefined,
+  now: Micros,
+  { holdUs }: ChubbyParams,
+): boolean {
+  if (lease === undefined || lease.kept === null) return false;
+  return lease.events.length > 0 || !isBeforeDeadline(now, lease.fromUs + holdUs);
+}
+
+/** Replies to the held KeepAlive and extends the session lease. */
+function replyToHeldKeepAlive(
+  s: ChubbyReplicaState,
+  session: number,
+  ctx: ReplicaHandlerContext,
+): void {
+  const lease = findSessionLease(s, session);
+  const isHeld = lease !== undefined && lease.kept !== null;
+  if (!ctx.when('SE7', isHeld, { isHeld }) || !lease?.kept) return;
+  const { sessionLeaseUs } = ctx.params;
+  const { kept, client, events } = lease;
+  replaceLease(s, {
+    ...lease,
+    endUs: ctx.now + sessionLeaseUs,
+    fromUs: ctx.now,
+    kept: null,
+    events: [],
+  });
+  ctx.cancelTimer('hold', String(session));
+  ctx.setTimer('session', sessionLeaseUs, String(session));
+  ctx.send(client, {
+    type: 'KEEPALIVE_REPLY',
+    number: kept.number,
+    leaseLen: sessionLeaseUs,
+    held: ctx.now - kept.sinceUs,
+    events,
+    primary: s.stable.database.primary,
+  });
+}
+
+export function onKeepAliveHoldTimeout(
+  s: ChubbyReplicaState,
+  ctx: ReplicaHandlerContext,
+  key: string,
+): void {
+  const lease = findSessionLease(s, Number(key));
+  if (lease === undefined || lease.kept === null) return;
+  const due = isReplyDue(lease, ctx.now, ctx.params);
+  if (ctx.given('SE7', due, { due })) replyToHeldKeepAlive(s, lease.session, ctx);
+  else ctx.setTimer('hold', lease.fromUs + ctx.params.holdUs - ctx.now, key);
+}
+
+/** Queues an event for every session, and replies immediately to the KeepAlives that are held. */
+export function notifyAllSessions(
+  s: ChubbyReplicaState,
+  event: string,
+  ctx: ReplicaHandlerContext,
+): void {
+  s.leases = s.leases.map((lease) =>
+    lease.events.includes(event) ? lease : { ...lease, events: [...lease.events, event] },
+  );
+  for (const { session } of s.leases) replyToHeldKeepAlive(s, session, ctx);
+}
+
+/** Restores the sessions once a majority has stored the new epoch. */
+export function onWriteCommitted(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+  if (!ctx.when('TK2', s.stage === 'epoch', { stage: s.stage })) return;
+  s.stage = 'keepalives';
+  // Grant full leases starting now, so that they outlast any lease from the old master.
+  for (const session of s.stable.database.sessions) grantSessionLease(s, session, false, ctx);
+  if (s.stable.database.delayed) {
+    s.freeAt = ctx.now + ctx.params.lockDelayUs;
+    ctx.setTimer('lockDelay', ctx.params.lockDelayUs);
+  }
+  const { parked } = s;
+  s.parked = [];
+  for (const one of parked) acceptKeepAlive(s, one, [], ctx);
+  resumeServiceIfAllAcked(s, ctx);
+}
+
+/** Starts serving all requests once every session has acknowledged the failover or expired. */
+export function resumeServiceIfAllAcked(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+  if (!ctx.given('TK3', s.stage === 'keepalives', { stage: s.stage })) return;
+  const count = s.leases.filter(({ acknowledged }) => acknowledged).length;
+  if (!ctx.when('TK3', count === s.leases.length, { count, total: s.leases.length })) return;
+  s.stage = 'open';
+  notifyAllSessions(s, SERVICE_RESUMED_EVENT, ctx);
+}
+
+/**
+ * True if the call may proceed: this replica is a master that serves all requests, the epoch is
+ * current and the session is known. Otherwise any error reply is sent here. A call with a sequencer
+ * needs no session check, because the sequencer is validated instead.
+ */
+export function admitClientCall(
+  s: ChubbyReplicaState,
+  m: AcquireLockRequest,
+  rules: readonly string[],
+  ctx: ReplicaMessageContext,
+  needsSession = true,
+): boolean {
+  const afterEpoch = needsSession ? ['SE4', ...rules] : rules;
+  const all = ['SE5', ...afterEpoch];
+  return (
+    requireMasterOrRedirect(s, null, all, ctx) &&
+    recordConditionForRules(ctx, all, s.stage === 'open', { stage: s.stage }) &&
+    checkEpoch(s, ctx.from, m.epoch, afterEpoch, ctx) &&
+    (!needsSession || checkSession(s, ctx.from, m.session, rules, ctx) !== undefined)
+  );
+}

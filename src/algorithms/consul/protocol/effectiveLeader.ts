@@ -1,0 +1,38 @@
+/**
+ * Determines the true leader and its fencing token: the lock holder in the most up-to-date
+ * database. There is none if all servers are down.
+ */
+import type { NodeId, WorldView } from '../../../engine/protocol';
+import { createRaftEmbedding, findEmbeddedRaftLeader } from '../../raft/embedded';
+import { getFencingToken } from './clientHandlers';
+import type { ConsulParams, ConsulDatabase, ConsulServerState } from './types';
+
+/** Locates the Raft layer within the server nodes. */
+export const RAFT_EMBEDDING = createRaftEmbedding('replica');
+
+/**
+ * Returns the database of the live server that has applied the most entries, or null if all are
+ * down.
+ */
+export function findLatestDatabase(world: WorldView): ConsulDatabase | null {
+  let best: ConsulServerState | null = null;
+  for (const id of world.ids) {
+    const { kind, up, state } = world.node(id);
+    if (kind !== 'replica' || !up) continue;
+    const found = state as ConsulServerState;
+    if (best === null || found.applied > best.applied) best = found;
+  }
+  return best?.database ?? null;
+}
+
+export function findLockHolder(
+  world: WorldView,
+): { readonly leader: NodeId; readonly token: number } | null {
+  const key = findLatestDatabase(world)?.key ?? null;
+  if (key === null || key.holder === null) return null;
+  return { leader: key.holder, token: getFencingToken(key, world.params as ConsulParams) };
+}
+
+export function findRaftLeader(world: WorldView): NodeId | null {
+  return findEmbeddedRaftLeader(world, RAFT_EMBEDDING);
+}

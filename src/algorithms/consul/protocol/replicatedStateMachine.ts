@@ -1,0 +1,120 @@
+/**
+ * Consul's replicated state machine: pure functions that apply a command to the database. Based on
+ * hashicorp/consul agent/consul/state/kvs.go and session.go.
+ */
+import type { ConsulLogCommand, ConsulDatabase, LockKeyEntry } from './types';
+
+export const EMPTY_DATABASE: ConsulDatabase = {
+  index: 0,
+  lastSession: 0,
+  sessions: [],
+  key: null,
+  modifyIndex: 0,
+};
+
+/** Default field values for a key that does not exist. */
+export const EMPTY_LOCK_KEY: LockKeyEntry = {
+  session: null,
+  holder: null,
+  lockIndex: 0,
+  lockedAt: 0,
+  createIndex: 0,
+};
+
+/** The result of applying a command. `lost` is true if the session that held the lock ended. */
+export interface DatabaseCommandOutcome {
+  readonly database: ConsulDatabase;
+  /** The session that the reply refers to. */
+  readonly session: number;
+  readonly done: boolean;
+  readonly lost: boolean;
+}
+
+function createOutcome(
+  database: ConsulDatabase,
+  session: number,
+  done: boolean,
+): DatabaseCommandOutcome {
+  return { database, session, done, lost: false };
+}
+
+export function applyDatabaseCommand(
+  database: ConsulDatabase,
+  command: ConsulLogCommand,
+): DatabaseCommandOutcome {
+  switch (command.op) {
+    case 'create': {
+      const session = database.lastSession + 1;
+      const { ttlUs, behavior, from: client } = command;
+      const sessions = [...database.sessions, { session, client, ttlUs, behavior }];
+      const index = database.index + 1;
+      return createOutcome({ ...database, index, lastSession: session, sessions }, session, true);
+    }
+    case 'acquire':
+      return applyAcquire(database, command.session);
+    case 'release':
+      return applyRelease(database, command.session);
+    case 'destroy':
+      return removeSessions(database, [command.session]);
+    case 'expire':
+      return removeSessions(database, command.sessions);
+  }
+}
+
+/**
+ * Acquiring a free lock increments the LockIndex, and re-acquiring it does not. Fails if another
+ * session holds the lock or the session does not exist.
+ */
+function applyAcquire(database: ConsulDatabase, session: number): DatabaseCommandOutcome {
+  const owner = database.sessions.find((one) => one.session === session);
+  const { key } = database;
+  if (owner === undefined) return createOutcome(database, session, false);
+  if (key?.session === session) {
+    // Re-acquiring rewrites the value, which counts as a change to the key.
+    const index = database.index + 1;
+    return createOutcome({ ...database, index, modifyIndex: index }, session, true);
+  }
+  if (key !== null && key.session !== null) return createOutcome(database, session, false);
+  const index = database.index + 1;
+  const held: LockKeyEntry = {
+    session,
+    holder: owner.client,
+    lockIndex: (key?.lockIndex ?? 0) + 1,
+    lockedAt: index,
+    createIndex: key?.createIndex ?? index,
+  };
+  return createOutcome({ ...database, index, key: held, modifyIndex: index }, session, true);
+}
+
+/** Only the holding session can release the lock. The LockIndex is unchanged. */
+function applyRelease(database: ConsulDatabase, session: number): DatabaseCommandOutcome {
+  const { key } = database;
+  if (key === null || key.session !== session) return createOutcome(database, session, false);
+  const index = database.index + 1;
+  const free: LockKeyEntry = { ...key, session: null, holder: null };
+  return createOutcome({ ...database, index, key: free, modifyIndex: index }, session, true);
+}
+
+/**
+ * If one of the sessions holds the lock, its `behavior` decides whether the lock is released or the
+ * key is deleted.
+ */
+function removeSessions(
+  database: ConsulDatabase,
+  sessionIds: readonly number[],
+): DatabaseCommandOutcome {
+  const session = sessionIds[0] ?? 0;
+  const ended = database.sessions.filter((one) => sessionIds.includes(one.session));
+  if (ended.length === 0) return createOutcome(database, session, false);
+  const index = database.index + 1;
+  const sessions = database.sessions.filter((one) => !sessionIds.includes(one.session));
+  const { key } = database;
+  const holderSession = ended.find((one) => one.session === key?.session);
+  if (key === null || holderSession === undefined) {
+    return createOutcome({ ...database, index, sessions }, session, true);
+  }
+  const remainingKey: LockKeyEntry | null =
+    holderSession.behavior === 'delete' ? null : { ...key, session: null, holder: null };
+  const changed = { ...database, index, sessions, key: remainingKey, modifyIndex: index };
+  return { database: changed, session, done: true, lost: true };
+}

@@ -1,0 +1,168 @@
+/**
+ * The etcd client's connection and lease: it uses one server at a time, sends keep-alives and
+ * detects expiry as the Go library does. Based on etcd-io/etcd client/v3/{lease,watch}.go and
+ * client/v3/concurrency/session.go.
+ */
+import type { Micros, NodeId } from '../../../engine/protocol';
+import { joinElection, resendPendingRequest } from './election';
+import {
+  clearPendingRequest,
+  requestLease,
+  markSessionDone,
+  isPendingRequest,
+  sendToServer,
+} from './clientSessionHelpers';
+import type {
+  ClientHandlerContext,
+  ClientMessageContext,
+  EtcdClientState,
+  ConnectionClosedMessage,
+  LeaseGrantReply,
+  LeaseKeepAliveReply,
+  NotLeaderReply,
+} from './types';
+
+/** Delay before an unanswered keep-alive is resent or a broken keep-alive stream is reopened. */
+const KEEP_ALIVE_RETRY_US: Micros = 500_000;
+/** How often the library checks for leases whose keep-alives go unanswered. */
+const EXPIRY_CHECK_INTERVAL_US: Micros = 1_000_000;
+/** How long the library waits for the first keep-alive reply, regardless of the TTL. */
+const FIRST_KEEP_ALIVE_TIMEOUT_US: Micros = 5_000_000;
+
+/** Request numbers start at a random offset, so that replies from before a restart do not match. */
+export function onClientStart(s: EtcdClientState, ctx: ClientHandlerContext): void {
+  ctx.rule('SE1');
+  s.number = ctx.random.between(0, 999) * 1000;
+  s.store = ctx.of('replica')[0] ?? null;
+  s.wanted = ctx.self;
+  ctx.becomes('outside', 'started');
+  requestLease(s, ctx);
+}
+
+/** The server did not reply in time. It may be down, partitioned or unable to commit. */
+export function onRequestTimeout(s: EtcdClientState, ctx: ClientHandlerContext): void {
+  if (s.awaited === null) return;
+  ctx.rule('CN1');
+  connect(s, getNextServer(s, ctx), ctx);
+}
+
+function getNextServer(s: EtcdClientState, ctx: ClientHandlerContext): NodeId | null {
+  const replicas = ctx.of('replica');
+  return replicas[(replicas.indexOf(s.store ?? '') + 1) % replicas.length] ?? null;
+}
+
+/** Switches to another server and resends the pending request and the keep-alive or watch. */
+function connect(s: EtcdClientState, to: NodeId | null, ctx: ClientHandlerContext): void {
+  s.store = to;
+  if (s.awaited?.what === 'grant') requestLease(s, ctx);
+  else if (s.awaited !== null) resendPendingRequest(s, ctx);
+  if (s.isRenewing) sendKeepAlive(s, ctx);
+  else if (s.before !== null) sendToServer(s, { type: 'Watch', rev: s.before.rev }, ctx);
+}
+
+export function onNotLeaderReply(
+  s: EtcdClientState,
+  m: NotLeaderReply,
+  ctx: ClientMessageContext,
+): void {
+  const { leader } = m;
+  const isRedirect = ctx.from === s.store && leader !== null && leader !== ctx.from;
+  if (ctx.when('CN2', isRedirect, { leader })) connect(s, leader, ctx);
+}
+
+/**
+ * The server crashed. Requests and watches move to the next server immediately, and keep-alives
+ * follow after a delay.
+ */
+export function onConnectionClosed(
+  s: EtcdClientState,
+  _m: ConnectionClosedMessage,
+  ctx: ClientMessageContext,
+): void {
+  if (!ctx.when('CN3', ctx.from === s.store)) return;
+  if (s.isRenewing) ctx.setTimer('renew', KEEP_ALIVE_RETRY_US);
+  s.isRenewing = false;
+  connect(s, getNextServer(s, ctx), ctx);
+}
+
+export function onLeaseGrantReply(
+  s: EtcdClientState,
+  m: LeaseGrantReply,
+  ctx: ClientMessageContext,
+): void {
+  if (!isPendingRequest(s, 'grant', m.number)) return;
+  ctx.rule('SE2');
+  clearPendingRequest(s, ctx);
+  s.lease = m.lease;
+  s.leaseLengthUs = m.ttl;
+  s.looksFromUs ??= ctx.now;
+  setLeaseDeadline(s, ctx.now + FIRST_KEEP_ALIVE_TIMEOUT_US, ctx);
+  joinElection(s, ctx);
+  sendKeepAlive(s, ctx);
+}
+
+/** The library checks the deadline only once a second, so it notices expiry up to a second late. */
+function setLeaseDeadline(s: EtcdClientState, end: Micros, ctx: ClientHandlerContext): void {
+  s.leaseEnd = end;
+  const sinceUs = end - (s.looksFromUs ?? end);
+  ctx.setTimer(
+    'leaseEnd',
+    end - ctx.now + EXPIRY_CHECK_INTERVAL_US - (sinceUs % EXPIRY_CHECK_INTERVAL_US),
+  );
+}
+
+/** Returns the configured keep-alive interval, capped at a third of the TTL. */
+function getKeepAliveDelayUs(ttl: Micros, ctx: ClientHandlerContext): Micros {
+  return Math.max(1, Math.min(ctx.params.keepAliveUs, Math.floor(ttl / 3)));
+}
+
+export function onKeepAliveTimer(s: EtcdClientState, ctx: ClientHandlerContext): void {
+  if (s.lease === null) return;
+  if (ctx.when('SE3', !s.isRenewing)) {
+    sendKeepAlive(s, ctx);
+    return;
+  }
+  ctx.rule('CN1');
+  connect(s, getNextServer(s, ctx), ctx);
+}
+
+/** Each keep-alive also re-registers the watch, in case the server no longer has it. */
+function sendKeepAlive(s: EtcdClientState, ctx: ClientHandlerContext): void {
+  if (s.lease === null) return;
+  s.isRenewing = true;
+  ctx.setTimer('renew', KEEP_ALIVE_RETRY_US);
+  const waits = s.before?.rev ?? null;
+  // Omit the known leader while a request is pending, because the request already triggers a leader
+  // update.
+  const seen = s.awaited === null ? (s.observed?.rev ?? 0) : null;
+  sendToServer(s, { type: 'LeaseKeepAlive', lease: s.lease, waits, seen }, ctx);
+}
+
+export function onLeaseKeepAliveReply(
+  s: EtcdClientState,
+  m: LeaseKeepAliveReply,
+  ctx: ClientMessageContext,
+): void {
+  if (s.lease !== m.lease || s.isDone) return;
+  if (ctx.when('SE4', m.ttl === 0)) {
+    markSessionDone(s, 'revoked', ctx);
+    return;
+  }
+  ctx.rule('SE5');
+  s.isRenewing = false;
+  ctx.setTimer('renew', getKeepAliveDelayUs(m.ttl, ctx));
+  // The client counts the TTL from the reply's arrival, so the lease expires earlier on the server.
+  setLeaseDeadline(s, ctx.now + m.ttl, ctx);
+}
+
+/**
+ * Ends the session after a full TTL without a keep-alive reply, regardless of the lease's state on
+ * the server.
+ */
+export function onLeaseDeadlineCheck(s: EtcdClientState, ctx: ClientHandlerContext): void {
+  const { leaseEnd: end } = s;
+  if (end === null) return;
+  const { now } = ctx;
+  if (ctx.when('SE6', now > end, { now, end })) markSessionDone(s, 'leaseOver', ctx);
+  else setLeaseDeadline(s, end, ctx);
+}

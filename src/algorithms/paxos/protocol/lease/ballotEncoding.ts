@@ -1,0 +1,50 @@
+/**
+ * Encodes PaxosLease ballots. The run counter (most significant), restart counter and proposer are
+ * packed into one integer that preserves their order.
+ */
+import type { NodeId } from '../../../../engine/protocol';
+
+/** The radixes exceed the possible number of restarts per node and the maximum cluster size. */
+const RESTART_RADIX = 10_000;
+const PROPOSER_RADIX = 64;
+
+export interface LeaseBallotFields {
+  readonly run: number;
+  readonly restarts: number;
+  readonly proposer: NodeId;
+}
+
+/** Packs a ballot into an integer. A larger integer is a higher ballot. */
+export function encodeBallot(
+  { run, restarts, proposer }: LeaseBallotFields,
+  all: readonly NodeId[],
+): number {
+  return (run * RESTART_RADIX + restarts) * PROPOSER_RADIX + all.indexOf(proposer) + 1;
+}
+
+export function getBallotRunCounter(ballot: number): number {
+  return Math.floor(ballot / (PROPOSER_RADIX * RESTART_RADIX));
+}
+
+/** Returns the 1-based position of the ballot's proposer in the node list. */
+export function getBallotProposerPosition(ballot: number): number {
+  return ballot % PROPOSER_RADIX;
+}
+
+/** Formats a ballot as `3.n2`, or `3.1.n2` if the proposer has restarted. Ballot 0 is `none`. */
+export function formatLeaseBallot(ballot: number, all: readonly NodeId[]): string {
+  if (ballot === 0) return 'none';
+  const restarts = Math.floor(ballot / PROPOSER_RADIX) % RESTART_RADIX;
+  const proposer = all[getBallotProposerPosition(ballot) - 1] ?? '';
+  return restarts === 0
+    ? `${getBallotRunCounter(ballot)}.${proposer}`
+    : `${getBallotRunCounter(ballot)}.${restarts}.${proposer}`;
+}
+
+/**
+ * Returns the number that identifies a leadership period in the UI: the ballot without its restart
+ * counter.
+ */
+export function ballotToAttemptNumber(ballot: number): number {
+  return getBallotRunCounter(ballot) * PROPOSER_RADIX + getBallotProposerPosition(ballot);
+}

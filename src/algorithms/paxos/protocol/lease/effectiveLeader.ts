@@ -1,0 +1,37 @@
+/**
+ * Determines which node holds the lease according to its own timer and clock, a global view that no
+ * node has. PaxosLease cannot fence two holders, so the one with the higher ballot is shown.
+ */
+import type { NodeId, WorldView } from '../../../../engine/protocol';
+import { ballotToAttemptNumber } from './ballotEncoding';
+import type { PaxosLeaseNodeState } from './types';
+
+/**
+ * True if the node holds the lease and its lease timer has not expired, even if the node is paused.
+ */
+export function holdsLease(world: WorldView, id: NodeId): boolean {
+  const node = world.node(id);
+  if (!node.up) return false;
+  const held = (node.state as PaxosLeaseNodeState | null)?.held ?? null;
+  if (held === null) return false;
+  return node.timers.some(
+    ({ name, key, dueUs }) => name === 'lease' && key === held.timer && dueUs > world.us,
+  );
+}
+
+/**
+ * Returns the leaseholder. If there are several, returns the one that acquired the lease with the
+ * highest ballot.
+ */
+export function findLeaseholder(
+  world: WorldView,
+): { readonly leader: NodeId; readonly token: number } | null {
+  let best: { readonly leader: NodeId; readonly token: number } | null = null;
+  for (const id of world.candidates) {
+    if (!holdsLease(world, id)) continue;
+    const { held } = world.node(id).state as PaxosLeaseNodeState;
+    const token = ballotToAttemptNumber(held?.first ?? 0);
+    if (best === null || token > best.token) best = { leader: id, token };
+  }
+  return best;
+}

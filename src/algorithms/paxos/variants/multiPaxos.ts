@@ -1,0 +1,19 @@
+/** The Multi-Paxos variant: a distinguished leader replicates a log of commands. */
+import type { VariantOverrides } from '../../../engine/protocol';
+import { multiPaxosParamSpecs, resolveMultiPaxosParams } from '../protocol/params';
+import { findEffectiveLeader } from '../protocol/multi/effectiveLeader';
+import { multiPaxosPresentation } from '../presentation/multi/visuals';
+import { MULTI_PAXOS_ELECTION_MESSAGES } from '../protocol/messages';
+import { multiPaxosLayer } from '../protocol/multi/layer';
+import { multiPaxosRules } from '../presentation/multi/rules';
+
+export const multiPaxosVariant = {
+  leadershipRule: 'majority',
+  kinds: { replica: { parts: { paxos: multiPaxosLayer }, order: ['paxos'] } },
+  params: multiPaxosParamSpecs,
+  resolveParams: resolveMultiPaxosParams,
+  authority: findEffectiveLeader,
+  electionMessages: MULTI_PAXOS_ELECTION_MESSAGES,
+  rules: multiPaxosRules,
+  presentation: multiPaxosPresentation,
+} as const satisfies VariantOverrides;

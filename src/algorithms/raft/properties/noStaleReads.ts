@@ -1,0 +1,91 @@
+/**
+ * Raft's read property (R14): a read either reflects everything committed before it was requested,
+ * or gets no reply.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import type { RaftParams } from '../protocol/types';
+import {
+  createViolation,
+  createRewindableValue,
+  createRewindableMap,
+  createStatefulChecker,
+} from '../../../properties/rewindableState';
+import type { PropertyAssumptionStatus, FaultStats, Property } from '../../../properties/types';
+import { explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { getRaftNodeTransition } from './stateAccessors';
+
+/** A lease is safe as long as no clock runs more than 10% faster than another. */
+const MAX_CLOCK_RATIO = { of: 11, to: 10 } as const;
+/**
+ * Message delays must stay below the minimum election timeout divided by this factor, or a delayed
+ * vote request could predate the lease.
+ */
+const TIMEOUT_MARGIN = 10;
+
+/** Returns the reason why reads may be stale in this run, or an empty string if they may not. */
+function explainPossibleStaleRead(params: RaftParams, faultStats: FaultStats): string {
+  const { reads, leaderLease, electionTimeoutUsMin } = params;
+  if (reads === 'local' || reads === 'leader')
+    return 'reads are served from local state without confirming leadership';
+  if (explainBrokenSafetyAssumption(faultStats) !== '')
+    return explainBrokenSafetyAssumption(faultStats);
+  if (reads !== 'lease' || !leaderLease) return '';
+  if (faultStats.fastestPpm * MAX_CLOCK_RATIO.to > faultStats.slowestPpm * MAX_CLOCK_RATIO.of) {
+    return 'clock rates differed by more than 10%';
+  }
+  if (faultStats.restarts > 0)
+    return 'a server restarted and forgot that it had heard from a leader';
+  if (faultStats.timersForced + faultStats.byHand > 0)
+    return 'a timer or message was controlled manually';
+  if (faultStats.pauseUsMax > 0) return 'a server was paused';
+  if (faultStats.delayUsMax * TIMEOUT_MARGIN > electionTimeoutUsMin) {
+    return 'a message took longer than a tenth of the minimum election timeout';
+  }
+  return '';
+}
+
+export const noStaleReadsProperty: Property = {
+  id: 'R14',
+  kind: 'IF',
+  claim: 'A read never returns a stale value.',
+  assumes:
+    'The leader confirms its leadership with a majority before serving a read. Alternatively, it holds a lease, clocks run at nearly the same rate, and no node pauses or restarts.',
+  source: 'Raft §8; Raft thesis §6.4',
+  start: (run) => {
+    /** The highest index that any server knows to be committed. */
+    const committed = createRewindableValue(0);
+    /** The highest committed index when each read was requested, keyed by server and read ID. */
+    const commitIndexAtRequest = createRewindableMap<string, number>();
+    const paramHistory = createRewindableValue<readonly RaftParams[]>([run.params as RaftParams]);
+    const keyOf = (node: NodeId, read: number): string => `${node} ${read}`;
+    return createStatefulChecker([committed, commitIndexAtRequest, paramHistory], {
+      see: (step) => {
+        const transition = getRaftNodeTransition(step);
+        if (transition === null) return null;
+        const { node, before, after } = transition;
+        if (paramHistory.now.at(-1) !== step.params) {
+          paramHistory.now = [...paramHistory.now, step.params as RaftParams];
+        }
+        for (let read = before.readsTaken + 1; read <= after.readsTaken; read++) {
+          commitIndexAtRequest.set(keyOf(node, read), committed.now);
+        }
+        if (after.commitIndex > committed.now) committed.now = after.commitIndex;
+        if (after.answered === before.answered) return null;
+        for (const { id, key, index } of after.answered) {
+          const minIndex = commitIndexAtRequest.get(keyOf(node, id)) ?? 0;
+          commitIndexAtRequest.delete(keyOf(node, id));
+          if (index >= minIndex) continue;
+          const why = `${node} served a stale read of ${key}: it had applied only ${index} of ${minIndex} committed entries`;
+          return createViolation(step, why, [node]);
+        }
+        return null;
+      },
+      assumed: (faultStats): PropertyAssumptionStatus => {
+        const why = paramHistory.now
+          .map((one) => explainPossibleStaleRead(one, faultStats))
+          .find((one) => one !== '');
+        return { held: why === undefined, why: why ?? '' };
+      },
+    });
+  },
+};

@@ -1,0 +1,63 @@
+/**
+ * Finds the leader that can still commit entries, and its term. Such a leader is backed by a
+ * majority of the voters in its configuration.
+ */
+import type { NodeId, VoterGroups, WorldView } from '../../../engine/protocol';
+import { createQuorumLeaderFinder } from '../../shared/quorum';
+import type { ActiveClusterConfiguration, RaftState } from './types';
+
+const getState = (world: WorldView, node: NodeId): RaftState => world.node(node).state as RaftState;
+
+/**
+ * Returns the running server with the most up-to-date log. Its configuration is in effect while
+ * there is no leader.
+ */
+function findMostUpToDateServer(world: WorldView): NodeId | null {
+  let best: NodeId | null = null;
+  let bestTerm = -1;
+  let bestLength = -1;
+  for (const id of world.candidates) {
+    if (!world.node(id).up) continue; // A crashed server is skipped: it reads its log only when it restarts.
+    const { log } = getState(world, id).stable;
+    const term = log.chunks.at(-1)?.at(-1)?.term ?? 0;
+    if (term < bestTerm || (term === bestTerm && log.length <= bestLength)) continue;
+    [best, bestTerm, bestLength] = [id, term, log.length];
+  }
+  return best;
+}
+
+/**
+ * Returns the configuration in effect: that of the leader with the highest term, or else that of
+ * the most up-to-date log.
+ */
+export function getCurrentClusterConfiguration(
+  world: WorldView,
+): ActiveClusterConfiguration | null {
+  let leader: NodeId | null = null;
+  let highestTerm = -1;
+  for (const id of world.candidates) {
+    const { role, stable } = getState(world, id);
+    if (role !== 'leader' || stable.currentTerm <= highestTerm || !world.node(id).up) continue;
+    [leader, highestTerm] = [id, stable.currentTerm];
+  }
+  const node = leader ?? findMostUpToDateServer(world);
+  return node === null ? null : getState(world, node).members;
+}
+
+export function getVoterGroups(world: WorldView, node: NodeId | null): VoterGroups | null {
+  const members =
+    node === null ? getCurrentClusterConfiguration(world) : getState(world, node).members;
+  if (members === null) return null;
+  const { voters: now, old } = members;
+  if (old !== null) return [now, old];
+  return now.length === world.candidates.length ? null : [now];
+}
+
+export const findEffectiveLeader = createQuorumLeaderFinder({
+  leads: (state) => {
+    const { role, stable } = state as RaftState;
+    return role === 'leader' ? stable.currentTerm : null;
+  },
+  agreedTo: (state) => (state as RaftState).stable.currentTerm,
+  voters: getVoterGroups,
+});

@@ -1,0 +1,185 @@
+/**
+ * Checks whether the assumptions of the ring elections held during a run: the ring is intact, no
+ * message is lost, and any acknowledgments arrive in time. The check uses what actually happened in
+ * the run.
+ */
+import type { RingParams, RingNodeState } from '../protocol/types';
+import type { NodeId, NodeView, Step, Micros, WorldView } from '../../../engine/protocol';
+import { createRewindableValue, createRewindableMap } from '../../../properties/rewindableState';
+import type { Rewindable } from '../../../properties/rewindableState';
+import type {
+  PropertyAssumptionStatus,
+  FaultStats,
+  CheckerRunInfo,
+} from '../../../properties/types';
+import {
+  hasStartedElection,
+  getReceivedRingMessage,
+  isRingMessage,
+  getSentRingMessages,
+  getRingNodeTransition,
+  isElectionParticipant,
+} from './stateAccessors';
+
+export const RING_ASSUMPTIONS_TEXT =
+  'No node crashes or pauses, and no message is lost, duplicated or late. Overlapping elections require FIFO channels.';
+
+/** Tracks the messages and initiators of the current ring election. */
+export interface ElectionTracker {
+  readonly memory: readonly Rewindable[];
+  see(step: Step): void;
+  /** True if no election message is in flight and no live node may still resend one. */
+  isOver(world: WorldView): boolean;
+  /** True if a node started another election before the current one was over. */
+  hasOverlap(): boolean;
+  /**
+   * The nodes that initiated the current election, in order. Excludes nodes that joined because of
+   * a message.
+   */
+  initiators(): readonly NodeId[];
+  /** The time at which a node last started an election, or null if none has. */
+  lastStartUs(): Micros | null;
+  /** The numbers of election and announcement messages sent in the current election. */
+  counts(): { readonly election: number; readonly announced: number };
+  /** Call this when an election is over, so that the next one is counted separately. */
+  reset(): void;
+  /**
+   * Describes an interrupted election that was still unfinished when checking began. Empty if there
+   * was none.
+   */
+  unfinishedElection(): string;
+  /**
+   * Describes the first node that started an election while an announcement was circulating. Empty
+   * if none did.
+   */
+  lateStart(): string;
+}
+
+interface MessageCounts {
+  readonly election: number;
+  readonly announced: number;
+}
+
+/**
+ * A node that is waiting for an ACK resends its message to the next node when the ACK timeout
+ * expires.
+ */
+function isAwaitingAck({ up, state }: NodeView): boolean {
+  return up && (state as RingNodeState).unacked.length > 0;
+}
+
+export function createElectionTracker(candidates: readonly NodeId[]): ElectionTracker {
+  const inFlight = createRewindableMap<'n', number>();
+  const initiators = createRewindableValue<readonly NodeId[]>([]);
+  const lastStart = createRewindableMap<'us', Micros>();
+  const counted = createRewindableValue<MessageCounts>({ election: 0, announced: 0 });
+  const unfinishedElection = createRewindableValue<string | null>(null);
+  const lateStart = createRewindableValue('');
+  const overlap = createRewindableValue(false);
+  const checkInitialState = (step: Step): void => {
+    if (unfinishedElection.now !== null) return;
+    const participant = candidates.find((id) => {
+      if (id === step.node && step.before !== null)
+        return isElectionParticipant(step.before as RingNodeState);
+      const state = step.world.node(id).state as RingNodeState | null;
+      return state !== null && id !== step.node && isElectionParticipant(state);
+    });
+    unfinishedElection.now =
+      participant === undefined
+        ? ''
+        : `${participant} was still a participant in an earlier election`;
+  };
+  return {
+    memory: [inFlight, initiators, lastStart, counted, unfinishedElection, lateStart, overlap],
+    see: (step) => {
+      checkInitialState(step);
+      const { kind, message: index } = step.event;
+      const isEnd =
+        (kind === 'deliver' || kind === 'drop') && index !== null && isRingMessage(step.message);
+      const sentCount = step.effects.filter(
+        (effect) => effect.do === 'send' && effect.sent >= 0 && isRingMessage(effect.message),
+      ).length;
+      if (isEnd || sentCount > 0)
+        inFlight.set('n', (inFlight.get('n') ?? 0) + sentCount - (isEnd ? 1 : 0));
+      const transition = getRingNodeTransition(step);
+      if (transition !== null && hasStartedElection(step)) {
+        lastStart.set('us', step.event.us);
+        if (getReceivedRingMessage(step) === null) {
+          initiators.now = [...initiators.now, transition.node];
+          const isAnnounced = counted.now.announced > 0;
+          if (isAnnounced || isElectionParticipant(transition.before)) overlap.now = true;
+          if (isAnnounced && lateStart.now === '') {
+            lateStart.now = `${transition.node} started an election while an announcement was circulating`;
+          }
+        }
+      }
+      const messages = getSentRingMessages(step);
+      if (messages.length === 0) return;
+      const announced = messages.filter(({ type }) => type === 'ELECTED' || type === 'COORDINATOR');
+      counted.now = {
+        election: counted.now.election + messages.length - announced.length,
+        announced: counted.now.announced + announced.length,
+      };
+    },
+    isOver: (world) =>
+      (inFlight.get('n') ?? 0) === 0 && !candidates.some((id) => isAwaitingAck(world.node(id))),
+    hasOverlap: () => overlap.now,
+    initiators: () => initiators.now,
+    lastStartUs: () => lastStart.get('us') ?? null,
+    counts: () => counted.now,
+    reset: () => {
+      initiators.now = [];
+      overlap.now = false;
+      counted.now = { election: 0, announced: 0 };
+    },
+    unfinishedElection: () => unfinishedElection.now ?? '',
+    lateStart: () => lateStart.now,
+  };
+}
+
+function findUnmetAssumption(faultStats: FaultStats, { ackWaitUs }: RingParams): string {
+  if (faultStats.crashes > 0) return 'a node crashed';
+  if (faultStats.lost > 0) return 'a message was lost';
+  if (faultStats.duplicated > 0) return 'a message was duplicated';
+  if (faultStats.cut > 0) return 'a message was dropped because a network link was down';
+  if (faultStats.blocked > 0) return 'a message was blocked';
+  if (faultStats.byHand > 0) return 'messages or timers were scheduled manually';
+  if (ackWaitUs === null) return '';
+  if (faultStats.pauseUsMax > 0) return 'a node paused';
+  if (faultStats.fastestPpm !== faultStats.slowestPpm) return 'clocks ran at different rates';
+  // The comparison is strict to leave a small margin for clocks that all run slow.
+  if (faultStats.delayUsMax * 2 >= ackWaitUs)
+    return 'an acknowledgment can arrive after the ACK timeout';
+  return '';
+}
+
+/**
+ * Reports whether the assumptions of the winner, termination and message count properties (G2 to
+ * G4) have held so far.
+ */
+export function checkRingAssumptions(
+  run: CheckerRunInfo,
+  faultStats: FaultStats,
+  world: WorldView,
+  { unfinishedElection, lateStart }: ElectionTracker,
+): PropertyAssumptionStatus {
+  // The ring consists of all nodes, even if only some of them are being checked.
+  const ring = world.candidates;
+  const down = ring.find((id) => !world.node(id).up);
+  const areAllLinksUp = ring.every((a) => ring.every((b) => a === b || world.linked(a, b)));
+  const params = run.params as RingParams;
+  const why =
+    findUnmetAssumption(faultStats, params) ||
+    (down === undefined ? '' : `${down} is down, so the ring is broken`) ||
+    (areAllLinksUp ? '' : 'a network link is down') ||
+    (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
+    unfinishedElection() ||
+    // In the passive variant the best candidate wins, and a circulating announcement does not
+    // account for a later candidate.
+    (params.variant === 'passive' ? lateStart() : '') ||
+    // An election message that overtakes the announcement is discarded as part of the previous election.
+    (faultStats.reordered > 0 && lateStart() !== ''
+      ? `${lateStart()}, and messages were reordered`
+      : '');
+  return { held: why === '', why };
+}

@@ -1,0 +1,231 @@
+/**
+ * The leader's side of leader activation: collecting followers, proposing the next epoch,
+ * synchronizing logs, and serving once a quorum has synchronized. Source: Leader.java, lead, and
+ * ZooKeeper Internals, Leader Activation.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import { getMajoritySize } from '../../shared/quorum';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
+import {
+  countLearners,
+  isLogAhead,
+  getMissingEntries,
+  computeNextEpoch,
+  setLearner,
+  getQuorumZxid,
+  removeLearner,
+} from './learnerTable';
+import { EMPTY_LEARNER_TABLE } from './state';
+import { getLastZxid } from './zxid';
+import type { FleRuleId } from '../presentation/rules';
+import type {
+  AckMessage,
+  AckEpochMessage,
+  FleHandlerContext,
+  FleMessageContext,
+  FleServerState,
+  FollowerInfoMessage,
+  LearnerRecord,
+} from './types';
+
+/**
+ * Called when this server wins the election (rule DE1). It becomes the active leader only after a
+ * quorum joins it.
+ */
+export function startLeading(s: FleServerState, ctx: FleHandlerContext): void {
+  s.state = 'LEADING';
+  s.zab = 'DISCOVERY';
+  s.epoch = 0;
+  s.learners = EMPTY_LEARNER_TABLE;
+  s.pings = 0;
+  ctx.becomes('elected', 'decided');
+  ctx.setTimer('initLimit', ctx.params.initLimitUs);
+  // The leader sends the handshake messages to itself, so it counts toward the quorum like any
+  // follower.
+  ctx.send(ctx.self, { type: 'FOLLOWERINFO', acceptedEpoch: s.stable.acceptedEpoch });
+}
+
+export function onFollowerInfo(
+  s: FleServerState,
+  m: FollowerInfoMessage,
+  ctx: FleMessageContext,
+): void {
+  if (ctx.when('FI1', s.state !== 'LEADING', { state: s.state })) {
+    ctx.reply({ type: 'CLOSE' });
+    return;
+  }
+  ctx.rule('FI2');
+  s.learners = setLearner(s.learners, ctx.from, {
+    acceptedEpoch: m.acceptedEpoch,
+    zxid: null,
+    counts: false,
+    told: false,
+    acked: null,
+    heardAt: s.pings,
+  });
+  if (s.epoch > 0) {
+    ctx.reply({ type: 'LEADERINFO', epoch: s.epoch });
+    return;
+  }
+  if (!ctx.given('FI3', getOwnProperty(s.learners, ctx.self) !== undefined)) return;
+  if (!checkQuorum('FI3', s, () => true, ctx)) return;
+  ctx.setTimer('initLimit', ctx.params.initLimitUs);
+  s.epoch = computeNextEpoch(s.learners, ctx.all);
+  const { currentEpoch, log } = s.stable;
+  s.stable.acceptedEpoch = s.epoch;
+  ctx.persist();
+  forEachLearner(s, ctx, (peer) => ctx.send(peer, { type: 'LEADERINFO', epoch: s.epoch }));
+  ctx.send(ctx.self, { type: 'ACKEPOCH', currentEpoch, zxid: getLastZxid(log) });
+}
+
+/**
+ * True if the learners that match `predicate` form a quorum. Records the result as the last
+ * condition of `rule`.
+ */
+function checkQuorum(
+  rule: FleRuleId,
+  { learners }: FleServerState,
+  predicate: (one: LearnerRecord) => boolean,
+  ctx: FleHandlerContext,
+): boolean {
+  const count = countLearners(learners, ctx.all, predicate);
+  const quorum = getMajoritySize(ctx.all.length);
+  return ctx.when(rule, count >= quorum, { count, quorum });
+}
+
+/** Calls `callback` for every connected server except this one, in node order. */
+function forEachLearner(
+  s: FleServerState,
+  ctx: FleHandlerContext,
+  callback: (peer: NodeId) => void,
+): void {
+  for (const peer of ctx.peers) if (getOwnProperty(s.learners, peer) !== undefined) callback(peer);
+}
+
+export function onAckEpoch(s: FleServerState, m: AckEpochMessage, ctx: FleMessageContext): void {
+  const learner = getOwnProperty(s.learners, ctx.from);
+  if (s.state !== 'LEADING' || s.epoch === 0 || learner === undefined) return;
+  const isOpen = s.zab === 'DISCOVERY';
+  if (ctx.given('AE2', isOpen) && isFollowerAhead(s, m, ctx)) {
+    s.learners = removeLearner(s.learners, ctx.all, ctx.from);
+    ctx.reply({ type: 'CLOSE' });
+    return;
+  }
+  ctx.rule('AE1');
+  const counts = m.currentEpoch !== null;
+  const known = { ...learner, zxid: m.zxid, counts, heardAt: s.pings };
+  s.learners = setLearner(s.learners, ctx.from, known);
+  if (ctx.when('AE4', !isOpen)) {
+    sendNewLeader(s, ctx.from, ctx);
+    return;
+  }
+  if (!ctx.given('AE3', getOwnProperty(s.learners, ctx.self)?.counts === true)) return;
+  if (!checkQuorum('AE3', s, (one) => one.counts, ctx)) return;
+  ctx.setTimer('initLimit', ctx.params.initLimitUs);
+  s.zab = 'SYNCHRONIZATION';
+  s.stable.currentEpoch = s.epoch;
+  ctx.persist();
+  forEachLearner(s, ctx, (peer) => {
+    if (getOwnProperty(s.learners, peer)?.zxid !== null) sendNewLeader(s, peer, ctx);
+  });
+  ctx.send(ctx.self, { type: 'ACK', epoch: s.epoch, zxid: getLastZxid(s.stable.log) });
+}
+
+/**
+ * True if a server that accepted the epoch has a more recent log, so this server should not have
+ * been elected.
+ */
+function isFollowerAhead(s: FleServerState, m: AckEpochMessage, ctx: FleHandlerContext): boolean {
+  if (!ctx.given('AE2', m.currentEpoch !== null) || m.currentEpoch === null) return false;
+  const its = { epoch: m.currentEpoch, last: m.zxid };
+  const own = { epoch: s.stable.currentEpoch, last: getLastZxid(s.stable.log) };
+  const values = { its: its.epoch, itsLast: its.last, own: own.epoch, ownLast: own.last };
+  return ctx.when('AE2', isLogAhead(its, own), values);
+}
+
+/** Sends NEWLEADER with the transactions that the follower is missing. */
+function sendNewLeader(s: FleServerState, peer: NodeId, ctx: FleHandlerContext): void {
+  const learner = getOwnProperty(s.learners, peer);
+  if (learner === undefined || learner.zxid === null) return;
+  s.learners = setLearner(s.learners, peer, { ...learner, told: true });
+  const missingEntries = getMissingEntries(s.stable.log, learner.zxid);
+  ctx.send(peer, { type: 'NEWLEADER', epoch: s.epoch, ...missingEntries });
+}
+
+/**
+ * Sends lagging followers what they missed before the run began. This happens just before the leader's first
+ * broadcast, not at 0 ms, so that a scenario that crashes the leader early keeps the logs it specified.
+ */
+export function sendBacklogsToLaggingFollowers(s: FleServerState, ctx: FleHandlerContext): void {
+  for (const peer of ctx.peers) {
+    const learner = getOwnProperty(s.learners, peer);
+    if (learner?.hasBacklog !== true) continue;
+    s.learners = setLearner(s.learners, peer, { ...learner, hasBacklog: false });
+    if (learner.acked === null) {
+      sendNewLeader(s, peer, ctx);
+      continue;
+    }
+    for (const entry of getMissingEntries(s.stable.log, learner.acked).entries) {
+      ctx.send(peer, { type: 'PROPOSAL', epoch: s.epoch, ...entry });
+    }
+  }
+}
+
+/**
+ * True if the ACK is for this leader's epoch and comes from the leader itself or a follower that
+ * was sent NEWLEADER.
+ */
+function isAwaitedAck(s: FleServerState, m: AckMessage, from: NodeId, self: NodeId): boolean {
+  const learner = getOwnProperty(s.learners, from);
+  const isOpen = s.zab === 'SYNCHRONIZATION' || s.zab === 'BROADCAST';
+  if (s.state !== 'LEADING' || !isOpen || m.epoch !== s.epoch || learner === undefined)
+    return false;
+  return learner.told || from === self;
+}
+
+export function onAck(s: FleServerState, m: AckMessage, ctx: FleMessageContext): void {
+  const learner = getOwnProperty(s.learners, ctx.from);
+  if (learner === undefined || !isAwaitedAck(s, m, ctx.from, ctx.self)) return;
+  ctx.rule('AK1');
+  const isFirst = learner.acked === null;
+  const acked = Math.max(learner.acked ?? 0, m.zxid);
+  s.learners = setLearner(s.learners, ctx.from, { ...learner, acked, heardAt: s.pings });
+  if (s.zab === 'SYNCHRONIZATION') {
+    if (checkQuorum('AK2', s, ({ acked: upTo }) => upTo !== null, ctx)) activate(s, ctx);
+    return;
+  }
+  if (ctx.when('AK3', isFirst && ctx.from !== ctx.self)) {
+    ctx.reply({ type: 'UPTODATE', epoch: s.epoch, committed: s.committed });
+  }
+  advanceCommitPoint(s, ctx);
+}
+
+/** Starts serving as leader, because a quorum has stored this server's log and epoch (rule AK2). */
+function activate(s: FleServerState, ctx: FleHandlerContext): void {
+  s.zab = 'BROADCAST';
+  s.vote = { ...s.vote, peerEpoch: s.epoch };
+  s.committed = Math.max(s.committed, getQuorumZxid(s.learners, ctx.all));
+  ctx.becomes('leading', 'quorum');
+  ctx.believes(ctx.self, s.epoch);
+  ctx.cancelTimer('initLimit');
+  ctx.setTimer('ping', ctx.params.pingEveryUs);
+  forEachLearner(s, ctx, (peer) => {
+    if (getOwnProperty(s.learners, peer)?.acked === null) return;
+    ctx.send(peer, { type: 'UPTODATE', epoch: s.epoch, committed: s.committed });
+  });
+}
+
+/**
+ * Commits the transactions that a quorum has stored, and sends COMMIT to every follower that was
+ * sent NEWLEADER (rule CO1).
+ */
+export function advanceCommitPoint(s: FleServerState, ctx: FleHandlerContext): void {
+  const stored = getQuorumZxid(s.learners, ctx.all);
+  if (!ctx.when('CO1', stored > s.committed, { stored, known: s.committed })) return;
+  s.committed = stored;
+  sendBacklogsToLaggingFollowers(s, ctx);
+  forEachLearner(s, ctx, (peer) => {
+    if (getOwnProperty(s.learners, peer)?.told !== true) return;
+    ctx.send(peer, { type: 'COMMIT', epoch: s.epoch, zxid: stored });
+  });
+}

@@ -1,0 +1,133 @@
+/**
+ * Candidate properties: a leader has read that it is first in the queue (Z2), steps down when it
+ * cannot be sure (Z3), and is the only candidate that believes it leads, as long as the timing
+ * assumptions hold (Z8).
+ */
+import type { ZooKeeperParams } from '../protocol/types';
+import type { NodeId, Step, WorldView } from '../../../engine/protocol';
+import {
+  createViolation,
+  createStatefulChecker,
+  createStatelessChecker,
+} from '../../../properties/rewindableState';
+import type { FaultStats, Property } from '../../../properties/types';
+import { getClientTransition, getDeliveredMessage, getZooKeeperParams } from './stateAccessors';
+
+const becomesLeader = ({ effects }: Step): boolean =>
+  effects.some((effect) => effect.do === 'becomes' && effect.role === 'leader');
+
+/** True if the lowest znode in the step's GetChildrenReply belongs to `node`. */
+function didReadOwnZnodeFirst(step: Step, node: NodeId): boolean {
+  const children = getDeliveredMessage(step, 'GetChildrenReply')?.children ?? [];
+  let first = children[0];
+  for (const child of children) if (first !== undefined && child.node < first.node) first = child;
+  return first?.owner === node;
+}
+
+export const readsQueueBeforeLeadingProperty: Property = {
+  id: 'Z2',
+  kind: 'MUST',
+  claim: 'A candidate becomes the leader only after reading that its znode is first in the queue.',
+  assumes: '',
+  source: 'ZooKeeper recipes, Leader Election',
+  start: () =>
+    createStatelessChecker((step) => {
+      const transition = getClientTransition(step);
+      if (transition === null) return null;
+      const { node, before, after } = transition;
+      const begins = becomesLeader(step) || (after.leads && !before.leads);
+      if (!begins || didReadOwnZnodeFirst(step, node)) return null;
+      return createViolation(
+        step,
+        `${node} became the leader without reading that its znode is first in the queue`,
+        [node],
+      );
+    }),
+};
+
+const claimsLeadership = ({ effects }: Step, node: NodeId): boolean =>
+  effects.some((effect) => effect.do === 'believes' && effect.leader === node);
+
+export const stepsDownOnSessionLossProperty: Property = {
+  id: 'Z3',
+  kind: 'MUST',
+  claim:
+    'Every leader steps down when its session expires. With “careful” on, it also steps down when it is disconnected.',
+  assumes: '',
+  source: 'ZooKeeper recipes, error handling: Disconnected and Expired',
+  start: () =>
+    createStatelessChecker((step) => {
+      const transition = getClientTransition(step);
+      if (transition === null) return null;
+      const { node, after } = transition;
+      if (!after.leads && !claimsLeadership(step, node)) return null;
+      if (after.session === null)
+        return createViolation(step, `${node} is acting as leader without a session`, [node]);
+      if (after.link === 'connected' || !getZooKeeperParams(step).careful) return null;
+      return createViolation(step, `${node} is acting as leader while disconnected`, [node]);
+    }),
+};
+
+/** Returns the live candidates that believe they are the leader. */
+function findSelfDeclaredLeaders(world: WorldView): readonly NodeId[] {
+  return world.candidates.filter((id) => {
+    const { up, belief } = world.node(id);
+    return up && belief.leader === id;
+  });
+}
+
+const MILLION = 1_000_000;
+
+/**
+ * Returns the reason why a leader might step down only after its session has expired, or an empty
+ * string if it cannot.
+ */
+function findViolatedAssumption(params: ZooKeeperParams, faultStats: FaultStats): string {
+  const { sessionTimeoutUs, silenceUs, replicas, careful } = params;
+  const { delayUsMax, writeUsMax, slowestPpm, fastestPpm } = faultStats;
+  if (!careful) return '“careful” is off, so a disconnected leader keeps acting as leader';
+  if (faultStats.pauseUsMax > 0) return 'a node was paused or its disk stalled';
+  if (faultStats.jumpUsMax > 0) return 'a clock jumped';
+  if (faultStats.byHand > 0) return 'messages or timers were controlled manually';
+  if (wasDiskWiped(faultStats)) return 'a disk was wiped';
+  if (
+    replicas > 1 &&
+    faultStats.lost + faultStats.cut + faultStats.blocked + faultStats.crashes > 0
+  ) {
+    return 'a server that cannot reach the ensemble leader may still answer its clients';
+  }
+  // `slowestPpm` and `fastestPpm` are clock rates in parts per million of the nominal rate.
+  const stopsUs = (silenceUs * MILLION) / slowestPpm;
+  const keepsUs = (sessionTimeoutUs * MILLION) / fastestPpm - 2 * (delayUsMax + writeUsMax);
+  return stopsUs < keepsUs
+    ? ''
+    : 'message delays or clock drift exceeded the safety margin of one third of the session timeout';
+}
+
+const wasDiskWiped = ({ wiped }: FaultStats): boolean => wiped > 0;
+
+export const noSplitBrainProperty: Property = {
+  id: 'Z8',
+  kind: 'IF',
+  claim: 'At most one candidate believes it is the leader at any time.',
+  assumes:
+    '“careful” is on, no leader pauses, clocks run at nearly the same rate, message delays are short, and the servers can reach each other.',
+  source: 'ZooKeeper recipes, Leader Election; ClientCnxn.java: two thirds of the timeout',
+  start: (run) =>
+    createStatefulChecker([], {
+      see: (step, facts) => {
+        if (!facts.some(({ fact }) => fact === 'belief')) return null;
+        const leaders = findSelfDeclaredLeaders(step.world);
+        if (leaders.length < 2) return null;
+        return createViolation(
+          step,
+          `${leaders.join(' and ')} both believe they are the leader`,
+          leaders,
+        );
+      },
+      assumed: (faultStats) => {
+        const why = findViolatedAssumption(run.params as ZooKeeperParams, faultStats);
+        return { held: why === '', why };
+      },
+    }),
+};

@@ -1,0 +1,49 @@
+/**
+ * Determines the actual leader from global state: the owner of the lowest znode on the most
+ * up-to-date server. Its fencing token is the zxid that created the znode.
+ */
+import type { NodeId, NodeView, WorldView } from '../../../engine/protocol';
+import { getLatestDataTree } from './dataTree';
+import type { ZooKeeperServerState, DataTree } from './types';
+
+export const isServerNode = ({ kind }: NodeView): boolean =>
+  kind === 'server' || kind === 'replica';
+
+/**
+ * Returns the tree of the server that has applied the most transactions, or null if there is no
+ * server.
+ */
+export function findNewestDataTree(world: WorldView): DataTree | null {
+  let newest: DataTree | null = null;
+  for (const id of world.ids) {
+    const node = world.node(id);
+    if (!isServerNode(node)) continue;
+    const tree = getLatestDataTree(node.state as ZooKeeperServerState);
+    if (newest === null || tree.zxid > newest.zxid) newest = tree;
+  }
+  return newest;
+}
+
+/** Returns the owner and czxid of the lowest znode, or null if the queue is empty. */
+export function findEffectiveLeader(
+  world: WorldView,
+): { readonly leader: NodeId; readonly token: number } | null {
+  const first = findNewestDataTree(world)?.nodes[0];
+  return first === undefined ? null : { leader: first.owner, token: first.czxid };
+}
+
+/**
+ * Returns the live ensemble leader with the highest epoch, or the standalone server. Null if there
+ * is none.
+ */
+export function findEnsembleLeader(world: WorldView): NodeId | null {
+  let best: { readonly id: NodeId; readonly epoch: number } | null = null;
+  for (const id of world.ids) {
+    const node = world.node(id);
+    if (!isServerNode(node) || !node.up) continue;
+    const { role, epoch } = node.state as ZooKeeperServerState;
+    const isLeading = role === 'leading' || role === 'serving';
+    if (isLeading && (best === null || epoch > best.epoch)) best = { id, epoch };
+  }
+  return best?.id ?? null;
+}

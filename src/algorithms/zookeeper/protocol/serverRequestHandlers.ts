@@ -1,0 +1,178 @@
+/**
+ * A server's handlers for client requests. The server accepts connections, answers reads locally,
+ * keeps watches, and passes writes to `routeWriteToLeader`.
+ */
+import {
+  sendToClient,
+  findConnection,
+  removeConnection,
+  hasConnection,
+  admitReconnectedClients,
+  updateConnection,
+} from './serverConnections';
+import {
+  isEnsembleLeader,
+  moveSessionToConnection,
+  isServingClients,
+  extendSessionExpiry,
+} from './sessionTracker';
+import { findZnode } from './dataTree';
+import type {
+  ConnectRequest,
+  ClientConnection,
+  CreateZnodeRequest,
+  ZnodePacket,
+  SequencedPacket,
+  RevalidateSessionReply,
+  ServerMessageContext,
+  ZooKeeperServerState,
+} from './types';
+import { routeWriteToLeader, countProposedTransactions } from './writePipeline';
+
+export function onClientConnect(
+  s: ZooKeeperServerState,
+  m: ConnectRequest,
+  ctx: ServerMessageContext,
+): void {
+  const { from: client } = ctx;
+  // Ignore a Connect that the user duplicated in flight, as TCP would. A second session would take
+  // over the connection and own its znodes, with no client to keep that session alive.
+  if (hasConnection(s, client, m.conn)) return;
+  removeConnection(s, client);
+  if (ctx.when('CN3', !isServingClients(s), { role: s.role })) {
+    ctx.reply({ type: 'Closed', conn: m.conn });
+    return;
+  }
+  const { conn, session } = m;
+  const fresh = { client, conn, session, upTo: null, ready: false, inAt: 0, outAt: 0 };
+  s.conns = [...s.conns, fresh];
+  if (ctx.when('CN1', session === null, { session }) || session === null) {
+    routeWriteToLeader(s, client, { op: 'open', client, via: ctx.self, conn }, 0, ctx);
+    return;
+  }
+  ctx.rule('CN2');
+  if (isEnsembleLeader(s)) {
+    moveSessionToConnection(s, session, ctx.self, conn, ctx);
+    updateConnection(s, { ...fresh, upTo: countProposedTransactions(s, ctx) });
+    admitReconnectedClients(s, ctx);
+  } else if (s.leader !== null) {
+    ctx.send(s.leader, { type: 'Revalidate', epoch: s.epoch, client, conn, session });
+  }
+}
+
+export function onRevalidateSessionReply(
+  s: ZooKeeperServerState,
+  m: RevalidateSessionReply,
+  ctx: ServerMessageContext,
+): void {
+  const conn = findConnection(s, m.client);
+  if (conn === undefined || conn.conn !== m.conn || conn.ready || s.role !== 'following') return;
+  updateConnection(s, { ...conn, upTo: m.upTo });
+  admitReconnectedClients(s, ctx);
+}
+
+/**
+ * Drops a crashed client's connection. The session stays open because a client may reconnect with
+ * it.
+ */
+export function onClientCrashed(
+  s: ZooKeeperServerState,
+  _m: object,
+  ctx: ServerMessageContext,
+): void {
+  ctx.rule('CX2');
+  removeConnection(s, ctx.from);
+}
+
+/**
+ * Validates a packet and returns its connection, or null if the packet is rejected. Every accepted
+ * packet keeps the session alive.
+ */
+function acceptPacket(
+  s: ZooKeeperServerState,
+  m: SequencedPacket,
+  ctx: ServerMessageContext,
+): ClientConnection | null {
+  const conn = findConnection(s, ctx.from);
+  // A packet from an older connection must not close the current one.
+  if (conn !== undefined && (conn.conn !== m.conn || !conn.ready)) return null;
+  const isOpen = conn !== undefined && conn.session !== null;
+  const isInvalid = !isOpen || m.at !== conn.inAt + 1;
+  if (ctx.when('CX1', isInvalid, { packet: m.at, last: conn?.inAt ?? null }) || !isOpen) {
+    removeConnection(s, ctx.from);
+    ctx.reply({ type: 'Closed', conn: m.conn });
+    return null;
+  }
+  const updated = { ...conn, inAt: m.at };
+  updateConnection(s, updated);
+  if (isEnsembleLeader(s)) extendSessionExpiry(s, conn.session, ctx);
+  else if (!s.touched.includes(conn.session)) s.touched = [...s.touched, conn.session];
+  return updated;
+}
+
+export function onPing(
+  s: ZooKeeperServerState,
+  m: SequencedPacket,
+  ctx: ServerMessageContext,
+): void {
+  const conn = acceptPacket(s, m, ctx);
+  if (conn === null) return;
+  ctx.rule('PG1');
+  sendToClient(s, conn, { type: 'PingReply' }, ctx);
+}
+
+export function onGetChildren(
+  s: ZooKeeperServerState,
+  m: SequencedPacket,
+  ctx: ServerMessageContext,
+): void {
+  const conn = acceptPacket(s, m, ctx);
+  if (conn === null) return;
+  ctx.rule('RD1');
+  const children = s.tree.nodes.map(({ node, owner, guid, czxid }) => ({
+    node,
+    owner,
+    guid,
+    czxid,
+  }));
+  sendToClient(s, conn, { type: 'GetChildrenReply', children }, ctx);
+}
+
+export function onZnodeExistsRequest(
+  s: ZooKeeperServerState,
+  m: ZnodePacket,
+  ctx: ServerMessageContext,
+): void {
+  const conn = acceptPacket(s, m, ctx);
+  if (conn === null) return;
+  const exists = findZnode(s.tree, m.node) !== undefined;
+  if (!ctx.when('RD2', exists)) ctx.rule('RD3');
+  const { client } = conn;
+  const isWatching = s.watches.some((one) => one.node === m.node && one.client === client);
+  if (exists && !isWatching) s.watches = [...s.watches, { node: m.node, client }];
+  sendToClient(s, conn, { type: 'ExistsReply', node: m.node, exists }, ctx);
+}
+
+export function onCreateZnode(
+  s: ZooKeeperServerState,
+  m: CreateZnodeRequest,
+  ctx: ServerMessageContext,
+): void {
+  const conn = acceptPacket(s, m, ctx);
+  if (conn === null || conn.session === null) return;
+  const { session } = conn;
+  const create = { op: 'create', session, guid: m.guid, via: ctx.self, conn: m.conn } as const;
+  routeWriteToLeader(s, ctx.from, create, m.at, ctx);
+}
+
+export function onDeleteZnode(
+  s: ZooKeeperServerState,
+  m: ZnodePacket,
+  ctx: ServerMessageContext,
+): void {
+  const conn = acceptPacket(s, m, ctx);
+  if (conn === null || conn.session === null) return;
+  const { session } = conn;
+  const deletion = { op: 'delete', session, node: m.node, via: ctx.self, conn: m.conn } as const;
+  routeWriteToLeader(s, ctx.from, deletion, m.at, ctx);
+}

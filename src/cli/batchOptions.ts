@@ -1,0 +1,118 @@
+/** Options and messages shared by the subcommands that run a scenario with many seeds. */
+import { RUN_LIMIT_TEXT } from '../session/runEnd';
+import { availableParallelism } from 'node:os';
+import type { JobRunner, SeedRange } from '../lab/runBatchExperiment';
+import type { RunStoppedAtLimit } from '../lab/batchRunner';
+import type { BatchStatisticsReport } from '../lab/statistics';
+import type { ElectionToMeasure } from '../lab/electionSelection';
+import type { CliArgs } from './optionParsing';
+import type { CliIo } from './io';
+import { formatDidYouMean, parseIntegerOption } from './optionParsing';
+import { createUsageError } from './exitCodes';
+import { runJobsInWorkerPool } from './workerPool';
+import { startProgressBar } from './progressBar';
+import { formatCountWithNoun, formatNumber } from './terminalFormatting';
+
+const RUNS_MAX = 200_000;
+const FIRST_SEED_MAX = 1_000_000_000;
+const JOBS_MAX = 64;
+const ELECTION_MAX = 10_000;
+/** The maximum number of runs to list by seed when runs reach a resource limit. */
+const MAX_STOPPED_RUNS_LISTED = 5;
+
+export interface BatchRunOptions {
+  readonly runs: number;
+  readonly firstSeed: number;
+  readonly workers: number;
+}
+
+/** Parses `--runs`, `--first-seed` and `--jobs`. */
+export function parseBatchRunOptions(
+  subcommand: string,
+  options: CliArgs['options'],
+): BatchRunOptions {
+  if (options['runs'] === undefined) {
+    throw createUsageError(
+      `'${subcommand}' requires --runs <n>, the number of runs. For example: --runs 1000`,
+    );
+  }
+  const runs = parseIntegerOption('runs', options['runs'], 1, RUNS_MAX);
+  const firstSeed = parseIntegerOption(
+    'first-seed',
+    options['first-seed'] ?? '1',
+    0,
+    FIRST_SEED_MAX,
+  );
+  const defaultJobs = String(Math.min(JOBS_MAX, availableParallelism()));
+  const workers = parseIntegerOption('jobs', options['jobs'] ?? defaultJobs, 1, JOBS_MAX);
+  return { runs, firstSeed, workers };
+}
+
+/** Parses `--election`. Returns null if the option is absent. */
+export function parseElectionOption(text: string | undefined): ElectionToMeasure | null {
+  if (text === undefined) return null;
+  if (text === 'fault' || text === 'first' || text === 'last' || text === 'all') return text;
+  if (/^[1-9][0-9]{0,4}$/.test(text) && Number(text) <= ELECTION_MAX) return Number(text);
+  const wanted = `fault, first, last, all or a number from 1 to ${ELECTION_MAX}`;
+  throw createUsageError(
+    `--election must be ${wanted}, not '${text}'.${formatDidYouMean(text, ['fault', 'first', 'last', 'all'])}`,
+  );
+}
+
+/** A worker pool for jobs that each cover a range of seeds, with one progress bar for `totalRuns` runs. */
+export function createJobRunner(workers: number, totalRuns: number, io: CliIo): JobRunner {
+  const advance = startProgressBar(io, totalRuns, 'runs');
+  return (kind, jobs) =>
+    runJobsInWorkerPool(kind, jobs, workers, {
+      onDone: (_done, _of, index) => advance((jobs[index] as SeedRange).runs),
+    });
+}
+
+/** Formats a count as a share of all runs, such as `3 of 1,000 runs`. */
+export function formatCountOfRuns(count: number, runs: number): string {
+  return `${formatNumber(count)} of ${formatCountWithNoun(runs, 'run')}`;
+}
+
+/**
+ * Describes unusual run outcomes that the percentile table does not show. `prefix` names the
+ * cluster or the sweep value.
+ */
+export function formatBatchOutcomeNotes(report: BatchStatisticsReport, prefix = ''): string[] {
+  const { runs, outcomes, measures } = report;
+  const lines: readonly (readonly [string, number])[] = [
+    ['The leader survived', outcomes.leaderSurvived],
+    ['No leader was elected', outcomes.noLeader],
+    ['The cluster had a leader but the election never finished', outcomes.unresolved],
+    ['The requested election did not occur', outcomes.noSuchElection],
+    ['The cluster never recovered from losing its leader', measures.leaderlessMs.neverRecovered],
+    ['The cluster never recovered from split brain', measures.splitBrainMs.neverRecovered],
+    ...Object.entries(measures.workload ?? {}).map(
+      ([name, { neverRecovered }]) =>
+        [`The workload never recovered (${name})`, neverRecovered] as const,
+    ),
+  ];
+  const findings = lines
+    .filter(([, count]) => count > 0)
+    .map(([what, count]) => `${prefix}${what} in ${formatCountOfRuns(count, runs)}.`);
+  if (outcomes.unknown > 0) {
+    findings.push(
+      'Some shards come from an older version that did not record which runs never recovered, so the total times may be too low. Rerun those shards.',
+    );
+  }
+  return findings;
+}
+
+/** Names the first few runs that reached a resource limit. */
+export function formatStoppedRuns(stopped: readonly RunStoppedAtLimit[]): string[] {
+  const lines = stopped
+    .slice(0, MAX_STOPPED_RUNS_LISTED)
+    .map(
+      ({ seed, reason }) =>
+        `The run with seed ${seed} stopped at the limit of ${RUN_LIMIT_TEXT[reason]}.`,
+    );
+  if (stopped.length > MAX_STOPPED_RUNS_LISTED)
+    lines.push(
+      `In total, ${formatCountWithNoun(stopped.length, 'run')} stopped after reaching a limit.`,
+    );
+  return lines;
+}

@@ -1,0 +1,155 @@
+/**
+ * The `compare` subcommand: runs two or three clusters with the same seeds and the faults of the
+ * first. Prints a `lab` report for each cluster, with a share link in every row.
+ */
+import type { Algorithm } from '../engine/protocol';
+import type {
+  ClusterComparisonRow,
+  ClusterReport,
+  ClusterComparisonReport,
+} from '../lab/clusterComparison';
+import {
+  runClusterComparison,
+  buildScenarioForResultRow,
+  applySharedFaults,
+} from '../lab/clusterComparison';
+import type { LoadedScenario } from '../scenario/loadScenario';
+import type { Scenario } from '../scenario/types';
+import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
+import { looksLikeScenarioLink } from '../scenario/loadScenario';
+import { encodeShareLink } from '../scenario/shareLink';
+import { validateScenario } from '../scenario/validateScenario';
+import { getCurrentVersions } from '../scenario/simulatorVersions';
+import { findElectableLeader, withElectableInitialLeader } from '../session/comparisonSetup';
+import type { CliArgs } from './optionParsing';
+import type { ExitCode } from './exitCodes';
+import type { CliIo } from './io';
+import { printSubcommandOutput } from './printOutput';
+import { summarizeClusterComparison } from './textSummaries';
+import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
+import {
+  formatBatchOutcomeNotes,
+  formatCountOfRuns,
+  formatStoppedRuns,
+  parseBatchRunOptions,
+  createJobRunner,
+} from './batchOptions';
+import { printJsonWithRows } from './printJsonRows';
+import { loadScenarioInput } from './loadInput';
+
+/**
+ * Throws if the faults of the first scenario refer to something that this cluster does not have.
+ */
+function validateWithSharedFaults(
+  scenario: Scenario,
+  { algorithm }: LoadedScenario,
+  name: string,
+): Scenario {
+  const result = validateScenario(scenario, algorithm, 'link');
+  if (result.ok) return result.value;
+  throw createInvalidInputError(name, result.problems, 'run with the faults of the first scenario');
+}
+
+/**
+ * Gives every cluster after the first an initial leader that its algorithm can elect. The first
+ * cluster keeps its initial state, because the shared faults depend on it.
+ */
+function chooseStart(
+  cluster: LoadedScenario,
+  first: LoadedScenario,
+  name: string,
+  io: CliIo,
+): Scenario {
+  const scenario = cluster === first ? first.scenario : withElectableInitialLeader(cluster, first);
+  const [given, used] = [cluster.scenario.initial?.leader, scenario.initial?.leader];
+  if (used !== given) {
+    const start =
+      used === undefined ? 'elects its own leader' : `starts with ${used} as its leader`;
+    io.log(`${name} ${start}, because ${scenario.algorithm} would not elect ${given}.`);
+  } else if (findElectableLeader(cluster) !== given) {
+    io.log(
+      `${name} starts with ${given} as its leader, although ${scenario.algorithm} would not elect that node.`,
+    );
+  }
+  return scenario;
+}
+
+/**
+ * Returns a function that adds a share link to a row, unless the scenario is too large for a link.
+ */
+function withLink(scenario: Scenario, algorithm: Algorithm) {
+  return (row: ClusterComparisonRow): object => {
+    const made = getCurrentVersions(algorithm);
+    const link = encodeShareLink({ scenario: buildScenarioForResultRow(scenario, row), made });
+    return { ...row, ...(link.ok && { link: link.value }) };
+  };
+}
+
+function formatRecovery(cluster: ClusterReport, name: string): string[] {
+  const { neverRecovered, runs } = cluster;
+  const line = `${name}: The cluster did not recover from the faults in ${formatCountOfRuns(neverRecovered, runs)}.`;
+  return [...(neverRecovered > 0 ? [line] : []), ...formatBatchOutcomeNotes(cluster, `${name}: `)];
+}
+
+function printJson(
+  { election, clusters }: ClusterComparisonReport,
+  algorithms: readonly Algorithm[],
+  runs: number,
+  io: CliIo,
+): void {
+  io.out(`${JSON.stringify({ runs, election }, null, 2).slice(0, -2)},\n  "clusters": [\n`);
+  for (const [index, { perRun, ...cluster }] of clusters.entries()) {
+    const rows = perRun.map(withLink(cluster.scenario, algorithms[index] as Algorithm));
+    printJsonWithRows(cluster, 'perRun', rows, io, '    ');
+    io.out(index < clusters.length - 1 ? ',\n' : '\n');
+  }
+  io.out('  ]\n}\n');
+}
+
+/** `compare A B [C] --runs N ...`: prints one report for each cluster. */
+export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  const { given, options, flags } = args;
+  if (given.length < 2 || given.length > MAX_COMPARED_CLUSTERS) {
+    throw createUsageError(
+      `'compare' requires 2 to ${MAX_COMPARED_CLUSTERS} scenarios, but got ${given.length}.`,
+    );
+  }
+  const names = given.map((source, index) =>
+    source === '-' || looksLikeScenarioLink(source) ? `Scenario ${index + 1}` : source,
+  );
+  const { workers, ...seeds } = parseBatchRunOptions('compare', options);
+  const loaded: LoadedScenario[] = [];
+  for (const source of given) loaded.push(await loadScenarioInput(source, io));
+  const algorithms = loaded.map(({ algorithm }) => algorithm);
+  const scenarios = applySharedFaults(
+    loaded.map((one, index) => chooseStart(one, loaded[0] ?? one, names[index] ?? '', io)),
+    algorithms,
+    flags.has('vary'),
+  ).map((scenario, index) =>
+    validateWithSharedFaults(scenario, loaded[index] as LoadedScenario, names[index] ?? ''),
+  );
+  if (loaded.slice(1).some(({ scenario: { commands = [] } }) => commands.length > 0)) {
+    io.log(
+      `Note: The commands in ${names[0]} are applied to every cluster. Commands in the other scenarios are ignored.`,
+    );
+  }
+  const comparison = await runClusterComparison(
+    { scenarios, ...seeds },
+    createJobRunner(workers, seeds.runs, io),
+  );
+  const { clusters, stopped } = comparison;
+  const isDistinct = new Set(algorithms.map(({ id }) => id)).size === algorithms.length;
+  const series = clusters.map(({ scenario, measures }, index) => ({
+    label: isDistinct ? scenario.algorithm : (names[index] ?? ''),
+    measures,
+  }));
+  printSubcommandOutput(args, io, {
+    json: () => printJson(comparison, algorithms, seeds.runs, io),
+    summarize: () => summarizeClusterComparison(series, seeds.runs),
+    findings: [
+      ...clusters.flatMap((cluster, index) => formatRecovery(cluster, names[index] ?? '')),
+      ...formatStoppedRuns(stopped),
+    ],
+  });
+  return stopped.length > 0 ? EXIT_CODES.budget : EXIT_CODES.fine;
+}

@@ -1,0 +1,88 @@
+/** The `run` subcommand: runs a scenario or share link to its end and prints the summary. */
+import type { Scenario } from '../scenario/types';
+import type { LoadedScenario } from '../scenario/loadScenario';
+import type { Summary } from '../session/runSummary';
+import type { Session } from '../session/types';
+import { loadProperties } from '../properties/registry';
+import { MAX_LABEL_CODE_POINTS, MAX_TIME_MS, MIN_TIME_MS } from '../scenario/limits';
+import { validateScenario } from '../scenario/validateScenario';
+import { RUN_LIMIT_TEXT, isRunLimitReason } from '../session/runEnd';
+import { runToEnd } from '../session/runToEnd';
+import { getSummaryExitCode, buildRunSummary } from '../session/runSummary';
+import { iterateTraceEvents } from '../session/traceJsonExport';
+import type { CliArgs } from './optionParsing';
+import type { ExitCode } from './exitCodes';
+import type { CliIo } from './io';
+import { printSubcommandOutput } from './printOutput';
+import { summarizeRun } from './textSummaries';
+import { parseNumberOption } from './optionParsing';
+import { EXIT_CODES, createUsageError } from './exitCodes';
+import { verifyLinkReproducesRun } from './verifyShareLink';
+import { loadScenarioInput } from './loadInput';
+import { writeLinesToFile } from './outputFiles';
+
+/** Applies `--seed` and `--until` to the scenario. */
+export function applySeedAndEndTimeOptions(
+  { scenario, algorithm }: LoadedScenario,
+  options: CliArgs['options'],
+): Scenario {
+  const { seed, until } = options;
+  const changed = {
+    ...scenario,
+    ...(seed !== undefined && { seed }),
+    ...(until !== undefined && {
+      untilMs: parseNumberOption('until', until, MIN_TIME_MS, MAX_TIME_MS),
+    }),
+  };
+  const checked = validateScenario(changed, algorithm, 'link');
+  if (checked.ok) return checked.value;
+  throw createUsageError(
+    `--seed must be plain text of at most ${MAX_LABEL_CODE_POINTS} characters.`,
+  );
+}
+
+function formatFindings(summary: Summary, { deviations, ended }: Session): string[] {
+  const lines = deviations
+    .filter(({ isRoutine }) => !isRoutine)
+    .map(
+      ({ us, text }) =>
+        `Note: After ${us / 1000} ms, the real system may behave differently. ${text}`,
+    );
+  if (ended?.reason === 'error')
+    lines.push(`Internal error at ${ended.us / 1000} ms: ${ended.detail}`);
+  for (const { id, verdict, why } of summary.properties) {
+    if (verdict === 'bug' || verdict === 'stalled')
+      lines.push(`Property ${id} was violated: ${why}`);
+  }
+  if (ended !== null && isRunLimitReason(ended.reason)) {
+    lines.push(
+      `The run stopped at ${ended.us / 1000} ms because it reached the limit of ${RUN_LIMIT_TEXT[ended.reason]}.`,
+    );
+  }
+  return lines;
+}
+
+function* traceLines(session: Session): Generator<string> {
+  for (const event of iterateTraceEvents(session)) yield JSON.stringify(event);
+}
+
+/** `run FILE-or-LINK [--seed S] [--until MS] [--trace OUT.ndjson]`: prints the summary. */
+export async function runScenarioCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  const { given, options } = args;
+  const [source = ''] = given;
+  const loaded = await loadScenarioInput(source, io);
+  const scenario = applySeedAndEndTimeOptions(loaded, options);
+  await loadProperties(loaded.algorithm.id, loaded.algorithm.workload?.id);
+  const session = runToEnd(scenario, loaded.algorithm);
+  if (options['trace'] !== undefined)
+    await writeLinesToFile(options['trace'], traceLines(session), io);
+  const isSame = options['seed'] !== undefined || verifyLinkReproducesRun(loaded, io);
+  const summary = buildRunSummary(session);
+  printSubcommandOutput(args, io, {
+    json: summary,
+    summarize: (width) => summarizeRun(summary, width),
+    findings: formatFindings(summary, session),
+  });
+  const code = getSummaryExitCode(summary);
+  return isSame || code === EXIT_CODES.crash ? code : EXIT_CODES.nondeterminism;
+}

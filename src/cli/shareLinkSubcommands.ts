@@ -1,0 +1,61 @@
+/** The `link` and `open` subcommands: convert a scenario to a share link and back, without loss. */
+import { encodeShareLink } from '../scenario/shareLink';
+import { getCurrentVersions, addVersionsToScenario } from '../scenario/simulatorVersions';
+import type { CliArgs } from './optionParsing';
+import type { ExitCode } from './exitCodes';
+import type { CliIo } from './io';
+import { printSubcommandOutput } from './printOutput';
+import { summarizeScenario } from './textSummaries';
+import {
+  EXIT_CODES,
+  formatValidationProblem,
+  createInvalidInputError,
+  createUsageError,
+} from './exitCodes';
+import { verifyLinkReproducesRun } from './verifyShareLink';
+import { loadScenarioInput } from './loadInput';
+
+/** Validates the `--base` URL and removes its fragment. */
+export function parseBaseUrl(text: string): string {
+  if (!URL.canParse(text))
+    throw createUsageError(
+      `--base must be an absolute URL, such as https://example.org/conclave/, not '${text}'.`,
+    );
+  const url = new URL(text);
+  url.hash = '';
+  return url.href;
+}
+
+/**
+ * `link FILE [--base URL]`: prints `{"link": "#s=..."}`. The base URL, if given, precedes the
+ * fragment.
+ */
+export async function runCreateLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  const { given, options } = args;
+  const [source = ''] = given;
+  const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
+  const { scenario, algorithm } = await loadScenarioInput(source, io);
+  const encoded = encodeShareLink({ scenario, made: getCurrentVersions(algorithm) });
+  if (!encoded.ok)
+    throw createInvalidInputError('The scenario', encoded.problems, 'converted to a share link');
+  for (const note of encoded.notes ?? []) io.log(`Note: ${formatValidationProblem(note)}`);
+  const url = base + encoded.value;
+  printSubcommandOutput(args, io, { json: { link: url }, summarize: () => [url] });
+  return EXIT_CODES.fine;
+}
+
+/**
+ * `open LINK`: prints the link's scenario and versions as a file, and reports whether its run is
+ * reproduced.
+ */
+export async function runOpenLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  const [source = ''] = args.given;
+  const loaded = await loadScenarioInput(source, io);
+  const { scenario } = loaded.saved ?? loaded;
+  const file = addVersionsToScenario(scenario, loaded.made ?? getCurrentVersions(loaded.algorithm));
+  printSubcommandOutput(args, io, {
+    json: file,
+    summarize: (width) => summarizeScenario(scenario, width),
+  });
+  return verifyLinkReproducesRun(loaded, io) ? EXIT_CODES.fine : EXIT_CODES.nondeterminism;
+}

@@ -1,0 +1,346 @@
+/** Every subcommand with its arguments, options, help text and examples. */
+import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
+import type { CliArgs } from './optionParsing';
+import { runFuzzCheckCommand } from './fuzzCheckSubcommand';
+import { runCompareCommand } from './compareSubcommand';
+import { runListAlgorithmsCommand, runDescribeCommand } from './describeSubcommand';
+import type { ExitCode } from './exitCodes';
+import { runGradeAnswersCommand } from './gradeSubcommand';
+import type { CliIo } from './io';
+import { runBatchStatisticsCommand } from './labSubcommand';
+import { lesson } from './checkLessonSubcommand';
+import { runCreateLinkCommand, runOpenLinkCommand } from './shareLinkSubcommands';
+import { runListBuiltInsCommand } from './listSubcommand';
+import { runMergeReportsCommand } from './mergeReportsSubcommand';
+import { runScenarioCommand } from './runSubcommand';
+import { runParameterSweepCommand } from './sweepSubcommand';
+import { runEventLogExportCommand, runSvgExportCommand } from './exportSubcommands';
+
+/** An argument or option in commander's syntax, and its help text. */
+export type CliParameterSpec = readonly [syntax: string, help: string];
+
+export interface Subcommand {
+  readonly name: string;
+  /** The heading under which the main help lists it. */
+  readonly group: string;
+  readonly summary: string;
+  readonly description: string;
+  readonly arguments: readonly CliParameterSpec[];
+  readonly options: readonly CliParameterSpec[];
+  /** Example command lines for the help text, without the program name. */
+  readonly examples: readonly string[];
+  readonly perform: (args: CliArgs, io: CliIo) => Promise<ExitCode>;
+}
+
+const SCENARIO: CliParameterSpec = [
+  '<scenario>',
+  'a scenario file, a library ID, a share link in quotes, or - for stdin',
+];
+const LESSON: CliParameterSpec = [
+  '<lesson>',
+  'a lesson file, a library ID, a share link in quotes, or - for stdin',
+];
+
+export const REPORT_FORMAT_OPTION: CliParameterSpec = [
+  '--format <format>',
+  'json, or text for a readable summary (default: json)',
+];
+const SEED: CliParameterSpec = ['--seed <seed>', "use this seed instead of the scenario's seed"];
+const UNTIL: CliParameterSpec = [
+  '--until <ms>',
+  "stop at this simulated time (default: the scenario's untilMs, or 10000)",
+];
+const RUNS: CliParameterSpec = ['--runs <n>', 'number of runs, each with its own seed (required)'];
+const FIRST_SEED: CliParameterSpec = [
+  '--first-seed <k>',
+  'use the seeds k, k+1, and so on (default: 1)',
+];
+const JOBS: CliParameterSpec = [
+  '--jobs <n>',
+  'number of worker threads (default: one per CPU core)',
+];
+const ELECTION: CliParameterSpec = [
+  '--election <which>',
+  'the election to measure in each run: fault (the first one after the first fault), first, last, all, or a number (default: fault, or last if there are no faults)',
+];
+const VARY: CliParameterSpec = [
+  '--vary',
+  'delay the faults by a random offset for each seed, so that they occur at different points in the heartbeat or ping interval',
+];
+const OUT: CliParameterSpec = ['--out <file>', 'write to this file instead of stdout'];
+
+const SINGLE_RUNS = 'Single runs:';
+const EXPERIMENTS = 'Experiments:';
+const TEACHING = 'Teaching:';
+const REFERENCE = 'Reference:';
+
+export const SUBCOMMANDS: readonly Subcommand[] = [
+  {
+    name: 'run',
+    group: SINGLE_RUNS,
+    summary: 'run a scenario once and report the result',
+    description:
+      'Run a scenario once and report its leaders, elections, message counts and property checks.',
+    arguments: [SCENARIO],
+    options: [
+      SEED,
+      UNTIL,
+      ['--trace <file>', 'write every event to this file as newline-delimited JSON'],
+      REPORT_FORMAT_OPTION,
+    ],
+    examples: [
+      'run raft/split-vote --format text',
+      'run examples/leader-crash.json --seed 7 --until 5000',
+      'run examples/bully.json --trace trace.ndjson',
+    ],
+    perform: runScenarioCommand,
+  },
+  {
+    name: 'events',
+    group: SINGLE_RUNS,
+    summary: 'export a run as a narrated log, a sequence diagram or a trace',
+    description:
+      'Export the events of a run. By default, the text format covers the entire run, and the other formats cover one election.',
+    arguments: [SCENARIO],
+    options: [
+      [
+        '--format <format>',
+        'text (narrated log), mermaid (sequence diagram), shiviz (log with vector clocks) or ndjson (default: inferred from --out, or mermaid)',
+      ],
+      OUT,
+      ['--from <ms>', 'start at this simulated time'],
+      ['--to <ms>', 'end at this simulated time'],
+      ['--at <ms>', 'export the election at this simulated time'],
+      ['--all', 'include routine traffic, such as heartbeats, in text and mermaid output'],
+      SEED,
+      UNTIL,
+    ],
+    examples: [
+      'events raft/split-vote --format text',
+      'events examples/leader-crash.json --out election.mmd',
+      'events examples/bully.json --format ndjson --from 0 --to 500',
+    ],
+    perform: runEventLogExportCommand,
+  },
+  {
+    name: 'picture',
+    group: SINGLE_RUNS,
+    summary: 'export the cluster view, leader bar or timeline as SVG',
+    description:
+      'Export the cluster view, the leader bar or the timeline as a standalone SVG image.',
+    arguments: [SCENARIO],
+    options: [
+      OUT,
+      ['--what <view>', 'stage (cluster view), strip (leader bar) or timeline (default: stage)'],
+      [
+        '--at <ms>',
+        "the simulated time to show (default: the position saved in the share link, the scenario's highlight, or the end of the run)",
+      ],
+      ['--from <ms>', 'start the timeline at this simulated time'],
+      ['--to <ms>', 'end the timeline at this simulated time'],
+      ['--theme <theme>', 'paper (light) or night (dark) (default: paper)'],
+      ['--wide', 'use a 16:9 layout with larger text, for slides'],
+      ['--transparent', 'use a transparent background'],
+      SEED,
+      UNTIL,
+    ],
+    examples: [
+      'picture raft/split-vote --wide --out split-vote.svg',
+      'picture examples/leader-crash.json --what timeline --out timeline.svg',
+    ],
+    perform: runSvgExportCommand,
+  },
+  {
+    name: 'link',
+    group: SINGLE_RUNS,
+    summary: 'create a share link for a scenario',
+    description: 'Create a share link that replays a scenario in the browser.',
+    arguments: [SCENARIO],
+    options: [
+      ['--base <url>', 'the URL where Conclave is hosted (default: print only the #s= fragment)'],
+      REPORT_FORMAT_OPTION,
+    ],
+    examples: [
+      'link examples/leader-crash.json',
+      'link raft/split-vote --base http://127.0.0.1:4173/ --format text',
+    ],
+    perform: runCreateLinkCommand,
+  },
+  {
+    name: 'open',
+    group: SINGLE_RUNS,
+    summary: 'print the scenario for a share link or library ID',
+    description:
+      'Print the scenario for a share link or library ID as a file that you can edit. If the link points to an event, also verify that the run is reproduced up to that event.',
+    arguments: [SCENARIO],
+    options: [REPORT_FORMAT_OPTION],
+    examples: ['open raft/split-vote > split-vote.json', 'open raft/split-vote --format text'],
+    perform: runOpenLinkCommand,
+  },
+  {
+    name: 'lab',
+    group: EXPERIMENTS,
+    summary: 'run a scenario with many seeds and report percentiles',
+    description:
+      'Run a scenario with many seeds and report percentiles for downtime, message counts and other metrics.',
+    arguments: [SCENARIO],
+    options: [
+      RUNS,
+      FIRST_SEED,
+      ELECTION,
+      VARY,
+      UNTIL,
+      ['--claims', 'also check the safety and liveness properties in every run (slower)'],
+      ['--csv <file>', 'also write the results of the individual runs to this CSV file'],
+      ['--shard <i/n>', 'split the seeds into n ranges and run only range i (see merge)'],
+      JOBS,
+      REPORT_FORMAT_OPTION,
+    ],
+    examples: [
+      'lab examples/leader-crash.json --runs 100 --format text',
+      'lab examples/bully.json --runs 100 --vary --csv runs.csv',
+    ],
+    perform: runBatchStatisticsCommand,
+  },
+  {
+    name: 'compare',
+    group: EXPERIMENTS,
+    summary: 'compare clusters under the same faults',
+    description:
+      'Run several clusters with many seeds and compare their metrics. The faults defined in the first scenario are applied to every cluster.',
+    arguments: [
+      [
+        '<scenarios...>',
+        `2 to ${MAX_COMPARED_CLUSTERS} scenario files, library IDs or share links`,
+      ],
+    ],
+    options: [RUNS, FIRST_SEED, VARY, JOBS, REPORT_FORMAT_OPTION],
+    examples: ['compare examples/leader-crash.json examples/bully.json --runs 50 --format text'],
+    perform: runCompareCommand,
+  },
+  {
+    name: 'sweep',
+    group: EXPERIMENTS,
+    summary: 'measure the effect of changing one parameter',
+    description: 'Run a scenario with many seeds for each value of one parameter.',
+    arguments: [SCENARIO],
+    options: [
+      [
+        '--over <name=a,b,c>',
+        'the parameter and its values: nodes, loss, an algorithm parameter, or workload.NAME (required)',
+      ],
+      RUNS,
+      FIRST_SEED,
+      ELECTION,
+      VARY,
+      UNTIL,
+      JOBS,
+      REPORT_FORMAT_OPTION,
+    ],
+    examples: [
+      'sweep examples/leader-crash.json --over nodes=3,5,7 --runs 50 --format text',
+      'sweep examples/leader-crash.json --over loss=0,0.1,0.2 --runs 50',
+    ],
+    perform: runParameterSweepCommand,
+  },
+  {
+    name: 'merge',
+    group: EXPERIMENTS,
+    summary: 'combine the reports of a sharded experiment',
+    description:
+      "Combine the reports from 'lab --shard' into one. The result is identical to the report of an unsharded experiment.",
+    arguments: [['<reports...>', 'the JSON report of each shard, in any order']],
+    options: [REPORT_FORMAT_OPTION],
+    examples: [
+      'lab raft/split-vote --runs 100 --shard 1/2 > shard-1.json',
+      'lab raft/split-vote --runs 100 --shard 2/2 > shard-2.json',
+      'merge shard-1.json shard-2.json --format text',
+    ],
+    perform: runMergeReportsCommand,
+  },
+  {
+    name: 'check',
+    group: EXPERIMENTS,
+    summary: 'fuzz the algorithms with random clusters and faults',
+    description:
+      'Fuzz the algorithms with random clusters and faults. Each run checks the safety properties after every event, then verifies that the cluster elects a leader once the faults stop.',
+    arguments: [],
+    options: [
+      ['--runs <n>', 'number of runs per algorithm (default: 200)'],
+      ['--algorithm <id>', 'fuzz only this algorithm (default: all)'],
+      ['--workload <kind>', 'run this workload on top of each algorithm'],
+      FIRST_SEED,
+      JOBS,
+      REPORT_FORMAT_OPTION,
+    ],
+    examples: [
+      'check --algorithm raft --runs 20 --format text',
+      'check --algorithm bully --first-seed 17 --runs 1',
+    ],
+    perform: runFuzzCheckCommand,
+  },
+  {
+    name: 'lesson',
+    group: TEACHING,
+    summary: 'validate a lesson and show the correct answers',
+    description:
+      'Play every scene of a lesson. Verify that each scene starts and ends, that each question has exactly one correct answer, and that no task is solved by doing nothing.',
+    arguments: [LESSON],
+    options: [
+      ['--solutions <file>', 'also verify that the solutions in this JSON file solve the tasks'],
+      REPORT_FORMAT_OPTION,
+    ],
+    examples: ['lesson examples/lesson.json', 'lesson course/1-start-here --format text'],
+    perform: lesson,
+  },
+  {
+    name: 'grade',
+    group: TEACHING,
+    summary: "grade students' answers to the tasks in a lesson",
+    description:
+      "Find students' answer links in a file and grade each answer by replaying its run.",
+    arguments: [LESSON, ['<answers>', 'a CSV, HTML, email or text file, or - for stdin']],
+    options: [
+      ['--csv', 'print CSV instead of JSON'],
+      ['--out <file>', 'write the grades to this CSV file'],
+      ['--base <url>', 'the URL where Conclave is hosted, which makes the answer links clickable'],
+      REPORT_FORMAT_OPTION,
+    ],
+    examples: [
+      'grade examples/lesson.json examples/answers.csv --format text',
+      'grade examples/lesson.json examples/answers.csv --out grades.csv',
+    ],
+    perform: runGradeAnswersCommand,
+  },
+  {
+    name: 'list',
+    group: REFERENCE,
+    summary: 'list the IDs of the built-in scenarios and lessons',
+    description:
+      'List the built-in scenarios and lessons. You can use their library IDs in place of file names. If a file with the same name exists, the file takes precedence.',
+    arguments: [['[group]', "an algorithm, a workload, or 'course' (default: all)"]],
+    options: [REPORT_FORMAT_OPTION],
+    examples: ['list --format text', 'list raft'],
+    perform: runListBuiltInsCommand,
+  },
+  {
+    name: 'algorithms',
+    group: REFERENCE,
+    summary: 'list the algorithms',
+    description: 'List the algorithms, each with its ID and a short description.',
+    arguments: [],
+    options: [REPORT_FORMAT_OPTION],
+    examples: ['algorithms --format text'],
+    perform: runListAlgorithmsCommand,
+  },
+  {
+    name: 'describe',
+    group: REFERENCE,
+    summary: 'show the details of an algorithm or workload',
+    description: 'Show the parameters, messages, rules and properties of an algorithm or workload.',
+    arguments: [['<id>', 'an algorithm or a workload, such as raft or payments']],
+    options: [REPORT_FORMAT_OPTION],
+    examples: ['describe raft --format text', 'describe payments'],
+    perform: runDescribeCommand,
+  },
+];

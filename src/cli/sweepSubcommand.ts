@@ -1,0 +1,104 @@
+/**
+ * The `sweep` subcommand: runs a scenario with many seeds for each value of an algorithm parameter,
+ * the node count or the loss rate.
+ */
+import type { Json } from '../engine/protocol';
+import type { LoadedScenario } from '../scenario/loadScenario';
+import type { Scenario } from '../scenario/types';
+import { runBatchExperiment } from '../lab/runBatchExperiment';
+import { getDefaultElectionToMeasure } from '../lab/electionSelection';
+import { applySweepValueToScenario, parseSweepValues } from '../lab/parameterSweep';
+import { getHeartbeatAndDetectionMs, withRandomFaultOffset } from '../lab/randomFaultOffset';
+import { MAX_TIME_MS, MIN_TIME_MS } from '../scenario/limits';
+import { validateScenario } from '../scenario/validateScenario';
+import { getCurrentVersions } from '../scenario/simulatorVersions';
+import type { CliArgs } from './optionParsing';
+import type { ExitCode } from './exitCodes';
+import type { CliIo } from './io';
+import { printSubcommandOutput } from './printOutput';
+import { summarizeParameterSweep } from './textSummaries';
+import { parseNumberOption } from './optionParsing';
+import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
+import {
+  parseElectionOption,
+  formatBatchOutcomeNotes,
+  formatStoppedRuns,
+  parseBatchRunOptions,
+  createJobRunner,
+} from './batchOptions';
+import { loadScenarioInput } from './loadInput';
+
+/** Each value is a full batch of runs, and a longer report would be unreadable. */
+const VALUES_MAX = 100;
+
+/** Parses `--over NAME=a,b,c`. */
+function parseOverOption(text: string | undefined): { name: string; values: readonly Json[] } {
+  const example = 'For example: --over nodes=3,5,7';
+  if (text === undefined)
+    throw createUsageError(`'sweep' requires --over <name=a,b,c>. ${example}`);
+  const [, name = '', list = ''] = /^([A-Za-z.]+)=(.+)$/.exec(text) ?? [];
+  const values = parseSweepValues(list);
+  if (values.length === 0)
+    throw createUsageError(`--over must be a parameter name and a list of values. ${example}`);
+  if (values.length > VALUES_MAX)
+    throw createUsageError(`--over accepts at most ${VALUES_MAX} values.`);
+  return { name, values };
+}
+
+/** Throws if the swept value makes the scenario invalid. */
+function validateSweepScenario(
+  document: object,
+  { algorithm }: LoadedScenario,
+  what: string,
+): Scenario {
+  const result = validateScenario(document, algorithm, 'link');
+  if (result.ok) return result.value;
+  throw createInvalidInputError(`The scenario with ${what}`, result.problems, 'run');
+}
+
+/** `sweep FILE-or-LINK --over NAME=a,b,c --runs N ...`: prints the statistics for each value. */
+export async function runParameterSweepCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  const { given, options, flags } = args;
+  const [source = ''] = given;
+  const { workers, ...seeds } = parseBatchRunOptions('sweep', options);
+  const requested = parseElectionOption(options['election']);
+  const { name, values } = parseOverOption(options['over']);
+  const loaded = await loadScenarioInput(source, io);
+  const { until } = options;
+  const untilMs = until && { untilMs: parseNumberOption('until', until, MIN_TIME_MS, MAX_TIME_MS) };
+  const scenarios = values.map((value) =>
+    validateSweepScenario(
+      { ...applySweepValueToScenario(loaded.scenario, name, value), ...untilMs },
+      loaded,
+      `${name}=${JSON.stringify(value)}`,
+    ),
+  );
+  // All values share one fault offset range, so that the runs differ only in the swept value.
+  const periods = scenarios.map(
+    (one) => getHeartbeatAndDetectionMs(one, loaded.algorithm).routineMs,
+  );
+  const election = requested ?? getDefaultElectionToMeasure(loaded.scenario);
+  const points = [];
+  const stopped = [];
+  const findings = [];
+  const pool = createJobRunner(workers, values.length * seeds.runs, io);
+  for (const [index, value] of values.entries()) {
+    const unshifted = scenarios[index] as Scenario;
+    const scenario = flags.has('vary')
+      ? withRandomFaultOffset(unshifted, Math.max(...periods))
+      : unshifted;
+    const outcome = await runBatchExperiment({ scenario, election, ...seeds }, pool);
+    const { unfinished, outcomes, measures } = outcome.report;
+    points.push({ value, unfinished, outcomes, measures, scenario });
+    findings.push(...formatBatchOutcomeNotes(outcome.report, `${name}=${JSON.stringify(value)}: `));
+    stopped.push(...outcome.stopped);
+  }
+  const made = getCurrentVersions(loaded.algorithm);
+  const series = points.map(({ value, measures }) => ({ label: JSON.stringify(value), measures }));
+  printSubcommandOutput(args, io, {
+    json: { over: name, runs: seeds.runs, election, made, points },
+    summarize: () => summarizeParameterSweep(name, series, seeds.runs),
+    findings: [...findings, ...formatStoppedRuns(stopped)],
+  });
+  return stopped.length > 0 ? EXIT_CODES.budget : EXIT_CODES.fine;
+}

@@ -1,0 +1,341 @@
+/**
+ * The packed trace, which stores every event in typed-array columns (about 15 bytes per event and
+ * 24 per send). Details such as fields, rules, notes and states are not stored; they are recomputed
+ * by replay.
+ */
+import type {
+  EventKind,
+  EventRecord,
+  MessageDeliveryStatus,
+  NodeId,
+  SentMessageRecord,
+  Micros,
+} from './protocol';
+
+/** Numeric codes for event kinds. They are part of the trace hash, so append only. */
+export const EVENT_KIND_CODES = {
+  start: 0,
+  deliver: 1,
+  drop: 2,
+  arrive: 3,
+  timer: 4,
+  written: 5,
+  command: 6,
+  restart: 7,
+  request: 8,
+  act: 9,
+} as const;
+const EVENT_KIND_NAMES: readonly EventKind[] = [
+  'start',
+  'deliver',
+  'drop',
+  'arrive',
+  'timer',
+  'written',
+  'command',
+  'restart',
+  'request',
+  'act',
+];
+
+/**
+ * Numeric codes for a message's delivery status. They are part of the trace hash, so only append to
+ * this list.
+ */
+export const MESSAGE_STATUS_CODES = {
+  flying: 0,
+  waiting: 1,
+  delivered: 2,
+  lost: 3,
+  cut: 4,
+  crashed: 5,
+  blocked: 6,
+  byHand: 7,
+} as const;
+const FATE_NAMES: readonly MessageDeliveryStatus[] = [
+  'flying',
+  'waiting',
+  'delivered',
+  'lost',
+  'cut',
+  'crashed',
+  'blocked',
+  'byHand',
+];
+const NO_ACTOR = 255;
+
+type Column = Float64Array | Int32Array | Uint32Array | Uint8Array;
+
+/** Columns double in size up to this length, and then grow by a quarter to limit unused memory. */
+const MAX_DOUBLING_LENGTH = 65_536;
+
+function growColumn<C extends Column>(column: C, size: number): C {
+  const { length } = column;
+  if (size <= length) return column;
+  const newLength = length < MAX_DOUBLING_LENGTH ? 2 * length : length + (length >> 2);
+  const resized = new (column.constructor as new (n: number) => C)(Math.max(1024, newLength));
+  resized.set(column as never);
+  return resized;
+}
+
+/** Identifies a timer. Interned, so that events can refer to it by index. */
+interface TimerName {
+  readonly part: string;
+  readonly name: string;
+  readonly key: string;
+}
+
+/**
+ * The trace of one run. Events and sends are only appended, except that changing the past truncates
+ * them.
+ */
+export class Trace {
+  length = 0;
+  sends = 0;
+  private time = new Float64Array(1024);
+  private kinds = new Uint8Array(1024);
+  private actors = new Uint8Array(1024);
+  /**
+   * For each event, the send index, timer ID or command index, depending on its kind; -1 if there
+   * is none.
+   */
+  private refs = new Int32Array(1024);
+  private firstSend = new Uint32Array(1024);
+  private sendEvent = new Uint32Array(1024);
+  private sendFrom = new Uint8Array(1024);
+  private sendTo = new Uint8Array(1024);
+  private sendType = new Uint8Array(1024);
+  private sendCopy = new Uint8Array(1024);
+  private sendElection = new Uint8Array(1024);
+  private sendNumber = new Uint32Array(1024);
+  private sendDue = new Float64Array(1024);
+  private sendEnd = new Int32Array(1024);
+  private sendFate = new Uint8Array(1024);
+  private readonly types: string[] = [];
+  private readonly timers: TimerName[] = [];
+  /** Indices into `timers`, by timer key. Few timers share a key. */
+  private readonly timerIds = new Map<string, number[]>();
+
+  constructor(private readonly ids: readonly NodeId[]) {}
+
+  /** Appends an event; `actor` is an index among all actors, or -1. */
+  addEvent(us: Micros, kind: number, actor: number, ref: number): void {
+    const at = this.length++;
+    if (at >= this.time.length) this.growEvents();
+    this.time[at] = us;
+    this.kinds[at] = kind;
+    this.actors[at] = actor < 0 ? NO_ACTOR : actor;
+    this.refs[at] = ref;
+    this.firstSend[at] = this.sends;
+  }
+
+  private growEvents(): void {
+    const size = this.length;
+    this.time = growColumn(this.time, size);
+    this.kinds = growColumn(this.kinds, size);
+    this.actors = growColumn(this.actors, size);
+    this.refs = growColumn(this.refs, size);
+    this.firstSend = growColumn(this.firstSend, size);
+  }
+
+  /** Returns the interned ID under which a timer is stored in `refs`. */
+  timerId(part: string, name: string, key: string): number {
+    const ids = this.timerIds.get(key) ?? [];
+    for (const id of ids) {
+      const timer = this.timers[id] as TimerName;
+      if (timer.name === name && timer.part === part) return id;
+    }
+    const id = this.timers.push({ part, name, key }) - 1;
+    this.timerIds.set(key, [...ids, id]);
+    return id;
+  }
+
+  /** Appends a send made by the event that was added last. */
+  addSend(
+    from: number,
+    to: number,
+    type: string,
+    number: number,
+    copy: boolean,
+    dueUs: Micros,
+  ): void {
+    const at = this.sends++;
+    if (at >= this.sendDue.length) this.growSends();
+    let typeId = this.types.indexOf(type);
+    if (typeId < 0) typeId = this.types.push(type) - 1;
+    this.sendEvent[at] = this.length - 1;
+    this.sendFrom[at] = from;
+    this.sendTo[at] = to;
+    this.sendType[at] = typeId;
+    this.sendNumber[at] = number;
+    this.sendCopy[at] = copy ? 1 : 0;
+    this.sendElection[at] = 0;
+    this.sendDue[at] = dueUs;
+    this.sendEnd[at] = -1;
+    this.sendFate[at] = 0;
+  }
+
+  private growSends(): void {
+    const size = this.sends;
+    this.sendEvent = growColumn(this.sendEvent, size);
+    this.sendFrom = growColumn(this.sendFrom, size);
+    this.sendTo = growColumn(this.sendTo, size);
+    this.sendType = growColumn(this.sendType, size);
+    this.sendNumber = growColumn(this.sendNumber, size);
+    this.sendCopy = growColumn(this.sendCopy, size);
+    this.sendElection = growColumn(this.sendElection, size);
+    this.sendDue = growColumn(this.sendDue, size);
+    this.sendEnd = growColumn(this.sendEnd, size);
+    this.sendFate = growColumn(this.sendFate, size);
+  }
+
+  markElectionMessage(sent: number): void {
+    this.sendElection[sent] = 1;
+  }
+
+  /**
+   * Records that a message was delivered, dropped or queued in an inbox by the most recent event.
+   */
+  endSend(sent: number, fate: number): void {
+    this.sendFate[sent] = fate;
+    this.sendEnd[sent] = this.length - 1;
+  }
+
+  /**
+   * Discards all events from number `events` onward, so that the run can be recomputed from there.
+   */
+  truncate(events: number): void {
+    if (events >= this.length) return;
+    this.sends = this.firstSend[events] as number;
+    this.length = events;
+    for (let sent = 0; sent < this.sends; sent++) {
+      if ((this.sendEnd[sent] as number) >= events) {
+        this.sendEnd[sent] = -1;
+        this.sendFate[sent] = MESSAGE_STATUS_CODES.flying;
+      }
+    }
+    // Messages that had reached an inbox before the truncation point are queued again.
+    for (let event = 0; event < events; event++) {
+      const sent = this.refs[event] as number;
+      if (this.kinds[event] !== EVENT_KIND_CODES.arrive || sent < 0) continue;
+      if (this.sendFate[sent] !== MESSAGE_STATUS_CODES.flying) continue;
+      this.sendFate[sent] = MESSAGE_STATUS_CODES.waiting;
+      this.sendEnd[sent] = event;
+    }
+  }
+
+  timeUs(event: number): Micros {
+    return this.time[event] as number;
+  }
+
+  kind(event: number): EventKind {
+    return EVENT_KIND_NAMES[this.kinds[event] as number] as EventKind;
+  }
+
+  actorOf(event: number): number {
+    const actor = this.actors[event] as number;
+    return actor === NO_ACTOR ? -1 : actor;
+  }
+
+  messageOf(event: number): number {
+    const kind = this.kind(event);
+    const hasMessage = kind === 'deliver' || kind === 'drop' || kind === 'arrive';
+    return hasMessage ? (this.refs[event] as number) : -1;
+  }
+
+  /** Returns a message's current delivery status, without building its full record. */
+  fateOf(sent: number): MessageDeliveryStatus {
+    return FATE_NAMES[this.sendFate[sent] as number] as MessageDeliveryStatus;
+  }
+
+  /** Returns a message's type. Cheaper than `sent`. */
+  typeOf(sent: number): string {
+    return this.types[this.sendType[sent] as number] as string;
+  }
+
+  /** Returns a message's send time, without building its full record. */
+  sentUsOf(sent: number): Micros {
+    return this.time[this.sendEvent[sent] as number] as number;
+  }
+
+  /** True for the second copy of a duplicated message. */
+  isCopy(sent: number): boolean {
+    return this.sendCopy[sent] === 1;
+  }
+
+  isElectionMessage(sent: number): boolean {
+    return this.sendElection[sent] === 1;
+  }
+
+  /** The directed link of a send as `from * 256 + to`, by actor index. */
+  linkOf(sent: number): number {
+    return (this.sendFrom[sent] as number) * 256 + (this.sendTo[sent] as number);
+  }
+
+  /** Number of events whose time is <= us. */
+  countAt(us: Micros): number {
+    let low = 0;
+    let high = this.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((this.time[middle] as number) <= us) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+
+  event(number: number): EventRecord {
+    if (!(number >= 0 && number < this.length)) {
+      throw new RangeError(`Event ${number} is outside the run of ${this.length} events`);
+    }
+    const kind = this.kind(number);
+    const actor = this.actorOf(number);
+    const ref = this.refs[number] as number;
+    const message = this.messageOf(number);
+    const next = number + 1 < this.length ? (this.firstSend[number + 1] as number) : this.sends;
+    return {
+      number,
+      us: this.time[number] as number,
+      kind,
+      actor: actor < 0 ? null : (this.ids[actor] as string),
+      message: message < 0 ? null : message,
+      timer: kind === 'timer' ? (this.timers[ref] ?? null) : null,
+      command: kind === 'command' && ref >= 0 ? ref : null,
+      sends: [this.firstSend[number] as number, next],
+    };
+  }
+
+  sent(index: number): SentMessageRecord {
+    if (!(index >= 0 && index < this.sends)) {
+      throw new RangeError(`Message ${index} is outside the run of ${this.sends} messages`);
+    }
+    const from = this.ids[this.sendFrom[index] as number] as string;
+    const to = this.ids[this.sendTo[index] as number] as string;
+    const fate = FATE_NAMES[this.sendFate[index] as number] as MessageDeliveryStatus;
+    const sentBy = this.sendEvent[index] as number;
+    const ended = fate === 'flying' || fate === 'waiting' ? -1 : (this.sendEnd[index] as number);
+    return {
+      index,
+      name: formatMessageName(
+        from,
+        to,
+        this.sendNumber[index] as number,
+        this.sendCopy[index] === 1,
+      ),
+      from,
+      to,
+      type: this.typeOf(index),
+      sentUs: this.time[sentBy] as number,
+      dueUs: this.sendDue[index] as number,
+      sentBy,
+      endedBy: ended,
+      endedUs: ended < 0 ? -1 : (this.time[ended] as number),
+      fate,
+    };
+  }
+}
+
+/** Formats a message name such as `n1>n2#14`, or `n1>n2#14b` for a duplicate. */
+export function formatMessageName(from: NodeId, to: NodeId, number: number, copy: boolean): string {
+  return `${from}>${to}#${number}${copy ? 'b' : ''}`;
+}

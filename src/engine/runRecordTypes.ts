@@ -1,0 +1,359 @@
+/**
+ * Types that describe a run: events, steps, facts and ground truth. Re-exported by the protocol
+ * module.
+ */
+import type { AnyMessage, Attempt, Json, NodeId, LayerState, Micros } from './protocol';
+import type { CommandSkipReason } from './skipReasons';
+import type { CommandAction, HeldEventKind, NetworkLinkSettings } from '../scenario/types';
+
+/**
+ * The kinds of event. `arrive`: a message reached a busy or paused node and is queued in its inbox
+ * until a later `deliver`. `drop`: a message was discarded, with a `MessageDeliveryStatus` as the reason.
+ */
+export type EventKind =
+  | 'start'
+  | 'deliver'
+  | 'drop'
+  | 'arrive'
+  | 'timer'
+  | 'written'
+  | 'command'
+  | 'restart'
+  | 'request'
+  | 'act';
+
+/** A message's current status or final outcome. `byHand` means that the user dropped it. */
+export type MessageDeliveryStatus =
+  | 'flying'
+  | 'waiting'
+  | 'delivered'
+  | 'lost'
+  | 'cut'
+  | 'crashed'
+  | 'blocked'
+  | 'byHand';
+
+/**
+ * One message sent over one link. `name` has the form `n1>n2#14`, or `n1>n2#14b` for a duplicate.
+ */
+export interface SentMessageRecord {
+  /** Index among all sends of the run. */
+  readonly index: number;
+  readonly name: string;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** Wire name, prefixed for embedded layers (`raft/RequestVote`). */
+  readonly type: string;
+  readonly sentUs: Micros;
+  /** The scheduled arrival time. The UI must not reveal it while showing an earlier time. */
+  readonly dueUs: Micros;
+  /** Number of the event that sent the message. */
+  readonly sentBy: number;
+  /** Number of the event that delivered or dropped the message; -1 if neither has happened yet. */
+  readonly endedBy: number;
+  readonly endedUs: Micros;
+  readonly fate: MessageDeliveryStatus;
+}
+
+/** A message that is in flight at the current playback position. */
+export interface InFlightMessage {
+  readonly sent: number;
+  readonly name: string;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly message: AnyMessage;
+  readonly sentUs: Micros;
+  /** The scheduled arrival time. A lost message is dropped before then. */
+  readonly arrivesUs: Micros;
+  /** True if the message is queued in the inbox of a busy or paused node. */
+  readonly waiting: boolean;
+  /** True if a hold covers the message, so that it is not delivered until the user releases it. */
+  readonly held: boolean;
+}
+
+/** An upcoming delivery, timer or disk write that the `hold` command covers or could cover. */
+export type PendingEvent = {
+  /** The node at which the event will happen. */
+  readonly node: NodeId;
+  /** Due time, in true time. May be in the past for a held event. */
+  readonly dueUs: Micros;
+  /** True if a hold covers the event, so that it will not happen until released. */
+  readonly held: boolean;
+} & (
+  | { readonly what: 'message'; readonly flight: InFlightMessage }
+  | { readonly what: 'timer'; readonly timer: TimerView }
+  | { readonly what: 'write' }
+);
+
+/** One event of the trace, unpacked. Events are numbered from 0. */
+export interface EventRecord {
+  readonly number: number;
+  readonly us: Micros;
+  readonly kind: EventKind;
+  /** The node that handled the event; null for a command. */
+  readonly actor: NodeId | null;
+  /** Index of the send, for `deliver`, `drop` and `arrive` events. */
+  readonly message: number | null;
+  readonly timer: { readonly part: string; readonly name: string; readonly key: string } | null;
+  /** Index into the command list. */
+  readonly command: number | null;
+  /** The messages that this event sent, as a half-open range of send indices. */
+  readonly sends: readonly [number, number];
+}
+
+/**
+ * One effect of a step. Sends are identified by index. Messages and rules of embedded layers are
+ * prefixed with the layer name (`raft/RequestVote`, `raft:RV3`); their role and belief changes are
+ * not reported.
+ */
+export type StepEffect =
+  | {
+      readonly do: 'send';
+      readonly sent: number;
+      readonly to: NodeId;
+      readonly message: AnyMessage;
+    }
+  | { readonly do: 'setTimer'; readonly name: string; readonly key: string; readonly us: Micros }
+  | { readonly do: 'cancelTimer'; readonly name: string; readonly key: string }
+  | { readonly do: 'persist'; readonly writeUs: Micros }
+  | { readonly do: 'becomes'; readonly role: string; readonly why: string }
+  | { readonly do: 'believes'; readonly leader: NodeId | null; readonly attempt: Attempt | null }
+  | { readonly do: 'attempt'; readonly key: Attempt }
+  | { readonly do: 'rule'; readonly id: string; readonly part: string }
+  | { readonly do: 'note'; readonly text: string };
+
+/** The named values that a rule condition examined. */
+export type RuleConditionValues = { readonly [name: string]: Json };
+
+/**
+ * The result of one rule condition, as recorded by a handler. `given` is a preliminary condition,
+ * `when` is the final one (the rule was applied if it holds), and `rule` is an unconditional
+ * application.
+ */
+export interface RuleConditionResult {
+  readonly rule: string;
+  readonly part: string;
+  readonly as: 'given' | 'when' | 'rule';
+  readonly holds: boolean;
+  readonly values: RuleConditionValues;
+}
+
+/**
+ * One step, as seen by checkers, captions and the Why panel. `before` and `after` are the states of
+ * the acting node's outermost layer; null if no node acted or the node had not started.
+ */
+export interface Step {
+  readonly event: EventRecord;
+  readonly node: NodeId | null;
+  readonly part: string;
+  readonly before: LayerState | null;
+  readonly after: LayerState | null;
+  /**
+   * The states of all the node's layers, outermost first; null if no node acted. Absent if not
+   * recorded.
+   */
+  readonly within?: {
+    readonly before: readonly LayerState[] | null;
+    readonly after: readonly LayerState[] | null;
+  };
+  readonly effects: readonly StepEffect[];
+  /**
+   * The handlers' rule decisions in order, with rule IDs as in `effects`. Absent unless the
+   * observer asked for them.
+   */
+  readonly reasons?: readonly RuleConditionResult[];
+  /** The message handled or dropped, with its sender. */
+  readonly message: AnyMessage | null;
+  readonly from: NodeId | null;
+  /**
+   * True if the user determined when this step happened, directly or by holding an event, rather
+   * than the network or a timer.
+   */
+  readonly byHand: boolean;
+  readonly params: object;
+  /** The state of all nodes and layers after the step. */
+  readonly world: WorldView;
+}
+
+/** One direction of a link, as scenarios name it: `n1>n2`. */
+export type LinkName = string;
+
+/** Message types that are dropped at delivery between the given nodes. Null matches any node. */
+export interface BlockedMessages {
+  readonly types: readonly string[];
+  readonly from: readonly NodeId[] | null;
+  readonly to: readonly NodeId[] | null;
+}
+
+/**
+ * A notable occurrence in a run, such as a role change or a crash, with its event number and time.
+ * Facts are sparse and append-only, so the UI's timelines and election statistics can be built
+ * without reading the full trace.
+ */
+export type Fact = { readonly event: number; readonly us: Micros } & (
+  | { readonly fact: 'role'; readonly node: NodeId; readonly role: string; readonly why: string }
+  | {
+      readonly fact: 'belief';
+      readonly node: NodeId;
+      readonly leader: NodeId | null;
+      readonly attempt: Attempt | null;
+    }
+  | { readonly fact: 'attempt'; readonly node: NodeId; readonly key: Attempt }
+  | { readonly fact: 'up'; readonly node: NodeId }
+  | { readonly fact: 'crashed'; readonly node: NodeId }
+  | { readonly fact: 'paused'; readonly node: NodeId }
+  | { readonly fact: 'resumed'; readonly node: NodeId }
+  /**
+   * Links were cut or restored. Holds the resulting connected groups in list order, and all cut
+   * links.
+   */
+  | {
+      readonly fact: 'links';
+      readonly groups: readonly (readonly NodeId[])[];
+      readonly cuts: ReadonlySet<LinkName>;
+    }
+  /** The settings of the given links (null for all) changed for future sends. */
+  | {
+      readonly fact: 'rules';
+      readonly links: readonly LinkName[] | null;
+      readonly rules: NetworkLinkSettings;
+      /** Minimum and maximum delay under the new settings. Absent if the delay did not change. */
+      readonly delayUs?: { readonly min: Micros; readonly max: Micros };
+    }
+  /** Message types were blocked or unblocked. Holds all blocks now in effect. */
+  | { readonly fact: 'blocks'; readonly blocked: readonly BlockedMessages[] }
+  /** Parameters changed. Holds all current values, in scenario units. */
+  | { readonly fact: 'params'; readonly params: { readonly [name: string]: Json } }
+  /**
+   * A clock changed. Holds its new rate, the wall clock's jump, and whether the node's deadlines
+   * use the wall clock.
+   */
+  | {
+      readonly fact: 'clock';
+      readonly node: NodeId;
+      readonly ppm: number;
+      readonly jumpUs: Micros;
+      readonly readsWall: boolean;
+    }
+  /** A node's disk was wiped, except for the variables in `keep`. */
+  | { readonly fact: 'wiped'; readonly node: NodeId; readonly keep: readonly string[] }
+  /** A node's disk changed. Holds its maximum write latency and whether it is stuck. */
+  | {
+      readonly fact: 'disk';
+      readonly node: NodeId;
+      readonly writeUsMax: Micros;
+      readonly stuck: boolean;
+    }
+  /**
+   * The user started, changed or stopped holding events. `kinds` lists the held event kinds, and is
+   * empty if holding ended.
+   */
+  | { readonly fact: 'holding'; readonly kinds: readonly HeldEventKind[] }
+  | { readonly fact: 'seated'; readonly node: NodeId; readonly attempt: Attempt }
+  | {
+      readonly fact: 'unseated';
+      readonly node: NodeId;
+      readonly attempt: Attempt;
+      readonly why: LeadershipEndReason;
+    }
+  /** A node received the `request` or `act` command with this index but did not carry it out. */
+  | {
+      readonly fact: 'refused';
+      readonly index: number;
+      readonly node: NodeId;
+      readonly why: CommandSkipReason;
+    }
+  | {
+      readonly fact: 'command';
+      readonly index: number;
+      readonly deed: CommandAction;
+      readonly targets: readonly NodeId[];
+      readonly effect: 'done' | 'missed';
+      /** The reason the command was skipped; empty if it took effect. */
+      readonly why: CommandSkipReason | '';
+      /** For a command on a single message, the index of that message's send. */
+      readonly message?: number;
+    }
+);
+
+/** The reason a leadership period ended. */
+export type LeadershipEndReason = 'crashed' | 'steppedDown' | 'linksLost' | 'leaseLost';
+
+/** An established leader: a node that currently satisfies the algorithm's leadership rule. */
+export interface Leadership {
+  readonly node: NodeId;
+  readonly attempt: Attempt;
+  readonly sinceUs: Micros;
+}
+
+/** An armed timer. Its times are in true time, regardless of the node's clock. */
+export interface TimerView {
+  readonly part: string;
+  readonly name: string;
+  readonly key: string;
+  readonly setUs: Micros;
+  readonly dueUs: Micros;
+}
+
+/** A read-only view of a node's current state. */
+export interface NodeView {
+  readonly id: NodeId;
+  /** Index in the list of all actors. */
+  readonly index: number;
+  readonly kind: string;
+  /** True if the node can be elected leader. */
+  readonly candidate: boolean;
+  readonly priority: number;
+  readonly up: boolean;
+  readonly paused: boolean;
+  /**
+   * True time at which the node's disk write completes. Infinite while the disk is stuck; null if
+   * the node is not writing.
+   */
+  readonly writingUntilUs: Micros | null;
+  /** True if the node's disk writes never complete. */
+  readonly diskStuck: boolean;
+  /** Number of times the node has started, counting from 1. */
+  readonly incarnation: number;
+  readonly role: string;
+  readonly belief: { readonly leader: NodeId | null; readonly attempt: Attempt | null };
+  /**
+   * Current readings of the monotonic and wall clocks, and their drift in parts per million
+   * (negative if slow).
+   */
+  readonly clock: { readonly localUs: Micros; readonly wallUs: Micros; readonly ppm: number };
+  /** The outermost layer's state. Use `WorldView.part` for other layers. */
+  readonly state: LayerState;
+  readonly inbox: number;
+  readonly timers: readonly TimerView[];
+  /** The on-disk copy of the outermost layer's `stable`. */
+  readonly durable: object;
+}
+
+/**
+ * A read-only view of the whole simulation (ground truth) at one time, for checkers,
+ * `Algorithm.authority` and the UI.
+ */
+export interface WorldView {
+  readonly us: Micros;
+  /** Events handled so far. */
+  readonly events: number;
+  readonly ids: readonly NodeId[];
+  readonly candidates: readonly NodeId[];
+  readonly node: (id: NodeId) => NodeView;
+  /** Returns the state of a node's named layer. */
+  readonly part: (id: NodeId, part: string) => LayerState;
+  /** Returns the on-disk copy of a layer's `stable`. Not all views provide it. */
+  readonly durable?: (id: NodeId, part: string) => object;
+  /** True if the directed link is not cut. Message loss is ignored. */
+  readonly linked: (from: NodeId, to: NodeId) => boolean;
+  /**
+   * Groups of nodes connected by two-way links, in list order. There is one group when no link is
+   * cut.
+   */
+  readonly groups: readonly (readonly NodeId[])[];
+  readonly leaderships: readonly Leadership[];
+  /** The kinds of event currently on hold; empty if there is no hold. */
+  readonly holding: readonly HeldEventKind[];
+  readonly params: object;
+}

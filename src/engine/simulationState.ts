@@ -1,0 +1,374 @@
+/**
+ * The mutable state of a run: actors, links, event queue, time, established leaders and hash.
+ * `EventStepper` and `CommandExecutor` decide what events do.
+ */
+import { RollingHash } from '../lib/hash';
+import type { RollingHashState } from '../lib/hash';
+import { PriorityQueue } from '../lib/priorityQueue';
+import { RandomStream } from '../lib/random';
+import type { RandomStreamState } from '../lib/random';
+import { restoreActorState, createActor, saveActorState } from './simulatedNode';
+import type {
+  Actor,
+  ActorState,
+  ExternalNodeRequest,
+  MessageEnvelope,
+  TimerSlot,
+} from './simulatedNode';
+import { HeldEvents } from './heldEvents';
+import type { HeldEventsState } from './heldEvents';
+import { NetworkLinks } from './networkLinks';
+import type { NetworkLinksState } from './networkLinks';
+import type {
+  StepEffect,
+  Fact,
+  Json,
+  RuleConditionResult,
+  Leadership,
+  Step,
+  Micros,
+} from './protocol';
+import type { RunSpec } from './runSpec';
+import type { Trace } from './packedTrace';
+import { LiveWorldView } from './liveWorldView';
+
+/**
+ * The kind of a queue item. This differs from `EventKind` because some items never become events.
+ */
+export type EventQueueItemKind =
+  | 'start'
+  | 'message'
+  | 'timer'
+  | 'written'
+  | 'inbox'
+  | 'restart'
+  | 'spawn'
+  | 'asked'
+  | 'resume';
+
+/** An entry in the event queue. Immutable, so snapshots can share it. */
+export interface EventQueueItem {
+  readonly time: Micros;
+  readonly seq: number;
+  readonly due: EventQueueItemKind;
+  /** Index of the actor. */
+  readonly actor: number;
+  readonly flying: MessageEnvelope | null;
+  /**
+   * The timer slot for `timer`, the pause number for `resume`, or the write number for `written`.
+   */
+  readonly slot: number;
+  readonly asked: ExternalNodeRequest | null;
+  /**
+   * The actor's incarnation when the item was scheduled. Items from an earlier incarnation are
+   * stale.
+   */
+  readonly incarnation: number;
+  /** Index of the command that scheduled the item, or -1. */
+  readonly command: number;
+}
+
+/** A `timeout` command for a node that has not started yet: indices of the actor and its timer slot. */
+export interface TimeoutBeforeNodeStart {
+  readonly actor: number;
+  readonly slot: number;
+}
+
+/** Receives a run's events. Attaching, changing or removing an observer never affects the run. */
+export interface RunObserver {
+  /** The trace to which every event is appended, or null to record none. */
+  readonly trace: Trace | null;
+  readonly facts: Fact[] | null;
+  /** Called after every event; while set, states are copied before each step. */
+  readonly onStep: ((step: Step) => void) | null;
+  /** If true, steps also include the handlers' rule decisions and the values behind them. */
+  readonly reasons?: boolean;
+  /**
+   * A lightweight counter that receives the event number and wire name of every send, excluding
+   * duplicates.
+   */
+  readonly sends?: { add(event: number, type: string): void };
+}
+
+/** A fact before its event number and time are added. */
+export type FactWithoutTimestamp = Fact extends infer F
+  ? F extends Fact
+    ? Omit<F, 'event' | 'us'>
+    : never
+  : never;
+
+/** Shared by snapshots, because their sets are nearly always empty. */
+const EMPTY_SET: ReadonlySet<number> = new Set();
+
+/** A snapshot of the world's mutable state. */
+export interface WorldSnapshot {
+  readonly us: Micros;
+  readonly events: number;
+  readonly instantCount: number;
+  readonly instantBacklog: number;
+  readonly sendCount: number;
+  readonly inFlight: number;
+  readonly seq: number;
+  readonly leaderships: readonly Leadership[];
+  readonly lastCrashed: number;
+  readonly leadershipDirty: boolean;
+  readonly hash: RollingHashState;
+  readonly init: RandomStreamState;
+  readonly links: NetworkLinksState;
+  readonly holding: HeldEventsState;
+  readonly voided: ReadonlySet<number>;
+  readonly given: { readonly [name: string]: Json };
+  readonly params: object;
+  readonly actors: readonly ActorState[];
+  readonly queue: readonly EventQueueItem[];
+  readonly immediate: readonly EventQueueItem[];
+  readonly earlyTimeouts: readonly TimeoutBeforeNodeStart[];
+}
+
+export class World {
+  us: Micros = 0;
+  /** Events handled so far. */
+  events = 0;
+  /** Number of events handled at the current timestamp. */
+  instantCount = 0;
+  /**
+   * Number of held or queued events released at the current timestamp. They do not count toward the
+   * per-timestamp limit.
+   */
+  instantBacklog = 0;
+  sendCount = 0;
+  /** Messages between nodes that were sent and have been neither delivered nor dropped. */
+  inFlight = 0;
+  leaderships: readonly Leadership[] = [];
+  leadershipDirty = false;
+  /** Index of the actor that crashed last; -1: none yet. */
+  lastCrashed = -1;
+  /**
+   * True while an `onStart` handler runs, because the scenario may randomize a node's first timers.
+   */
+  starting = false;
+  observer: RunObserver | null = null;
+  /** Effects of the current step; null unless an observer needs them. */
+  effects: StepEffect[] | null = null;
+  /** Rule decisions of the current step; null unless the observer asked for them. */
+  reasons: RuleConditionResult[] | null = null;
+  /** Items due at the current timestamp, which are handled before anything in the queue. */
+  immediate: EventQueueItem[] = [];
+  /**
+   * Timeouts requested for nodes that have not started yet. The array is replaced, never mutated,
+   * so that snapshots can share it.
+   */
+  earlyTimeouts: readonly TimeoutBeforeNodeStart[] = [];
+  readonly queue = new PriorityQueue<EventQueueItem>();
+  readonly holding = new HeldEvents();
+  /**
+   * Sequence numbers of queue entries that were canceled because the user dropped or rescheduled
+   * their message.
+   */
+  voided = new Set<number>();
+  /**
+   * The parameters in scenario units (`given`) and as handlers read them (`params`). `set` changes
+   * both.
+   */
+  given: { readonly [name: string]: Json };
+  params: object;
+  readonly hash = new RollingHash();
+  readonly init: RandomStream;
+  readonly links: NetworkLinks;
+  readonly actors: readonly Actor[];
+  readonly view: LiveWorldView;
+  private seq = 0;
+
+  constructor(readonly spec: RunSpec) {
+    this.given = spec.given;
+    this.params = spec.params;
+    this.actors = spec.actors.map((actor, index) => createActor(spec, actor, index, this));
+    this.links = new NetworkLinks(
+      this.actors.map((actor) => actor.id),
+      spec,
+    );
+    this.init = new RandomStream(`${spec.seed}/init`);
+    this.view = new LiveWorldView(this);
+  }
+
+  /** Returns the next sequence number, which breaks ties between items due at the same time. */
+  nextSeq(): number {
+    return this.seq++;
+  }
+
+  /** Queues an item at `time`, after all items already due at that time. */
+  schedule(time: Micros, due: EventQueueItemKind, actor: Actor, slot = -1, command = -1): void {
+    this.queue.push(this.item(time, this.seq++, due, actor, null, slot, null, command));
+  }
+
+  /** Queues the arrival or loss of a message. */
+  scheduleMessage(time: Micros, actor: Actor, flying: MessageEnvelope): void {
+    this.queue.push(this.item(time, this.seq++, 'message', actor, flying, -1, null, -1));
+  }
+
+  /** Queues a timer under the sequence number that it got when armed. */
+  scheduleTimer(time: Micros, actor: Actor, slot: number, seq: number): void {
+    this.queue.push(this.item(time, seq, 'timer', actor, null, slot, null, -1));
+  }
+
+  /** Schedules a message at the current time, ahead of the queue. */
+  scheduleMessageNow(actor: Actor, flying: MessageEnvelope): void {
+    this.immediate.push(this.item(this.us, this.seq++, 'message', actor, flying, -1, null, -1));
+  }
+
+  /** Schedules a message at the current time, exempt from any hold. */
+  releaseMessage(actor: Actor, flying: MessageEnvelope): void {
+    this.holding.exempt(this.seq);
+    this.scheduleMessageNow(actor, flying);
+  }
+
+  /** Schedules a timer to fire at the current time, even if it is unarmed or covered by a hold. */
+  fireTimerNow(actor: Actor, index: number): void {
+    const slot = actor.slots[index] as TimerSlot;
+    const seq = this.seq++;
+    slot.armed = true;
+    slot.byHand = true;
+    slot.dueUs = this.us;
+    slot.seq = seq;
+    slot.entryUs = this.us;
+    slot.entrySeq = seq;
+    this.holding.exempt(seq);
+    this.immediate.push(this.item(this.us, seq, 'timer', actor, null, index, null, -1));
+  }
+
+  /**
+   * Fires the timeouts that were requested before their node started. They wait for all nodes to start, and for
+   * the node's first disk write, because the start handler would otherwise reset the timer.
+   */
+  fireEarlyTimeouts(): void {
+    if (this.actors.some(({ up, started }) => up && !started)) return;
+    const waiting: TimeoutBeforeNodeStart[] = [];
+    for (const early of this.earlyTimeouts) {
+      const actor = this.actors[early.actor] as Actor;
+      if (actor.writing === null) this.fireTimerNow(actor, early.slot);
+      else waiting.push(early);
+    }
+    this.earlyTimeouts = waiting;
+  }
+
+  /** Requeues an item that was put on hold before its due time, and exempts it from the hold. */
+  putBack(item: EventQueueItem): void {
+    this.holding.exempt(item.seq);
+    const slot = this.actors[item.actor]?.slots[item.slot];
+    if (item.due === 'timer' && slot?.seq === item.seq) {
+      slot.entryUs = item.time;
+      slot.entrySeq = item.seq;
+    }
+    this.queue.push(item);
+  }
+
+  /** Schedules a held disk write to complete at the current time. */
+  releaseWrite(held: EventQueueItem): void {
+    this.holding.exempt(this.seq);
+    this.immediate.push({ ...held, time: this.us, seq: this.seq++ });
+  }
+
+  /** Schedules a restart or request at the current time, ahead of the queue. */
+  scheduleImmediate(
+    due: EventQueueItemKind,
+    actor: Actor,
+    request: ExternalNodeRequest | null = null,
+  ): void {
+    this.immediate.push(this.item(this.us, this.seq++, due, actor, null, -1, request, -1));
+  }
+
+  private item(
+    time: Micros,
+    seq: number,
+    due: EventQueueItemKind,
+    actor: Actor,
+    flying: MessageEnvelope | null,
+    slot: number,
+    request: ExternalNodeRequest | null,
+    command: number,
+  ): EventQueueItem {
+    const { index, incarnation } = actor;
+    return { time, seq, due, actor: index, flying, slot, asked: request, incarnation, command };
+  }
+
+  /** Discards a node's in-memory state, keeping only what is on its disk. */
+  resetVolatileState(actor: Actor): void {
+    for (const runtime of actor.parts) {
+      runtime.state = runtime.part.init(runtime.env);
+      runtime.state.stable = { ...runtime.durable };
+    }
+  }
+
+  /** Brings a crashed actor back up with fresh in-memory state, before its `onRestart` runs. */
+  revive(actor: Actor): void {
+    actor.up = true;
+    actor.role = '';
+    actor.incarnation++;
+    this.resetVolatileState(actor);
+    this.leadershipDirty = true;
+    this.fact({ fact: 'up', node: actor.id });
+  }
+
+  /**
+   * Stamps a fact with the current event and passes it to the observer. Mutates the argument, so
+   * callers must pass a fresh object.
+   */
+  fact(unstamped: FactWithoutTimestamp): void {
+    const fact = unstamped as FactWithoutTimestamp & { event: number; us: Micros };
+    fact.event = this.events - 1;
+    fact.us = this.us;
+    this.observer?.facts?.push(fact);
+  }
+
+  save(): WorldSnapshot {
+    return {
+      us: this.us,
+      events: this.events,
+      instantCount: this.instantCount,
+      instantBacklog: this.instantBacklog,
+      sendCount: this.sendCount,
+      inFlight: this.inFlight,
+      seq: this.seq,
+      leaderships: this.leaderships,
+      lastCrashed: this.lastCrashed,
+      leadershipDirty: this.leadershipDirty,
+      hash: this.hash.save(),
+      init: this.init.save(),
+      links: this.links.save(),
+      holding: this.holding.save(),
+      voided: this.voided.size === 0 ? EMPTY_SET : new Set(this.voided),
+      given: this.given,
+      params: this.params,
+      actors: this.actors.map(saveActorState),
+      queue: this.queue.save(),
+      immediate: this.immediate.slice(),
+      earlyTimeouts: this.earlyTimeouts,
+    };
+  }
+
+  load(state: WorldSnapshot): void {
+    this.us = state.us;
+    this.events = state.events;
+    this.instantCount = state.instantCount;
+    this.instantBacklog = state.instantBacklog;
+    this.sendCount = state.sendCount;
+    this.inFlight = state.inFlight;
+    this.seq = state.seq;
+    this.leaderships = state.leaderships;
+    this.lastCrashed = state.lastCrashed;
+    this.leadershipDirty = state.leadershipDirty;
+    this.hash.load(state.hash);
+    this.init.load(state.init);
+    this.links.load(state.links);
+    this.holding.load(state.holding);
+    this.voided = new Set(state.voided);
+    this.given = state.given;
+    this.params = state.params;
+    this.actors.forEach((actor, index) =>
+      restoreActorState(actor, state.actors[index] as ActorState),
+    );
+    this.queue.load(state.queue);
+    this.immediate = state.immediate.slice();
+    this.earlyTimeouts = state.earlyTimeouts;
+  }
+}

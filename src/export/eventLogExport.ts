@@ -1,0 +1,49 @@
+/** Exports the events of a time range as text for other programs. */
+import type { Micros } from '../engine/protocol';
+import { getElectionContextWindow } from '../scene/timeline/timeWindow';
+import type { RunView } from '../session/types';
+import { iterateTraceEvents } from '../session/traceJsonExport';
+import { formatMermaidDiagram } from './mermaidSequenceDiagram';
+import { formatShivizLog } from './shivizLog';
+import { createExportTextFormatter } from './exportTextFormatter';
+
+export const EVENT_FORMAT_EXTENSIONS = { mermaid: 'mmd', shiviz: 'log', ndjson: 'ndjson' } as const;
+export type EventLogFormat = keyof typeof EVENT_FORMAT_EXTENSIONS;
+
+/** Both bounds are inclusive. */
+export interface ExportTimeRange {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+}
+
+/**
+ * Returns the range of the election at the playhead, from its cause until it settles. The range may
+ * extend past the simulated part of the run.
+ */
+export function getDefaultExportTimeRange(run: RunView): ExportTimeRange {
+  const { fromUs, spanUs } = getElectionContextWindow(run);
+  return { fromUs, toUs: fromUs + spanUs };
+}
+
+export interface EventLogExportOptions {
+  readonly format: EventLogFormat;
+  readonly range: ExportTimeRange;
+  /** Include routine traffic, such as heartbeats, in a sequence diagram. */
+  readonly all: boolean;
+}
+
+export function formatEventLog(
+  run: RunView,
+  { format, range, all }: EventLogExportOptions,
+): readonly string[] {
+  const from = run.trace.countAt(range.fromUs - 1);
+  const to = run.trace.countAt(range.toUs);
+  switch (format) {
+    case 'mermaid':
+      return formatMermaidDiagram(run, createExportTextFormatter(run.algorithm), { from, to }, all);
+    case 'shiviz':
+      return formatShivizLog(run, createExportTextFormatter(run.algorithm), { from, to });
+    case 'ndjson':
+      return Array.from(iterateTraceEvents(run, from, to), (event) => JSON.stringify(event));
+  }
+}

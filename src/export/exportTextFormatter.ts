@@ -1,0 +1,61 @@
+/**
+ * Translates and formats the text of exports, using the UI, narration and algorithm texts. Works in
+ * both the browser and the CLI.
+ */
+import type { TOptions } from 'i18next';
+import { createInstance } from 'i18next';
+import type { Algorithm, Micros, TranslatablePhrase } from '../engine/protocol';
+import { narrationTexts as narration } from '../narration/narrationTexts';
+import { NARRATION_NAMESPACE, formatPhrase } from '../narration/phraseFormat';
+import type { SceneViewOptions } from '../scene/types';
+import { formatAxisTick, formatTime } from '../i18n/formatNumbersAndTimes';
+import { legendTexts } from '../i18n/en/legend';
+import { initialPageTexts } from '../i18n/en/initialPage';
+import { timeNavigationTexts } from '../i18n/en/timeNavigation';
+import { timelineTexts } from '../i18n/en/timeline';
+import { formatZoomedAxisTick } from '../i18n/formatAxisTick';
+
+/** English is the only language so far. */
+const LANGUAGE = 'en';
+
+export interface ExportTextFormatter {
+  /** Translates a UI text key. */
+  readonly t: SceneViewOptions['words'];
+  /** Translates one of the algorithm's text keys. */
+  readonly words: SceneViewOptions['words'];
+  readonly say: (phrase: TranslatablePhrase) => string;
+  readonly instant: (us: Micros) => string;
+  readonly axis: (us: Micros, lastUs: Micros) => string;
+  /** Formats an axis label with enough decimals to distinguish ticks that are `stepUs` apart. */
+  readonly fineAxis: (us: Micros, stepUs: Micros, lastUs: Micros) => string;
+}
+
+export function createExportTextFormatter({
+  presentation,
+}: Pick<Algorithm, 'presentation'>): ExportTextFormatter {
+  const i18n = createInstance();
+  const uiTexts = { ...initialPageTexts, ...legendTexts, ...timeNavigationTexts, ...timelineTexts };
+  void i18n.init({
+    lng: LANGUAGE,
+    resources: {
+      [LANGUAGE]: { page: uiTexts, face: presentation.texts.en, [NARRATION_NAMESPACE]: narration },
+    },
+    keySeparator: false,
+    nsSeparator: ':',
+    interpolation: { escapeValue: false },
+    initAsync: false,
+  });
+  const createTranslator =
+    (ns: string): SceneViewOptions['words'] =>
+    (key, values: TOptions = {}) =>
+      i18n.t(key, { ns, ...values });
+  const words = createTranslator('face');
+  return {
+    t: createTranslator('page'),
+    words,
+    say: (phrase) => formatPhrase(phrase, words),
+    instant: (us) => formatTime(us, LANGUAGE),
+    axis: (us, lastUs) => formatAxisTick(us, lastUs, LANGUAGE),
+    fineAxis: (us, stepUs, lastUs) => formatZoomedAxisTick(us, stepUs, lastUs, LANGUAGE),
+  };
+}

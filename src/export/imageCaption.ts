@@ -1,0 +1,86 @@
+/** The caption under an exported image, and line wrapping for SVG text. */
+import { findWhyRunIsStuck, isScenarioEndTimeReached } from '../narration/stuckClusterDetection';
+import { getCurrentCaption, formatCaptionText } from '../narration/currentCaption';
+import { explainLeadershipStatus } from '../narration/leadershipStatus';
+import { isNotableEvent } from '../narration/notableEvents';
+import { estimateTextWidth } from '../scene/fontMetrics';
+import type { RunView } from '../session/types';
+import type { ExportTextFormatter } from './exportTextFormatter';
+
+export interface ImageCaption {
+  /** The formatted time that the caption refers to. Empty if it describes an ongoing state. */
+  readonly when: string;
+  readonly text: string;
+}
+
+/** The number of characters that can be read at a glance. */
+const MAX_CAPTION_LENGTH = 176;
+
+/**
+ * Returns the caption that the app shows at the playhead. `pace` is the playback speed, or null
+ * when paused.
+ */
+export function buildImageCaption(
+  run: RunView,
+  { say, instant }: ExportTextFormatter,
+  pace: number | 'auto' | null,
+): ImageCaption {
+  const end = findWhyRunIsStuck(run);
+  const when = instant(run.playhead.us);
+  // "The scenario is over" would not describe the image, so describe the cluster's state instead.
+  if (end !== null)
+    return {
+      when,
+      text: say(isScenarioEndTimeReached(end) ? explainLeadershipStatus(run) : end.phrase),
+    };
+  const current = getCurrentCaption(run, pace !== null, pace ?? 'auto');
+  // Nothing has happened yet, and a prompt to press Play makes no sense in an image.
+  if (current === null) return { when: '', text: '' };
+  const { us } = current;
+  // An image shows no clock, so the caption of an earlier routine event would suggest the wrong
+  // time.
+  const isStale =
+    pace === null && us !== run.playhead.us && !isNotableEvent(run, run.playhead.event - 1);
+  if (isStale) return { when, text: say(explainLeadershipStatus(run)) };
+  return {
+    when: us === null ? '' : instant(us),
+    text: formatCaptionText(run, current, say, MAX_CAPTION_LENGTH),
+  };
+}
+
+/** Wraps text into lines of at most `widthPx`. `firstPx` is the indent of the first line. */
+function wrapGreedily(text: string, sizePx: number, widthPx: number, firstPx: number): string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const word of text.split(' ').filter((one) => one !== '')) {
+    const longer = line === '' ? word : `${line} ${word}`;
+    const availablePx = lines.length === 0 ? widthPx - firstPx : widthPx;
+    if (line !== '' && estimateTextWidth(longer, sizePx) > availablePx) {
+      lines.push(line);
+      line = word;
+    } else line = longer;
+  }
+  return line === '' ? lines : [...lines, line];
+}
+
+/** The width reduction per step when balancing lines. */
+const STEP_PX = 16;
+
+/**
+ * Wraps text into as few lines as possible, of similar length, to avoid a lone word on the last
+ * line.
+ */
+export function wrapBalancedLines(
+  text: string,
+  sizePx: number,
+  widthPx: number,
+  firstPx = 0,
+): string[] {
+  let lines = wrapGreedily(text, sizePx, widthPx, firstPx);
+  for (let px = widthPx - STEP_PX; lines.length > 1 && px > widthPx / 2; px -= STEP_PX) {
+    const narrower = wrapGreedily(text, sizePx, px, firstPx);
+    if (narrower.length > lines.length) break;
+    lines = narrower;
+  }
+  return lines;
+}

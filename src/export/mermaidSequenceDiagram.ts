@@ -1,0 +1,93 @@
+/**
+ * Exports part of a run as a Mermaid sequence diagram, with an arrow for each delivered or dropped
+ * message and a note for each key event.
+ */
+import type { MessageShape } from '../engine/protocol';
+import { getKeyEvents } from '../narration/keyEventList';
+import { isNotableMessage } from '../narration/notableEvents';
+import { getSentMessageAppearance } from '../scene/messageAppearance';
+import { formatMessageLabel } from '../narration/messageName';
+import type { RunView } from '../session/types';
+import type { ExportTextFormatter } from './exportTextFormatter';
+
+/** `from` is inclusive and `to` is exclusive. */
+export interface EventIndexRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Mermaid's default limit on the length of a diagram's source. */
+export const MERMAID_MAX_CHARACTERS = 50_000;
+
+const NOTE_LINE_LENGTH = 60;
+
+/**
+ * Escapes one line of text with Mermaid's entity codes, such as `#59;`. A colon is safe only before a space: Mermaid
+ * takes `style...:x#...;` for CSS and drops the semicolon. A leading `wrap:` would be read as an option.
+ */
+export function escapeMermaidText(text: string): string {
+  return text
+    .replace(/\s+/g, ' ')
+    .trim()
+    .replace(/[^\w .,:?()'/+\-\P{ASCII}]|:(?! )/gu, (char) => `#${char.charCodeAt(0)};`)
+    .replace(/^((?:no)?wrap):/i, '$1#58;');
+}
+
+/** Escapes the text and wraps it into short lines. */
+function formatNote(text: string): string {
+  const lines = text.match(new RegExp(`.{1,${NOTE_LINE_LENGTH}}(?= |$)|\\S+`, 'gsu')) ?? [];
+  return lines.map(escapeMermaidText).join('<br/>');
+}
+
+/** Responses are drawn as dashed lines, by convention. */
+const RESPONSE_SHAPES: readonly MessageShape[] = ['grant', 'refusal', 'answer'];
+
+export function formatMermaidDiagram(
+  run: RunView,
+  { say, instant }: ExportTextFormatter,
+  { from, to }: EventIndexRange,
+  all: boolean,
+): readonly string[] {
+  const { trace, world, scenario } = run;
+  const participants = new Map(world.ids.map((id, index) => [id, `p${index + 1}`]));
+  const lines = ['sequenceDiagram'];
+  const title = escapeMermaidText(scenario.name ?? '');
+  if (title !== '') lines.push(`title: ${title}`);
+  for (const [id, name] of participants)
+    lines.push(`participant ${name} as ${escapeMermaidText(id)}`);
+  const ends = [
+    ...new Set([participants.get(world.ids[0] ?? ''), participants.get(world.ids.at(-1) ?? '')]),
+  ];
+
+  const arrow = (sent: number): void => {
+    const message = trace.sent(sent);
+    if (!(all || isNotableMessage(run, message, to))) return;
+    const appearance = getSentMessageAppearance(run, sent);
+    const label = formatMessageLabel(appearance);
+    const line = RESPONSE_SHAPES.includes(appearance.face.shape) ? '--' : '-';
+    const isDelivered = message.fate === 'delivered';
+    const head = isDelivered ? '>>' : message.endedBy < 0 || message.endedBy >= to ? ')' : 'x';
+    lines.push(
+      `${participants.get(message.from)}${line}${head}${participants.get(message.to)}: ${escapeMermaidText(label)}`,
+    );
+  };
+
+  const keyEvents = getKeyEvents(run).all.filter(({ event }) => event >= from && event < to);
+  let nextKeyEvent = 0;
+  for (let event = from; event < to; event++) {
+    const kind = trace.kind(event);
+    // A message from a node to itself crosses no link, so the trace has no record of it.
+    const sent = trace.messageOf(event);
+    if (sent >= 0 && (kind === 'deliver' || kind === 'drop')) arrow(sent);
+    for (
+      let keyEvent = keyEvents[nextKeyEvent];
+      keyEvent?.event === event;
+      keyEvent = keyEvents[++nextKeyEvent]
+    ) {
+      lines.push(
+        `Note over ${ends.join(',')}: ${formatNote(`${instant(keyEvent.us)}: ${say(keyEvent.phrase)}`)}`,
+      );
+    }
+  }
+  return lines.map((line, index) => (index === 0 ? line : `    ${line}`));
+}

@@ -1,0 +1,101 @@
+/**
+ * Exports the cluster view, leader bar or timeline of a run at its playhead as SVG. The same run
+ * always gives identical bytes.
+ */
+import { getPresetTimeWindow } from '../scene/timeline/timeWindow';
+import type { TimeWindow } from '../scene/timeline/timeWindow';
+import type { RunView } from '../session/types';
+import { buildImageCaption } from './imageCaption';
+import type { ComparedRun } from './comparisonImage';
+import { drawComparison } from './comparisonImage';
+import type { SvgDrawing, ImageExportStyle } from './svgDocument';
+import { centerSvgDrawing, renderSvgDocument } from './svgDocument';
+import { createExportTextFormatter } from './exportTextFormatter';
+import type { StageExportOptions } from './stageImage';
+import {
+  paintStageToSvg,
+  getExportedStageHeight,
+  drawStageWithCaption,
+  createStaticSceneOptions,
+} from './stageImage';
+import { drawLeaderBarWithLegend } from './leaderBarImage';
+import { drawTimeline } from './timelineImage';
+
+export const EXPORTABLE_VIEWS = ['stage', 'strip', 'timeline'] as const;
+export type ExportableView = (typeof EXPORTABLE_VIEWS)[number];
+
+export interface ImageExportOptions extends ImageExportStyle {
+  readonly subject: ExportableView;
+  /** Use a 16:9 layout for slides. */
+  readonly wide: boolean;
+  /**
+   * The size of the cluster view or timeline in the app, in SVG units. Defaults to the size on a
+   * small screen.
+   */
+  readonly size?: { readonly width: number; readonly height: number };
+  readonly stage?: StageExportOptions;
+  /** The time range of the timeline. Defaults to the election at the playhead. */
+  readonly window?: TimeWindow;
+}
+
+/**
+ * Slides are drawn at a smaller size and scaled up to this one, so that their text is readable from
+ * the back of a lecture hall.
+ */
+export const SLIDE_SIZE_PX = { width: 1280, height: 720 } as const;
+export const SLIDE_VIEWBOX_SIZE = { width: 1024, height: 576 } as const;
+const LEADER_BAR_SLIDE_SIZE = { width: 720, height: 405 } as const;
+
+const DEFAULT_SIZE = { width: 800, height: 480 } as const;
+const DEFAULT_STAGE_OPTIONS: StageExportOptions = { messages: 'focus', positions: {} };
+
+function drawView(run: RunView, options: ImageExportOptions): SvgDrawing {
+  const { subject, wide, look, size = DEFAULT_SIZE } = options;
+  const formatter = createExportTextFormatter(run.algorithm);
+  switch (subject) {
+    case 'stage': {
+      const { width, height } = SLIDE_VIEWBOX_SIZE;
+      const stageSize = wide ? { width, height: getExportedStageHeight(height) } : size;
+      const stage = paintStageToSvg(
+        run,
+        createStaticSceneOptions(formatter, stageSize, options.stage ?? DEFAULT_STAGE_OPTIONS),
+      );
+      return drawStageWithCaption(
+        run,
+        formatter,
+        buildImageCaption(run, formatter, null),
+        stage,
+        wide ? height : null,
+      );
+    }
+    case 'strip': {
+      const drawing = drawLeaderBarWithLegend(
+        run,
+        formatter,
+        wide ? LEADER_BAR_SLIDE_SIZE.width : size.width,
+      );
+      return wide
+        ? centerSvgDrawing(drawing, drawing.width, LEADER_BAR_SLIDE_SIZE.height)
+        : drawing;
+    }
+    case 'timeline': {
+      const window = options.window ?? getPresetTimeWindow('election', run, run.frontier.us);
+      return drawTimeline(run, formatter, look, wide ? SLIDE_VIEWBOX_SIZE : size, window);
+    }
+  }
+}
+
+/** Returns a standalone SVG document. */
+export function renderRunSvg(run: RunView, options: ImageExportOptions): string {
+  const drawing = drawView(run, options);
+  return renderSvgDocument(
+    drawing,
+    options,
+    options.wide ? SLIDE_SIZE_PX.width / drawing.width : 1,
+  );
+}
+
+/** Draws the clusters side by side, always in the 16:9 slide layout. */
+export function renderComparisonSvg(runs: readonly ComparedRun[], style: ImageExportStyle): string {
+  return renderSvgDocument(drawComparison(runs, SLIDE_SIZE_PX), style);
+}

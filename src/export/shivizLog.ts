@@ -1,0 +1,66 @@
+/**
+ * Exports part of a run as a ShiViz log with vector clocks. The first line is the regular
+ * expression that parses the log. The second line, the delimiter between runs, is empty.
+ */
+import { describeEvent } from '../narration/stepCaptions';
+import type { CommandRecord, RunView } from '../session/types';
+import type { EventIndexRange } from './mermaidSequenceDiagram';
+import type { ExportTextFormatter } from './exportTextFormatter';
+
+const PARSER_REGEX = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
+
+/** The host name for events that affect only the network. */
+const NETWORK = 'network';
+
+type VectorClock = Map<string, number>;
+
+/** Returns the nodes that a command acts on. A link cut has none, because no node observes it. */
+function getCommandTargets({ command, outcome }: CommandRecord): readonly string[] {
+  return 'node' in command ? (outcome?.targets ?? []) : [];
+}
+
+/** A duplicate (`n1>n2#14b`) carries the clock of its original (`n1>n2#14`), whenever the copy was made. */
+const findOriginal = (name: string): string => name.replace(/b$/, '');
+
+export function formatShivizLog(
+  run: RunView,
+  { say, instant }: ExportTextFormatter,
+  { from, to }: EventIndexRange,
+): readonly string[] {
+  const { trace, world, commands } = run;
+  let network = NETWORK;
+  while (world.ids.includes(network)) network += '-';
+  const clocks = new Map<string, VectorClock>();
+  /** The sender's clock at the time of sending, by message name. */
+  const sentClocks = new Map<string, VectorClock | undefined>();
+  const lines = [PARSER_REGEX, ''];
+
+  const logEvent = (event: number, host: string): void => {
+    const clock: VectorClock = new Map(clocks.get(host));
+    const message = trace.messageOf(event);
+    // A message that is lost or still waits in an inbox does not advance the receiver's clock.
+    const isProcessed = message >= 0 && trace.kind(event) === 'deliver';
+    const before = isProcessed ? sentClocks.get(findOriginal(trace.sent(message).name)) : undefined;
+    for (const [other, time] of before ?? [])
+      clock.set(other, Math.max(time, clock.get(other) ?? 0));
+    clock.set(host, (clock.get(host) ?? 0) + 1);
+    clocks.set(host, clock);
+    const description = `${instant(trace.timeUs(event))} ${say(describeEvent(run, event))}`;
+    lines.push(
+      description.replace(/\s+/g, ' '),
+      `${host} ${JSON.stringify(Object.fromEntries(clock))}`,
+    );
+  };
+
+  for (let event = from; event < to; event++) {
+    const { actor, command, sends } = trace.event(event);
+    const record = command === null ? undefined : commands[command];
+    const hosts = actor !== null ? [actor] : record === undefined ? [] : getCommandTargets(record);
+    for (const host of hosts.length === 0 ? [network] : hosts) logEvent(event, host);
+    for (let sent = sends[0]; sent < sends[1]; sent++) {
+      const { name, from: sender } = trace.sent(sent);
+      sentClocks.set(name, clocks.get(sender));
+    }
+  }
+  return lines;
+}

@@ -1,0 +1,76 @@
+/**
+ * A lightweight run for fuzz trials, which cannot be rewound. All property checkers see every
+ * event. Some can also be started at a later point, as if the run began there.
+ */
+import { Kernel } from '../engine/kernel';
+import type { Fact, Step, Micros } from '../engine/protocol';
+import type { RunSpec } from '../engine/runSpec';
+import { Trace } from '../engine/packedTrace';
+import { PropertyMonitor } from '../properties/propertyMonitor';
+import type { PropertyResult, Property } from '../properties/types';
+import { createPropertyMonitorForRun, buildCheckerRunInfo } from '../session/runRecorder';
+
+export class PropertyCheckedRun {
+  readonly kernel: Kernel;
+  readonly trace: Trace;
+  readonly facts: Fact[] = [];
+  /**
+   * The IDs of the rules applied so far. `handled` has the types of the messages handled so far.
+   */
+  readonly rules = new Set<string>();
+  readonly handled = new Set<string>();
+  private readonly monitor: PropertyMonitor;
+  private late: PropertyMonitor | null = null;
+
+  constructor(
+    readonly spec: RunSpec,
+    properties: readonly Property[],
+  ) {
+    this.kernel = new Kernel(spec);
+    this.trace = new Trace(spec.actors.map((actor) => actor.id));
+    this.monitor = createPropertyMonitorForRun(spec, properties, this.trace);
+    this.kernel.observe({
+      trace: this.trace,
+      facts: this.facts,
+      onStep: (step) => this.see(step),
+    });
+  }
+
+  /** The number of messages that the network has duplicated so far. */
+  get duplicated(): number {
+    return this.monitor.mark().faultStats.stats.duplicated;
+  }
+
+  private see(step: Step): void {
+    this.monitor.see(step, this.facts);
+    this.late?.see(step, this.facts);
+    if (step.event.kind === 'deliver' && step.message !== null) this.handled.add(step.message.type);
+    for (const effect of step.effects) if (effect.do === 'rule') this.rules.add(effect.id);
+  }
+
+  /**
+   * From the next event on, also checks these properties on these nodes as if the run began now.
+   */
+  startLateMonitor(candidates: readonly string[], properties: readonly Property[]): void {
+    const monitor = new PropertyMonitor(
+      { ...buildCheckerRunInfo(this.spec), candidates },
+      [],
+      properties,
+      this.trace,
+    );
+    monitor.rewind({ ...monitor.mark(), facts: this.facts.length });
+    this.late = monitor;
+  }
+
+  /** Evaluates every property over the whole run up to `us`. */
+  findings(us: Micros): readonly PropertyResult[] {
+    const { kernel } = this;
+    return this.monitor.findings(kernel.view, us, kernel.oldestFlightUs());
+  }
+
+  /** Evaluates the properties passed to `startLateMonitor`. Empty if it was not called. */
+  lateFindings(us: Micros): readonly PropertyResult[] {
+    const { kernel } = this;
+    return this.late?.findings(kernel.view, us, kernel.oldestFlightUs()) ?? [];
+  }
+}

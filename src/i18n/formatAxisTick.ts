@@ -1,0 +1,18 @@
+/** Formats tick labels for a zoomable time axis. */
+import type { Micros } from '../engine/protocol';
+import { formatMinutes, formatNumber, MINUTE_US, SECONDS_FROM_US } from './formatNumbersAndTimes';
+
+/** All ticks of an axis get the same unit, which depends on their spacing and on the last tick. */
+export function formatZoomedAxisTick(
+  us: Micros,
+  stepUs: Micros,
+  lastUs: Micros,
+  language: string,
+): string {
+  if (us === 0) return '0';
+  if (stepUs < 500_000 && lastUs < SECONDS_FROM_US)
+    return `${formatNumber(us / 1000, 1, language)} ms`;
+  const decimals = Math.max(0, Math.ceil(6 - Math.log10(stepUs)));
+  if (lastUs <= MINUTE_US) return `${formatNumber(us / 1_000_000, decimals, language)} s`;
+  return formatMinutes(us, [decimals, decimals], language);
+}

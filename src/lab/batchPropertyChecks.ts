@@ -1,0 +1,84 @@
+/**
+ * Property checks across many runs. They are optional, because checking copies a node's state at
+ * every event.
+ */
+import { Trace } from '../engine/packedTrace';
+import type { Fact, Micros, Step } from '../engine/protocol';
+import type { Kernel } from '../engine/kernel';
+import type { RunSpec } from '../engine/runSpec';
+import type { PropertyMonitor } from '../properties/propertyMonitor';
+import { isPropertyCheckedPerRun } from '../properties/propertyMonitor';
+import type { Property, PropertyVerdict } from '../properties/types';
+import { createPropertyMonitorForRun } from '../session/runRecorder';
+
+/** A property that was violated in the run with this seed. Must be serializable. */
+export interface PropertyViolationWithSeed {
+  readonly seed: string;
+  readonly id: string;
+  readonly verdict: PropertyVerdict;
+}
+
+/** The results of one property across all runs. */
+export interface PropertyReport {
+  readonly id: string;
+  readonly claim: string;
+  /** The number of runs that violated the property: the sum of `bugs`, `stalled` and `lessons`. */
+  readonly broken: number;
+  /** Violations although all of the property's assumptions held. */
+  readonly bugs: number;
+  /** Runs that made no progress although progress was required. */
+  readonly stalled: number;
+  /** Expected violations: an assumption of the property did not hold. */
+  readonly lessons: number;
+  /** The seed of the first violating run, or null if there is none. */
+  readonly firstSeed: string | null;
+}
+
+/** Observes one run and evaluates its properties at the end. */
+export class PropertyEvaluator {
+  readonly trace: Trace;
+  private readonly monitor: PropertyMonitor;
+
+  constructor(
+    spec: RunSpec,
+    properties: readonly Property[],
+    private readonly facts: readonly Fact[],
+  ) {
+    this.trace = new Trace(spec.actors.map(({ id }) => id));
+    this.monitor = createPropertyMonitorForRun(spec, properties, this.trace);
+  }
+
+  readonly see = (step: Step): void => this.monitor.see(step, this.facts);
+
+  /** Returns the properties violated up to time `us`, in declaration order. */
+  broken(kernel: Kernel, us: Micros, seed: string): readonly PropertyViolationWithSeed[] {
+    return this.monitor
+      .findings(kernel.view, us, kernel.oldestFlightUs())
+      .filter(({ verdict }) => verdict !== 'holds')
+      .map(({ id, verdict }) => ({ seed, id, verdict }));
+  }
+}
+
+/**
+ * Builds one report for each property that can be evaluated on a single run. `broken` must be in
+ * seed order.
+ */
+export function buildPropertyReports(
+  properties: readonly Property[],
+  broken: readonly PropertyViolationWithSeed[],
+): readonly PropertyReport[] {
+  return properties.filter(isPropertyCheckedPerRun).map(({ id, claim }) => {
+    const violations = broken.filter((one) => one.id === id);
+    const count = (verdict: PropertyVerdict): number =>
+      violations.filter((one) => one.verdict === verdict).length;
+    return {
+      id,
+      claim,
+      broken: violations.length,
+      bugs: count('bug'),
+      stalled: count('stalled'),
+      lessons: count('lesson'),
+      firstSeed: violations[0]?.seed ?? null,
+    };
+  });
+}

@@ -1,0 +1,302 @@
+/**
+ * Runs one scenario with many seeds as fast as possible: it saves no snapshots, copies no states,
+ * records only sends, and checks properties only on request. Each run goes to the scenario's end,
+ * so its hash equals that of `sim run` with the same seed.
+ */
+import { isRunLimitReason } from '../engine/runLimits';
+import type { RunLimitReason } from '../engine/runLimits';
+import { Kernel } from '../engine/kernel';
+import type { Algorithm, Fact, Micros } from '../engine/protocol';
+import { LeadershipHistory } from '../properties/leadershipHistory';
+import type { ElectionRecord } from '../properties/leadershipHistory';
+import type { Property } from '../properties/types';
+import type { RunSpec } from '../engine/runSpec';
+import { buildRunSpec, reseedRunSpec } from '../scenario/buildRunSpec';
+import type { Command, Scenario } from '../scenario/types';
+import { computeElectionMetrics } from '../session/electionMetrics';
+import type { ElectionMetrics as ElectionFigures } from '../session/electionMetrics';
+import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderlessTime';
+import { getMetricsEndUs } from '../session/runEnd';
+import { DEFAULT_HEADLESS_UNTIL_MS } from '../session/runToEnd';
+import { computeSplitBrainUs } from '../session/runSummary';
+import type { MessageCounts } from '../session/runSummary';
+import type { LeadershipClaim } from '../session/types';
+import type { ElectionOutcome } from './unfinishedMetrics';
+import {
+  findClusterEndState,
+  findElectionOutcome,
+  listMetricsCutOffByRunEnd,
+} from './unfinishedMetrics';
+import { PropertyEvaluator } from './batchPropertyChecks';
+import type { PropertyViolationWithSeed } from './batchPropertyChecks';
+import { selectElectionsToMeasure } from './electionSelection';
+import type { ElectionToMeasure } from './electionSelection';
+import { MessageCountLog } from './messageCountLog';
+
+/** A range of consecutive seeds for one worker. Must be serializable. */
+export interface BatchRunJob {
+  readonly scenario: Scenario;
+  /** The seeds are `firstSeed`, `firstSeed + 1` and so on, as strings. */
+  readonly firstSeed: number;
+  readonly runs: number;
+  readonly election: ElectionToMeasure;
+  /** Check the properties in every run, which takes several times as long. */
+  readonly claims?: boolean;
+}
+
+/** The fields shared by all rows of one run. */
+interface RunMetrics {
+  readonly seed: string;
+  readonly traceHash: string;
+  /** Time without an established leader. */
+  readonly leaderlessMs: number;
+  /** Time during which two or more live nodes each believe that they lead. */
+  readonly splitBrainMs: number;
+  /** The workload's metrics. Absent if the scenario has no workload. */
+  readonly workload?: { readonly [name: string]: number };
+  /**
+   * Leaderless and split-brain time since the start of the comparison. Present only when clusters
+   * are compared.
+   */
+  readonly compared?: ClusterComparisonMetrics;
+}
+
+/** Metrics measured over the same time range in each of the compared clusters. */
+export interface ClusterComparisonMetrics {
+  readonly leaderlessMs: number;
+  readonly splitBrainMs: number;
+}
+
+/** Scenario settings that differ from seed to seed in a comparison. */
+export interface PerSeedOverrides {
+  readonly shiftMs: number;
+  readonly untilMs: number;
+  readonly commands: readonly Command[];
+  /** The time at which the comparison starts. */
+  readonly fromUs: Micros;
+}
+
+/** One election of one run. Times are in milliseconds, or null if the run ended without a value. */
+export interface ElectionResultRow extends RunMetrics, Omit<ElectionFigures, 'startMs'> {
+  readonly startMs: number | null;
+  /** The number of messages sent during the election, by wire name. */
+  readonly messages: MessageCounts;
+  readonly outcome: ElectionOutcome;
+  /** The metrics that the end of the run cut off; absent if there are none. */
+  readonly neverRecovered?: readonly string[];
+}
+
+/** A run that reached a resource limit before its end. */
+export interface RunStoppedAtLimit {
+  readonly seed: string;
+  readonly reason: RunLimitReason;
+}
+
+export interface BatchResult {
+  readonly rows: readonly ElectionResultRow[];
+  readonly stopped: readonly RunStoppedAtLimit[];
+  /** The violated properties. Empty unless properties were checked. */
+  readonly broken: readonly PropertyViolationWithSeed[];
+}
+
+type ElectionMetrics = Omit<
+  ElectionResultRow,
+  keyof RunMetrics | 'messages' | 'outcome' | 'neverRecovered'
+>;
+
+/** Placeholder metrics for a run without the requested election. */
+const NO_ELECTION: ElectionMetrics = {
+  startMs: null,
+  electedMs: null,
+  endMs: null,
+  downtimeMs: null,
+  doubtMs: null,
+  rounds: 0,
+  winner: null,
+};
+
+/**
+ * The election's fields come after the run's identity and before its totals, which fixes the key
+ * order in the JSON.
+ */
+function createRow(
+  run: RunMetrics,
+  election: ElectionMetrics,
+  messages: MessageCounts,
+  outcome: ElectionOutcome,
+  censored: readonly string[],
+): ElectionResultRow {
+  const { seed, traceHash, leaderlessMs, splitBrainMs, workload, compared } = run;
+  const { startMs, electedMs, endMs, downtimeMs, doubtMs, rounds, winner } = election;
+  // Assigned field by field, because a spread gives each row its own hidden class and slows down
+  // all code that reads rows.
+  const row: { -readonly [Key in keyof ElectionResultRow]: ElectionResultRow[Key] } = {
+    seed,
+    traceHash,
+    startMs,
+    electedMs,
+    endMs,
+    downtimeMs,
+    doubtMs,
+    rounds,
+    winner,
+    messages,
+    leaderlessMs,
+    splitBrainMs,
+    outcome,
+  };
+  if (censored.length > 0) row.neverRecovered = censored;
+  if (workload !== undefined) row.workload = workload;
+  if (compared !== undefined) row.compared = compared;
+  return row;
+}
+
+function clipSpansFrom(spans: readonly LeadershipClaim[], us: Micros): readonly LeadershipClaim[] {
+  return spans
+    .filter(({ toUs }) => toUs === null || toUs > us)
+    .map((span) => ({ ...span, fromUs: Math.max(span.fromUs, us) }));
+}
+
+/** Runs one scenario with one seed after another, reusing buffers between runs. */
+export class BatchRunner {
+  /**
+   * The scenario with `seed` and `untilMs` already present, because copying an object is much
+   * faster when no key is added.
+   */
+  private readonly complete: Scenario;
+  /** The spec of the first run, which later runs reuse with a new seed. */
+  private first: RunSpec | null = null;
+  private readonly log = new MessageCountLog();
+
+  /**
+   * The scenario must already be validated against the algorithm. `untilMs` defaults to 10 s, as
+   * for `run`. `properties` are checked in every run.
+   */
+  constructor(
+    scenario: Scenario,
+    private readonly algorithm: Algorithm,
+    private readonly properties: readonly Property[] = [],
+  ) {
+    this.complete = {
+      seed: '',
+      ...scenario,
+      untilMs: scenario.untilMs ?? DEFAULT_HEADLESS_UNTIL_MS,
+    };
+  }
+
+  /**
+   * Runs one seed to the end. An error from a handler is rethrown with the seed and time in its
+   * message.
+   */
+  run(seed: string, selection: ElectionToMeasure, overrides?: PerSeedOverrides): BatchResult {
+    const facts: Fact[] = [];
+    this.log.clear();
+    const spec = this.createSpec(seed, overrides);
+    const kernel = new Kernel(spec);
+    const evaluator =
+      this.properties.length > 0 ? new PropertyEvaluator(spec, this.properties, facts) : null;
+    kernel.observe({
+      trace: evaluator?.trace ?? null,
+      facts,
+      onStep: evaluator?.see ?? null,
+      sends: this.log,
+    });
+    try {
+      while (kernel.step());
+    } catch (error) {
+      const why = error instanceof Error ? error.message : String(error);
+      throw new Error(`Seed ${seed}, at ${kernel.us / 1000} ms: ${why}`, { cause: error });
+    }
+    return this.report(kernel, facts, seed, selection, evaluator, overrides?.fromUs);
+  }
+
+  private createSpec(seed: string, overrides?: PerSeedOverrides): RunSpec {
+    const { complete, algorithm } = this;
+    if (overrides !== undefined) {
+      const { shiftMs, untilMs: endMs, commands } = overrides;
+      return buildRunSpec({ ...complete, seed, shiftMs, untilMs: endMs, commands }, algorithm);
+    }
+    const seeded = { ...complete, seed };
+    this.first ??= buildRunSpec(seeded, algorithm);
+    return reseedRunSpec(this.first, seeded, algorithm);
+  }
+
+  private report(
+    kernel: Kernel,
+    facts: readonly Fact[],
+    seed: string,
+    selection: ElectionToMeasure,
+    evaluator: PropertyEvaluator | null,
+    fromUs?: Micros,
+  ): BatchResult {
+    const { ended, spec } = kernel;
+    const endUs = ended === null ? kernel.us : getMetricsEndUs(ended, spec.untilUs, kernel.us);
+    const startsWithLeader = (spec.initial.state?.leader ?? null) !== null;
+    const history = new LeadershipHistory(kernel.view.candidates, startsWithLeader).upTo(facts, 0);
+    const leaderless = findLeaderlessSpans(history.reigns, endUs);
+    const workload = spec.algorithm.workload?.metrics(kernel.view, facts, endUs);
+    const run: RunMetrics = {
+      seed,
+      traceHash: kernel.hash(),
+      leaderlessMs: sumSpansInRange(leaderless, 0, endUs) / 1000,
+      splitBrainMs: computeSplitBrainUs(history.selfBeliefs, endUs) / 1000,
+      ...(workload && { workload }),
+      ...(fromUs !== undefined && {
+        compared: {
+          leaderlessMs: sumSpansInRange(leaderless, fromUs, endUs) / 1000,
+          splitBrainMs:
+            computeSplitBrainUs(clipSpansFrom(history.selfBeliefs, fromUs), endUs) / 1000,
+        },
+      }),
+    };
+    const end = findClusterEndState(history);
+    const ongoing = spec.algorithm.workload?.ongoing?.(kernel.view) ?? [];
+    const buildRow = (
+      election: ElectionRecord | null,
+      metrics: ElectionMetrics,
+      sends: MessageCounts,
+    ): ElectionResultRow =>
+      createRow(run, metrics, sends, findElectionOutcome(election, history, end, selection), [
+        ...listMetricsCutOffByRunEnd(election, end),
+        ...ongoing.map((name) => `workload.${name}`),
+      ]);
+    const rows = selectElectionsToMeasure(history.elections, facts, selection).map((one) => {
+      let metrics = computeElectionMetrics(one, leaderless);
+      // The election is still open, but the outage is over, so its length is known.
+      if (one.endUs === null && end.hasLeader) {
+        metrics = {
+          ...metrics,
+          downtimeMs: sumSpansInRange(leaderless, one.startUs, endUs) / 1000,
+        };
+      }
+      return buildRow(one, metrics, this.log.between(one.startEvent, one.endEvent));
+    });
+    const reason = ended?.reason;
+    return {
+      // A run without the requested election still gets a row, so that no run is dropped from the
+      // statistics.
+      rows: rows.length === 0 ? [buildRow(null, NO_ELECTION, {})] : rows,
+      stopped: isRunLimitReason(reason) ? [{ seed, reason }] : [],
+      broken: evaluator?.broken(kernel, endUs, seed) ?? [],
+    };
+  }
+}
+
+/** Runs all seeds of a job in order, and checks the given properties in each run. */
+export function runScenarioBatch(
+  { scenario, firstSeed, runs, election }: Omit<BatchRunJob, 'claims'>,
+  algorithm: Algorithm,
+  properties: readonly Property[] = [],
+): BatchResult {
+  const batch = new BatchRunner(scenario, algorithm, properties);
+  const rows: ElectionResultRow[] = [];
+  const stopped: RunStoppedAtLimit[] = [];
+  const broken: PropertyViolationWithSeed[] = [];
+  for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
+    const one = batch.run(String(seed), election);
+    rows.push(...one.rows);
+    stopped.push(...one.stopped);
+    broken.push(...one.broken);
+  }
+  return { rows, stopped, broken };
+}

@@ -1,0 +1,205 @@
+/**
+ * Checks lesson scenes without a browser. Reports where each scene starts and ends, which answer is
+ * correct and why, and whether its task can be solved and needs any action at all.
+ */
+import { msToUs } from '../scenario/buildRunSpec';
+import type { Command, Goal } from '../scenario/types';
+import { createSession } from '../session/createSession';
+import { describeCommandOutcome } from '../session/describeCommand';
+import { getMetricOverRange } from '../session/runMetrics';
+import { evaluateGoal } from '../session/goalEvaluation';
+import { describeEventAt } from '../session/describeEvent';
+import type { Playhead, RunView, Session } from '../session/types';
+import { fillPlaceholders } from './placeholders';
+import {
+  getSceneDeadlineUs,
+  findSceneEnd,
+  seekToPosition,
+  evaluateLessonTask,
+} from './sceneProgress';
+import type { LoadedLessonScene } from './readLesson';
+import { startSceneDryRun } from './sceneDryRun';
+import type { SceneDryRun } from './sceneDryRun';
+import type { LessonTask } from './types';
+
+/**
+ * A position in a run. `event` is the last event handled there, numbered as in `sim run --trace`.
+ */
+export interface RunPositionReport {
+  readonly atMs: number;
+  readonly event: number | null;
+  /** Description of the event. Present only if the event occurred at exactly this time. */
+  readonly what?: string;
+}
+
+export interface AnswerOptionReport {
+  readonly text: string;
+  readonly right: boolean;
+  /**
+   * Position where the option became correct. Null if it never did, or if it can only be evaluated
+   * at the end of the scene.
+   */
+  readonly by: RunPositionReport | null;
+  /** Values, over the entire scene, of the metrics that the option's condition uses. */
+  readonly figures?: { readonly [name: string]: number };
+  readonly because: string;
+}
+
+export interface TaskCheckReport {
+  readonly text: string;
+  readonly solvedByDoingNothing: boolean;
+  /** Result of running the model solution. Absent if no solution was given. */
+  readonly solution?: {
+    readonly solved: boolean;
+    readonly acts: number;
+    readonly by: RunPositionReport | null;
+  };
+}
+
+export interface SceneCheckReport {
+  readonly title: string;
+  readonly algorithm: string;
+  readonly from: RunPositionReport | null;
+  readonly until: RunPositionReport | null;
+  readonly say?: string;
+  /** The scripted commands that fire during this scene. */
+  readonly commands: readonly { readonly atMs: number; readonly did: string }[];
+  readonly options?: readonly AnswerOptionReport[];
+  readonly task?: TaskCheckReport;
+  /** Descriptions of the problems found. Empty if the scene passes all checks. */
+  readonly problems: readonly string[];
+}
+
+function createPositionReport(run: RunView, position: Playhead | null): RunPositionReport | null {
+  if (position === null) return null;
+  const atMs = position.us / 1000;
+  if (position.event === 0) return { atMs, event: null };
+  const event = position.event - 1;
+  const isAtEventTime = run.trace.timeUs(event) === position.us;
+  return { atMs, event, ...(isAtEventTime && { what: describeEventAt(run, event) }) };
+}
+
+function getGoalMetricNames(goal: Goal): readonly string[] {
+  if ('figure' in goal) return [goal.figure];
+  if ('not' in goal) return getGoalMetricNames(goal.not);
+  if ('all' in goal) return goal.all.flatMap(getGoalMetricNames);
+  if ('any' in goal) return goal.any.flatMap(getGoalMetricNames);
+  return 'then' in goal ? goal.then.flatMap(getGoalMetricNames) : [];
+}
+
+function createOptionReports({
+  scene: { scene },
+  run,
+  from,
+  until,
+  options,
+}: SceneDryRun): AnswerOptionReport[] {
+  if (from === null || until === null) return [];
+  return (scene.ask?.options ?? []).map(({ text, right, because }, at) => {
+    const names = getGoalMetricNames(right);
+    const figures = Object.fromEntries(
+      names.map((name) => [name, getMetricOverRange(run, name, from, until) ?? 0]),
+    );
+    return {
+      text: fillPlaceholders(text, run, from, until),
+      right: options[at]?.met === true,
+      by: createPositionReport(run, options[at]?.at ?? null),
+      ...(names.length > 0 && { figures }),
+      because: fillPlaceholders(because, run, from, until),
+    };
+  });
+}
+
+/**
+ * Plays a scene from its start to its end, applying `commands` as user actions at their specified
+ * times.
+ */
+export function playSceneWithCommands(
+  { scene, scenario, algorithm }: LoadedLessonScene,
+  from: Playhead,
+  commands: readonly Command[],
+  session = createSession(scenario, algorithm),
+): Session {
+  seekToPosition(session, from);
+  for (const { atMs, ...command } of commands) {
+    const us = msToUs(typeof atMs === 'number' ? atMs : atMs[0]);
+    if (us > session.playhead.us) session.seekUs(us);
+    session.act(command);
+  }
+  session.seekUs(getSceneDeadlineUs(scene, session, from));
+  const end = findSceneEnd(session, scene, from);
+  if (end !== null) seekToPosition(session, end);
+  return session;
+}
+
+function listCommandsBetween(
+  run: Session,
+  from: Playhead,
+  until: Playhead,
+): SceneCheckReport['commands'] {
+  return run.commands.flatMap((record) => {
+    const { outcome } = record;
+    if (outcome === null || outcome.event < from.event || outcome.event >= until.event) return [];
+    return [{ atMs: outcome.us / 1000, did: describeCommandOutcome(run, record) }];
+  });
+}
+
+/**
+ * Plays one scene and reports on it. `solution` holds the user commands that should solve its task.
+ */
+export function createSceneCheckReport(
+  loaded: LoadedLessonScene,
+  solution?: readonly Command[],
+): SceneCheckReport {
+  const { scene, scenario, algorithm } = loaded;
+  const { title, say, ask, task } = scene;
+  const run = createSession(scenario, algorithm);
+  const dryRun = startSceneDryRun(loaded, run);
+  while (!dryRun.advance());
+  const { from, until, missing } = dryRun;
+  const problems: string[] = [];
+  // A task's `until` condition may depend on a learner's action, so not reaching it is not a
+  // problem.
+  if (missing !== null && !(missing.of === 'until' && task !== undefined)) {
+    problems.push(`"${missing.of}" is never reached. ${missing.why}`);
+  }
+  const options = ask && createOptionReports(dryRun);
+  if (options !== undefined && until !== null) {
+    const right = options.filter((option) => option.right).map(({ text }) => `"${text}"`);
+    if (right.length === 0) problems.push('None of the answers is correct.');
+    if (right.length > 1) problems.push(`More than one answer is correct: ${right.join(', ')}.`);
+  }
+  const tried = task && from && createTaskReport(dryRun, task, from, solution);
+  if (tried?.solvedByDoingNothing === true) problems.push('The task is solved without any action.');
+  if (tried?.solution?.solved === false)
+    problems.push('The model solution does not complete the task.');
+  return {
+    title,
+    algorithm: algorithm.id,
+    from: createPositionReport(run, from),
+    until: createPositionReport(run, until),
+    ...(say !== undefined && { say: dryRun.fill(say) }),
+    commands: from && until ? listCommandsBetween(run, from, until) : [],
+    ...(options && { options }),
+    ...(tried && { task: tried }),
+    problems,
+  };
+}
+
+function createTaskReport(
+  { scene, run, until }: SceneDryRun,
+  task: LessonTask,
+  from: Playhead,
+  solution: readonly Command[] | undefined,
+): TaskCheckReport {
+  const { text } = task;
+  const solvedByDoingNothing = evaluateGoal(run, task.goal, from, until ?? run.frontier).met;
+  if (solution === undefined) return { text, solvedByDoingNothing };
+  const tried = playSceneWithCommands(scene, from, solution);
+  const { solved, acts, at } = evaluateLessonTask(tried, task, from, true);
+  return {
+    text,
+    solvedByDoingNothing,
+    solution: { solved, acts, by: createPositionReport(tried, at) },
+  };
+}

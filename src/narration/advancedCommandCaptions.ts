@@ -1,0 +1,186 @@
+/**
+ * Describes commands that affect single messages, clocks, link rules and holds, in one sentence
+ * each. A sentence states only what the command did. The fate of an affected message is described
+ * by the event that delivers or drops it.
+ */
+import type { NodeId, TranslatablePhrase } from '../engine/protocol';
+import type {
+  CommandAction,
+  DiskSettingsChange,
+  HeldEventKind,
+  NetworkLinkSettings,
+  CommandTargets,
+} from '../scenario/types';
+import type { RunView } from '../session/types';
+import type { CommandFact } from './factSummary';
+import { formatCaptionMessageName } from './captionMessageName';
+import {
+  formatNameList,
+  createNarrationPhrase,
+  formatSimulationTime,
+  markAsTranslationKey,
+} from './phraseFormat';
+import type { PhrasePlaceholderValues } from './phraseFormat';
+
+type CommandOfType<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
+
+/** Creates the phrase `key` for one target node, or `key` + "Many" for several. */
+export function createPhraseForNodes(
+  key: string,
+  targets: readonly NodeId[],
+  values: PhrasePlaceholderValues = {},
+): TranslatablePhrase {
+  if (targets.length === 1)
+    return createNarrationPhrase(key, { node: targets[0] ?? '', ...values });
+  return createNarrationPhrase(`${key}Many`, { nodes: formatNameList(targets), ...values });
+}
+
+function formatSpanMs(ms: number): string {
+  return formatSimulationTime(Math.round(ms * 1000));
+}
+
+/** Formats a ratio as a percentage, rounding away floating-point noise. */
+function formatPercent(ratio: number): string {
+  return String(Math.round(ratio * 1e6) / 1e4);
+}
+
+/** Returns the name, sender and receiver of the message that the command targeted. */
+function getMessageValues(run: RunView, { message = -1 }: CommandFact): PhrasePlaceholderValues {
+  const { from, to } = run.trace.sent(message);
+  return { message: formatCaptionMessageName(run, run.message(message)), from, to };
+}
+
+export function describeClockCommand(
+  deed: CommandOfType<'clock'>,
+  targets: readonly NodeId[],
+): TranslatablePhrase {
+  const { ppm, jumpMs = 0 } = deed;
+  const rate = ppm === undefined ? '' : ppm > 0 ? 'Fast' : ppm < 0 ? 'Slow' : 'True';
+  const jump = jumpMs > 0 ? 'Ahead' : jumpMs < 0 ? 'Back' : '';
+  return createPhraseForNodes(`clock${rate}${jump}`, targets, {
+    ...(ppm !== undefined && ppm !== 0 && { rate: String(Math.abs(ppm) / 10_000) }),
+    ...(jumpMs !== 0 && { span: formatSpanMs(Math.abs(jumpMs)) }),
+  });
+}
+
+export function describeMessageCommand(
+  run: RunView,
+  deed: CommandOfType<'drop' | 'duplicate' | 'deliver' | 'delay'>,
+  command: CommandFact,
+): TranslatablePhrase {
+  const values = getMessageValues(run, command);
+  switch (deed.do) {
+    case 'drop':
+      return createNarrationPhrase('dropMessage', values);
+    case 'duplicate':
+      return createNarrationPhrase('duplicate', values);
+    case 'deliver':
+      return createNarrationPhrase('deliver', values);
+    case 'delay':
+      return createNarrationPhrase('delay', { ...values, span: formatSpanMs(deed.byMs) });
+  }
+}
+
+export function describeReleaseHeldEventCommand(
+  run: RunView,
+  deed: CommandOfType<'choose'>,
+  command: CommandFact,
+): TranslatablePhrase {
+  if ('message' in deed)
+    return createNarrationPhrase('chooseMessage', getMessageValues(run, command));
+  if ('write' in deed) return createPhraseForNodes('chooseWrite', command.targets);
+  const wait = run.algorithm.presentation.waits[deed.timer];
+  const timer = wait === undefined ? deed.timer : markAsTranslationKey(wait.word);
+  return createPhraseForNodes('chooseTimer', command.targets, { timer });
+}
+
+const HELD_KIND_INITIALS: readonly (readonly [HeldEventKind, string])[] = [
+  ['messages', 'M'],
+  ['timers', 'T'],
+  ['writes', 'W'],
+];
+
+export function describeHoldEventsCommand(
+  { kinds, nodes }: CommandOfType<'hold'>,
+  targets: readonly NodeId[],
+): TranslatablePhrase {
+  const letters = HELD_KIND_INITIALS.filter(
+    ([kind]) => kinds === undefined || kinds.includes(kind),
+  );
+  const key = `hold${letters.map(([, one]) => one).join('')}`;
+  return nodes === undefined
+    ? createNarrationPhrase(key)
+    : createNarrationPhrase(`${key}Some`, { nodes: formatNameList(targets) });
+}
+
+/** Formats parameters and values as they appear in a scenario, so they need no translation. */
+function formatParamAssignments(
+  params: CommandOfType<'set'> & { readonly params: object },
+): string {
+  return Object.entries(params.params)
+    .map(([name, value]) => `${name} = ${Array.isArray(value) ? value.join('–') : String(value)}`)
+    .join(', ');
+}
+
+function describeLinkRules({ delayMs, loss, duplicate, fifo }: NetworkLinkSettings): {
+  readonly key: string;
+  readonly values: PhrasePlaceholderValues;
+} {
+  const isCurve = typeof delayMs === 'object' && 'dist' in delayMs;
+  const key = [
+    delayMs === undefined ? '' : isCurve ? 'Curve' : 'Delay',
+    loss === undefined ? '' : 'Loss',
+    duplicate === undefined ? '' : 'Copies',
+    fifo === undefined ? '' : fifo ? 'Fifo' : 'Free',
+  ].join('');
+  const values: PhrasePlaceholderValues = {
+    ...(isCurve && { p50: `${delayMs.p50} ms`, p99: `${delayMs.p99} ms` }),
+    ...(typeof delayMs === 'number' && { delay: `${delayMs} ms` }),
+    ...(delayMs instanceof Array && { delay: `${delayMs.join('–')} ms` }),
+    ...(loss !== undefined && { loss: formatPercent(loss) }),
+    ...(duplicate !== undefined && { duplicate: formatPercent(duplicate) }),
+  };
+  return { key, values };
+}
+
+/** Returns the single node that `targets` names, or null if it names several nodes or a role. */
+function getSingleNamedNode(targets: CommandTargets, done: readonly NodeId[]): NodeId | null {
+  const one = typeof targets === 'string' ? targets : targets.length === 1 ? targets[0] : undefined;
+  return one !== undefined && done.includes(one) ? one : null;
+}
+
+function describeDiskChange(
+  { writeMs = 0, stuck }: DiskSettingsChange,
+  targets: readonly NodeId[],
+): TranslatablePhrase {
+  if (stuck === true) return createPhraseForNodes('diskStuck', targets);
+  const slowest = typeof writeMs === 'number' ? writeMs : writeMs[1];
+  if (slowest > 0)
+    return createPhraseForNodes('diskSlow', targets, { span: formatSpanMs(slowest) });
+  return createPhraseForNodes(stuck === false ? 'diskWorks' : 'diskFast', targets);
+}
+
+export function describeSettingsChangeCommand(
+  deed: CommandOfType<'set'>,
+  targets: readonly NodeId[],
+): TranslatablePhrase {
+  if ('params' in deed)
+    return createNarrationPhrase('setParams', { what: formatParamAssignments(deed) });
+  if ('network' in deed) {
+    const { key, values } = describeLinkRules(deed.network);
+    return createNarrationPhrase(`setNetwork${key}`, values);
+  }
+  if ('disk' in deed) return describeDiskChange(deed.disk, targets);
+  const { link } = deed;
+  const { key, values } = describeLinkRules(link);
+  const from = getSingleNamedNode(link.from, targets);
+  const to = getSingleNamedNode(link.to, targets);
+  if (from === null || to === null) {
+    return createNarrationPhrase(`setLinkSome${key}`, {
+      ...values,
+      nodes: formatNameList(targets),
+    });
+  }
+  const place = link.oneWay === true ? 'LinkOneWay' : 'Link';
+  return createNarrationPhrase(`set${place}${key}`, { ...values, from, to });
+}

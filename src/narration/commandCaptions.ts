@@ -1,0 +1,379 @@
+/**
+ * Describes the effect of a command in one sentence: which nodes crashed, how the network was
+ * partitioned, or why nothing happened. Immediate consequences are mentioned only if they change
+ * the leader.
+ */
+import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
+import type { NodeId, TranslatablePhrase, Micros } from '../engine/protocol';
+import type { CommandAction } from '../scenario/types';
+import type { RunView } from '../session/types';
+import { createPhraseWithTerm } from './termLabels';
+import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
+import type { KeyEventDescription } from './keyEvent';
+import { getRunHistory } from './runHistory';
+import {
+  describeReleaseHeldEventCommand,
+  describeClockCommand,
+  describeHoldEventsCommand,
+  describeMessageCommand,
+  describeSettingsChangeCommand,
+  createPhraseForNodes,
+} from './advancedCommandCaptions';
+import { getPartitionSides } from '../lib/partitionSides';
+import { findNewLeaderClaims } from './factSummary';
+import type { CommandFact, SimultaneousFactsSummary } from './factSummary';
+import { describeLeaderConflict } from './leaderConflictCaptions';
+import {
+  formatNameList,
+  formatCommaList,
+  createNarrationPhrase,
+  formatSimulationTime,
+  markAsTranslationKey,
+} from './phraseFormat';
+
+/** Describes a command that has fired, including one that had no effect. */
+export function describeCommand(
+  run: RunView,
+  command: CommandFact,
+  summary: SimultaneousFactsSummary,
+): KeyEventDescription {
+  const { deed, targets } = command;
+  if (command.effect === 'missed')
+    return createKeyEventDescription('missed', [], createNarrationPhrase(`missed.${command.why}`));
+  const refusals = summary.refusals.filter(({ index }) => index === command.index);
+  const [refusal] = refusals;
+  if (refusal !== undefined && refusals.length === targets.length) {
+    const why = COMMAND_SKIP_REASONS[refusal.why].brief;
+    return createKeyEventDescription(
+      'missed',
+      targets,
+      createNarrationPhrase('refused', { node: formatNameList(targets), why }),
+    );
+  }
+  switch (deed.do) {
+    case 'crash':
+    case 'wipe':
+      if (deed.do === 'wipe' && deed.keep !== undefined) {
+        const kind = summary.crashed.length > 0 ? 'crash' : 'wipe';
+        return createKeyEventDescription(
+          kind,
+          targets,
+          createPhraseForNodes('wipeKeep', targets, { kept: formatCommaList(deed.keep) }),
+        );
+      }
+      return describeCrash(run, 'how' in deed ? deed.how : deed.do, targets, summary);
+    case 'restart':
+      return describeRestart(run, targets, summary);
+    case 'pause':
+      return createKeyEventDescription('pause', targets, describePause(targets, deed));
+    case 'resume':
+      return createKeyEventDescription('resume', targets, createPhraseForNodes('resume', targets));
+    case 'clock':
+      return createKeyEventDescription('clock', targets, describeClockCommand(deed, targets));
+    case 'partition':
+      return createKeyEventDescription('partition', targets, describePartition(targets, summary));
+    case 'heal':
+      return createKeyEventDescription('heal', [], createNarrationPhrase('heal'));
+    case 'cut':
+    case 'join':
+      return createKeyEventDescription(
+        deed.do,
+        targets,
+        describeLinkChange(deed, targets, summary),
+      );
+    case 'block':
+    case 'unblock':
+      return createKeyEventDescription(
+        deed.do,
+        targets,
+        createNarrationPhrase(deed.do, { types: formatNameList(deed.types) }),
+      );
+    case 'timeout':
+      return describeTimeout(run, deed, targets, summary);
+    case 'request':
+      return createKeyEventDescription('request', targets, describeRequest(deed, targets));
+    case 'act':
+      return createKeyEventDescription('act', targets, describeAction(run, deed, targets));
+    default:
+      return describeManualCommand(run, deed, command);
+  }
+}
+
+/**
+ * Describes commands that target a single message, change settings, or control the order of events.
+ */
+function describeManualCommand(
+  run: RunView,
+  deed: CommandAction & {
+    do: 'drop' | 'duplicate' | 'delay' | 'deliver' | 'set' | HoldCommandName;
+  },
+  command: CommandFact,
+): KeyEventDescription {
+  const { targets } = command;
+  switch (deed.do) {
+    case 'drop':
+    case 'duplicate':
+    case 'delay':
+    case 'deliver':
+      return createKeyEventDescription(
+        deed.do,
+        targets,
+        describeMessageCommand(run, deed, command),
+      );
+    case 'set':
+      return createKeyEventDescription(
+        'set',
+        'link' in deed || 'disk' in deed ? targets : [],
+        describeSettingsChangeCommand(deed, targets),
+      );
+    case 'hold':
+      return createKeyEventDescription(
+        'hold',
+        deed.nodes === undefined ? [] : targets,
+        describeHoldEventsCommand(deed, targets),
+      );
+    case 'choose':
+      return createKeyEventDescription(
+        'choose',
+        targets,
+        describeReleaseHeldEventCommand(run, deed, command),
+      );
+    case 'unhold':
+      return createKeyEventDescription('unhold', [], createNarrationPhrase('unhold'));
+  }
+}
+
+type HoldCommandName = 'hold' | 'choose' | 'unhold';
+
+/** Returns the leader that lost its majority through a fault without failing itself, or null. */
+function findLeaderThatLostMajority(summary: SimultaneousFactsSummary): NodeId | null {
+  return summary.unseated.find(({ why }) => why === 'linksLost')?.node ?? null;
+}
+
+/**
+ * Extends the phrase to name the leader that lost its majority through the fault, if there is one.
+ */
+function withLostMajority(
+  sentence: TranslatablePhrase,
+  summary: SimultaneousFactsSummary,
+): TranslatablePhrase {
+  const leader = findLeaderThatLostMajority(summary);
+  if (leader === null) return sentence;
+  return { key: `${sentence.key}Robs`, values: { ...sentence.values, leader } };
+}
+
+/**
+ * Describes a crash, power loss or disk wipe. A disk can also be wiped while its node is already
+ * down.
+ */
+function describeCrash(
+  run: RunView,
+  what: 'crash' | 'power' | 'wipe',
+  targets: readonly NodeId[],
+  summary: SimultaneousFactsSummary,
+): KeyEventDescription {
+  const [node] = targets;
+  if (node === undefined || targets.length > 1) {
+    const kind = summary.crashed.length > 0 ? 'crash' : 'wipe';
+    return createKeyEventDescription(
+      kind,
+      targets,
+      withLostMajority(createPhraseForNodes(what, targets), summary),
+    );
+  }
+  if (!summary.crashed.includes(node))
+    return createKeyEventDescription('wipe', targets, createNarrationPhrase('wipeDown', { node }));
+  const lost = summary.unseated.find((seat) => seat.node === node);
+  if (lost !== undefined) {
+    return createKeyEventDescription(
+      'crash',
+      targets,
+      createPhraseWithTerm(run, `${what}Leader`, lost.attempt, { node }),
+    );
+  }
+  const wasClaimingLeadership = summary.before.some((claim) => claim.node === node);
+  if (wasClaimingLeadership)
+    return createKeyEventDescription(
+      'crash',
+      targets,
+      createNarrationPhrase(`${what}Believer`, { node }),
+    );
+  return createKeyEventDescription(
+    'crash',
+    targets,
+    withLostMajority(createNarrationPhrase(what, { node }), summary),
+  );
+}
+
+/**
+ * A restarted node can become the leader immediately if the algorithm lets the highest-ranked node
+ * declare itself leader.
+ */
+function describeRestart(
+  run: RunView,
+  targets: readonly NodeId[],
+  summary: SimultaneousFactsSummary,
+): KeyEventDescription {
+  const claimant = findNewLeaderClaims(summary).find(({ node }) => targets.includes(node));
+  const history = getRunHistory(run);
+  const wiped = targets.some((id) => history.node(id).wiped.after(summary.event));
+  const [node] = targets;
+  if (claimant === undefined || node === undefined || targets.length > 1) {
+    const sentence = wiped
+      ? createPhraseForNodes('restartWiped', targets)
+      : createPhraseForNodes('restart', targets);
+    return createKeyEventDescription('restart', targets, sentence);
+  }
+  const other = summary.after.find((claim) => claim.node !== node);
+  if (other === undefined) {
+    const key = wiped ? 'restartWipedLeads' : 'restartLeads';
+    const sentence = createPhraseWithTerm(run, key, claimant.attempt, { node });
+    return createKeyEventDescription(
+      'restart',
+      targets,
+      sentence,
+      KEY_EVENT_KINDS.accepted.priority,
+    );
+  }
+  const sentence = describeLeaderConflict(run, summary.until, 'restarts');
+  return createKeyEventDescription(
+    'restart',
+    [node, other.node],
+    sentence ?? createNarrationPhrase('restart', { node }),
+    KEY_EVENT_KINDS.twoLeaders.priority,
+  );
+}
+
+function describePause(
+  targets: readonly NodeId[],
+  deed: CommandAction & { do: 'pause' },
+): TranslatablePhrase {
+  if (deed.forMs === undefined) return createPhraseForNodes('pause', targets);
+  const sentence = createPhraseForNodes('pauseFor', targets);
+  const us: Micros = Math.round(deed.forMs * 1000);
+  return { ...sentence, values: { ...sentence.values, span: formatSimulationTime(us) } };
+}
+
+function describePartition(
+  targets: readonly NodeId[],
+  summary: SimultaneousFactsSummary,
+): TranslatablePhrase {
+  const { sides, between } = getPartitionSides(summary.groups ?? [targets]);
+  const groups = formatNameList(sides.map((side) => `[${formatCommaList(side)}]`));
+  const sentence =
+    between.length === 0
+      ? createNarrationPhrase('partition', { groups })
+      : createNarrationPhrase('partitionAround', { groups, between: formatNameList(between) });
+  return withLostMajority(sentence, summary);
+}
+
+function describeLinkChange(
+  deed: CommandAction & { do: 'cut' | 'join' },
+  targets: readonly NodeId[],
+  summary: SimultaneousFactsSummary,
+): TranslatablePhrase {
+  const [a, b] = [getSingleTarget(deed.from), getSingleTarget(deed.to)];
+  const direct = targets.length === 2 && a !== null && b !== null;
+  const named = direct && targets.includes(a) && targets.includes(b);
+  const base = deed.oneWay === true ? `${deed.do}OneWay` : deed.do;
+  const [from, to] = [deed.from, deed.to].map((side) =>
+    targets.filter((id) => [side].flat().includes(id)),
+  ) as [NodeId[], NodeId[]];
+  const areSides =
+    base === 'cut' &&
+    from.length * to.length > 0 &&
+    targets.every((id) => from.includes(id) !== to.includes(id));
+  const many = areSides
+    ? createNarrationPhrase('cutSides', { from: formatNameList(from), to: formatNameList(to) })
+    : createNarrationPhrase(`${deed.do}Some`, { nodes: formatNameList(targets) });
+  const sentence = named ? createNarrationPhrase(base, { from: a, to: b }) : many;
+  return deed.do === 'cut' ? withLostMajority(sentence, summary) : sentence;
+}
+
+function getSingleTarget(targets: string | readonly string[]): string | null {
+  if (typeof targets === 'string') return targets;
+  return targets.length === 1 ? (targets[0] ?? null) : null;
+}
+
+function describeTimeout(
+  run: RunView,
+  deed: CommandAction & { do: 'timeout' },
+  targets: readonly NodeId[],
+  summary: SimultaneousFactsSummary,
+): KeyEventDescription {
+  const [node] = targets;
+  if (node === undefined || targets.length > 1) {
+    return createKeyEventDescription('timeout', targets, createPhraseForNodes('timeout', targets));
+  }
+  const opened = summary.attempts.find((attempt) => attempt.node === node);
+  if (opened !== undefined) {
+    return createKeyEventDescription(
+      'timeout',
+      targets,
+      createPhraseWithTerm(run, 'timeoutAttempt', opened.key, { node }),
+    );
+  }
+  const wait = deed.timer === undefined ? undefined : run.algorithm.presentation.waits[deed.timer];
+  if (deed.timer === undefined)
+    return createKeyEventDescription(
+      'timeout',
+      targets,
+      createNarrationPhrase('timeout', { node }),
+    );
+  const timer = wait === undefined ? deed.timer : markAsTranslationKey(wait.word);
+  return createKeyEventDescription(
+    'timeout',
+    targets,
+    createNarrationPhrase('timeoutNamed', { node, timer }),
+  );
+}
+
+/**
+ * Collects the node IDs in an action's arguments, which may be one node, a list, or lists keyed by
+ * kind of change.
+ */
+function findNodeIds(args: unknown): string[] {
+  if (typeof args === 'string') return [args];
+  return typeof args === 'object' && args !== null ? Object.values(args).flatMap(findNodeIds) : [];
+}
+
+/** Describes an action sent to a node, naming any other nodes that the action concerns. */
+function describeAction(
+  run: RunView,
+  deed: CommandAction & { do: 'act' },
+  targets: readonly NodeId[],
+): TranslatablePhrase {
+  const { action, args = null } = deed;
+  const isAbout = run.algorithm.presentation.aboutNodes?.[action] !== undefined;
+  const subjects = isAbout ? findNodeIds(args) : [];
+  const values = { action: getActionLabel(run, action) };
+  if (subjects.length === 0) return createPhraseForNodes('act', targets, values);
+  return createNarrationPhrase('actAbout', {
+    node: formatNameList(targets),
+    whom: formatNameList(subjects),
+    ...values,
+  });
+}
+
+/** Returns the presentation's label for an action, or the raw action name if it has none. */
+function getActionLabel(run: RunView, action: string): string {
+  const key = `action.${action}`;
+  return run.algorithm.presentation.texts.en[key] === undefined
+    ? action
+    : markAsTranslationKey(key);
+}
+
+function describeRequest(
+  deed: CommandAction & { do: 'request' },
+  targets: readonly NodeId[],
+): TranslatablePhrase {
+  const node = formatNameList(targets);
+  if ('put' in deed.op) {
+    return createNarrationPhrase('requestPut', {
+      node,
+      item: deed.op.put[0],
+      value: deed.op.put[1],
+    });
+  }
+  return createNarrationPhrase('requestGet', { node, item: deed.op.get });
+}

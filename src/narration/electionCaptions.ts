@@ -1,0 +1,334 @@
+/**
+ * Describes in one sentence what the algorithm did without a command: an election or attempt
+ * started, or a leader was elected, established or lost. Node beliefs come from recorded facts and
+ * are never inferred.
+ */
+import type { NodeId, TranslatablePhrase, LeadershipEndReason } from '../engine/protocol';
+import type { RunView } from '../session/types';
+import { createPhraseWithTerm } from './termLabels';
+import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
+import type { KeyEventDescription } from './keyEvent';
+import { getRunHistory } from './runHistory';
+import { findNewLeaderClaims } from './factSummary';
+import type { SimultaneousFactsSummary, LeadershipChange } from './factSummary';
+import { areAllNodesVoters } from './clusterMembership';
+import { describeLeaderConflict } from './leaderConflictCaptions';
+import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
+
+/** English caption templates for election events. */
+export const electionTexts = {
+  openedAtStart: 'The run begins with no leader.',
+  opened: 'An election begins.',
+  openedBy: '{{node}} has lost its leader, so an election begins.',
+  attempt: '{{node}} starts an election.',
+  asks: '{{node}} tries to become the leader.',
+  attemptIn: '{{node}} starts an election for {{word}} {{attempt}}.',
+  attemptMany: '{{nodes}} start elections at the same time.',
+  takesLead: '{{node}} becomes the leader.',
+  takesLeadIn: '{{node}} becomes the leader for {{word}} {{attempt}}.',
+  takesLeadUnheard: '{{node}} becomes the leader, but the other nodes do not know yet.',
+  takesLeadUnheardIn:
+    '{{node}} becomes the leader for {{word}} {{attempt}}, but the other nodes do not know yet.',
+  acceptedByMajority: '{{node}} is the leader now that a majority has accepted it.',
+  acceptedByMajorityIn:
+    '{{node}} is the leader for {{word}} {{attempt}} now that a majority has accepted it.',
+  acceptedByVoters: '{{node}} is the leader now that a majority of the voters has accepted it.',
+  acceptedByVotersIn:
+    '{{node}} is the leader for {{word}} {{attempt}} now that a majority of the voters has accepted it.',
+  accepted_one: '{{node}} is the leader, and {{count}} of {{total}} nodes agrees.',
+  accepted_other: '{{node}} is the leader, and {{count}} of {{total}} nodes agree.',
+  acceptedIn_one:
+    '{{node}} is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} nodes agrees.',
+  acceptedIn_other:
+    '{{node}} is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} nodes agree.',
+  granted: '{{node}} is the leader because {{why}}.',
+  alone: '{{node}} is the leader because it is the only node.',
+  aloneIn: '{{node}} is the leader for {{word}} {{attempt}} because it is the only node.',
+  stepsDown: '{{node}} steps down as the leader.',
+  stepsDownIn: '{{node}} steps down as the leader for {{word}} {{attempt}}.',
+  stepsDownWhy: '{{node}} steps down as the leader because {{why}}.',
+  stepsDownWhyIn: '{{node}} steps down as the leader for {{word}} {{attempt}} because {{why}}.',
+  givesWay: '{{node}} no longer believes it is the leader.',
+  lostLinks:
+    '{{node}} can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}). It believes it is still the leader but cannot make progress.',
+  lostLinksIn:
+    '{{node}} can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}). It believes it is still the leader for {{word}} {{attempt}} but cannot make progress.',
+  lostVoters:
+    '{{node}} can no longer reach a majority of the voters. It believes it is still the leader but cannot make progress.',
+  lostVotersIn:
+    '{{node}} can no longer reach a majority of the voters. It believes it is still the leader for {{word}} {{attempt}} but cannot make progress.',
+  lostLease: '{{node}} is no longer the leader, but it does not know that yet.',
+  lostLeaseIn:
+    '{{node}} is no longer the leader for {{word}} {{attempt}}, but it does not know that yet.',
+  lostByCrash: '{{node}} is no longer the leader because it is down.',
+  lostByCrashIn: '{{node}} is no longer the leader for {{word}} {{attempt}} because it is down.',
+};
+
+const LEADERSHIP_LOSS_KEYS: Readonly<Record<LeadershipEndReason, string>> = {
+  crashed: 'lostByCrash',
+  steppedDown: 'stepsDown',
+  linksLost: 'lostLinks',
+  leaseLost: 'lostLease',
+};
+
+/**
+ * Describes a group of facts that has no command. Returns null if the facts do not deserve a
+ * caption.
+ */
+export function describeElectionEvent(
+  run: RunView,
+  summary: SimultaneousFactsSummary,
+): KeyEventDescription | null {
+  return (
+    describeSecondLeader(run, summary) ??
+    describeEstablishedLeader(run, summary) ??
+    describeLeadershipLoss(run, summary) ??
+    describeStaleLeaderStepDown(summary) ??
+    describeNewClaim(run, summary) ??
+    describeResume(run, summary) ??
+    describeAttempts(run, summary) ??
+    opened(summary)
+  );
+}
+
+/** Describes a node that starts to believe it is the leader while another node still does. */
+function describeSecondLeader(
+  run: RunView,
+  summary: SimultaneousFactsSummary,
+): KeyEventDescription | null {
+  const { before, after, until } = summary;
+  const newClaims = findNewLeaderClaims(summary).filter(
+    ({ node }) => !before.some((old) => old.node === node),
+  );
+  const [first] = newClaims;
+  const sentence = describeLeaderConflict(run, until, 'takes');
+  if (first === undefined || sentence === null) return null;
+  const nodes = after.map((claim) => claim.node);
+  if (newClaims.length > 1 || after.length > 2)
+    return createKeyEventDescription('twoLeaders', nodes, sentence);
+  const other = nodes.find((node) => node !== first.node) ?? '';
+  return createKeyEventDescription('twoLeaders', [first.node, other], sentence);
+}
+
+function describeEstablishedLeader(
+  run: RunView,
+  summary: SimultaneousFactsSummary,
+): KeyEventDescription | null {
+  const seat = summary.seated.at(-1);
+  if (seat === undefined) return null;
+  const { node, attempt } = seat;
+  const total = run.world.candidates.length;
+  if (total === 1)
+    return createKeyEventDescription(
+      'accepted',
+      [node],
+      createPhraseWithTerm(run, 'alone', attempt, { node }),
+    );
+  const other = summary.after.find((claim) => claim.node !== node)?.node;
+  if (other === undefined) {
+    const { leadsBy } = run.algorithm.presentation;
+    if (leadsBy !== undefined) {
+      return createKeyEventDescription(
+        'accepted',
+        [node],
+        createNarrationPhrase('granted', { node, why: markAsTranslationKey(leadsBy) }),
+      );
+    }
+    // This caption gives no follower count, because more nodes accept the leader while it is still
+    // shown.
+    if (run.algorithm.leadershipRule === 'majority') {
+      const key = areAllNodesVoters(run) ? 'acceptedByMajority' : 'acceptedByVoters';
+      return createKeyEventDescription(
+        'accepted',
+        [node],
+        createPhraseWithTerm(run, key, attempt, { node }),
+      );
+    }
+    const count = countFollowers(run, node, summary.until);
+    return createKeyEventDescription(
+      'accepted',
+      [node],
+      createPhraseWithTerm(run, 'accepted', attempt, { node, count, total }),
+    );
+  }
+  const sentence = describeLeaderConflict(run, summary.until);
+  if (sentence === null) return null;
+  return createKeyEventDescription(
+    'accepted',
+    [node, other],
+    sentence,
+    KEY_EVENT_KINDS.twoLeaders.priority,
+  );
+}
+
+/** Counts the live candidates that believe in this leader, including the leader itself. */
+export function countFollowers(run: RunView, leader: NodeId, events: number): number {
+  const history = getRunHistory(run);
+  return run.world.candidates.filter(
+    (id) => history.node(id).belief.after(events).leader === leader,
+  ).length;
+}
+
+function describeLeadershipLoss(
+  run: RunView,
+  summary: SimultaneousFactsSummary,
+): KeyEventDescription | null {
+  const seat = summary.unseated.at(-1);
+  if (seat === undefined) return null;
+  const { node, attempt } = seat;
+  // A lease may expire at the same time as its holder gives it up.
+  const knows = summary.after.every((one) => one.node !== node);
+  const why = seat.why === 'leaseLost' && knows ? 'steppedDown' : seat.why;
+  const kind = why === 'leaseLost' ? 'leaseLost' : 'unseated';
+  const reason = why === 'steppedDown' ? findStepDownReason(run, summary, node) : null;
+  if (reason !== null) {
+    return createKeyEventDescription(
+      kind,
+      [node],
+      createPhraseWithTerm(run, 'stepsDownWhy', attempt, { node, why: reason }),
+    );
+  }
+  if (why === 'linksLost')
+    return createKeyEventDescription(kind, [node], describeLostMajority(run, summary.until, seat));
+  return createKeyEventDescription(
+    kind,
+    [node],
+    createPhraseWithTerm(run, LEADERSHIP_LOSS_KEYS[why], attempt, { node }),
+  );
+}
+
+/** Describes a node that stops believing it is the leader after it has already lost leadership. */
+function describeStaleLeaderStepDown({
+  before,
+  after,
+  crashed,
+}: SimultaneousFactsSummary): KeyEventDescription | null {
+  const gone = before.find(
+    ({ node }) => !crashed.includes(node) && after.every((one) => one.node !== node),
+  );
+  if (gone === undefined) return null;
+  return createKeyEventDescription(
+    'unseated',
+    [gone.node],
+    createNarrationPhrase('givesWay', { node: gone.node }),
+  );
+}
+
+/** A leader that loses its majority is unaware of it, and still believes it is the leader. */
+function describeLostMajority(
+  run: RunView,
+  events: number,
+  { node, attempt }: LeadershipChange,
+): TranslatablePhrase {
+  if (!areAllNodesVoters(run)) return createPhraseWithTerm(run, 'lostVoters', attempt, { node });
+  const total = run.world.candidates.length;
+  const reached = getRunHistory(run).countReachable(node, events);
+  const needed = Math.floor(total / 2) + 1;
+  return createPhraseWithTerm(run, 'lostLinks', attempt, { node, reached, total, needed });
+}
+
+/**
+ * Returns the presentation's reason for the node's role change, or null if it has no text for it.
+ */
+function findStepDownReason(
+  run: RunView,
+  { roles }: SimultaneousFactsSummary,
+  node: NodeId,
+): string | null {
+  const change = roles.findLast((role) => role.node === node);
+  const key = `why.${change?.why ?? ''}`;
+  return run.algorithm.presentation.texts.en[key] === undefined ? null : markAsTranslationKey(key);
+}
+
+function describeNewClaim(
+  run: RunView,
+  summary: SimultaneousFactsSummary,
+): KeyEventDescription | null {
+  const winner = findNewLeaderClaims(summary).at(-1);
+  if (winner === undefined) return null;
+  const { node, attempt } = winner;
+  const alone = countFollowers(run, node, summary.until) === 1;
+  const key = alone ? 'takesLeadUnheard' : 'takesLead';
+  return createKeyEventDescription(
+    'ballotDecided',
+    [node],
+    createPhraseWithTerm(run, key, attempt, { node }),
+  );
+}
+
+function describeAttempts(
+  run: RunView,
+  summary: SimultaneousFactsSummary,
+): KeyEventDescription | null {
+  const { attempts } = summary;
+  const last = attempts.at(-1);
+  if (last === undefined) return null;
+  const nodes = [...new Set(attempts.map(({ node }) => node))];
+  const priority = isFirstAttempt(run, summary) ? FIRST_ATTEMPT_PRIORITY : 0;
+  if (nodes.length > 1) {
+    return createKeyEventDescription(
+      'attempt',
+      nodes,
+      createNarrationPhrase('attemptMany', { nodes: formatNameList(nodes) }),
+      priority,
+    );
+  }
+  const { node } = last;
+  const isAsking = run.algorithm.presentation.leadsBy !== undefined;
+  const sentence = isAsking
+    ? createNarrationPhrase('asks', { node })
+    : createPhraseWithTerm(run, 'attempt', last.key, { node });
+  return createKeyEventDescription('attempt', nodes, sentence, priority);
+}
+
+/**
+ * The first attempt explains why the election started, so it outranks the attempts that immediately
+ * follow.
+ */
+const FIRST_ATTEMPT_PRIORITY = 45;
+
+function isFirstAttempt(run: RunView, { event }: SimultaneousFactsSummary): boolean {
+  const open = run.elections.findLast(({ startEvent }) => startEvent <= event);
+  return open !== undefined && getRunHistory(run).attemptsIn(open.startEvent, event) === 0;
+}
+
+function describeResume(
+  run: RunView,
+  { resumed: nodes, attempts }: SimultaneousFactsSummary,
+): KeyEventDescription | null {
+  const [node] = nodes;
+  if (node === undefined) return null;
+  if (nodes.length > 1) {
+    return createKeyEventDescription(
+      'resume',
+      nodes,
+      createNarrationPhrase('resumeMany', { nodes: formatNameList(nodes) }),
+    );
+  }
+  const opened = attempts.find((attempt) => attempt.node === node);
+  if (opened !== undefined) {
+    return createKeyEventDescription(
+      'resume',
+      nodes,
+      createPhraseWithTerm(run, 'resumeAttempt', opened.key, { node }),
+    );
+  }
+  return createKeyEventDescription('resume', nodes, createNarrationPhrase('resume', { node }));
+}
+
+function opened({ election, event }: SimultaneousFactsSummary): KeyEventDescription | null {
+  if (election === null) return null;
+  const { opener } = election;
+  if (opener !== null) {
+    return createKeyEventDescription(
+      'electionOpened',
+      [opener],
+      createNarrationPhrase('openedBy', { node: opener }),
+    );
+  }
+  return createKeyEventDescription(
+    'electionOpened',
+    [],
+    createNarrationPhrase(event === 0 ? 'openedAtStart' : 'opened'),
+  );
+}

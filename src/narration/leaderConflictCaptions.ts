@@ -1,0 +1,146 @@
+/**
+ * Describes nodes that each believe they are the leader, and why the stale one has not stepped
+ * down. Every reason is derived from the run: a cut link, a pause, or that no message could have
+ * informed the node.
+ */
+import type { TranslatablePhrase, Leadership } from '../engine/protocol';
+import type { RunView } from '../session/types';
+import { createPhraseWithTerm, getTermLabelKey } from './termLabels';
+import { getRunHistory } from './runHistory';
+import type { LeaderClaim } from './runHistory';
+import { getLeaderClaimPropagation } from './leaderClaimPropagation';
+import { areAllNodesVoters } from './clusterMembership';
+import { getCoordinationServers } from './coordinationServiceCaptions';
+import { formatNameList, createNarrationPhrase } from './phraseFormat';
+
+/** Selects the opening clause, which describes the newer leader. */
+export type LeaderConflictOpeningClause = 'takes' | 'restarts' | 'leads' | 'believes';
+
+/**
+ * The reason why the stale leader has not stepped down. Forms the last part of the template key.
+ */
+type ConflictReason =
+  | 'Torn'
+  | 'OneWay'
+  | 'Paused'
+  | 'Stuck'
+  | 'Untold'
+  | 'Unserved'
+  | 'Yet'
+  | 'Asleep'
+  | 'Lost'
+  | 'Plain';
+
+interface ConflictPair {
+  /** The claim with the newer attempt or, if attempts are not numbered, the most recent claim. */
+  readonly ahead: LeaderClaim;
+  readonly behind: LeaderClaim;
+}
+
+function orderClaims(run: RunView, [first, second]: readonly LeaderClaim[]): ConflictPair | null {
+  if (first === undefined || second === undefined) return null;
+  const isNumbered =
+    getTermLabelKey(run) !== null && first.attempt !== null && second.attempt !== null;
+  const firstIsAhead = isNumbered && (first.attempt ?? 0) > (second.attempt ?? 0);
+  return firstIsAhead ? { ahead: first, behind: second } : { ahead: second, behind: first };
+}
+
+function findConflictReason(
+  run: RunView,
+  { ahead, behind }: ConflictPair,
+  events: number,
+): ConflictReason {
+  const history = getRunHistory(run);
+  const propagation = getLeaderClaimPropagation(run, ahead, getTermLabelKey(run) !== null);
+  const isPaused = history.node(behind.node).paused.after(events);
+  if (propagation.canKnow(behind.node, events)) {
+    const hasLostLeadership = history.leaderships
+      .after(events)
+      .every(({ node }) => node !== behind.node);
+    if (run.algorithm.leadershipRule !== 'granted' || !hasLostLeadership) return 'Plain';
+    return isPaused ? 'Asleep' : 'Lost';
+  }
+  if (!history.linked(ahead.node, behind.node, events)) {
+    return history.linked(behind.node, ahead.node, events) ? 'OneWay' : 'Torn';
+  }
+  if (isPaused) return 'Paused';
+  const isStuck = history.node(behind.node).diskStuck.after(events);
+  if (isStuck && !isSplitBrain(run, history.leaderships.after(events))) return 'Stuck';
+  if (propagation.hasSentTo(behind.node, events)) return 'Yet';
+  return getCoordinationServers(run).length > 0 ? 'Unserved' : 'Untold';
+}
+
+/**
+ * Returns true if several established leaders can all make decisions. Under majority voting a stale
+ * leader cannot, unless both leaders are in the same attempt, each with its own majority.
+ */
+export function isSplitBrain(
+  run: RunView,
+  leaderships: readonly Pick<Leadership, 'attempt'>[],
+): boolean {
+  const { leadershipRule } = run.algorithm;
+  const attempts = new Set(leaderships.map(({ attempt }) => attempt));
+  return (
+    leaderships.length > 1 &&
+    (leadershipRule === 'component' || (leadershipRule === 'majority' && attempts.size === 1))
+  );
+}
+
+/**
+ * Describes the nodes that believe they are the leader after `events` events, or returns null if
+ * there are fewer than two. By default, `opening` depends on whether the newer leader is
+ * established.
+ */
+export function describeLeaderConflict(
+  run: RunView,
+  events: number,
+  opening?: LeaderConflictOpeningClause,
+): TranslatablePhrase | null {
+  const history = getRunHistory(run);
+  const believers = history.believers.after(events);
+  if (believers.length > 2) {
+    const nodes = formatNameList(believers.map(({ node }) => node));
+    const isSplit = isSplitBrain(run, history.leaderships.after(events));
+    return createNarrationPhrase(isSplit ? 'manySplit' : 'manyLeaders', { nodes });
+  }
+  const pair = orderClaims(run, believers);
+  if (pair === null) return null;
+  const { ahead, behind } = pair;
+  const leaderships = history.leaderships.after(events);
+  const holdsLeadership = (one: LeaderClaim): boolean =>
+    leaderships.some(({ node }) => node === one.node);
+  const isEstablished = holdsLeadership(ahead);
+  const values = { node: ahead.node, other: behind.node };
+  if (isEstablished && holdsLeadership(behind) && isSplitBrain(run, leaderships)) {
+    if (!areAllNodesVoters(run)) return createNarrationPhrase('rivalsSplitMembers', values);
+    return createNarrationPhrase(`rivalsSplit${findConflictReason(run, pair, events)}`, values);
+  }
+  // A node with the older attempt that claimed leadership last does not "still" believe it is the
+  // leader, so use different wording.
+  if (behind.since > ahead.since) {
+    const late = isEstablished ? 'rivalsLate' : 'rivalsLateBelieves';
+    return createPhraseWithTerm(run, late, ahead.attempt, values);
+  }
+  const openingKey = opening ?? (isEstablished ? 'leads' : 'believes');
+  const key = `rivals_${openingKey}_${findConflictReason(run, pair, events)}`;
+  return createPhraseWithTerm(run, key, ahead.attempt, values);
+}
+
+/**
+ * Returns a short description of conflicting leaders to append to another sentence, or null if
+ * there is no conflict.
+ */
+export function describeLeaderConflictBriefly(
+  run: RunView,
+  events: number,
+): TranslatablePhrase | null {
+  const believers = getRunHistory(run).believers.after(events);
+  const [first, second] = believers;
+  if (first === undefined || second === undefined) return null;
+  if (believers.length > 2) {
+    return createNarrationPhrase('manyLeaders', {
+      nodes: formatNameList(believers.map(({ node }) => node)),
+    });
+  }
+  return createNarrationPhrase('rivalsBrief', { node: first.node, other: second.node });
+}

@@ -1,0 +1,211 @@
+/** Tests the playback captions that explain what blocks a leader or an election. */
+import { describe, expect, it } from 'vitest';
+import { loadAlgorithm } from '../algorithms/registry';
+import type { Algorithm } from '../engine/protocol';
+import { selectAlgorithmVariant } from '../engine/algorithmVariants';
+import type { Command, Scenario } from '../scenario/types';
+import { createSession } from '../session/createSession';
+import type { Session } from '../session/types';
+import { getPlaybackCaption } from './playbackCaption';
+import { findWhyRunIsStuck } from './stuckClusterDetection';
+import { createTestTranslator } from './testing/testTranslator';
+import { formatPhrase } from './phraseFormat';
+import { getAlgorithmPresets } from '../scenario/algorithmPresets';
+import { findLibraryEntry } from '../scenario/scenarioLibrary';
+
+const CRASH_LEADER: Command = { atMs: 20_000, do: 'crash', node: 'leader' };
+
+async function openSession(id: string, commands: readonly Command[]): Promise<Session> {
+  const algorithm = (await loadAlgorithm(id)) as Algorithm;
+  const scenario = { v: 2 as const, algorithm: id, nodes: 5, seed: '7', commands };
+  return createSession(scenario, algorithm, 0, () => []);
+}
+
+/**
+ * Returns the playback caption at a time, using a speed so low that no earlier key event is still
+ * shown.
+ */
+function getCaptionAt(run: Session, ms: number): string {
+  run.seekUs(ms * 1000);
+  const { phrase } = getPlaybackCaption(run, run.playhead.us, 0.001);
+  return formatPhrase(phrase, createTestTranslator(run.algorithm.presentation.texts.en));
+}
+
+/**
+ * Parses the remaining time in ms from a caption. Returns null if the caption has a different form.
+ */
+function parseRemainingMs(text: string, prefix: string): number | null {
+  const pattern = / blocks all other candidates for another ([\d.]+) (ms|s)\.$/;
+  const [, left, unit] = text.startsWith(prefix) ? (pattern.exec(text) ?? []) : [];
+  return left === undefined ? null : Number(left) * (unit === 's' ? 1000 : 1);
+}
+
+describe('a stalled disk', () => {
+  const stallDisks = (...node: string[]): Command => ({
+    atMs: 1,
+    do: 'set',
+    disk: { node, stuck: true },
+  });
+
+  it('is reported along with the leader', async () => {
+    expect(getCaptionAt(await openSession('raft', [stallDisks('n1')]), 2000)).toMatch(
+      /^n[2-5] is the leader, but n1 cannot respond because its disk is stalled\.$/,
+    );
+  });
+
+  it('is blamed instead of the seed when it prevents a majority', async () => {
+    const run = await openSession('raft', [stallDisks('n1', 'n2', 'n3')]);
+    run.seekUs(5_000_000);
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'freeDisk', node: 'n1' });
+  });
+});
+
+describe('unusual conditions under a leader', () => {
+  /** Collects the distinct captions of a library scenario, sampled every 10 ms. */
+  async function collectCaptions(id: string): Promise<string> {
+    const loaded = (await findLibraryEntry(id))?.load();
+    if (loaded?.ok !== true) throw new Error(`There is no scenario ${id}`);
+    const run = createSession(loaded.value.scenario, loaded.value.algorithm, 0, () => []);
+    const captions = new Set<string>();
+    for (let ms = 5; ms < 4000; ms += 10) captions.add(getCaptionAt(run, ms));
+    return [...captions].join('\n');
+  }
+
+  it.each([
+    [
+      'raft/learner-joins',
+      /n1 is the leader\. n4 is not a member[^]*n1 is the leader\. n4 is a learner/,
+    ],
+    ['raft/both-majorities', /The membership is changing/],
+    ['raft/snapshot-sent', /n5's log is 40 entries behind and needs a snapshot/],
+    [
+      'raft/forgotten-terms',
+      /n2 is the leader\. Its log is missing an entry that n\d has committed/,
+    ],
+    ['raft/removed-returns', /There is no leader\. n5 does not know that it is no longer a voter/],
+    [
+      'orchestrator/bad-leader',
+      /n1 is the leader, but it is faulty[^]*n2 is the leader\. Some API servers are still stopped/,
+    ],
+    [
+      'payments/twice',
+      /n1 is the leader, but it is paused\. When[^]*n2 is the leader, but .* it will charge the invoice[^]*has already been paid/,
+    ],
+    ['register/bottleneck', /n1 is the leader\. Requests are queuing/],
+  ])('are reported in %s', async (id, pattern) => {
+    expect(await collectCaptions(id)).toMatch(pattern);
+  });
+
+  it.each(['orchestrator/respawn', 'register/calm'])('are not reported in %s', async (id) => {
+    expect(await collectCaptions(id)).not.toMatch(/leads(\.| and) |is the leader(\.|, but) /);
+  });
+});
+
+it('reports that a removed node does not know it is no longer a voter', async () => {
+  const run = await openSession('raft', [
+    { atMs: 1000, do: 'act', node: 'leader', action: 'remove', args: 'n2' },
+  ]);
+  expect(getCaptionAt(run, 1080)).toMatch(
+    /^n\d is the leader\. n2 does not know that it is no longer a voter/,
+  );
+});
+
+describe('counts down the lease or session of a crashed leader', () => {
+  it.each([
+    ['kubernetes', 25_000, 'There is no leader because n1 is down, and its lease'],
+    ['etcd', 40_000, 'There is no leader because n4 is down, and its lease'],
+    ['consul', 30_000, 'There is no leader because n5 is down, and its session'],
+    ['zookeeper', 20_300, 'There is no leader because n4 is down, and its session'],
+    ['chubby', 21_000, 'There is no leader because n2 is down, and its lease'],
+  ] as const)('%s', async (id, ms, prefix) => {
+    const run = await openSession(id, [CRASH_LEADER]);
+    const left = parseRemainingMs(getCaptionAt(run, ms), prefix) ?? 0;
+    expect(left, getCaptionAt(run, ms)).toBeGreaterThan(0);
+    // The countdown decreases, and no new leader is established long before it ends.
+    expect(parseRemainingMs(getCaptionAt(run, ms + left / 2), prefix)).toBeLessThan(left);
+    run.seekUs(200e6);
+    const next = run.reigns.find(({ fromUs }) => fromUs > 20e6);
+    expect((next?.fromUs ?? 0) / 1000).toBeGreaterThan(ms + left * 0.7);
+  });
+});
+
+describe('explains what an election is waiting for', () => {
+  it.each([
+    [
+      'raft',
+      'one-way-link',
+      2970,
+      /n2 has only 1 of the 3 .* reach n1, n3, n4 and n5, but the replies cannot/,
+    ],
+    [
+      'etcd',
+      'fenced',
+      344,
+      /^There is no leader because the server, s1, has just started and will not/,
+    ],
+    [
+      'etcd',
+      'own-key',
+      5008,
+      /n1’s lease lasts another .*, and the next candidate, n2, is paused\.$/,
+    ],
+    [
+      'chubby',
+      'jeopardy-safe',
+      5951,
+      /After a restart, n1, n2, n3, n4, n5 cannot vote for another/,
+    ],
+    [
+      'paxos',
+      'duel-ends',
+      37,
+      /^There is no leader yet, but n1, n2 are proposing\. Ballot 2 .* only n2 accepted it so far\.$/,
+    ],
+    ['zookeeper-fle', 'longest-log', 247, /until a quorum joins n2, which won the vote/],
+  ] as const)('%s, %s', async (id, preset, ms, expected) => {
+    const algorithm = (await loadAlgorithm(id)) as Algorithm;
+    const found = getAlgorithmPresets(algorithm).find((one) => one.id === preset);
+    const scenario = found?.scenario as unknown as Scenario;
+    const run = createSession(
+      scenario,
+      selectAlgorithmVariant(algorithm, scenario.params),
+      0,
+      () => [],
+    );
+    expect(getCaptionAt(run, ms)).toMatch(expected);
+  });
+});
+
+it('names the missing voters even if they are scheduled to restart', async () => {
+  const gone: Command = { atMs: 20_000, do: 'crash', node: ['n1', 'n2', 'n5'] };
+  const back: Command = { atMs: 60_000, do: 'restart', node: ['n1', 'n2', 'n5'] };
+  const run = await openSession('raft', [gone, back]);
+  expect(getCaptionAt(run, 30_000)).toBe(
+    'With n1, n2 and n5 down, only 2 of 5 nodes are up. A majority is 3, so no leader can be elected.',
+  );
+});
+
+it('reports a leader that cannot reach the nodes that renew its lease', async () => {
+  const cut: Command = { atMs: 20_000, do: 'partition', groups: [['leader'], ['rest']] };
+  const run = await openSession('kubernetes', [{ atMs: 20_000, do: 'crash', node: 's1' }]);
+  expect(getCaptionAt(run, 22_000)).toMatch(
+    /^n1 is the leader, but it cannot reach s1\. Without a renewal, it will lose/,
+  );
+  const partitioned = await openSession('chubby', [cut]);
+  expect(getCaptionAt(partitioned, 20_500)).toMatch(
+    /^n2 is the leader for at most another .* It can reach only 1 of 5 nodes but needs 3 to renew its lease\./,
+  );
+});
+
+it('explains during playback why a node starts an election and why it wins', async () => {
+  const run = await openSession('raft', [CRASH_LEADER]);
+  run.seekUs(21e6);
+  const election = run.elections.at(-1);
+  const texts = Array.from({ length: 300 }, (_, ms) => {
+    run.seekUs((election?.startUs ?? 0) + ms * 1000);
+    const { phrase } = getPlaybackCaption(run, run.playhead.us, 'auto');
+    return formatPhrase(phrase, createTestTranslator(run.algorithm.presentation.texts.en));
+  }).join('\n');
+  expect(texts).toMatch(/n4 has not heard from a leader for \d+ ms, so it starts an election/);
+  expect(texts).toMatch(/n4 is elected leader for term 2 with 3 of 5 votes/);
+});

@@ -1,0 +1,109 @@
+/**
+ * Adds a scenario's highlight (the event that it is meant to demonstrate) to the list of key
+ * events. Loaded only once a scenario that can have a highlight is opened.
+ */
+import type { TranslatablePhrase } from '../engine/protocol';
+import type { RunView } from '../session/types';
+import { KEY_EVENT_KINDS } from './keyEvent';
+import type { KeyEvent } from './keyEvent';
+import { getKeyEvents, scenarioHighlightHooks, HIGHLIGHT_PHRASE_KEY } from './keyEventList';
+import { describeEvent } from './stepCaptions';
+
+/**
+ * Returns true if a manual command took effect by this event, in which case the scenario's text may
+ * no longer be accurate.
+ */
+function wasChangedByUser({ commands }: RunView, event: number): boolean {
+  return commands.some(
+    ({ origin, outcome }) =>
+      origin === 'hand' && outcome?.effect === 'done' && outcome.event <= event,
+  );
+}
+
+/**
+ * Creates the highlight's key event, either standalone or as a replacement for `host`, the key
+ * event that contains it.
+ */
+function createHighlightKeyEvent(
+  run: RunView,
+  event: number,
+  host: KeyEvent | undefined,
+): KeyEvent {
+  const { trace, world, scenario } = run;
+  const say = wasChangedByUser(run, event) ? undefined : scenario.point?.say;
+  const sentence: TranslatablePhrase | null =
+    say === undefined ? null : { key: HIGHLIGHT_PHRASE_KEY, values: { say } };
+  const { priority } = KEY_EVENT_KINDS.point;
+  if (host !== undefined) {
+    return {
+      ...host,
+      phrase: sentence ?? host.phrase,
+      priority: Math.max(host.priority, priority),
+    };
+  }
+  const node = world.ids[trace.actorOf(event)] ?? null;
+  return {
+    kind: 'point',
+    event,
+    until: event + 1,
+    us: trace.timeUs(event),
+    priority,
+    node,
+    nodes: node === null ? [] : [node],
+    phrase: sentence ?? describeEvent(run, event),
+  };
+}
+
+/** The last result, cached so that an unchanged highlight keeps its object identity. */
+interface HighlightCache {
+  readonly revision: number;
+  readonly event: number;
+  readonly host: KeyEvent | undefined;
+  readonly keyEvent: KeyEvent;
+  readonly among: readonly KeyEvent[];
+  readonly keyEvents: readonly KeyEvent[];
+}
+
+/**
+ * Enables highlights for all runs. `findHighlightEvent` returns the event that matches the
+ * highlight of a run's scenario, or -1.
+ */
+export function enableScenarioHighlights(findHighlightEvent: (run: RunView) => number): void {
+  scenarioHighlightHooks.getPhrase = (run, events) =>
+    getKeyEvents(run).all.find(
+      ({ until, phrase }) => until === events && phrase.key === HIGHLIGHT_PHRASE_KEY,
+    )?.phrase;
+  const caches = new WeakMap<RunView, HighlightCache>();
+  scenarioHighlightHooks.findReached = (run, from, to) => {
+    // Getting the key events also refreshes the cached highlight.
+    if (getKeyEvents(run).all.length === 0) return null;
+    const beat = caches.get(run)?.keyEvent;
+    const isReached =
+      beat?.phrase.key === HIGHLIGHT_PHRASE_KEY && beat.until > from && beat.until <= to;
+    return isReached ? beat.until : null;
+  };
+  scenarioHighlightHooks.mark = (run, among) => {
+    const event = findHighlightEvent(run);
+    if (event < 0) {
+      // Drop the cached highlight, which may belong to an earlier scenario or fork of the same
+      // session.
+      caches.delete(run);
+      return among;
+    }
+    const { revision } = run;
+    const cached = caches.get(run);
+    const isSame = cached?.revision === revision && cached.event === event;
+    if (isSame && cached.among === among) return cached.keyEvents;
+    const at = among.findIndex(
+      (beat) => beat.kind !== 'broken' && beat.event <= event && event < beat.until,
+    );
+    const host = among[at];
+    const beat =
+      isSame && cached.host === host ? cached.keyEvent : createHighlightKeyEvent(run, event, host);
+    const next = among.findIndex((one) => one.event > event);
+    const insertAt = next < 0 ? among.length : next;
+    const beats = host === undefined ? among.toSpliced(insertAt, 0, beat) : among.with(at, beat);
+    caches.set(run, { revision, event, host, keyEvent: beat, among, keyEvents: beats });
+    return beats;
+  };
+}

@@ -1,0 +1,32 @@
+/**
+ * Test helper that loads the checks for each algorithm's own captions: one file per algorithm, or
+ * one per variant if the variants are separate protocols.
+ */
+import type { CaptionClaim } from './captionClaimHelpers';
+
+interface ClaimsModule {
+  readonly claims: readonly CaptionClaim[];
+  /** True if the claims also cover the sentences of an embedded protocol layer. */
+  readonly ofParts?: boolean;
+}
+
+const files = import.meta.glob<ClaimsModule>('../../algorithms/*/tests/captions/**/claims.ts', {
+  eager: true,
+});
+
+const getFolder = (id: string): string => `../../algorithms/${id}/tests/captions`;
+
+export function getAlgorithmCaptionClaims(id: string, variant: string): readonly CaptionClaim[] {
+  const file =
+    files[`${getFolder(id)}/${variant}/claims.ts`] ?? files[`${getFolder(id)}/claims.ts`];
+  return file?.claims ?? [];
+}
+
+/** Counts the algorithm's separate protocols, which is its number of claim files. */
+export function countProtocolVariants(id: string): number {
+  return Object.keys(files).filter((file) => file.startsWith(`${getFolder(id)}/`)).length;
+}
+
+export function doCaptionClaimsCoverEmbeddedLayers(id: string): boolean {
+  return files[`${getFolder(id)}/claims.ts`]?.ofParts === true;
+}

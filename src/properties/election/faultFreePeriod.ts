@@ -1,0 +1,168 @@
+/**
+ * Tracks how long a cluster has been free of faults. No algorithm can guarantee progress in an asynchronous
+ * network, so every generic liveness property applies only after such a quiet period.
+ */
+import type { Fact, Micros, NodeId, NodeView, Step, WorldView } from '../../engine/protocol';
+import { createRewindableValue, createRewindableMap } from '../rewindableState';
+import type { Rewindable } from '../rewindableState';
+
+/** The timing and fault model of a liveness property. The functions receive the resolved parameters. */
+export interface LivenessAssumptions {
+  /** The time that the algorithm may take after the last fault. */
+  readonly timeLimitUs: (params: object) => Micros;
+  /** A message or disk write that takes longer than this counts as a fault. */
+  readonly maxDelayUs: (params: object) => Micros;
+  /** True if progress requires a majority of all nodes to be up. */
+  readonly needsMajority?: boolean;
+  /** False if progress is guaranteed only in runs without any fault. */
+  readonly recovers?: boolean;
+}
+
+/** Facts that record a fault or its repair. Workloads cause some of them without a command. */
+const FAULT_FACTS: readonly Fact['fact'][] = ['crashed', 'up', 'resumed'];
+
+function isFault(fact: Fact): boolean {
+  if (fact.fact !== 'command') return FAULT_FACTS.includes(fact.fact);
+  return fact.effect === 'done' && fact.deed.do !== 'request';
+}
+
+/** The live nodes of `scope`, and the other live candidates that have a link to or from one of them. */
+function findLiveNodes(world: WorldView, scope: readonly NodeId[]): readonly NodeView[] {
+  const isConnected = (id: NodeId): boolean =>
+    scope.some((other) => other === id || world.linked(id, other) || world.linked(other, id));
+  return world.candidates
+    .filter(isConnected)
+    .map(world.node)
+    .filter(({ up }) => up);
+}
+
+/** Describes a fault that is still in effect; empty if there is none. */
+function findOngoingFault(
+  world: WorldView,
+  live: readonly NodeView[],
+  model: LivenessAssumptions,
+): string {
+  if (live.some((a) => live.some((b) => a !== b && !world.linked(a.id, b.id)))) {
+    return 'the network is partitioned';
+  }
+  if (model.needsMajority === true && live.length * 2 <= world.candidates.length) {
+    return 'no majority of the nodes is up';
+  }
+  if (world.holding.length > 0) return 'events are on hold';
+  for (const { id, paused, diskStuck, clock } of live) {
+    if (paused) return `${id} is paused`;
+    if (diskStuck) return `the disk of ${id} is stalled`;
+    if (clock.ppm !== 0) return `the clock of ${id} drifts`;
+  }
+  return '';
+}
+
+export class FaultFreePeriodTracker {
+  /**
+   * The time at which the last fault was injected or repaired, or else the start of observation.
+   */
+  private readonly faultUs = createRewindableValue<Micros | null>(null);
+  private readonly hasHadFault = createRewindableValue(false);
+  /** The last lost or slow message, or slow disk write. */
+  private readonly glitch = createRewindableValue<{
+    readonly us: Micros;
+    readonly why: string;
+  } | null>(null);
+  private readonly ongoingFault = createRewindableValue('');
+  private readonly liveIds = createRewindableValue<readonly NodeId[]>([]);
+  /** The send times of the messages in flight between live nodes, by send index. */
+  private readonly inFlight = createRewindableMap<number, Micros>();
+  /** The lowest send index in `inFlight`, or the next index if it is empty. */
+  private readonly oldestSend = createRewindableValue(0);
+
+  readonly memory: readonly Rewindable[] = [
+    this.faultUs,
+    this.hasHadFault,
+    this.glitch,
+    this.ongoingFault,
+    this.liveIds,
+    this.inFlight,
+    this.oldestSend,
+  ];
+
+  /** `scope`: the nodes that are expected to make progress. */
+  constructor(
+    private readonly scope: readonly NodeId[],
+    private readonly model: LivenessAssumptions,
+  ) {}
+
+  /** The live nodes that are expected to make progress. */
+  get live(): readonly NodeId[] {
+    return this.liveIds.now;
+  }
+
+  observe(step: Step, facts: readonly Fact[]): void {
+    const { event, world } = step;
+    const isFirst = this.faultUs.now === null;
+    const hasFault = step.byHand || facts.some(isFault);
+    if (isFirst) this.oldestSend.now = event.sends[0];
+    if (hasFault) this.hasHadFault.now = true;
+    if (isFirst || hasFault) {
+      const live = findLiveNodes(world, this.scope);
+      this.faultUs.now = event.us;
+      this.liveIds.now = live.map(({ id }) => id);
+      this.ongoingFault.now = findOngoingFault(world, live, this.model);
+    }
+    this.observeArrival(step);
+    this.observeEffects(step);
+  }
+
+  /** True if the time limit since the last injected fault has passed at `us`. */
+  isPastLimit(us: Micros, params: object): boolean {
+    return us > (this.faultUs.now ?? us) + this.model.timeLimitUs(params);
+  }
+
+  /**
+   * Explains why the cluster was not healthy throughout the time limit before `us`; returns '' if
+   * it was.
+   */
+  findUnmetAssumption(us: Micros, params: object): string {
+    const { timeLimitUs, maxDelayUs, recovers = true } = this.model;
+    if (this.ongoingFault.now !== '') return this.ongoingFault.now;
+    if (!recovers && this.hasHadFault.now) return 'a fault occurred';
+    const glitch = this.glitch.now;
+    if (glitch !== null && (!recovers || us <= glitch.us + timeLimitUs(params))) return glitch.why;
+    const oldestUs = this.inFlight.get(this.oldestSend.now);
+    return oldestUs !== undefined && us - oldestUs > maxDelayUs(params)
+      ? 'a message is overdue'
+      : '';
+  }
+
+  private observeArrival({ event, from, params }: Step): void {
+    const { kind, message, actor, us } = event;
+    if (message === null || (kind !== 'deliver' && kind !== 'drop')) return;
+    const sentUs = this.inFlight.get(message);
+    this.inFlight.delete(message);
+    if (actor === null || from === null || !this.live.includes(actor)) return;
+    if (kind === 'drop') {
+      if (this.live.includes(from)) this.glitch.now = { us, why: 'a message was lost' };
+    } else if (sentUs === undefined) {
+      this.glitch.now = { us, why: 'a message from before the last fault arrived' };
+    } else if (us - sentUs > this.model.maxDelayUs(params)) {
+      this.glitch.now = { us, why: `a message took ${(us - sentUs) / 1000} ms` };
+    }
+  }
+
+  private observeEffects({ event, effects, params, node }: Step): void {
+    const { us } = event;
+    for (const effect of node !== null && this.live.includes(node) ? effects : []) {
+      if (effect.do === 'send' && effect.sent >= 0 && this.live.includes(effect.to)) {
+        this.inFlight.set(effect.sent, us);
+      } else if (effect.do === 'persist' && effect.writeUs > this.model.maxDelayUs(params)) {
+        this.glitch.now = {
+          us: us + effect.writeUs,
+          why: `a disk write took ${effect.writeUs / 1000} ms`,
+        };
+      }
+    }
+    const { oldestSend } = this;
+    while (oldestSend.now < event.sends[1] && this.inFlight.get(oldestSend.now) === undefined) {
+      oldestSend.now += 1;
+    }
+  }
+}

@@ -1,0 +1,211 @@
+/**
+ * Engine self-check E5: a crash discards timers and volatile state. Durable state is restored
+ * exactly as written, unless the disk was wiped.
+ */
+import type { Fact, NodeId, LayerState, Step } from '../../engine/protocol';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindableState';
+import type { RewindableMap, Rewindable } from '../rewindableState';
+import type { Violation, Property } from '../types';
+
+interface Timer {
+  readonly name: string;
+  readonly key: string;
+}
+
+/** The timers that one incarnation of a node has armed. */
+interface ArmedTimers {
+  readonly incarnation: number;
+  readonly timers: readonly Timer[];
+}
+
+interface CheckerState {
+  readonly armed: RewindableMap<NodeId, ArmedTimers>;
+  /** Nodes just targeted by a `timeout` command, which may fire a timer that was never set. */
+  readonly named: RewindableMap<NodeId, number>;
+  /** Each node's durable state. */
+  readonly durable: RewindableMap<NodeId, object>;
+  /**
+   * Each node's serialized volatile state (`initial`) and durable state (`blank`) at its first
+   * start.
+   */
+  readonly initial: RewindableMap<NodeId, string>;
+  readonly blank: RewindableMap<NodeId, string>;
+  /** Nodes whose disk was wiped and that have not restarted since. */
+  /** For each wiped node, the fields that the wipe preserved. */
+  readonly wiped: RewindableMap<NodeId, readonly string[]>;
+}
+
+type NodeStep = Step & { readonly node: NodeId; readonly before: LayerState };
+
+function isNodeStep(step: Step): step is NodeStep {
+  return step.node !== null && step.before !== null && step.after !== null;
+}
+
+/** Records whether a timer of the stepping node is armed, and returns whether it was. */
+function setArmed(
+  { armed }: CheckerState,
+  { node, world }: NodeStep,
+  { name, key }: Timer,
+  isArmed: boolean,
+): boolean {
+  const { incarnation } = world.node(node);
+  const known = armed.get(node);
+  const timers = known?.incarnation === incarnation ? known.timers : [];
+  const index = timers.findIndex((timer) => timer.name === name && timer.key === key);
+  const wasArmed = index >= 0;
+  if (wasArmed === isArmed) return wasArmed;
+  const changed = isArmed ? [...timers, { name, key }] : timers.filter((_, at) => at !== index);
+  armed.set(node, { incarnation, timers: changed });
+  return wasArmed;
+}
+
+function serializeVolatileState({ stable: _stable, ...rest }: LayerState): string {
+  return JSON.stringify(rest);
+}
+
+/** A shallow comparison is enough, because unchanged nested values are shared by reference. */
+function hasSameFields(a: object, b: object): boolean {
+  const left = a as { readonly [name: string]: unknown };
+  const right = b as { readonly [name: string]: unknown };
+  const names = Object.keys(left);
+  return (
+    names.length === Object.keys(right).length && names.every((name) => left[name] === right[name])
+  );
+}
+
+/** A timer may fire only if it was set since the node started, or if a command forced it. */
+function checkTimerWasSet(memory: CheckerState, step: NodeStep): Violation | null {
+  const { event, node } = step;
+  if (event.kind !== 'timer' || event.timer === null) return null;
+  const { name } = event.timer;
+  const wasArmed = setArmed(memory, step, event.timer, false);
+  const wasNamed = memory.named.get(node) !== undefined;
+  // A timer that was forced while the node was busy, and then held, fires long after the command.
+  if (wasArmed || wasNamed || step.byHand) return null;
+  return createViolation(
+    step,
+    `timer ${name} fired on ${node}, but it had not been set since the node started`,
+    [node],
+  );
+}
+
+function trackTimers(memory: CheckerState, step: NodeStep): void {
+  for (const effect of step.effects) {
+    if (effect.do === 'setTimer') setArmed(memory, step, effect, true);
+    if (effect.do === 'cancelTimer') setArmed(memory, step, effect, false);
+  }
+}
+
+/**
+ * Records wipes and forced timeouts. A forced timeout stays valid while the node is busy, and
+ * otherwise only at that timestamp.
+ */
+function trackCommands(memory: CheckerState, step: Step, facts: readonly Fact[]): void {
+  for (const fact of facts) {
+    if (fact.fact === 'wiped') memory.wiped.set(fact.node, fact.keep);
+    // Only the `timeout` command fires timers that were never set.
+    if (fact.fact !== 'command' || fact.deed.do !== 'timeout') continue;
+    for (const node of fact.targets) memory.named.set(node, step.event.us);
+  }
+}
+
+function expireForcedTimeouts(memory: CheckerState, step: NodeStep): void {
+  const named = memory.named.get(step.node);
+  if (named === undefined || named === step.event.us) return;
+  if (step.world.node(step.node).writingUntilUs === null) memory.named.delete(step.node);
+}
+
+/** Returns the durable fields that a wipe should have reset. */
+function getWipedEntries(
+  stable: object,
+  kept: readonly string[],
+): readonly (readonly [string, unknown])[] {
+  return Object.entries(stable).filter(([name]) => !kept.includes(name));
+}
+
+/**
+ * Durable state may change only when a write completes, and a restart must begin from that state
+ * alone.
+ */
+function checkDurableState(memory: CheckerState, step: NodeStep): Violation | null {
+  const { node, event } = step;
+  const known = memory.durable.get(node);
+  if (event.kind === 'start') {
+    memory.initial.set(node, serializeVolatileState(step.before));
+    memory.blank.set(node, JSON.stringify(step.before.stable));
+  }
+  const kept = memory.wiped.get(node);
+  const isWiped = kept !== undefined;
+  if (event.kind === 'restart') {
+    memory.wiped.delete(node);
+    const left = JSON.stringify(
+      kept === undefined ? null : getWipedEntries(step.before.stable, kept),
+    );
+    // Null for a node that went down at 0 ms: its first start was never observed.
+    const blank: object | null = JSON.parse(memory.blank.get(node) ?? 'null');
+    if (isWiped && blank !== null && left !== JSON.stringify(getWipedEntries(blank, kept))) {
+      return createViolation(
+        step,
+        `${node} restarted with durable state from before its disk was wiped`,
+        [node],
+      );
+    }
+    if (!isWiped && known !== undefined && !hasSameFields(step.before.stable, known)) {
+      return createViolation(
+        step,
+        `${node} restarted with durable state that differs from what it last wrote`,
+        [node],
+      );
+    }
+    const initial = memory.initial.get(node);
+    if (initial !== undefined && serializeVolatileState(step.before) !== initial) {
+      return createViolation(step, `${node} restarted with volatile state from before its crash`, [
+        node,
+      ]);
+    }
+  }
+  const now = step.world.node(node).durable;
+  if (known !== undefined && known !== now && !isWiped) {
+    const isWrite =
+      event.kind === 'written' ||
+      step.effects.some((effect) => effect.do === 'persist' && effect.writeUs === 0);
+    if (!isWrite) {
+      return createViolation(
+        step,
+        `the durable state of ${node} changed although no write had completed`,
+        [node],
+      );
+    }
+  }
+  if (known !== now) memory.durable.set(node, now);
+  return null;
+}
+
+export const cleanRestartProperty: Property = {
+  id: 'E5',
+  kind: 'MUST',
+  claim:
+    'A restarted node has exactly the state it last wrote to disk, or none if the disk was wiped. Timers set before the crash never fire.',
+  assumes: '',
+  source: 'the engine: crash, restart, persist',
+  start: () => {
+    const memory: CheckerState = {
+      armed: createRewindableMap(),
+      named: createRewindableMap(),
+      durable: createRewindableMap(),
+      initial: createRewindableMap(),
+      blank: createRewindableMap(),
+      wiped: createRewindableMap(),
+    };
+    return createStatefulChecker(Object.values(memory) as readonly Rewindable[], {
+      see: (step, facts) => {
+        trackCommands(memory, step, facts);
+        if (!isNodeStep(step)) return null;
+        const found = checkTimerWasSet(memory, step) ?? checkDurableState(memory, step);
+        trackTimers(memory, step);
+        expireForcedTimeouts(memory, step);
+        return found;
+      },
+    });
+  },
+};

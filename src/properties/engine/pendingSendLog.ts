@@ -1,0 +1,127 @@
+/**
+ * An independent log of a run's sends, built from step effects rather than the kernel's trace so
+ * that the two can be cross-checked. Only pending sends are kept, because runs can be long.
+ */
+import type { NodeId, Step, Micros } from '../../engine/protocol';
+import { createRewindableMap } from '../rewindableState';
+import type { Rewindable } from '../rewindableState';
+import { MapBySendIndex } from './sendIndexMap';
+
+/** A message that has been sent but not yet delivered or dropped. */
+export interface PendingSend {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly type: string;
+  readonly sentUs: Micros;
+  /** True if the message has arrived and is waiting in the inbox of a busy or paused node. */
+  readonly waiting: boolean;
+  /**
+   * True if the user manipulated the message, so it may be late or leave the inbox before it is
+   * dropped.
+   */
+  readonly excused: boolean;
+}
+
+/** A snapshot of the pending sends. It stays small however long the run is. */
+interface SendLogMark {
+  readonly sends: number;
+  readonly open: readonly (readonly [sent: number, open: PendingSend])[];
+}
+
+export class PendingSendLog {
+  /** Pending sends by index, in ascending order. Marks preserve the order. */
+  private open = new MapBySendIndex<PendingSend>();
+  /**
+   * No earlier send is pending. Cached, because finding the first key of a map is slow after many
+   * deletions.
+   */
+  private oldestOpen = 0;
+
+  readonly memory: Rewindable = {
+    mark: (): SendLogMark => ({ sends: this.length, open: this.open.entries() }),
+    rewind: (mark) => {
+      const { sends, open } = mark as SendLogMark;
+      this.open = new MapBySendIndex(sends, open);
+      this.oldestOpen = open[0]?.[0] ?? sends;
+    },
+  };
+
+  get length(): number {
+    return this.open.length;
+  }
+
+  /** Returns undefined unless the send is pending. */
+  get(sent: number): PendingSend | undefined {
+    return this.open.get(sent);
+  }
+
+  /** True if the message was sent and has since been delivered or dropped. */
+  hasEnded(sent: number): boolean {
+    return sent >= 0 && sent < this.length && this.open.get(sent) === undefined;
+  }
+
+  /** Returns the index of the oldest pending send, or `length` if there is none. */
+  findOldestPending(): number {
+    while (this.hasEnded(this.oldestOpen)) this.oldestOpen += 1;
+    return this.oldestOpen;
+  }
+
+  /** Returns the index of the next pending send after `sent`, or `length` if there is none. */
+  findNextPending(sent: number): number {
+    let next = sent + 1;
+    while (this.hasEnded(next)) next += 1;
+    return next;
+  }
+
+  /** Returns the pending sends, oldest first. */
+  listPending(): Iterable<PendingSend> {
+    return this.open.entries().map(([, open]) => open);
+  }
+
+  /** Exempts this send from delivery time checks. */
+  excuse(sent: number): void {
+    const open = this.open.get(sent);
+    if (open !== undefined) this.open.set(sent, { ...open, waiting: false, excused: true });
+  }
+
+  /** Records the step's sends, and the new status of the message that it handled. */
+  record(step: Step): void {
+    const { kind, message } = step.event;
+    if (message !== null && message >= 0 && message < this.length) {
+      const open = this.open.get(message);
+      if (kind === 'arrive' && open !== undefined) {
+        this.open.set(message, { ...open, waiting: true });
+      }
+      if (kind === 'deliver' || kind === 'drop') this.open.delete(message);
+    }
+    const { us } = step.event;
+    for (const effect of step.effects) {
+      if (effect.do !== 'send' || effect.sent < 0) continue;
+      const { to, message: sent } = effect;
+      // A manual duplicate is sent by a command, so the step has no node.
+      const from = step.node ?? '';
+      const open = { from, to, type: sent.type, sentUs: us, waiting: false, excused: from === '' };
+      this.open.push(open);
+    }
+  }
+}
+
+/** Tracks the messages waiting in inboxes, for checkers that do not need the full send log. */
+export interface InboxTracker {
+  readonly memory: Rewindable;
+  has(sent: number): boolean;
+  note(step: Step): void;
+}
+
+export function createInboxTracker(): InboxTracker {
+  const waiting = createRewindableMap<number, true>();
+  return {
+    memory: waiting,
+    has: (sent) => waiting.get(sent) === true,
+    note: ({ event: { kind, message } }) => {
+      if (message === null) return;
+      if (kind === 'arrive') waiting.set(message, true);
+      if (kind === 'deliver' || kind === 'drop') waiting.delete(message);
+    },
+  };
+}

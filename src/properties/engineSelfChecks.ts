@@ -1,0 +1,26 @@
+/**
+ * Engine self-checks that run with every algorithm: E1 to E6, E11 and E12. The others cannot be
+ * checked in a single run and have their own tests: handler purity (E7), independent random streams
+ * (E8), equal hashes (E9) and rule conditions (E10).
+ */
+import { cleanRestartProperty } from './engine/crashRecovery';
+import {
+  noDeliveryWhenUnreachableProperty,
+  messageConservationProperty,
+  deliveryMatchesSendProperty,
+} from './engine/messageDelivery';
+import { heldEventsWaitForReleaseProperty } from './engine/heldEventTiming';
+import { fifoDeliveryOrderProperty, monotonicTimeProperty } from './engine/eventOrder';
+import { pausedNodeIsIdleProperty } from './engine/pausedNodeIsIdle';
+import type { Property } from './types';
+
+export const properties: readonly Property[] = [
+  monotonicTimeProperty,
+  deliveryMatchesSendProperty,
+  messageConservationProperty,
+  noDeliveryWhenUnreachableProperty,
+  cleanRestartProperty,
+  fifoDeliveryOrderProperty,
+  pausedNodeIsIdleProperty,
+  heldEventsWaitForReleaseProperty,
+];

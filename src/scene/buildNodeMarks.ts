@@ -1,0 +1,371 @@
+/**
+ * Builds the mark for a node: glyph, fill, badge, believed leader, log cells and counters. Reads
+ * only the state at the playhead, never later events.
+ */
+import type {
+  Presentation,
+  BlockingLease,
+  NodeId,
+  VoterGroups,
+  NodeView,
+  NodeDecoration,
+  TimerView,
+  Micros,
+  WorldView,
+} from '../engine/protocol';
+import { getRunHistory } from '../narration/runHistory';
+import { findBlockingLease } from '../narration/leadershipObstacleCaptions';
+import { isSplitBrain } from '../narration/leaderConflictCaptions';
+import { hasBeenLeader } from '../narration/clusterStateCaptions';
+import type { RunView } from '../session/types';
+import type { NodeLabelFormat } from './labelSizes';
+import type { LabelPlacement } from './labelPlacement';
+import { buildNodeLabelChips, buildNodeNumberMark } from './nodeDecorations';
+import { findNodeDecoration, buildNodeTimerOrVoteRing } from './nodeRingMarks';
+import type { NodeLayout } from './nodeLayout';
+import type {
+  LogCellsMark,
+  BeliefMark,
+  NodeLabelMark,
+  NodeRoleIcon,
+  NodeDrawingData,
+  Point,
+  SceneViewOptions,
+  TallyMark,
+} from './types';
+
+/** Number of most recent log entries shown beside a node. */
+const MAX_LOG_CELLS = 4;
+
+/** Values that are computed once per scene and shared by all node marks. */
+export interface NodeMarkContext {
+  readonly run: RunView;
+  readonly world: WorldView;
+  readonly us: Micros;
+  readonly face: Presentation;
+  readonly seated: ReadonlySet<NodeId>;
+  /**
+   * For each node, the leader that a majority of the live candidates in its partition believe in.
+   * Absent if there is no majority.
+   */
+  readonly common: ReadonlyMap<NodeId, NodeId | null>;
+  readonly detectionUs: Micros;
+  /** The longest duration among the current countdowns with each timer name. */
+  readonly longestUs: ReadonlyMap<string, Micros>;
+  /** The countdown timer shown for each live node. */
+  readonly countdowns: ReadonlyMap<NodeId, TimerView>;
+  /**
+   * The lease or delay that must expire before a new leader can take over, or null if there is
+   * none.
+   */
+  readonly held: BlockingLease | null;
+  /** True while there is no established leader. */
+  readonly racing: boolean;
+}
+
+/**
+ * Returns the timer to show as a node's countdown arc. Failure detection timeouts take priority,
+ * then the earliest timer.
+ */
+function findCountdownTimer(node: NodeView, face: Presentation): TimerView | null {
+  if (face.roles[node.role]?.passive) return null;
+  let best: TimerView | null = null;
+  let bestDetects = false;
+  for (const timer of node.timers) {
+    const wait = face.waits[timer.name];
+    if (wait === undefined || !wait.arc) continue;
+    const detects = wait.detection === true;
+    if (
+      best === null ||
+      (detects && !bestDetects) ||
+      (detects === bestDetects && timer.dueUs < best.dueUs)
+    ) {
+      best = timer;
+      bestDetects = detects;
+    }
+  }
+  return best;
+}
+
+/**
+ * Finds, within each partition group, the leader that more than half of the live candidates believe
+ * in.
+ */
+function getMajorityBeliefs({ groups, node }: WorldView): NodeMarkContext['common'] {
+  const common = new Map<NodeId, NodeId | null>();
+  for (const group of groups) {
+    const live = group.map(node).filter(({ up, candidate }) => up && candidate);
+    const votes = new Map<NodeId | null, number>();
+    for (const { belief } of live) votes.set(belief.leader, (votes.get(belief.leader) ?? 0) + 1);
+    for (const [leader, count] of votes) {
+      if (count * 2 > live.length) for (const { id } of live) common.set(id, leader);
+    }
+  }
+  return common;
+}
+
+export function createNodeMarkContext(run: RunView, nodes: readonly NodeView[]): NodeMarkContext {
+  const { presentation } = run.algorithm;
+  const world = run.world;
+  const periods = presentation.periods(run.params);
+  const countdowns = new Map<NodeId, TimerView>();
+  const longestUs = new Map<string, Micros>();
+  for (const node of nodes) {
+    if (!node.up) continue;
+    const timer = findCountdownTimer(node, presentation);
+    if (timer === null) continue;
+    countdowns.set(node.id, timer);
+    const spanUs = timer.dueUs - timer.setUs;
+    longestUs.set(timer.name, Math.max(spanUs, longestUs.get(timer.name) ?? 0));
+  }
+  return {
+    run,
+    world,
+    us: run.playhead.us,
+    face: presentation,
+    seated: new Set(world.leaderships.map((seat) => seat.node)),
+    common: getMajorityBeliefs(world),
+    detectionUs: periods.detectionUs,
+    longestUs,
+    countdowns,
+    held: findBlockingLease(run),
+    racing: world.leaderships.length === 0,
+  };
+}
+
+/** True if a node is down and its disk has been erased. */
+export function isDiskWiped(run: RunView, { id, up }: NodeView): boolean {
+  return !up && getRunHistory(run).node(id).wiped.after(run.playhead.event);
+}
+
+export function getNodeGlyph(context: NodeMarkContext, node: NodeView): NodeRoleIcon {
+  return node.up ? (context.face.roles[node.role]?.glyph ?? 'plain') : 'crashed';
+}
+
+/** Returns the leader that a node follows. A node that believes in itself has a crown instead. */
+export function buildBeliefMark(context: NodeMarkContext, node: NodeView): BeliefMark | null {
+  if (!node.up || !node.candidate || node.belief.leader === node.id) return null;
+  const leader = node.belief.leader;
+  const common = context.common.get(node.id);
+  return { leader, differs: common !== undefined && common !== null && leader !== common };
+}
+
+export function buildLogCells(
+  node: NodeView,
+  decorations: readonly NodeDecoration[],
+): LogCellsMark | null {
+  const log = findNodeDecoration(decorations, 'log');
+  if (log === undefined || log.cells.length === 0 || !node.up) return null;
+  const skipped = Math.max(0, log.cells.length - MAX_LOG_CELLS);
+  return {
+    terms: log.cells.slice(skipped),
+    committed: Math.max(0, log.committed - Math.max(0, log.first - 1) - skipped),
+    before: Math.max(0, log.first - 1) + skipped,
+  };
+}
+
+/** Returns whether a live node's clock runs fast or slow, or null if it is accurate. */
+export function getClockDriftDirection({ up, clock }: NodeView): NodeDrawingData['clock'] {
+  if (!up || clock.ppm === 0) return null;
+  return clock.ppm > 0 ? 'fast' : 'slow';
+}
+
+/** True if one of the node's timers is overdue because timers are being held. */
+export function hasHeldTimer({ world, us }: NodeMarkContext, node: NodeView): boolean {
+  if (!node.up || node.paused || !world.holding.includes('timers')) return false;
+  return node.timers.some((timer) => timer.dueUs < us);
+}
+
+/** Smallest node radius, in px, at which names on the vote ring are readable. */
+const MIN_RADIUS_FOR_VOTER_NAMES = 25;
+
+const NO_DECORATIONS: readonly NodeDecoration[] = [];
+
+/** Returns the decorations that the algorithm gives a node. A crashed node has none. */
+export function getNodeDecorations(
+  context: NodeMarkContext,
+  node: NodeView,
+): readonly NodeDecoration[] {
+  return node.up ? context.face.decorations(node.state, context.world, node.id) : NO_DECORATIONS;
+}
+
+/**
+ * Counts supporters against the majority needed. With several voter groups, reports the group that
+ * is furthest from a majority.
+ */
+function getQuorumProgress(supporters: readonly NodeId[], groups: VoterGroups) {
+  const shares = groups.map((group) => ({
+    have: group.filter((id) => supporters.includes(id)).length,
+    need: (group.length >> 1) + 1,
+  }));
+  return shares.reduce((least, one) =>
+    one.have - one.need < least.have - least.need ? one : least,
+  );
+}
+
+/**
+ * Counts the reachable nodes that accept this node as leader, out of those that its
+ * leadership rule requires. Shown if support is too low (a paused leader stays established while
+ * the others elect a new one) or if some nodes are unreachable. Null otherwise.
+ */
+function countSupport(
+  { run, world, seated }: NodeMarkContext,
+  { id, belief }: NodeView,
+): TallyMark | null {
+  const { leadershipRule } = run.algorithm;
+  if (belief.leader !== id || leadershipRule === 'granted') return null;
+  const up = world.candidates.map((one) => world.node(one)).filter((one) => one.up);
+  const reachable = up.filter((one) => world.linked(id, one.id) && world.linked(one.id, id));
+  if (leadershipRule !== 'majority' && seated.has(id) && reachable.length === up.length)
+    return null;
+  const believers = reachable.filter((one) => one.belief.leader === id).map((one) => one.id);
+  if (leadershipRule !== 'majority') return { have: believers.length, need: reachable.length };
+  const { have, need } = getQuorumProgress(
+    believers,
+    run.algorithm.voters?.(world, id) ?? [world.candidates],
+  );
+  return have >= need ? null : { have, need };
+}
+
+/**
+ * True if the node has just won and the others have not heard yet: enough of them are reachable and
+ * none knows of a newer attempt. This distinguishes it from a stale leader.
+ */
+function isNewlyElected(
+  { run, world, us, seated }: NodeMarkContext,
+  { id, belief }: NodeView,
+): boolean {
+  const { leadershipRule } = run.algorithm;
+  if (belief.leader !== id || seated.has(id) || leadershipRule === 'granted') return false;
+  if (leadershipRule === 'majority' && hasBeenLeader(run, id, belief.attempt, us)) return false;
+  const reachable = world.candidates
+    .filter((one) => one !== id && world.linked(id, one) && world.linked(one, id))
+    .map((one) => world.node(one))
+    .filter((one) => one.up);
+  const groups = run.algorithm.voters?.(world, id) ?? [world.candidates];
+  const { have, need } = getQuorumProgress([id, ...reachable.map((one) => one.id)], groups);
+  const isNewest = reachable.every(
+    (one) => one.belief.leader === id || (one.belief.attempt ?? -1) < (belief.attempt ?? 0),
+  );
+  return (leadershipRule !== 'majority' || have >= need) && isNewest;
+}
+
+/** True if the node is one of several simultaneous leaders that can each make decisions. */
+function isInSplitBrain({ run, world, seated }: NodeMarkContext, { id, up }: NodeView): boolean {
+  return up && seated.has(id) && isSplitBrain(run, world.leaderships);
+}
+
+function isSuperseded({ run, world, seated }: NodeMarkContext, { id, belief }: NodeView): boolean {
+  if (run.algorithm.leadershipRule !== 'majority' || !seated.has(id)) return false;
+  return world.leaderships.some(({ attempt }) => attempt > (belief.attempt ?? 0));
+}
+
+function formatBadge(context: NodeMarkContext, node: NodeView, view: SceneViewOptions): string {
+  if (!node.up) return '';
+  const badge = (context.face.kinds?.[node.kind]?.badge ?? context.face.badge)(node.state);
+  return badge === null ? '' : `${view.words(badge.word)} ${badge.value}`;
+}
+
+/** True for label formats with space for the badge, belief and chips. */
+function isMultiline(form: NodeLabelFormat): boolean {
+  return form === 'rows' || form === 'short';
+}
+
+/**
+ * True if the node has voted for a candidate. Such a node has no leader yet, but its label shows
+ * the vote instead.
+ */
+function hasVoted(decorations: readonly NodeDecoration[]): boolean {
+  return findNodeDecoration(decorations, 'backs') !== undefined;
+}
+
+/** Builds a node's label with as much content as its format allows. */
+function buildLabelMark(
+  context: NodeMarkContext,
+  node: NodeView,
+  point: Point,
+  place: LabelPlacement,
+  words: { readonly badge: string; readonly tally: TallyMark | null },
+  decorations: readonly NodeDecoration[],
+  view: SceneViewOptions,
+): NodeLabelMark {
+  const { form } = place;
+  const nameOnly = form === 'name' || form === 'small';
+  const rows = isMultiline(form);
+  // A one-line label has space for the vote tally or the term, but not both.
+  const badge = nameOnly || (form === 'line' && words.tally !== null) ? '' : words.badge;
+  return {
+    box: { x: point.x + place.dx, y: point.y + place.dy, w: place.w, h: place.h },
+    stageWidth: view.width,
+    form,
+    align: place.align,
+    badge,
+    belief:
+      !rows || words.tally !== null || (node.belief.leader === null && hasVoted(decorations))
+        ? null
+        : buildBeliefMark(context, node),
+    tally: nameOnly ? null : words.tally,
+    cells: form === 'rows' ? buildLogCells(node, decorations) : null,
+    chips: rows ? buildNodeLabelChips(decorations, view.words) : [],
+  };
+}
+
+export function buildNodeMark(
+  context: NodeMarkContext,
+  node: NodeView,
+  decorations: readonly NodeDecoration[],
+  point: Point,
+  plan: NodeLayout,
+  place: LabelPlacement | undefined,
+  view: SceneViewOptions,
+): NodeDrawingData {
+  const badge = formatBadge(context, node, view);
+  const named = plan.detail === 'words' && plan.nodeRadius >= MIN_RADIUS_FOR_VOTER_NAMES;
+  const ring = buildNodeTimerOrVoteRing(context, node, decorations, named);
+  const elected = node.up && isNewlyElected(context, node);
+  const omitsTally = !node.up || elected;
+  const tally =
+    ring?.kind === 'voters'
+      ? { have: ring.have, need: ring.need }
+      : omitsTally
+        ? null
+        : countSupport(context, node);
+  const kind = context.face.kinds?.[node.kind];
+  const queue = findNodeDecoration(decorations, 'queue');
+  const role = context.face.roles[node.role];
+  const roleWord = role?.word ?? '';
+  return {
+    id: node.id,
+    x: point.x,
+    y: point.y,
+    radius: plan.nodeRadius,
+    glyph: getNodeGlyph(context, node),
+    kind: kind?.glyph ?? 'server',
+    kindWord: kind?.word ?? '',
+    roleWord,
+    roleDoes: role?.does ?? roleWord,
+    roleSaid: roleWord === '' ? '' : view.words(roleWord),
+    seated: node.up && context.seated.has(node.id),
+    superseded: isSuperseded(context, node),
+    elected,
+    split: isInSplitBrain(context, node),
+    up: node.up,
+    paused: node.up && node.paused,
+    writing: node.up && node.writingUntilUs !== null,
+    clock: getClockDriftDirection(node),
+    diskStuck: node.up && node.diskStuck,
+    heldTimer: hasHeldTimer(context, node),
+    wiped: isDiskWiped(context.run, node),
+    belief: node.up ? node.belief.leader : null,
+    badge,
+    ring,
+    plate: buildNodeNumberMark(decorations),
+    place: queue?.place ?? 0,
+    label:
+      place === undefined
+        ? null
+        : buildLabelMark(context, node, point, place, { badge, tally }, decorations, view),
+    selected: view.selected === node.id,
+    gathered: view.gathered.includes(node.id),
+  };
+}

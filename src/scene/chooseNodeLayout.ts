@@ -1,0 +1,109 @@
+/**
+ * Chooses the node layout for a run: the one with the largest labels that causes no overlaps. Both
+ * stage dimensions matter, because a short, wide stage is as cramped as a narrow one.
+ */
+import type { Presentation, NodeKindPlacement, NodeId } from '../engine/protocol';
+import type { RunView } from '../session/types';
+import type { NodeLabelSize } from './labelSizes';
+import {
+  NARROW_STAGE_WIDTH_PX,
+  getDetailLevelForNodeCount,
+  getLabelSizesToTry,
+} from './labelSizes';
+import { countLabelConflicts, placeNodeLabels } from './labelPlacement';
+import { computeNodeLayout } from './nodeLayout';
+import type { ClusterTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
+
+/**
+ * A cluster circle whose radius is below this fraction of the stage's shorter side leaves too
+ * little space for messages.
+ */
+const MIN_CIRCLE_RADIUS_RATIO = 0.24;
+
+/** Smaller labels are preferred over nodes with a radius below this, in px. */
+const MIN_COMFORTABLE_NODE_RADIUS = 10;
+
+/** In a large cluster, label placement is tested for only every nth node. */
+const LABEL_SAMPLE_INTERVAL = 8;
+
+function getKindRegion(face: Presentation, kind: string): NodeKindPlacement {
+  return face.kinds?.[kind]?.place ?? 'main';
+}
+
+/** Collects the run's nodes, their partition groups, and the stage region of each node. */
+export function getClusterTopology(run: RunView): ClusterTopology {
+  const { world } = run;
+  const { presentation } = run.algorithm;
+  const places = new Map<NodeId, NodeKindPlacement>();
+  if (presentation.kinds !== undefined) {
+    for (const id of world.ids) {
+      const place = getKindRegion(presentation, world.node(id).kind);
+      if (place !== 'main') places.set(id, place);
+    }
+  }
+  const main = world.ids.filter((id) => !places.has(id));
+  const order = presentation.layout === 'ring' ? presentation.ring?.order?.(world) : undefined;
+  const queue = run.queueOrder;
+  if (queue !== null) {
+    const getRank = (id: NodeId): number => (queue.includes(id) ? queue.indexOf(id) : queue.length);
+    main.sort((a, b) => getRank(a) - getRank(b));
+  }
+  return {
+    ids: world.ids,
+    main: order === undefined ? main : order.filter((id) => main.includes(id)),
+    places,
+    groups: world.groups,
+    layout: presentation.layout,
+  };
+}
+
+/** Returns the layouts to try, best first: labels beside the circle, or above and below it. */
+function getCandidateLayouts(
+  topology: ClusterTopology,
+  stage: StageLayoutOptions,
+  label: NodeLabelSize,
+): readonly NodeLayout[] {
+  const width = stage.width - stage.reserveRight;
+  const hasFullLabels = getDetailLevelForNodeCount(topology.ids.length) === 'words';
+  const plan = (beside: boolean): NodeLayout => computeNodeLayout(topology, stage, label, beside);
+  if (topology.layout === 'tiers') return [plan(true)];
+  if (label.form === 'short' && hasFullLabels) return [plan(true)];
+  if (!hasFullLabels || width < NARROW_STAGE_WIDTH_PX) return [plan(false)];
+  const wide = plan(true);
+  const tall = plan(false);
+  return tall.radius > wide.radius ? [tall, wide] : [wide, tall];
+}
+
+/**
+ * Returns the layout with the largest labels that fit or, if none fits, the one with the fewest
+ * conflicts.
+ */
+export function chooseNodeLayout(topology: ClusterTopology, stage: StageLayoutOptions): NodeLayout {
+  const detail = getDetailLevelForNodeCount(topology.ids.length);
+  const width = Math.max(1, stage.width - stage.reserveRight);
+  const minRadius = MIN_CIRCLE_RADIUS_RATIO * Math.min(width, stage.height);
+  // In a large cluster only a few nodes get a full label at a time, so testing a sample is enough.
+  const sampledIds =
+    detail === 'dots'
+      ? topology.ids.filter((_, at) => at % LABEL_SAMPLE_INTERVAL === 0)
+      : topology.ids;
+  let best: NodeLayout | null = null;
+  let bestPenalty = Infinity;
+  for (const label of getLabelSizesToTry(detail, width, topology.ids.length)) {
+    for (const plan of getCandidateLayouts(topology, stage, label)) {
+      const places = placeNodeLabels(plan, sampledIds, width, stage.height);
+      const conflicts = countLabelConflicts(plan, places, sampledIds, width, stage.height);
+      const tight = plan.table.radius > 0 && plan.table.radius < minRadius;
+      const cramped =
+        tight || (sampledIds === topology.ids && plan.nodeRadius < MIN_COMFORTABLE_NODE_RADIUS)
+          ? 0.5
+          : 0;
+      if (conflicts + cramped < bestPenalty) {
+        best = plan;
+        bestPenalty = conflicts + cramped;
+      }
+      if (bestPenalty === 0) return plan;
+    }
+  }
+  return best ?? computeNodeLayout(topology, stage, { form: 'small', w: 28, h: 16 }, false);
+}

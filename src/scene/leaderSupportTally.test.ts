@@ -1,0 +1,149 @@
+/**
+ * Tests the support tally and fill of a leader's crown, and the label of a node that has voted but
+ * has no leader yet.
+ */
+import { describe, expect, it } from 'vitest';
+import { buildLegend } from './buildLegend';
+import type { Scenario } from '../scenario/types';
+import type { Session } from '../session/types';
+import { buildStageScene } from './buildScene';
+import { createTestSession, createTestViewOptions } from './testing/fixtures';
+import type { NodeDrawingData, StageScene } from './types';
+
+const PARTITIONED: Partial<Scenario> = {
+  seed: '3',
+  commands: [{ atMs: 1200, do: 'partition', groups: [['leader', 'any'], ['rest']] }],
+};
+
+function getCrownedNodes(scene: StageScene): readonly NodeDrawingData[] {
+  return scene.nodes.filter(({ glyph }) => glyph === 'crown');
+}
+
+const describeLeaders = (scene: StageScene): readonly string[] =>
+  getCrownedNodes(scene).map(
+    ({ seated, label }) =>
+      `${seated ? 'leads' : 'claims'} ${label?.tally ? `${label.tally.have}/${label.tally.need}` : ''}`,
+  );
+
+/** Yields the scene after each event in a time range. */
+function* scenesBetween(session: Session, fromUs: number, toUs: number): Generator<StageScene> {
+  session.seekUs(toUs);
+  const last = session.playhead.event;
+  session.seekUs(fromUs);
+  for (let event = session.playhead.event; event <= last; event++) {
+    session.seekEvent(event);
+    yield buildStageScene(session, createTestViewOptions());
+  }
+}
+
+describe('leader crown', () => {
+  it('shows no tally while all nodes are reachable and agree', async () => {
+    const session = await createTestSession(PARTITIONED);
+    session.seekUs(1_199_000);
+    expect(describeLeaders(buildStageScene(session, createTestViewOptions()))).toEqual(['leads ']);
+  });
+
+  it('marks a paused leader as superseded once a majority follows another', async () => {
+    const session = await createTestSession({
+      commands: [{ atMs: 1200, do: 'pause', node: 'leader' }],
+    });
+    const supersededAt = (us: number) => {
+      session.seekUs(us);
+      return getCrownedNodes(buildStageScene(session, createTestViewOptions())).filter(
+        ({ superseded }) => superseded,
+      );
+    };
+    expect(supersededAt(1_250_000)).toEqual([]);
+    expect(supersededAt(3_000_000)).toMatchObject([{ paused: true }]);
+  });
+
+  it('shows reachable supporters out of the majority needed, except for a newly elected leader', async () => {
+    const session = await createTestSession(PARTITIONED);
+    session.seekUs(1_200_000);
+    const partitioned = buildStageScene(session, createTestViewOptions());
+    expect(describeLeaders(partitioned)).toEqual(['claims 2/3']);
+    const narrow = createTestViewOptions({ width: 390, height: 420, reserveRight: 0 });
+    expect(buildLegend(buildStageScene(session, narrow)).legend).toContain('agreed');
+    const seen = new Set(
+      [...scenesBetween(session, 1_200_000, 1_600_000)].flatMap(describeLeaders),
+    );
+    expect([...seen].sort((a, b) => (a < b ? -1 : 1))).toEqual(['claims ', 'claims 2/3', 'leads ']);
+  });
+
+  it('shows the low support of a leader that was paused during a new election', async () => {
+    const pause = { atMs: 1200, do: 'pause', node: 'leader' } as const;
+    const session = await createTestSession({ ...PARTITIONED, commands: [pause] });
+    const seen = new Set(
+      [...scenesBetween(session, 1_200_000, 2_000_000)].map((scene) =>
+        describeLeaders(scene).join(', '),
+      ),
+    );
+    expect([...seen].some((line) => /leads 1\/\d/.test(line) && /leads (,|$)/.test(line))).toBe(
+      true,
+    );
+  });
+
+  it('requires all reachable nodes to agree in Bully, and shows split brain', async () => {
+    const session = await createTestSession({ ...PARTITIONED, algorithm: 'bully' });
+    const seen = new Set(
+      [...scenesBetween(session, 1_200_000, 2_400_000)].map((scene) =>
+        describeLeaders(scene).join(', '),
+      ),
+    );
+    expect(seen).toContain('claims , leads 2/2');
+    expect(seen).toContain('leads 3/3, leads 2/2');
+    session.seekUs(2_400_000);
+    const split = buildStageScene(session, createTestViewOptions());
+    expect(getCrownedNodes(split).map((node) => node.split)).toEqual([true, true]);
+    expect(buildLegend(split).legend).toContain('split');
+    for (const line of seen) {
+      for (const [, is, have, need] of line.matchAll(/(leads|claims) (\d+)\/(\d+)/g)) {
+        expect(is === 'leads', line).toBe(have === need);
+      }
+    }
+  });
+});
+
+it("shows a leaderless voter's candidate instead of “no leader”", async () => {
+  const session = await createTestSession({
+    seed: '3',
+    commands: [{ atMs: 1200, do: 'crash', node: 'leader' }],
+  });
+  let voterCount = 0;
+  for (const scene of scenesBetween(session, 1_200_000, 1_700_000)) {
+    for (const { id, label, belief } of scene.nodes) {
+      const chip = label?.chips.find(({ what }) => what === 'backs');
+      if (chip === undefined) continue;
+      expect(label?.belief, id).toBeNull();
+      expect(belief).toBeNull();
+      expect(scene.nodes.find((node) => node.id === chip.text)?.glyph).toMatch(/hand|crown/);
+      expect(buildLegend(scene).legend).toContain('backs');
+      voterCount++;
+    }
+  }
+  expect(voterCount).toBeGreaterThan(3);
+});
+
+it('routes messages around unrelated nodes in a 25-node cluster', async () => {
+  const session = await createTestSession({
+    nodes: 25,
+    seed: '3',
+    initial: { leader: 'n25' },
+    commands: [{ atMs: 1200, do: 'crash', node: 'n25' }],
+  });
+  let near = 0;
+  for (let us = 1_310_000; us < 1_345_000; us += 1700) {
+    session.seekUs(us);
+    const { nodes, messages } = buildStageScene(session, createTestViewOptions());
+    for (const { x, y, from, to, form } of messages) {
+      if (form !== 'dot') continue;
+      for (const node of nodes) {
+        if (node.id === from || node.id === to) continue;
+        const gap = Math.hypot(node.x - x, node.y - y) - node.radius;
+        expect(gap, `${from}>${to} and ${node.id}`).toBeGreaterThan(0);
+        if (gap < 12) near++;
+      }
+    }
+  }
+  expect(near).toBeGreaterThan(5);
+});

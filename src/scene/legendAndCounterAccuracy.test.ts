@@ -1,0 +1,85 @@
+/**
+ * Tests that the legend and the counters on nodes describe what is drawn, for every algorithm and
+ * workload.
+ */
+import { describe, expect, it } from 'vitest';
+import { algorithmRegistry } from '../algorithms/registry';
+import { isFullTestRun, sampleTestCases } from '../lib/testing/testDepth';
+import type { Scenario } from '../scenario/types';
+import type { Session } from '../session/types';
+import { buildStageScene } from './buildScene';
+import { buildLegend } from './buildLegend';
+import { formatLegendEntry } from './legendText';
+import { createTestSession, createTestViewOptions } from './testing/fixtures';
+import type { StageScene } from './types';
+
+const translate = (session: Session, key: string): string =>
+  session.algorithm.presentation.texts.en[key] ?? key;
+
+function buildSceneAt(session: Session, us: number): StageScene {
+  session.seekUs(us);
+  return buildStageScene(
+    session,
+    createTestViewOptions({ words: (key) => translate(session, key) }),
+  );
+}
+
+function formatTickEntry(session: Session, scene: StageScene): string {
+  return formatLegendEntry(
+    'tick',
+    buildLegend(scene),
+    session.algorithm,
+    (key) => (key === 'legend.or' ? ' or ' : key),
+    (key) => translate(session, key),
+  );
+}
+
+describe.each(sampleTestCases(['payments', 'register', 'orchestrator']))(
+  'with the %s workload',
+  (kind) => {
+    it.each(algorithmRegistry)('$id labels ticks by message type', async ({ id }) => {
+      const session = await createTestSession({ algorithm: id, nodes: 3, workload: { kind } });
+      let ticks = 0;
+      for (let us = 0; us < 2_500_000; us += isFullTestRun ? 11_000 : 33_000) {
+        const scene = buildSceneAt(session, us);
+        const types = new Set<string>();
+        for (const { sent } of scene.messages.filter(({ form }) => form === 'tick')) {
+          types.add(session.message(sent).type);
+        }
+        if (types.size === 0) continue;
+        ticks++;
+        const expected = types.size > 3 ? 'legend.tick' : [...types].join(' or ');
+        expect(formatTickEntry(session, scene)).toBe(expected);
+      }
+      expect(ticks).toBeGreaterThan(0);
+    });
+  },
+);
+
+describe('payments without a leader', () => {
+  const createScenario = (customers: number): Partial<Scenario> => ({
+    algorithm: 'ring',
+    nodes: 3,
+    network: { delayMs: 10 },
+    workload: { kind: 'payments', customers, elect: false },
+  });
+  const listChips = (scene: StageScene, id: string) =>
+    scene.nodes.find((node) => node.id === id)?.label?.chips.map(({ text }) => text);
+
+  it('labels the order as an order', async () => {
+    const session = await createTestSession(createScenario(1));
+    expect(formatTickEntry(session, buildSceneAt(session, 205_000))).toBe('Order');
+  });
+
+  it('shows three charges on the customer before any receipt arrives', async () => {
+    const session = await createTestSession(createScenario(1));
+    expect(listChips(buildSceneAt(session, 205_000), 'u1')).toEqual(['charged 0']);
+    expect(listChips(buildSceneAt(session, 261_000), 'u1')).toEqual(['charged 3']);
+  });
+
+  it('attributes each charge to the customer who ordered', async () => {
+    const scene = buildSceneAt(await createTestSession(createScenario(2)), 170_000);
+    expect(listChips(scene, 'u1')).toEqual(['charged 3']);
+    expect(listChips(scene, 'u2')).toEqual(['charged 0']);
+  });
+});

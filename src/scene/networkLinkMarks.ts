@@ -1,0 +1,78 @@
+/**
+ * Builds the marks for network links. Idle links are drawn faintly in small clusters, cut links
+ * break at the partition, and one-way links show their working direction.
+ */
+import type { NodeId, WorldView } from '../engine/protocol';
+import type { NetworkSettingsState } from '../narration/networkSettingsState';
+import { hasModifiedLinkRules } from './currentNetworkRules';
+import { trimSegment } from './geometry';
+import { areInDifferentPartitions } from './nodeLayout';
+import type { NodeLayout } from './nodeLayout';
+import {
+  findFirstPartitionGapCrossing,
+  findLastPartitionGapCrossing,
+} from './partitionGapGeometry';
+import type { NetworkLinkMark, Point, SceneViewOptions } from './types';
+
+/** Individually cut links are drawn even in clusters of more than 9 nodes, up to this many. */
+const MAX_CUT_LINKS = 80;
+
+/** Inputs other than node positions and cuts that affect how links are drawn. */
+export interface NetworkLinkMarkOptions {
+  /** True for node pairs that normally communicate. */
+  readonly idle: (a: NodeId, b: NodeId) => boolean;
+  /** True for node pairs that never communicate. */
+  readonly strangers: (a: NodeId, b: NodeId) => boolean;
+  readonly networkRules: NetworkSettingsState;
+  readonly picked: SceneViewOptions['pickedLink'];
+}
+
+/** Returns one mark for each node pair whose link should be drawn. */
+export function buildNetworkLinkMarks(
+  world: WorldView,
+  plan: NodeLayout,
+  positions: ReadonlyMap<NodeId, Point>,
+  { idle, strangers, networkRules, picked }: NetworkLinkMarkOptions,
+): readonly NetworkLinkMark[] {
+  const ids = world.ids;
+  const marks: NetworkLinkMark[] = [];
+  const isCutOff = (id: NodeId): boolean =>
+    ids.every((to) => to === id || !(world.linked(id, to) || world.linked(to, id)));
+  let cutCount = 0;
+  for (let i = 0; i < ids.length; i++) {
+    for (let j = i + 1; j < ids.length; j++) {
+      const a = ids[i] as NodeId;
+      const b = ids[j] as NodeId;
+      const isForwardUp = world.linked(a, b);
+      const isBackwardUp = world.linked(b, a);
+      const isUp = isForwardUp && isBackwardUp;
+      const isPicked = picked !== null && picked.includes(a) && picked.includes(b);
+      if (isUp && !isPicked && (plan.detail !== 'words' || !idle(a, b))) continue;
+      const apart = areInDifferentPartitions(plan, a, b);
+      // Skips the link, because a partition or an isolated node is already shown around the nodes.
+      if (!isPicked && strangers(a, b) && (apart || isCutOff(a) || isCutOff(b))) continue;
+      if (!isUp && plan.detail !== 'words' && (apart || ++cutCount > MAX_CUT_LINKS)) continue;
+      const state = isUp ? 'whole' : isForwardUp === isBackwardUp ? 'cut' : 'oneWay';
+      // A one-way link starts at the node that can still send.
+      const [first, second] = state === 'oneWay' && isBackwardUp ? [b, a] : [a, b];
+      const [from, to] = trimSegment(
+        positions.get(first) ?? plan.center,
+        positions.get(second) ?? plan.center,
+        plan.clearance,
+      );
+      marks.push({
+        a: first,
+        b: second,
+        from,
+        to,
+        state,
+        partitionLineAt: isUp ? 0.5 : findFirstPartitionGapCrossing(plan.tear, from, to),
+        partitionLineEnd: isUp ? 0.5 : findLastPartitionGapCrossing(plan.tear, from, to),
+        crossesPartition: apart && plan.tear !== null,
+        altered: hasModifiedLinkRules(networkRules, a, b),
+        picked: isPicked,
+      });
+    }
+  }
+  return marks;
+}

@@ -1,0 +1,187 @@
+/**
+ * States of a run that last for a duration: having a leader, having none, split brain and loss of a
+ * majority. Each yields a list of time ranges, computed from the same records as the summary.
+ */
+import type { Fact, LinkName, Micros, NodeId } from '../engine/protocol';
+import type { StateCondition } from '../scenario/types';
+import { SPLIT_BRAIN_LABELS } from './eventConditionKinds';
+import { findLeaderlessSpans } from './leaderlessTime';
+import type { TimeSpan } from './leaderlessTime';
+import type { RunView } from './types';
+
+/** The run data needed to find lasting states. */
+export type RunDataForStateRanges = Pick<
+  RunView,
+  'algorithm' | 'facts' | 'reigns' | 'selfBeliefs' | 'world'
+>;
+
+interface NodeTimeRange {
+  readonly node: NodeId;
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+}
+
+/**
+ * Returns the time ranges covered by at least `minNodes` distinct nodes, including one of `named`
+ * unless that is null. Adjacent ranges of the same node count as continuous.
+ */
+function findConcurrentRanges(
+  all: readonly NodeTimeRange[],
+  minNodes: number,
+  named: readonly NodeId[] | null,
+): readonly TimeSpan[] {
+  const edges = all
+    .filter(({ fromUs, toUs }) => fromUs < toUs)
+    .flatMap(({ node, fromUs, toUs }) => [
+      { node, us: fromUs, change: 1 },
+      { node, us: toUs, change: -1 },
+    ]);
+  edges.sort((a, b) => a.us - b.us);
+  const holders = new Map<NodeId, number>();
+  const spans: TimeSpan[] = [];
+  let sinceUs: Micros | null = null;
+  for (let at = 0; at < edges.length;) {
+    const { us } = edges[at] as (typeof edges)[number];
+    for (let edge = edges[at]; edge?.us === us; edge = edges[++at]) {
+      const times = (holders.get(edge.node) ?? 0) + edge.change;
+      if (times === 0) holders.delete(edge.node);
+      else holders.set(edge.node, times);
+    }
+    const isMet =
+      holders.size >= minNodes && (named === null || named.some((node) => holders.has(node)));
+    if (isMet) sinceUs ??= us;
+    else if (sinceUs !== null) {
+      spans.push({ fromUs: sinceUs, toUs: us });
+      sinceUs = null;
+    }
+  }
+  return spans;
+}
+
+/**
+ * Returns the largest number of these nodes that have two-way links to a single one of them,
+ * including that node.
+ */
+function countBestConnected(nodes: readonly NodeId[], cuts: ReadonlySet<LinkName>): number {
+  let maxCount = 0;
+  for (const center of nodes) {
+    const reachable = nodes.filter(
+      (node) =>
+        node === center || !(cuts.has(`${center}>${node}`) || cuts.has(`${node}>${center}`)),
+    );
+    maxCount = Math.max(maxCount, reachable.length);
+  }
+  return maxCount;
+}
+
+/**
+ * Returns the nodes that form a quorum: the candidates, or the store's replicas if the algorithm
+ * uses a store.
+ */
+function getVoters({ algorithm, world }: RunDataForStateRanges): readonly NodeId[] {
+  if (algorithm.storeLeader === undefined) return world.candidates;
+  // A workload's own nodes host only the `app` layer.
+  const isReplica = (kind: string): boolean =>
+    kind !== algorithm.candidates &&
+    algorithm.kinds[kind]?.order.some((part) => part !== 'app') === true;
+  return world.ids.filter((id) => isReplica(world.node(id).kind));
+}
+
+/**
+ * Returns the time ranges in which no voter can reach a majority of voters that are up and not
+ * paused.
+ */
+function findMajorityLossRanges(run: RunDataForStateRanges, endUs: Micros): readonly TimeSpan[] {
+  const { facts } = run;
+  const voters = getVoters(run);
+  const quorum = (voters.length >> 1) + 1;
+  const down = new Set<NodeId>();
+  const paused = new Set<NodeId>();
+  let cuts: ReadonlySet<LinkName> = new Set();
+  const spans: TimeSpan[] = [];
+  let sinceUs: Micros | null = null;
+  const applyFact = (fact: Fact): void => {
+    if (fact.fact === 'crashed') down.add(fact.node);
+    else if (fact.fact === 'up') down.delete(fact.node);
+    else if (fact.fact === 'paused') paused.add(fact.node);
+    else if (fact.fact === 'resumed') paused.delete(fact.node);
+    else if (fact.fact === 'links') ({ cuts } = fact);
+  };
+  for (let at = 0; at < facts.length;) {
+    const { us } = facts[at] as Fact;
+    for (let fact = facts[at]; fact?.us === us; fact = facts[++at]) applyFact(fact);
+    const running = voters.filter((node) => !down.has(node) && !paused.has(node));
+    if (countBestConnected(running, cuts) < quorum) sinceUs ??= us;
+    else if (sinceUs !== null) {
+      if (us > sinceUs) spans.push({ fromUs: sinceUs, toUs: us });
+      sinceUs = null;
+    }
+  }
+  if (sinceUs !== null && sinceUs < endUs) spans.push({ fromUs: sinceUs, toUs: endUs });
+  return spans;
+}
+
+interface LastingState {
+  /** Label for the state on any node. */
+  readonly any: string;
+  /** Verb phrase that follows a node's name. Omitted if the state is not about a single node. */
+  readonly does?: string;
+  /** Subject and verb phrase, for states that involve several nodes. */
+  readonly all?: readonly [string, string];
+  /**
+   * Returns the state's time ranges before `endUs`. Unless `named` is null, one of those nodes must
+   * be involved.
+   */
+  readonly spans: (
+    run: RunDataForStateRanges,
+    named: readonly NodeId[] | null,
+    endUs: Micros,
+  ) => readonly TimeSpan[];
+}
+
+/** The lasting states that goals can use, in the order in which the UI offers them. */
+export const CLUSTER_STATE_CONDITIONS: Readonly<Record<StateCondition['when'], LastingState>> = {
+  rivals: {
+    ...SPLIT_BRAIN_LABELS,
+    spans: ({ selfBeliefs }, named, endUs) => {
+      const believers = selfBeliefs.map(({ node, fromUs, toUs }) => ({
+        node,
+        fromUs,
+        toUs: toUs ?? endUs,
+      }));
+      return findConcurrentRanges(believers, 2, named);
+    },
+  },
+  led: {
+    any: 'there is a leader',
+    does: 'is the leader',
+    spans: ({ reigns }, named, endUs) => {
+      const leaders = reigns
+        .filter(({ leader }) => named === null || named.includes(leader))
+        .map(({ leader, fromUs, toUs }) => ({ node: leader, fromUs, toUs: toUs ?? endUs }));
+      return findConcurrentRanges(leaders, 1, null);
+    },
+  },
+  leaderless: {
+    any: 'there is no leader',
+    spans: ({ reigns }, _named, endUs) => findLeaderlessSpans(reigns, endUs),
+  },
+  majorityLost: {
+    any: 'no majority of nodes is running and connected',
+    spans: (run, _named, endUs) => findMajorityLossRanges(run, endUs),
+  },
+};
+
+export const CLUSTER_STATE_CONDITION_NAMES = Object.keys(
+  CLUSTER_STATE_CONDITIONS,
+) as readonly StateCondition['when'][];
+
+/** Returns the sorted, disjoint time ranges before `endUs` in which the state holds. */
+export function findTimeRangesOfState(
+  run: RunDataForStateRanges,
+  when: StateCondition['when'],
+  named: readonly NodeId[] | null,
+  endUs: Micros,
+): readonly TimeSpan[] {
+  return CLUSTER_STATE_CONDITIONS[when].spans(run, named, endUs);
+}

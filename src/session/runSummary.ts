@@ -1,0 +1,300 @@
+/**
+ * Builds the run summary that the `run` subcommand prints. Times are in milliseconds, and all
+ * values come from the same records that the UI shows.
+ */
+import type { LeadershipRule, NodeId, Micros } from '../engine/protocol';
+import type { PropertyVerdict } from '../properties/types';
+import type { Scenario, SimulatorVersions } from '../scenario/types';
+import { getCurrentVersions } from '../scenario/simulatorVersions';
+import type {
+  CommandRecord,
+  LeadershipPeriod,
+  RunEndInfo,
+  LeadershipClaim,
+  Session,
+  TraceView,
+} from './types';
+import { DEFAULT_SEED } from '../scenario/defaultSettings';
+import { isRunLimitReason } from '../engine/runLimits';
+import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
+import { describeCommandOutcome } from './describeCommand';
+import { computeElectionMetrics } from './electionMetrics';
+import type { ElectionMetrics } from './electionMetrics';
+import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
+import { countElectionProtocolMessages } from './electionMessageCounts';
+import { getRunMetricsEndUs, describeRunEndReason } from './runEnd';
+
+/** Number of sends, by wire name. */
+export type MessageCounts = { readonly [type: string]: number };
+
+export interface Summary {
+  readonly scenario: Scenario;
+  /** The versions that computed this run. */
+  readonly made: SimulatorVersions;
+  readonly algorithm: string;
+  readonly seed: string;
+  /**
+   * The time up to which all metrics count: the scenario's end time, unless a limit or an error
+   * stopped the run earlier.
+   */
+  readonly endMs: number;
+  /** The reason the run ended. */
+  readonly ended: RunEndInfo['reason'];
+  /** The end reason in plain English. */
+  readonly endedWhy: string;
+  /** Time of the last event; 0 if there were no events. */
+  readonly lastEventMs: number;
+  readonly events: number;
+  readonly traceHash: string;
+  readonly beliefs: {
+    readonly [node: NodeId]: { readonly leader: NodeId | null; readonly attempt: number | null };
+  };
+  readonly reigns: readonly {
+    readonly leader: NodeId;
+    readonly attempt: number;
+    readonly fromMs: number;
+    readonly toMs: number | null;
+  }[];
+  readonly elections: readonly (ElectionMetrics & {
+    /** All messages sent from the start of the election until a leader is established. */
+    readonly messages: MessageCounts;
+    /** Only the election and announcement messages, up to the last one. */
+    readonly protocolMessages: MessageCounts;
+  })[];
+  readonly messages: {
+    readonly sent: number;
+    readonly delivered: number;
+    readonly dropped: number;
+    readonly byType: MessageCounts;
+  };
+  /** Total time with no established leader, including unfinished elections. */
+  readonly leaderlessMs: number;
+  /** Time with two or more live nodes that each believe they lead. */
+  readonly splitBrainMs: number;
+  /** Time with two or more leaders whose operations take effect. */
+  readonly splitAuthorityMs: number;
+  readonly commands: readonly {
+    readonly index: number;
+    readonly atMs: number;
+    readonly target: readonly NodeId[];
+    readonly effect: 'done' | 'missed' | 'pending';
+    /** A description of what the command did; empty if it had no effect. */
+    readonly did: string;
+    /** The reason the command had no effect; empty if it took effect. */
+    readonly why: string;
+  }[];
+  readonly properties: readonly {
+    readonly id: string;
+    readonly kind: string;
+    readonly verdict: PropertyVerdict;
+    readonly assumed: boolean;
+    readonly atMs?: number;
+    readonly why: string;
+  }[];
+  /** Documented differences from the source or the real system that affected this run; absent if none did. */
+  readonly deviations?: readonly { readonly atMs: number; readonly text: string }[];
+  /** The workload's metrics by name; absent if there is no workload. */
+  readonly workload?: { readonly [name: string]: number };
+}
+
+const ms = (us: Micros): number => us / 1000;
+const msOrNull = (us: Micros | null): number | null => (us === null ? null : us / 1000);
+
+/** Returns the total time covered by at least two spans. */
+export function computeOverlapUs(
+  spans: readonly { readonly fromUs: Micros; readonly toUs: Micros | null }[],
+  endUs: Micros,
+): Micros {
+  const edges = spans.flatMap(({ fromUs, toUs }) => [
+    { us: fromUs, change: 1 },
+    { us: toUs ?? endUs, change: -1 },
+  ]);
+  edges.sort((a, b) => a.us - b.us || a.change - b.change);
+  let open = 0;
+  let since = 0;
+  let total = 0;
+  for (const { us, change } of edges) {
+    if (open >= 2) total += us - since;
+    open += change;
+    since = us;
+  }
+  return total;
+}
+
+/**
+ * Merges each node's touching or overlapping spans, so that a leader's new attempt does not count
+ * as a second leader.
+ */
+function mergeSpansByNode(
+  spans: readonly {
+    readonly node: NodeId;
+    readonly fromUs: Micros;
+    readonly toUs: Micros | null;
+  }[],
+  endUs: Micros,
+): { fromUs: Micros; toUs: Micros }[] {
+  const merged: { node: NodeId; fromUs: Micros; toUs: Micros }[] = [];
+  for (const { node, fromUs, toUs } of spans) {
+    const last = merged.findLast((span) => span.node === node);
+    const to = toUs ?? endUs;
+    if (last !== undefined && last.toUs >= fromUs) last.toUs = Math.max(last.toUs, to);
+    else merged.push({ node, fromUs, toUs: to });
+  }
+  return merged;
+}
+
+/** True if any two spans overlap. The spans must be sorted by start time. */
+function hasOverlap(spans: readonly LeadershipClaim[]): boolean {
+  let lastUs = 0;
+  for (const { fromUs, toUs } of spans) {
+    if (fromUs < lastUs) return true;
+    lastUs = toUs ?? Infinity;
+  }
+  return false;
+}
+
+export function computeSplitBrainUs(
+  selfBeliefs: readonly LeadershipClaim[],
+  endUs: Micros,
+): Micros {
+  if (!hasOverlap(selfBeliefs)) return 0;
+  return computeOverlapUs(mergeSpansByNode(selfBeliefs, endUs), endUs);
+}
+
+/**
+ * Returns the time during which two or more leaders could make operations take effect. Under the
+ * `majority` and `granted` rules only one can, even while a stale leader is still established.
+ * Under the `component` rule, every established leader can.
+ */
+export function computeMultipleEffectiveLeadersUs(
+  reigns: readonly LeadershipPeriod[],
+  leadershipRule: LeadershipRule,
+  endUs: Micros,
+): Micros {
+  if (leadershipRule !== 'component') return 0;
+  const spans = reigns.map(({ leader, fromUs, toUs }) => ({ node: leader, fromUs, toUs }));
+  return computeOverlapUs(mergeSpansByNode(spans, endUs), endUs);
+}
+
+/** Duplicates are made by the network and do not count as sends. */
+const isDuplicate = (name: string): boolean => name.endsWith('b');
+
+function toCounts(counts: Iterable<readonly [string, number]>): MessageCounts {
+  return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** Counts the sends by type for the events in [from, to]. If `to` is null, counts to the end. */
+export function countSendsBetween(
+  trace: TraceView,
+  from: number,
+  to: number | null,
+): MessageCounts {
+  const counts = new Map<string, number>();
+  if (trace.length === 0) return {};
+  const first = trace.event(Math.min(from, trace.length - 1)).sends[0];
+  const last = to === null ? trace.sends : trace.event(Math.min(to, trace.length - 1)).sends[1];
+  for (let index = first; index < last; index++) {
+    const { name, type } = trace.sent(index);
+    if (isDuplicate(name)) continue;
+    counts.set(type, (counts.get(type) ?? 0) + 1);
+  }
+  return toCounts(counts);
+}
+
+function countMessages(trace: TraceView): Summary['messages'] {
+  let sent = 0;
+  let delivered = 0;
+  let dropped = 0;
+  for (let index = 0; index < trace.sends; index++) {
+    const { name, fate } = trace.sent(index);
+    if (!isDuplicate(name)) sent += 1;
+    if (fate === 'delivered') delivered += 1;
+    else if (fate !== 'flying' && fate !== 'waiting') dropped += 1;
+  }
+  return { sent, delivered, dropped, byType: countSendsBetween(trace, 0, null) };
+}
+
+/** Returns a short reason why a command had no effect, or an empty string if it took effect. */
+export function describeCommandSkipReason(outcome: CommandRecord['outcome']): string {
+  if (outcome === null) return 'the run ended first';
+  return outcome.why === '' ? '' : COMMAND_SKIP_REASONS[outcome.why].brief;
+}
+
+/** Summarizes the computed part of a run. */
+export function buildRunSummary(session: Session): Summary {
+  const { trace, reigns, elections, selfBeliefs } = session;
+  const endUs = getRunMetricsEndUs(session);
+  const leaderless = findLeaderlessSpans(reigns, endUs);
+  session.seekEvent(session.frontier.event);
+  const protocolMessages = countElectionProtocolMessages(session);
+  const { world } = session;
+  const { workload } = session.algorithm;
+  const ended = session.ended?.reason ?? 'until';
+  return {
+    scenario: session.toScenario(),
+    made: getCurrentVersions(session.algorithm),
+    algorithm: session.algorithm.id,
+    seed: session.scenario.seed ?? DEFAULT_SEED,
+    endMs: ms(endUs),
+    ended,
+    endedWhy: describeRunEndReason(ended),
+    lastEventMs: trace.length === 0 ? 0 : ms(trace.timeUs(trace.length - 1)),
+    events: trace.length,
+    traceHash: session.hashAt(),
+    beliefs: Object.fromEntries(world.candidates.map((id) => [id, { ...world.node(id).belief }])),
+    reigns: reigns.map(({ leader, attempt, fromUs, toUs }) => ({
+      leader,
+      attempt,
+      fromMs: ms(fromUs),
+      toMs: msOrNull(toUs),
+    })),
+    elections: elections.map((election, index) => ({
+      ...computeElectionMetrics(election, leaderless),
+      messages: countSendsBetween(trace, election.startEvent, election.endEvent),
+      protocolMessages: toCounts(protocolMessages[index] ?? []),
+    })),
+    messages: countMessages(trace),
+    leaderlessMs: ms(sumSpansInRange(leaderless, 0, endUs)),
+    splitBrainMs: ms(computeSplitBrainUs(selfBeliefs, endUs)),
+    splitAuthorityMs: ms(
+      computeMultipleEffectiveLeadersUs(reigns, session.algorithm.leadershipRule, endUs),
+    ),
+    commands: session.commands.map((record) => {
+      const { index, us, outcome } = record;
+      return {
+        index,
+        atMs: ms(outcome?.us ?? us),
+        target: outcome?.targets ?? [],
+        effect: outcome?.effect ?? 'pending',
+        did: describeCommandOutcome(session, record),
+        why: describeCommandSkipReason(outcome),
+      };
+    }),
+    properties: session
+      .findings()
+      .map(({ id, kind, verdict, assumed, breach: violation, why }) => ({
+        id,
+        kind,
+        verdict,
+        assumed,
+        ...(violation === null ? {} : { atMs: ms(violation.us) }),
+        why,
+      })),
+    ...(session.deviations.length > 0 && {
+      deviations: session.deviations.map(({ us, text }) => ({ atMs: ms(us), text })),
+    }),
+    ...(workload && { workload: workload.metrics(world, session.facts, endUs) }),
+  };
+}
+
+/**
+ * Returns the CLI exit code: 0 for success (including expected violations), 10 for an internal
+ * error, 11 for a bug, 12 for a stall, or 15 for a run limit.
+ */
+export function getSummaryExitCode(summary: Summary): 0 | 10 | 11 | 12 | 15 {
+  if (summary.ended === 'error') return 10;
+  if (summary.properties.some(({ verdict }) => verdict === 'bug')) return 11;
+  if (summary.properties.some(({ verdict }) => verdict === 'stalled')) return 12;
+  if (isRunLimitReason(summary.ended)) return 15;
+  return 0;
+}

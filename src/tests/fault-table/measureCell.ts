@@ -1,0 +1,254 @@
+/**
+ * Measures one cell of the fault table by injecting a fault into a stable cluster with several
+ * seeds. Verdicts come from the algorithm's own properties, so this code is independent of any
+ * algorithm.
+ */
+import { selectAlgorithmVariant } from '../../engine/algorithmVariants';
+import { Kernel } from '../../engine/kernel';
+import type { Algorithm, Fact, Json, LeadershipRule, NodeId, Micros } from '../../engine/protocol';
+import type { Property } from '../../properties/types';
+import { buildRunSpec } from '../../scenario/buildRunSpec';
+import { supportsClientRequests } from '../../scenario/algorithmCompatibility';
+import { getCandidateIds } from '../../scenario/expandNodeList';
+import { validateScenario } from '../../scenario/validateScenario';
+import type { Scenario } from '../../scenario/types';
+import { SelfDeclaredLeaderTracker } from '../../fuzz/coverage/finishedRunQueries';
+import { PropertyCheckedRun } from '../../fuzz/propertyCheckedRun';
+import type { FaultTableRow, ClusterBeforeFault } from '../../lab/faultTableRows';
+
+/** One column of the table: an algorithm variant and its properties. */
+export interface FaultTableColumn {
+  /** For example, `bully` or `bully garcia-molina`. */
+  readonly id: string;
+  readonly algorithm: Algorithm;
+  readonly variant: string | null;
+  readonly properties: readonly Property[];
+}
+
+export interface FaultRunOutcome {
+  /**
+   * The IDs of violated safety properties: unconditional ones here, and conditional ones in
+   * `brokenIf`.
+   */
+  readonly brokenMust: readonly string[];
+  readonly brokenIf: readonly string[];
+  /**
+   * The IDs of properties violated although their assumptions held. Either the implementation or
+   * the property is wrong.
+   */
+  readonly bugs: readonly string[];
+  /**
+   * True if two established leaders existed at once. `believedTogether` is true if two nodes
+   * believed that they led at once.
+   */
+  readonly establishedTogether: boolean;
+  readonly believedTogether: boolean;
+  /** The fraction of time with an established leader after the grace period, from 0 to 1. */
+  readonly led: number;
+  /** The number of leadership periods that began after the grace period. */
+  readonly reigns: number;
+}
+
+/**
+ * The outcomes of one table cell across its seeds. `refused` means that validation rejects the
+ * scenario.
+ */
+export type FaultMeasurement =
+  | { readonly refused: true }
+  | {
+      readonly refused: false;
+      readonly seeds: number;
+      readonly mandate: LeadershipRule;
+      readonly outcomes: readonly FaultRunOutcome[];
+    };
+
+export const SEEDS_PER_FAULT_TABLE_CELL = 10;
+const NODES = 5;
+/** The fault-free cluster must elect a leader within this many time units. */
+const MAX_ELECTION_UNITS = 20;
+/** The run ends this many time units after the fault begins. */
+const OBSERVATION_UNITS = 8;
+/**
+ * Leadership is measured from this many time units after the fault, to allow for failure detection.
+ */
+const GRACE_UNITS = 3;
+/** With this many new leaders in the measured period, leadership counts as flapping. */
+const FLAPPING_THRESHOLD = 3;
+
+function getVariantParams({ variant }: FaultTableColumn): { readonly [name: string]: Json } {
+  return variant === null ? {} : { variant };
+}
+
+/**
+ * A column's time unit is the longer of its variant's failure detection time and routine interval.
+ */
+function getTimeUnitMs(column: FaultTableColumn): number {
+  const variant = selectAlgorithmVariant(column.algorithm, getVariantParams(column));
+  const given = Object.fromEntries(
+    variant.params.map(({ name, default: defaultValue }) => [name, defaultValue]),
+  );
+  const periods = variant.presentation.periods(
+    variant.resolveParams({ ...given, ...getVariantParams(column) }),
+  );
+  return Math.max(periods.detectionUs, periods.routineUs) / 1000;
+}
+
+function createScenario(
+  column: FaultTableColumn,
+  seed: string,
+  overrides: Partial<Scenario>,
+): Scenario {
+  const { algorithm } = column;
+  return {
+    v: 2,
+    algorithm: algorithm.id,
+    nodes: NODES,
+    seed,
+    params: getVariantParams(column),
+    ...overrides,
+  };
+}
+
+/**
+ * Runs the cluster until it has a leader and describes its state. Returns null if no leader is
+ * elected.
+ */
+function runUntilStable(column: FaultTableColumn, seed: string): ClusterBeforeFault | null {
+  const unitMs = getTimeUnitMs(column);
+  const scenario = createScenario(column, seed, { untilMs: MAX_ELECTION_UNITS * unitMs });
+  const kernel = new Kernel(buildRunSpec(scenario, column.algorithm));
+  while (kernel.view.leaderships.length === 0 && kernel.step());
+  const leader: NodeId | undefined = kernel.view.leaderships[0]?.node;
+  if (leader === undefined) return null;
+  const variant = selectAlgorithmVariant(column.algorithm, getVariantParams(column));
+  return {
+    leader,
+    others: getCandidateIds(NODES).filter((id) => id !== leader),
+    atMs: Math.ceil(kernel.us / 1000 + unitMs),
+    unitMs,
+    serves: supportsClientRequests(variant),
+    isBacked: variant.leadershipRule !== 'component',
+  };
+}
+
+/** Replays the facts to detect overlapping leaders and to measure the time with a leader. */
+function measureLeadership(facts: readonly Fact[], fromUs: Micros, endUs: Micros) {
+  const believers = new SelfDeclaredLeaderTracker();
+  const leaders = new Set<NodeId>();
+  let believedTogether = false;
+  let establishedTogether = false;
+  let reigns = 0;
+  let ledUs = 0;
+  let lastUs = fromUs;
+  const sample = (us: Micros): void => {
+    believedTogether ||= believers.count > 1;
+    establishedTogether ||= leaders.size > 1;
+    if (us > lastUs && leaders.size > 0) ledUs += us - lastUs;
+    lastUs = Math.max(lastUs, us);
+  };
+  let event = -1;
+  for (const fact of facts) {
+    if (fact.event !== event) sample(fact.us); // The facts of one event take effect together, so the state is sampled only between events.
+    event = fact.event;
+    believers.note(fact);
+    if (fact.fact === 'seated') {
+      leaders.add(fact.node);
+      if (fact.us > fromUs) reigns += 1;
+    }
+    if (fact.fact === 'unseated') leaders.delete(fact.node);
+  }
+  sample(endUs);
+  return { believedTogether, establishedTogether, reigns, led: ledUs / (endUs - fromUs) };
+}
+
+function computeOutcome(
+  run: PropertyCheckedRun,
+  column: FaultTableColumn,
+  cluster: ClusterBeforeFault,
+): FaultRunOutcome {
+  const endUs = run.kernel.us;
+  const fromUs = Math.round((cluster.atMs + GRACE_UNITS * cluster.unitMs) * 1000);
+  const broken = run.findings(endUs).filter(({ breach }) => breach !== null);
+  const ids = (kind: 'MUST' | 'IF'): readonly string[] =>
+    broken
+      .filter((one) => one.kind === kind)
+      .map(({ id }) => id)
+      .filter((id) => column.properties.some((one) => one.id === id && one.liveness !== true));
+  const leading = measureLeadership(run.facts, fromUs, Math.max(endUs, fromUs + 1));
+  const bugs = broken.filter(({ verdict }) => verdict === 'bug').map(({ id }) => id);
+  return { brokenMust: ids('MUST'), brokenIf: ids('IF'), bugs, ...leading };
+}
+
+/** Returns null if the cluster elects no leader before the fault. */
+export function runFaultWithSeed(
+  column: FaultTableColumn,
+  row: FaultTableRow,
+  seed: string,
+): FaultRunOutcome | null {
+  const cluster = runUntilStable(column, seed);
+  if (cluster === null) return null;
+  const scenario = createScenario(column, seed, {
+    commands: row.createCommands(cluster),
+    untilMs: Math.ceil(cluster.atMs + OBSERVATION_UNITS * cluster.unitMs),
+  });
+  const checked = validateScenario(scenario, column.algorithm, 'file');
+  if (!checked.ok) throw new Error(`${column.id}, ${row.id}: ${JSON.stringify(checked.problems)}`);
+  const run = new PropertyCheckedRun(
+    buildRunSpec(checked.value, column.algorithm),
+    column.properties,
+  );
+  while (run.kernel.step());
+  return computeOutcome(run, column, cluster);
+}
+
+export function measureFaultTableCell(
+  column: FaultTableColumn,
+  row: FaultTableRow,
+  seeds: number = SEEDS_PER_FAULT_TABLE_CELL,
+): FaultMeasurement {
+  const { leadershipRule } = selectAlgorithmVariant(column.algorithm, getVariantParams(column));
+  if (row.refused !== undefined) {
+    const { ok } = validateScenario(
+      createScenario(column, '1', row.refused),
+      column.algorithm,
+      'file',
+    );
+    return ok
+      ? { refused: false, seeds: 0, mandate: leadershipRule, outcomes: [] }
+      : { refused: true };
+  }
+  const outcomes: FaultRunOutcome[] = [];
+  for (let seed = 1; seed <= seeds; seed++) {
+    const outcome = runFaultWithSeed(column, row, String(seed));
+    if (outcome !== null) outcomes.push(outcome);
+  }
+  return { refused: false, seeds, mandate: leadershipRule, outcomes };
+}
+
+/**
+ * True if an unconditional property was violated, or a conditional one in a run with split brain.
+ */
+function isViolated(outcome: FaultRunOutcome): boolean {
+  const { brokenMust, brokenIf, believedTogether } = outcome;
+  return brokenMust.length > 0 || (brokenIf.length > 0 && believedTogether);
+}
+
+/**
+ * The safety code reflects the worst run. The liveness code (`S` or `f`) is added if at least half
+ * of the runs show it.
+ */
+export function formatFaultResultCode(measured: FaultMeasurement): string {
+  if (measured.refused) return 'X';
+  const { outcomes, seeds, mandate } = measured;
+  const any = (holds: (outcome: FaultRunOutcome) => boolean): boolean => outcomes.some(holds);
+  const most = (holds: (outcome: FaultRunOutcome) => boolean): boolean =>
+    2 * (outcomes.filter(holds).length + seeds - outcomes.length) >= seeds;
+  // When leadership requires a majority or a grant, an overlapping older leader has no support and
+  // does not count as a second leader.
+  const isComponent = mandate === 'component';
+  const together = isComponent && any(({ establishedTogether }) => establishedTogether) ? 'B' : 'b';
+  const split = any(({ believedTogether }) => believedTogether) ? together : 'H';
+  const safety = any(isViolated) ? 'V' : split;
+  if (most(({ led }) => led < 0.5)) return `${safety} S`;
+  return most(({ reigns }) => reigns >= FLAPPING_THRESHOLD) ? `${safety} f` : safety;
+}

@@ -1,0 +1,94 @@
+/**
+ * The edge tab that opens the details panel, and the panel's container: a sidebar on wide screens
+ * and a bottom sheet on narrow ones. The content loads on first use.
+ */
+import { ChevronLeft } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Suspense, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { useApp } from '../state/context/appContext';
+import { isLessonPanelOpen, isEditingLesson } from '../state/stores/lessonStore';
+import { SectionBoundary } from '../components/ErrorBoundary';
+import { lazyLoadStore } from '../components/createLazyComponent';
+import { setInspectorOpen } from './defaultPanel';
+import { LazyLessonDock, LazyInspectorPanels, LazyLessonEditorDock } from './lazyComponents';
+
+export function DetailsPanelTab(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const open = useStore(stores.view, ({ panel }) => panel !== null);
+  if (open) return null;
+  return (
+    <button
+      type="button"
+      className="edge-tab"
+      aria-expanded={false}
+      onClick={() => setInspectorOpen(stores, true)}
+    >
+      <ChevronLeft size={16} aria-hidden />
+      <span>{t('app.panels')}</span>
+    </button>
+  );
+}
+
+/** The playhead first moves in the second frame, which is on screen once the third one starts. */
+const FRAMES_BEFORE_LOADING = 3;
+
+/** False for the page's first frames, so that loading the inspector does not delay them. */
+function useHasPainted(): boolean {
+  const [frames, setFrames] = useState(0);
+  const hasPainted = frames >= FRAMES_BEFORE_LOADING;
+  useEffect(() => {
+    if (hasPainted) return undefined;
+    const request = requestAnimationFrame(() => setFrames(frames + 1));
+    return () => cancelAnimationFrame(request);
+  }, [frames, hasPainted]);
+  return hasPainted;
+}
+
+export function DetailsPanelDock(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const panel = useStore(stores.view, (state) => state.panel);
+  const hasPainted = useHasPainted();
+  useStore(lazyLoadStore);
+  const close = (): void => setInspectorOpen(stores, false);
+  if (panel === null) return null;
+  return (
+    <aside className="panel" aria-label={t('app.panels')}>
+      <SectionBoundary name="panel" onClose={close}>
+        <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+          {hasPainted && <LazyInspectorPanels open={panel} onClose={close} />}
+        </Suspense>
+      </SectionBoundary>
+    </aside>
+  );
+}
+
+/**
+ * The lesson shares its position with the details panel, which hides the lesson while it is open.
+ */
+export function LessonPanelSlot(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const isCovered = useStore(stores.view, ({ panel }) => panel !== null);
+  const isShown = useStore(stores.lesson, isLessonPanelOpen);
+  const isEditing = useStore(stores.lesson, isEditingLesson);
+  if (!isShown) return null;
+  const close = (): void =>
+    stores.lesson.setState(isEditing ? { writing: false } : { active: null });
+  return (
+    <aside
+      className={isEditing ? 'panel panel--writing' : 'panel panel--lesson'}
+      hidden={isCovered}
+      aria-label={t(isEditing ? 'writing.frame' : 'lesson.frame')}
+    >
+      <SectionBoundary key={String(isEditing)} name="lesson" onClose={close}>
+        <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+          {isEditing ? <LazyLessonEditorDock /> : <LazyLessonDock />}
+        </Suspense>
+      </SectionBoundary>
+    </aside>
+  );
+}

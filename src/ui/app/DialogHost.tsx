@@ -1,0 +1,91 @@
+/** The modal container for all dialogs. It traps focus and closes on Esc or an outside click. */
+import { X } from 'lucide-react';
+import type { ComponentType, ReactNode } from 'react';
+import { Dialog, Heading, Modal, ModalOverlay } from 'react-aria-components';
+import { useTranslation } from 'react-i18next';
+import type { DialogId } from '../state/stores/pageStore';
+import { pageStore } from '../state/stores/pageStore';
+import { CommandPalette } from '../features/palette/CommandPalette';
+import { NetworkLinkSettingsDialog } from '../features/actions/NetworkLinkSettingsDialog';
+import { LazyGradingDialog, LazyExportDialog, LazyGuaranteesDialog } from './lazyComponents';
+import { Button } from '../components/Button';
+import { GlossaryDialog } from '../features/glossary/GlossaryDialog';
+import { LeaderBarLegend } from '../features/playback/LeaderBarLegend';
+import { FullLegendDialog } from '../features/stage/FullLegendDialog';
+import { CompareDialog } from '../features/compare/CompareDialog';
+import { compareTexts } from '../../i18n/en/compare';
+import { dialogTexts } from '../../i18n/en/dialogs';
+import { scenarioLibraryTexts } from '../../i18n/en/scenarioLibrary';
+import { settingsTexts } from '../../i18n/en/settings';
+import { registerUiTranslations } from '../../i18n/initTranslations';
+import { AboutScenarioDialog } from '../features/library/AboutScenarioDialog';
+import { BatchRunDialog } from '../features/experiments/BatchRunDialog';
+import { ScenarioLibrary } from '../features/library/ScenarioLibrary';
+import { ExportNotices } from '../features/notices/ExportNotices';
+import { ShortcutsDialog } from '../features/shortcuts/ShortcutsDialog';
+import { AboutConclaveDialog } from './AboutConclaveDialog';
+import { NodesAndSeedDialog } from '../features/settings/NodesAndSeedDialog';
+import { SettingsDialog } from '../features/settings/SettingsDialog';
+import { ShareDialog } from '../features/share/ShareDialog';
+import './dialogs.css';
+import '../features/settings/settings.css';
+
+registerUiTranslations({
+  ...compareTexts,
+  ...dialogTexts,
+  ...scenarioLibraryTexts,
+  ...settingsTexts,
+});
+
+const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
+  about: AboutScenarioDialog,
+  lessons: () => <ScenarioLibrary section="lessons" />,
+  scenarios: () => <ScenarioLibrary section="scenarios" />,
+  share: ShareDialog,
+  compare: CompareDialog,
+  promises: LazyGuaranteesDialog,
+  keys: ShortcutsDialog,
+  setup: SettingsDialog,
+  cluster: NodesAndSeedDialog,
+  conclave: AboutConclaveDialog,
+  palette: CommandPalette,
+  rules: NetworkLinkSettingsDialog,
+  glossary: GlossaryDialog,
+  legend: () => (
+    <FullLegendDialog>
+      <LeaderBarLegend />
+    </FullLegendDialog>
+  ),
+  answers: LazyGradingDialog,
+  many: BatchRunDialog,
+  export: LazyExportDialog,
+};
+
+export function DialogHost({ open }: { readonly open: DialogId }): ReactNode {
+  const { t } = useTranslation();
+  const close = (): void => pageStore.setState({ dialog: null });
+  const Content = CONTENT[open];
+  return (
+    <ModalOverlay
+      className="veil"
+      isOpen
+      isDismissable
+      onOpenChange={(isOpen) => {
+        if (!isOpen) close();
+      }}
+    >
+      <Modal className={`dialog dialog--${open}`}>
+        <Dialog className="dialog__body">
+          <div className="dialog__head">
+            <Heading slot="title" level={2}>
+              {t(`${open}.title`)}
+            </Heading>
+            <Button label={t('dialog.close')} icon={X} onPress={close} />
+          </div>
+          <Content />
+          <ExportNotices key={open} />
+        </Dialog>
+      </Modal>
+    </ModalOverlay>
+  );
+}

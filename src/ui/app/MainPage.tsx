@@ -1,0 +1,226 @@
+/**
+ * The page layout: header, cluster view, caption and fault buttons, leader bar, playback toolbar,
+ * details panel, dialogs and notifications. Each section gets its own data and has its own error
+ * boundary.
+ */
+import type { ReactNode } from 'react';
+import { Suspense } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { LoadError } from '../state/stores/pageStore';
+import { pageStore } from '../state/stores/pageStore';
+import { AppContext, useApp } from '../state/context/appContext';
+import { comparisonStore } from '../state/context/comparisonStore';
+import { ClusterStage } from '../features/stage/Stage';
+import { StageTextAlternative } from '../features/stage/StageTextAlternative';
+import { LeaderBar } from '../features/leader-bar/LeaderBar';
+import { Caption } from '../features/caption/Caption';
+import { useCaption } from '../features/caption/useCaption';
+import { FaultButtons } from '../features/actions/FaultButtons';
+import { CrashPage } from './CrashPage';
+import { useIsPanelOpen } from '../state/context/useIsPanelOpen';
+import { useLessonLayout } from '../state/context/lessonLayout';
+import { ErrorBoundary, SectionBoundary } from '../components/ErrorBoundary';
+import { TimelineDock, TimelineTab } from './TimelineDock';
+import { lazyLoadStore } from '../components/createLazyComponent';
+import { LazyDialogHost, LazyPresentationToolbar, LazyComparisonPage } from './lazyComponents';
+import { NextStepPrompt } from '../features/onboarding/NextStepPrompt';
+import { Tooltips } from '../components/Tooltips';
+import { LoadErrorPage } from './LoadErrorPage';
+import { ScenarioHintNotifier } from '../features/notices/ScenarioHintNotifier';
+import { ToastNotices } from '../features/notices/ToastNotices';
+import { LessonPanelSlot, DetailsPanelDock, DetailsPanelTab } from './DetailsPanelDock';
+import { Button } from '../components/Button';
+import { PageHeader } from './PageHeader';
+import { PlaybackBar } from '../features/playback/PlaybackBar';
+
+export function MainPage(): ReactNode {
+  const app = useApp();
+  const comparison = useStore(comparisonStore, ({ now }) => now);
+  const loadError = useStore(pageStore, (state) => state.loadError);
+  const isCompared = comparison !== null && loadError === null;
+  return (
+    <ErrorBoundary fallback={(retry, error) => <CrashPage onRetry={retry} error={error} />}>
+      <AppContext value={isCompared ? comparison.combinedApp : app}>
+        {isCompared ? (
+          <Suspense fallback={null}>
+            <LazyComparisonPage
+              lessonPanel={<LessonPanelSlot />}
+              presentationControls={<PresentationControls />}
+            />
+          </Suspense>
+        ) : (
+          <SingleRunLayout trouble={loadError} />
+        )}
+        <OpenDialog />
+      </AppContext>
+      <ErrorBoundary fallback={() => null}>
+        <Tooltips />
+      </ErrorBoundary>
+    </ErrorBoundary>
+  );
+}
+
+/** Shows a single cluster, or the error page if a link or file could not be opened. */
+function SingleRunLayout({
+  trouble: loadError,
+}: {
+  readonly trouble: LoadError | null;
+}): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <PageLayout>
+      <SectionBoundary name="title">
+        <PageHeader />
+      </SectionBoundary>
+      <main className="page__main">
+        {loadError === null ? (
+          <Cluster />
+        ) : (
+          <SectionBoundary name="trouble">
+            <LoadErrorPage trouble={loadError} />
+          </SectionBoundary>
+        )}
+      </main>
+      {loadError === null && (
+        <>
+          <LessonPanelSlot />
+          <DetailsPanelDock />
+        </>
+      )}
+      {loadError === null && (
+        <section className="page__time" aria-label={t('app.time')}>
+          <SectionBoundary name="strip">
+            <LeaderBar />
+          </SectionBoundary>
+          <SectionBoundary name="transport">
+            <PlaybackBar>
+              <div className="edge-tabs">
+                <TimelineTab />
+                <DetailsPanelTab />
+              </div>
+            </PlaybackBar>
+          </SectionBoundary>
+        </section>
+      )}
+    </PageLayout>
+  );
+}
+
+/** Exposes the view state that affects layout as data attributes for CSS. */
+function PageLayout({ children }: { readonly children: ReactNode }): ReactNode {
+  const { stores } = useApp();
+  const isDocked = useIsPanelOpen();
+  const lessonLayout = useLessonLayout();
+  const timeline = useStore(stores.view, (state) => state.timeline);
+  const messages = useStore(stores.view, (state) => state.messages);
+  const present = useStore(pageStore, (state) => state.present);
+  return (
+    <div
+      className="page"
+      data-panel={isDocked ? 'open' : 'closed'}
+      data-timeline={timeline}
+      data-messages={messages}
+      data-present={present}
+      data-lesson-layout={lessonLayout}
+    >
+      {children}
+      <PresentationControls />
+    </div>
+  );
+}
+
+function PresentationControls(): ReactNode {
+  const present = useStore(pageStore, (state) => state.present);
+  if (!present) return null;
+  return (
+    <SectionBoundary name="present">
+      <Suspense fallback={null}>
+        <LazyPresentationToolbar />
+      </Suspense>
+    </SectionBoundary>
+  );
+}
+
+/** The cluster view with its caption, panels and timeline. */
+function Cluster(): ReactNode {
+  const { session, stores } = useApp();
+  useStore(stores.player, (state) => state.opened);
+  return (
+    <>
+      <div className="page__stage">
+        <SectionBoundary name="stage" fallbackContent={<SafeTextAlternative seen />}>
+          <ClusterStage />
+          <SafeTextAlternative />
+        </SectionBoundary>
+      </div>
+      <div className="caption-row">
+        <SectionBoundary name="caption">
+          <CaptionAndActions />
+        </SectionBoundary>
+      </div>
+      <TimelineDock />
+      {session.scenario.watch !== undefined && (
+        <ErrorBoundary fallback={() => null}>
+          <ScenarioHintNotifier />
+        </ErrorBoundary>
+      )}
+      <ErrorBoundary fallback={() => null}>
+        <ToastNotices />
+      </ErrorBoundary>
+    </>
+  );
+}
+
+/** Describes the cluster in text. With `seen`, the text is visible and replaces the drawing. */
+function SafeTextAlternative({ seen = false }: { readonly seen?: boolean }): ReactNode {
+  return (
+    <ErrorBoundary fallback={() => null}>
+      <StageTextAlternative visible={seen} />
+    </ErrorBoundary>
+  );
+}
+
+function CaptionAndActions(): ReactNode {
+  const caption = useCaption();
+  return (
+    <>
+      <Caption content={caption} />
+      <SectionBoundary name="faults">
+        <FaultButtons offersRestart={caption.end?.remedy !== 'restart'} />
+      </SectionBoundary>
+      <SectionBoundary name="next">
+        <NextStepPrompt end={caption.end} />
+      </SectionBoundary>
+    </>
+  );
+}
+
+function OpenDialog(): ReactNode {
+  const { t } = useTranslation();
+  const dialog = useStore(pageStore, (state) => state.dialog);
+  useStore(lazyLoadStore);
+  if (dialog === null) return null;
+  return (
+    <ErrorBoundary
+      key={dialog}
+      fallback={(retry) => (
+        <div className="notices">
+          <div className="notice notice--alert" role="alert">
+            <p>{t('part.failed', { part: t('part.dialog') })}</p>
+            <Button className="button--outlined" label={t('part.again')} onPress={retry}>
+              {t('part.again')}
+            </Button>
+            <Button label={t('notice.close')} onPress={() => pageStore.setState({ dialog: null })}>
+              {t('notice.close')}
+            </Button>
+          </div>
+        </div>
+      )}
+    >
+      <Suspense fallback={null}>
+        <LazyDialogHost open={dialog} />
+      </Suspense>
+    </ErrorBoundary>
+  );
+}

@@ -1,0 +1,51 @@
+/**
+ * Components that load on first use. Unlike with `React.lazy`, a failed load can be retried: the
+ * "Try again" button calls `resetFailedLazyComponents`.
+ */
+import type { ComponentType, ReactNode } from 'react';
+import { createElement, use } from 'react';
+import { createStore } from 'zustand/vanilla';
+import { reloadPageOnce } from '../lib/reloadOnStaleChunk';
+
+/**
+ * Counts the lazy components that have loaded. Subscribe to force a render: React retries Suspense
+ * at low priority, so on a slow machine a dialog would never open during playback.
+ */
+export const lazyLoadStore = createStore<{ readonly count: number }>(() => ({ count: 0 }));
+
+const failedLoadResets = new Set<() => void>();
+
+/** Makes every component that failed to load try again on its next render. */
+export function resetFailedLazyComponents(): void {
+  for (const reset of failedLoadResets) reset();
+  failedLoadResets.clear();
+}
+
+/**
+ * Wraps the component that `load` resolves to. Render it inside `Suspense` and an `ErrorBoundary`.
+ */
+export function createLazyComponent<P extends object>(
+  load: () => Promise<ComponentType<P>>,
+): (props: P) => ReactNode {
+  let promise: Promise<ComponentType<P>> | null = null;
+  let loaded: ComponentType<P> | null = null;
+  const startLoading = (): Promise<ComponentType<P>> => {
+    const loading = load();
+    loading.then(
+      (component) => {
+        loaded = component;
+        lazyLoadStore.setState(({ count }) => ({ count: count + 1 }));
+      },
+      () => {
+        failedLoadResets.add(() => (promise = null));
+        reloadPageOnce();
+      },
+    );
+    return loading;
+  };
+  return function LazyComponent(props: P): ReactNode {
+    if (loaded !== null) return createElement(loaded, props);
+    promise ??= startLoading();
+    return createElement(use(promise), props);
+  };
+}

@@ -1,0 +1,196 @@
+/**
+ * Edits the loss, duplication, delay and ordering of one network link or all links. The changes are
+ * applied as one command, and do not affect messages already in flight.
+ */
+import type { ReactNode } from 'react';
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { NodeId } from '../../../engine/protocol';
+import { getEffectiveLinkRules } from '../../../scene/currentNetworkRules';
+import { pageStore } from '../../state/stores/pageStore';
+import { useApp } from '../../state/context/appContext';
+import { Button } from '../../components/Button';
+import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
+import type { LinkSettingsTarget } from '../../state/actions/networkActions';
+import type { LinkSettingsFormFields } from './linkSettingsForm';
+import { getChangedLinkSettings, linkSettingsToFormFields } from './linkSettingsForm';
+import './actions.css';
+
+/** A scope is `all`, `n1>n2` for one direction, or `n1-n2` for both. */
+function getScopes(subject: LinkSettingsTarget): readonly string[] {
+  if (subject.of === 'network') return ['all'];
+  const { from, to } = subject;
+  return [`${from}-${to}`, `${from}>${to}`, `${to}>${from}`, 'all'];
+}
+
+function getEndpoints(scope: string, ids: readonly NodeId[]): readonly [NodeId, NodeId] {
+  const [from = '', to = ''] = scope === 'all' ? ids : scope.split(/[->]/);
+  return [from, to];
+}
+
+export function NetworkLinkSettingsDialog(): ReactNode {
+  const { t } = useTranslation();
+  const { session, stores } = useApp();
+  const rulesOf = useStore(stores.acts, (state) => state.rulesOf);
+  const subject: LinkSettingsTarget = rulesOf.of === 'link' ? rulesOf : { of: 'network' };
+  const all = getScopes(subject);
+  const [scope, setScope] = useState(all[0] ?? 'all');
+  const [from, to] = getEndpoints(scope, session.world.ids);
+  const formatScope = (one: string): string => {
+    if (one === 'all') return t('rules.scope.all');
+    const [a, b] = getEndpoints(one, []);
+    return t(one.includes('>') ? 'rules.scope.one' : 'rules.scope.both', { from: a, to: b });
+  };
+  return (
+    <div className="rules">
+      {all.length > 1 && (
+        <select
+          className="field"
+          aria-label={t('rules.scope')}
+          value={scope}
+          onChange={(event) => setScope(event.target.value)}
+        >
+          {all.map((one) => (
+            <option key={one} value={one}>
+              {formatScope(one)}
+            </option>
+          ))}
+        </select>
+      )}
+      {all.length === 1 && <p>{t('rules.scope.all')}</p>}
+      <LinkRulesForm key={scope} scope={scope} from={from} to={to} />
+    </div>
+  );
+}
+
+interface FormProps {
+  readonly scope: string;
+  readonly from: NodeId;
+  readonly to: NodeId;
+}
+
+function LinkRulesForm({ scope, from, to }: FormProps): ReactNode {
+  const { t } = useTranslation();
+  const { session, controls } = useApp();
+  const [before] = useState(() =>
+    linkSettingsToFormFields(getEffectiveLinkRules(session, from, to)),
+  );
+  const [fields, setFields] = useState<LinkSettingsFormFields>(before);
+  const set = getChangedLinkSettings(before, fields);
+  const { from: minDelay, to: maxDelay, loss, duplicate } = fields;
+  const ambiguityMessage = getAmbiguousNumberError(t, minDelay, maxDelay, loss, duplicate);
+  const problem = 'refused' in set ? (ambiguityMessage ?? t(set.refused)) : null;
+  const close = (): void => pageStore.setState({ dialog: null });
+  const apply = (): void => {
+    if ('refused' in set) return;
+    close();
+    if (Object.keys(set).length === 0) return;
+    if (scope === 'all') controls.act({ do: 'set', network: set });
+    else {
+      const oneWay = scope.includes('>');
+      controls.act({ do: 'set', link: { from, to, ...(oneWay && { oneWay }), ...set } });
+    }
+  };
+  return (
+    <form
+      className="rules__lines"
+      onSubmit={(event) => {
+        event.preventDefault();
+        apply();
+      }}
+    >
+      <NumberFields fields={fields} onChange={(part) => setFields({ ...fields, ...part })} />
+      <OrderingField fifo={fields.fifo} onChange={(fifo) => setFields({ ...fields, fifo })} />
+      <p className="rules__help">{t('rules.help')}</p>
+      <p className="rules__problem" role="status">
+        {problem ?? ''}
+      </p>
+      <div className="rules__done">
+        <Button
+          className="button--strong"
+          label={t('rules.apply')}
+          disabledReason={problem}
+          submits
+          onPress={() => undefined}
+        >
+          {t('rules.apply')}
+        </Button>
+        <Button className="button--outlined" label={t('rules.cancel')} onPress={close}>
+          {t('rules.cancel')}
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+interface NumberFieldsProps {
+  readonly fields: LinkSettingsFormFields;
+  readonly onChange: (part: Partial<LinkSettingsFormFields>) => void;
+}
+
+/** Inputs for delay, loss and duplication. */
+function NumberFields({ fields, onChange }: NumberFieldsProps): ReactNode {
+  const { t } = useTranslation();
+  const renderInput = (name: 'loss' | 'duplicate' | 'from' | 'to', label: string): ReactNode => (
+    <input
+      className="field"
+      inputMode="decimal"
+      aria-label={label}
+      value={fields[name]}
+      onChange={(event) => onChange({ [name]: event.target.value })}
+    />
+  );
+  return (
+    <>
+      <div className="rules__line">
+        <span>{t('rules.field.delay')}</span>
+        <span className="rules__pair">
+          {renderInput('from', t('rules.field.from'))}
+          <span aria-hidden>–</span>
+          {renderInput('to', t('rules.field.to'))}
+          <span>{t('unit.ms')}</span>
+        </span>
+      </div>
+      <div className="rules__line">
+        <span>{t('rules.field.loss')}</span>
+        <span className="rules__pair">
+          {renderInput('loss', t('rules.field.lossPercent'))}
+          <span>%</span>
+        </span>
+      </div>
+      <div className="rules__line">
+        <span>{t('rules.field.duplicate')}</span>
+        <span className="rules__pair">
+          {renderInput('duplicate', t('rules.field.duplicatePercent'))}
+          <span>%</span>
+        </span>
+      </div>
+    </>
+  );
+}
+
+interface OrderingFieldProps {
+  readonly fifo: boolean;
+  readonly onChange: (fifo: boolean) => void;
+}
+
+/** Chooses whether a link is FIFO or may reorder messages. */
+function OrderingField({ fifo, onChange }: OrderingFieldProps): ReactNode {
+  const { t } = useTranslation();
+  const id = useId();
+  return (
+    <div className="rules__line">
+      <label htmlFor={id}>{t('rules.field.order')}</label>
+      <select
+        id={id}
+        className="field rules__order"
+        value={fifo ? 'kept' : 'free'}
+        onChange={(event) => onChange(event.target.value === 'kept')}
+      >
+        <option value="free">{t('act.order.free')}</option>
+        <option value="kept">{t('act.order.kept')}</option>
+      </select>
+    </div>
+  );
+}

@@ -1,0 +1,140 @@
+/**
+ * Shows beside each cluster's name whether it has a leader again and how long it had none, and
+ * announces this to screen readers.
+ */
+import type { TFunction } from 'i18next';
+import { Award, Check, Hourglass, OctagonX, TriangleAlert } from 'lucide-react';
+import type { LucideIcon } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { useSessionTick } from '../../state/context/appContext';
+import type { ComparedCluster } from '../../state/context/comparisonStore';
+import { comparisonStore } from '../../state/context/comparisonStore';
+import { chooseDurationUnit, formatDuration } from '../../../i18n/duration';
+import type { LeaderRecoveryStatus } from './leaderRecovery';
+import { markFastestRecovery, computeLeaderRecoveries } from './leaderRecovery';
+
+const ICONS = {
+  first: Award,
+  again: Check,
+  without: Hourglass,
+  never: OctagonX,
+  split: TriangleAlert,
+  unsafe: TriangleAlert,
+} as const satisfies Readonly<Record<string, LucideIcon>>;
+
+interface VerdictText {
+  readonly how: keyof typeof ICONS;
+  readonly text: string;
+  /** Explains how the time without a leader was spent. */
+  readonly why: string;
+}
+
+function explainRecovery(
+  { state, us, soughtUs, isServed, outages, isUnsafe, violated }: LeaderRecoveryStatus,
+  t: TFunction,
+  language: string,
+): string {
+  const unit = chooseDurationUnit([us / 1000]);
+  const ms = (time: number): string => formatDuration(Math.round(time / 1000), unit, language);
+  if (isUnsafe) {
+    return violated === undefined
+      ? t('compare.why.split')
+      : t('compare.why.unsafe', { id: violated });
+  }
+  if (state === 'never') return '';
+  if (outages > 1) return t('compare.why.outages', { outages, last: ms(us) });
+  if (isServed) return t('compare.why.served');
+  if (soughtUs === null) return state === 'without' ? t('compare.why.unnoticed') : '';
+  // Round the detection time and the election time so that they add up to the displayed total.
+  const noticedMs = Math.round(soughtUs / 1000);
+  const chosenMs = Math.round(us / 1000) - noticedMs;
+  const values = { noticed: ms(1000 * noticedMs), chosen: ms(1000 * chosenMs) };
+  return t(state === 'again' ? 'compare.why.chosen' : 'compare.why.choosing', values);
+}
+
+/** Returns null if the cluster never lost its leader and stayed safe. */
+function formatVerdict(
+  recovery: LeaderRecoveryStatus,
+  isFirst: boolean,
+  t: TFunction,
+  language: string,
+): VerdictText | null {
+  const { state, outages, totalUs, isUnsafe } = recovery;
+  if (state === 'steady' && !isUnsafe) return null;
+  const how = isFirst ? 'first' : state === 'steady' ? 'unsafe' : state;
+  const totalMs = Math.round(totalUs / 1000);
+  const time = formatDuration(totalMs, chooseDurationUnit([totalMs]), language);
+  const isTotal = outages > 1 && (how === 'first' || how === 'again' || how === 'without');
+  const text = t(isTotal ? `compare.${how}.total` : `compare.${how}`, { time });
+  return { how, text, why: explainRecovery(recovery, t, language) };
+}
+
+function useVerdicts(): readonly {
+  readonly side: ComparedCluster;
+  readonly said: VerdictText | null;
+}[] {
+  const { t, i18n } = useTranslation();
+  const now = useStore(comparisonStore, (state) => state.now);
+  useSessionTick();
+  if (now === null) return [];
+  const { sides, ledUs } = now;
+  const all = computeLeaderRecoveries(
+    sides.map(({ app }) => app.session),
+    ledUs,
+  );
+  const first = markFastestRecovery(all);
+  return sides.map((side, index) => ({
+    side,
+    said: formatVerdict(
+      all[index] as LeaderRecoveryStatus,
+      first[index] === true,
+      t,
+      i18n.language,
+    ),
+  }));
+}
+
+/** Shows whether the cluster at `index` has recovered from the last fault. */
+export function ClusterRecoveryStatus({ index }: { readonly index: number }): ReactNode {
+  const all = useVerdicts();
+  const { how, text, why } = all[index]?.said ?? {};
+  const Icon = how && ICONS[how];
+  return (
+    <>
+      {Icon && (
+        <p className="compare__verdict" data-how={how}>
+          <Icon size={18} aria-hidden />
+          {text}
+        </p>
+      )}
+      <p className="compare__why">{why}</p>
+      {all
+        .filter((_, at) => at !== index)
+        .map(({ side, said: other }) => (
+          <p key={side.name} className="compare__why compare__why--other" aria-hidden>
+            {other?.why && `${side.short}: ${other.why}`}
+          </p>
+        ))}
+    </>
+  );
+}
+
+/**
+ * Announces when a cluster recovers or cannot recover. Ongoing outages are skipped, because their
+ * text keeps changing.
+ */
+export function RecoveryAnnouncer(): ReactNode {
+  const { t } = useTranslation();
+  const announcements = useVerdicts().flatMap((one) =>
+    one.said === null || one.said.how === 'without'
+      ? []
+      : `${one.side.short}: ${one.said.text}. ${one.said.why}`,
+  );
+  return (
+    <div className="visually-hidden" role="status" aria-label={t('compare.told')}>
+      {announcements.join(' ')}
+    </div>
+  );
+}

@@ -1,0 +1,130 @@
+/**
+ * Steps to the next or previous notable event in any of the compared runs. It computes ahead as
+ * needed, and discards that work if no event is found.
+ */
+import { getKeyEvents } from '../../../narration/keyEventList';
+import { findNextNotableEvent, findPreviousNotableEvent } from '../../../narration/notableEvents';
+import type { Micros } from '../../../engine/protocol';
+import { getRunEndUs } from '../../../scenario/commandTimeShift';
+import type { Session } from '../../../session/types';
+import { showNotice } from '../../state/stores/noticeStore';
+import type { RunControls } from '../../state/player/runControls';
+import type { CombinedSession } from './combinedSession';
+
+/** How far ahead to search, and how much virtual time to compute per step. */
+const SEARCH_US = 60_000_000;
+const CHUNK_US = 10_000;
+
+/** Given the current event count, returns the event count to seek to, or null if none is known. */
+type EventFinder = (run: Session, events: number) => number | null;
+
+interface RunPosition {
+  readonly run: Session;
+  readonly event: number;
+  readonly us: Micros;
+}
+
+const getTimeAfterEvents = ({ trace }: Session, events: number): Micros =>
+  events === 0 ? 0 : trace.timeUs(events - 1);
+
+function findPositions(
+  runs: readonly Session[],
+  find: (run: Session) => number | null,
+): RunPosition[] {
+  return runs.flatMap((run) => {
+    const event = find(run);
+    return event === null ? [] : [{ run, event, us: getTimeAfterEvents(run, event) }];
+  });
+}
+
+/**
+ * Returns the earliest match after the playhead in any run, or null if there is none within a
+ * minute.
+ */
+function findNextPosition({ runs }: CombinedSession, find: EventFinder): RunPosition | null {
+  const from = new Map(runs.map((run) => [run, run.playhead.event]));
+  const limitUs = Math.max(...runs.map(({ frontier }) => frontier.us)) + SEARCH_US;
+  for (;;) {
+    const positions = findPositions(runs, (run) => find(run, from.get(run) ?? 0));
+    const first = positions.reduce<RunPosition | null>(
+      (best, position) => (best === null || position.us < best.us ? position : best),
+      null,
+    );
+    // Another run may have an earlier match that has not been computed yet.
+    const wantedUs = first?.us ?? limitUs;
+    const behind = runs.filter(
+      ({ ended, frontier }) => ended === null && frontier.us < Math.min(wantedUs, limitUs),
+    );
+    if (behind.length === 0) return first;
+    const earliestUs = Math.min(...behind.map(({ frontier }) => frontier.us));
+    for (const run of behind) run.computeTo(Math.min(earliestUs + CHUNK_US, wantedUs), Infinity);
+  }
+}
+
+/** Returns the latest match before the playhead in any run. */
+function findPreviousPosition(
+  { runs, playhead: now }: CombinedSession,
+  find: EventFinder,
+): RunPosition | null {
+  const positions = findPositions(runs, (run) => {
+    const { event } = run.playhead;
+    // A run with no event at the current time is already past its last event, so that event counts
+    // as a match.
+    return find(run, getTimeAfterEvents(run, event) < now.us ? event + 1 : event);
+  });
+  return positions.reduce<RunPosition | null>(
+    (best, position) => (best === null || position.us > best.us ? position : best),
+    null,
+  );
+}
+
+export type PlaybackStepControls = Pick<
+  RunControls,
+  'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'nextReign'
+>;
+
+/**
+ * `pauseAndMove` pauses, runs the move and updates the page. If `everyEvent` returns true, routine
+ * events count as steps too.
+ */
+export function createComparisonStepControls(
+  together: CombinedSession,
+  pauseAndMove: (move: () => void) => void,
+  everyEvent: () => boolean,
+): PlaybackStepControls {
+  const go = (position: RunPosition | null, notFoundKey: string): void => {
+    if (position !== null) together.seekIn(position.run, position.event);
+    else showNotice({ key: notFoundKey, values: {}, tone: 'info', way: null });
+  };
+  const forward = (find: EventFinder, notFoundKey: string) => (): void =>
+    pauseAndMove(() => {
+      const frontiers = together.runs.map(({ frontier }) => frontier);
+      const next = findNextPosition(together, find);
+      const endUs = getRunEndUs(together.scenario) ?? Infinity;
+      const position = next !== null && next.us <= endUs ? next : null;
+      if (position === null) {
+        for (const [index, run] of together.runs.entries()) {
+          const frontier = frontiers[index];
+          if (frontier !== undefined && run.frontier.us > frontier.us) run.forgetFrom(frontier);
+        }
+      }
+      go(position, notFoundKey);
+    });
+  const back = (find: EventFinder) => (): void =>
+    pauseAndMove(() => go(findPreviousPosition(together, find), ''));
+  const story = forward(findNextNotableEvent, 'notice.noBeat');
+  const storyBefore = back(findPreviousNotableEvent);
+  return {
+    storyForward: () => (everyEvent() ? pauseAndMove(() => void together.stepForward()) : story()),
+    storyBack: () => (everyEvent() ? pauseAndMove(() => void together.stepBack()) : storyBefore()),
+    beatForward: forward(
+      (run, events) => getKeyEvents(run).next(events)?.until ?? null,
+      'notice.noBeat',
+    ),
+    beatBack: back((run, events) => getKeyEvents(run).previous(events)?.until ?? 0),
+    nextReign: forward(
+      (run, events) => getKeyEvents(run).nextLeaderEstablished(events)?.until ?? null,
+      'notice.noReign',
+    ),
+  };
+}

@@ -1,0 +1,186 @@
+/**
+ * Determines, up to the playhead, how each compared cluster has recovered from the last fault:
+ * whether it has a leader again, how long that took, and whether it can recover at all.
+ */
+import type { Micros } from '../../../engine/protocol';
+import { RECOVERY_TIMEOUT_FACTOR } from '../../../lab/clusterComparison';
+import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
+import { getCoordinationServers } from '../../../narration/coordinationServiceCaptions';
+import { findLeaderlessSpans, sumSpansInRange } from '../../../session/leaderlessTime';
+import type { RunView } from '../../../session/types';
+import { hasComparisonStarted } from './comparisonMetrics';
+import {
+  findViolatedProperty,
+  hasTwoEffectiveLeaders,
+  hasViolatedSafety,
+} from './safetyViolations';
+
+/**
+ * `steady`: it has kept its leader. `without`: it has been leaderless for `us`. `again`: it has a
+ * leader again after `us`. `never`: it will not recover unaided. `split`: several leaders can act.
+ */
+export interface LeaderRecoveryStatus {
+  readonly state: 'steady' | 'without' | 'again' | 'never' | 'split';
+  readonly us: Micros;
+  /** The periods without a leader since the comparison began, and their total, which the table shows. */
+  readonly outages: number;
+  readonly totalUs: Micros;
+  readonly isUnsafe: boolean;
+  /** The ID of a violated safety property, if there is one. */
+  readonly violated: string | undefined;
+  /**
+   * The time without a leader before any node started an election. Null if no node has started one
+   * yet, or if a coordination service chooses the leader.
+   */
+  readonly soughtUs: Micros | null;
+  /**
+   * True if a coordination service chooses the leader, by waiting until the old leader can no
+   * longer act.
+   */
+  readonly isServed: boolean;
+}
+
+const ELECTING_GLYPHS: readonly (string | undefined)[] = ['hand', 'electing', 'waiting'];
+
+/**
+ * Returns the time from `fromUs` until a node first started an election, or null if none has by the
+ * playhead.
+ */
+function getTimeToFirstElection(
+  { facts, algorithm, playhead }: RunView,
+  fromUs: Micros,
+): Micros | null {
+  const { roles } = algorithm.presentation;
+  const first = facts.find(
+    (one) =>
+      one.us >= fromUs &&
+      one.event < playhead.event &&
+      one.fact === 'role' &&
+      ELECTING_GLYPHS.includes(roles[one.role]?.glyph),
+  );
+  return first === undefined ? null : first.us - fromUs;
+}
+
+/** Repairs are not faults, so they do not reset an earlier recovery. */
+const REPAIR_COMMANDS: readonly string[] = ['restart', 'resume', 'heal', 'join', 'unblock'];
+
+/**
+ * Returns the time of the last applied command that passes `counts`, or null. A timed pause counts
+ * at its end.
+ */
+function getLastCommandUs(
+  runs: readonly RunView[],
+  counts: (commandType: string) => boolean = () => true,
+): Micros | null {
+  const times = runs.flatMap(({ commands, playhead }) =>
+    commands.flatMap(({ command, outcome }) => {
+      const isDone = outcome?.effect === 'done' && outcome.event < playhead.event;
+      if (!isDone || !counts(command.do)) return [];
+      const pauseMs = command.do === 'pause' ? (command.forMs ?? 0) : 0;
+      return [outcome.us + 1000 * pauseMs];
+    }),
+  );
+  return times.length === 0 ? null : Math.max(...times);
+}
+
+const getMaxDetectionUs = (runs: readonly RunView[]): Micros =>
+  Math.max(
+    ...runs.map(({ algorithm, params }) => algorithm.presentation.periods(params).detectionUs),
+  );
+
+/** The time after which a leaderless cluster is considered unable to recover. */
+const getGiveUpUs = (runs: readonly RunView[], commandUs: Micros): Micros =>
+  commandUs + RECOVERY_TIMEOUT_FACTOR * getMaxDetectionUs(runs);
+
+/** True if there is no leader, and there will be none unless the user intervenes. */
+function isStuck(run: RunView): boolean {
+  const remedy = run.world.leaderships.length > 0 ? undefined : findWhyRunIsStuck(run)?.remedy;
+  return remedy !== undefined && remedy !== 'replay' && remedy !== 'unhold';
+}
+
+export function computeLeaderRecoveries(
+  runs: readonly RunView[],
+  ledUs: Micros,
+): readonly LeaderRecoveryStatus[] {
+  const lastFaultUs =
+    getLastCommandUs(
+      runs,
+      (commandType) => commandType !== 'request' && !REPAIR_COMMANDS.includes(commandType),
+    ) ?? 0;
+  const giveUpUs = getGiveUpUs(runs, getLastCommandUs(runs) ?? Infinity);
+  return runs.map((run): LeaderRecoveryStatus => {
+    const { reigns, playhead, world } = run;
+    const { us: now } = playhead;
+    const known = reigns
+      .filter(({ fromUs, toUs }) => fromUs < now && toUs !== fromUs)
+      .map(({ fromUs, toUs }) => ({ fromUs, toUs: toUs !== null && toUs <= now ? toUs : null }));
+    const spans = findLeaderlessSpans(known, now).filter(({ toUs }) => toUs > ledUs);
+    const last = spans.at(-1);
+    const hasLeader = world.leaderships.length > 0;
+    const isServed = getCoordinationServers(run).length > 0;
+    const base = {
+      us: 0,
+      soughtUs: null,
+      isServed,
+      outages: spans.length,
+      totalUs: sumSpansInRange(spans, ledUs, now),
+      isUnsafe: hasViolatedSafety(run),
+      violated: findViolatedProperty(run),
+    };
+    if (!hasComparisonStarted(run, ledUs)) return { ...base, state: 'steady' };
+    if (hasTwoEffectiveLeaders(run)) return { ...base, state: 'split' };
+    if (last === undefined) return { ...base, state: hasLeader ? 'steady' : 'without' };
+    const us = last.toUs - Math.max(last.fromUs, ledUs);
+    const found = {
+      ...base,
+      us,
+      soughtUs: isServed ? null : getTimeToFirstElection(run, last.fromUs),
+    };
+    if (hasLeader) return { ...found, state: last.toUs >= lastFaultUs ? 'again' : 'steady' };
+    return { ...found, state: now >= giveUpUs || isStuck(run) ? 'never' : 'without' };
+  });
+}
+
+/**
+ * True if there is exactly one leader, no other node claims to lead, and no election is in
+ * progress.
+ */
+function isStable({ world, playhead, elections }: RunView): boolean {
+  if (world.leaderships.length !== 1) return false;
+  const last = elections.findLast(({ startEvent }) => startEvent < playhead.event);
+  const isOpen = last !== undefined && (last.endEvent === null || last.endEvent >= playhead.event);
+  const believers = world.candidates.filter((id) => {
+    const { up, belief } = world.node(id);
+    return up && belief.leader === id;
+  });
+  return !isOpen && believers.length <= 1;
+}
+
+/**
+ * True once every cluster has recovered from the last command or cannot. An undetected fault looks
+ * stable, so this waits at least the longest detection time.
+ */
+export function haveAllClustersSettled(runs: readonly RunView[]): boolean {
+  const commandUs = getLastCommandUs(runs);
+  const now = runs[0]?.playhead.us ?? 0;
+  if (commandUs === null || now < commandUs + getMaxDetectionUs(runs)) return false;
+  if (now >= getGiveUpUs(runs, commandUs)) return true;
+  return runs.every((run) => isStable(run) || isStuck(run));
+}
+
+/** For each cluster, whether it recovered safely with less downtime than any other, as the table shows it. */
+export function markFastestRecovery(all: readonly LeaderRecoveryStatus[]): readonly boolean[] {
+  const didAllLoseLeader = all.every(({ state }) => state !== 'steady');
+  // On equal downtime, a cluster that is still without a leader ranks behind one that has
+  // recovered.
+  const times = all.map(
+    ({ state, totalUs }) =>
+      Math.round(totalUs / 1000) + (state === 'without' || state === 'never' ? 0.5 : 0),
+  );
+  const min = Math.min(...times);
+  const isUnique = times.filter((ms) => ms === min).length === 1;
+  return all.map(
+    ({ state, isUnsafe }, at) =>
+      didAllLoseLeader && isUnique && times[at] === min && state === 'again' && !isUnsafe,
+  );
+}

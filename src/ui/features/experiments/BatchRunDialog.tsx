@@ -1,0 +1,458 @@
+/**
+ * The "Run many times" dialog: repeats the open run with many seeds, and shows the results as a
+ * chart and a table.
+ */
+import { Download } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useId, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { ClusterComparisonRow } from '../../../lab/clusterComparison';
+import { buildScenarioForResultRow } from '../../../lab/clusterComparison';
+import { formatBatchResultsCsv } from '../../../lab/resultsCsv';
+import { BYTE_ORDER_MARK, formatCsvRow } from '../../../lib/csv';
+import { formatSweepValues, listSweepSuggestions } from '../../../lab/sweepSuggestions';
+import { parseSweepValues } from '../../../lab/parameterSweep';
+import { getDefaultElectionToMeasure } from '../../../lab/electionSelection';
+import { showNotice } from '../../state/stores/noticeStore';
+import { pageStore } from '../../state/stores/pageStore';
+import { RUN_LIMIT_TEXT } from '../../../session/runEnd';
+import type { App } from '../../state/context/appContext';
+import { useApp } from '../../state/context/appContext';
+import { comparisonStore } from '../../state/context/comparisonStore';
+import { Button } from '../../components/Button';
+import { downloadText } from '../../lib/download';
+import { tryExport } from '../../state/actions/tryExport';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
+import { batchRunTexts } from '../../../i18n/en/batchRuns';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { SweepChart } from './SweepChart';
+import { ChartExportButtons } from './ChartExportButtons';
+import { DotPlot } from './DotPlot';
+import { describeFaults, getSweepLabel } from './experimentLabels';
+import type { ExperimentMetric } from './experimentMetrics';
+import { getExperimentMetrics } from './experimentMetrics';
+import type { ExperimentCluster, ExperimentState, ExperimentResultGroup } from './experimentStore';
+import { runExperiment, experimentStore, stopExperiment } from './experimentStore';
+import { buildSeedIndependentScript } from './seedIndependentScript';
+import { ViolationsTable } from './ViolationsTable';
+import { PercentileCells, PercentileHeaders } from './PercentileColumns';
+import { useMetricNameFormatter } from './metricFormatters';
+import '../../../styles/batchRuns.css';
+
+registerUiTranslations({ ...actionHistoryTexts, ...batchRunTexts });
+
+const RUN_COUNT_OPTIONS = [100, 1000, 10_000];
+/** More values would be indistinguishable in the chart. */
+const MAX_SWEEP_VALUES = 12;
+
+/** Opens a dot's run at the start of its election, with a notice that leads back to the results. */
+async function openRun(
+  { runAccess, controls }: App,
+  { report }: ExperimentResultGroup,
+  row: ClusterComparisonRow,
+) {
+  pageStore.setState({ dialog: null });
+  const run = buildScenarioForResultRow(report.scenario, row);
+  if (!(await runAccess.openAtPosition(run, { event: 0, us: 0 }, 'push'))) return;
+  controls.seekUs(Math.round((row.startMs ?? row.shiftMs) * 1000));
+  const way = { key: 'many.back', go: () => pageStore.setState({ dialog: 'many' }) };
+  showNotice({ key: 'notice.many', values: { seed: row.seed }, tone: 'info', way });
+}
+
+export function BatchRunDialog(): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <div className="many">
+      <p className="dialog__intro">{t('many.intro')}</p>
+      <ExperimentForm />
+      <ExperimentResults />
+    </div>
+  );
+}
+
+/** Returns the open run and, in a comparison, the other clusters, which get the same faults. */
+function useClusters(): readonly ExperimentCluster[] {
+  const { session, algorithms } = useApp();
+  const sides = useStore(comparisonStore, ({ now }) => now?.sides);
+  if (sides === undefined) {
+    const { algorithm } = session;
+    const name = algorithms.find((one) => one.id === algorithm.id)?.name ?? algorithm.id;
+    return [
+      {
+        name,
+        algorithm,
+        scenario: { ...session.toScenario(), commands: buildSeedIndependentScript(session) },
+      },
+    ];
+  }
+  return sides.map(({ name, app }) => {
+    // Drop `shiftMs`, the delay that makes faults wait for a first leader. It depends on the seed,
+    // so it is recomputed for each run.
+    const { shiftMs: _, ...scenario } = app.session.toScenario();
+    const { algorithm } = app.session;
+    return {
+      name,
+      algorithm,
+      scenario: { ...scenario, commands: buildSeedIndependentScript(app.session) },
+    };
+  });
+}
+
+function ExperimentForm(): ReactNode {
+  const { t, i18n } = useTranslation();
+  const id = useId();
+  const { controls, session } = useApp();
+  const progress = useStore(experimentStore, (state) => state.progress);
+  const clusters = useClusters();
+  const [runs, setRuns] = useState(1000);
+  const [over, setOver] = useState('');
+  const [values, setValues] = useState('');
+  const [varies, setVaries] = useState(true);
+  const [judged, setJudged] = useState(false);
+  const [first] = clusters;
+  const sweepOptions =
+    first === undefined ? [] : listSweepSuggestions(first.scenario, first.algorithm);
+  const choose = (name: string): void => {
+    setOver(name);
+    setValues(formatSweepValues(sweepOptions.find((one) => one.name === name)?.values ?? []));
+  };
+  const found = parseSweepValues(values);
+  const reason =
+    over === '' || (found.length > 0 && found.length <= MAX_SWEEP_VALUES)
+      ? null
+      : found.length === 0
+        ? t('many.values.none')
+        : t('many.values.many', { count: found.length, most: MAX_SWEEP_VALUES });
+  const hasCommands = (first?.scenario.commands ?? []).length > 0;
+  const begin = (): void => {
+    // The user is no longer watching the open run.
+    controls.pause();
+    const swept = over === '' ? null : { name: over, values: found };
+    void runExperiment({
+      clusters,
+      runs,
+      randomizeFaultTimes: varies,
+      checkProperties: judged,
+      over: swept,
+    });
+  };
+  return (
+    <form
+      className="many__form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (reason === null && progress === null) begin();
+      }}
+    >
+      <label htmlFor={`${id}-runs`}>{t('many.runs')}</label>
+      <select
+        id={`${id}-runs`}
+        className="field"
+        value={runs}
+        onChange={({ target }) => setRuns(Number(target.value))}
+      >
+        {RUN_COUNT_OPTIONS.map((count) => (
+          <option key={count} value={count}>
+            {formatNumber(count, 0, i18n.language)}
+          </option>
+        ))}
+      </select>
+      <label htmlFor={`${id}-over`}>{t('many.over')}</label>
+      <select
+        id={`${id}-over`}
+        className="field"
+        value={over}
+        onChange={({ target }) => choose(target.value)}
+      >
+        <option value="">{t('many.over.none')}</option>
+        {sweepOptions.map(({ name }) => (
+          <option key={name} value={name}>
+            {getSweepLabel(t, first?.algorithm ?? session.algorithm, name)}
+          </option>
+        ))}
+      </select>
+      {over !== '' && (
+        <>
+          <label htmlFor={`${id}-values`}>{t('many.values')}</label>
+          <input
+            id={`${id}-values`}
+            className="field"
+            value={values}
+            placeholder={t('many.values.hint')}
+            onChange={({ target }) => setValues(target.value)}
+          />
+        </>
+      )}
+      {hasCommands && first?.scenario.shiftMs === undefined && (
+        <label className="many__check" data-tip={t('many.varies.why')}>
+          <input
+            type="checkbox"
+            checked={varies}
+            onChange={({ target }) => setVaries(target.checked)}
+          />
+          {t('many.varies')}
+        </label>
+      )}
+      <label className="many__check">
+        <input
+          type="checkbox"
+          checked={judged}
+          onChange={({ target }) => setJudged(target.checked)}
+        />
+        {t('many.judged')}
+      </label>
+      {progress === null ? (
+        <Button
+          className="button--strong"
+          label={t('many.start')}
+          disabledReason={reason}
+          onPress={begin}
+        >
+          {t('many.start')}
+        </Button>
+      ) : (
+        <Button className="button--outlined" label={t('many.stop')} onPress={stopExperiment}>
+          {t('many.stop')}
+        </Button>
+      )}
+      {progress !== null && (
+        <progress
+          value={progress}
+          aria-label={t('many.progress', { percent: Math.floor(progress * 100) })}
+        />
+      )}
+    </form>
+  );
+}
+
+type TranslateFn = ReturnType<typeof useTranslation>['t'];
+
+function ExperimentResults(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const getMetricName = useMetricNameFormatter();
+  const state = useStore(experimentStore);
+  const outcome = useRef<HTMLElement>(null);
+  const { points, progress, problems, failed } = state;
+  const [id, setId] = useState('downtimeMs');
+  const [problem] = problems;
+  if (problem !== undefined) {
+    const { problem: what, hint } = problem;
+    return <p role="alert">{t('many.refused', { problem: what, hint })}</p>;
+  }
+  if (failed !== null) return <p role="alert">{t('many.failed', { why: failed })}</p>;
+  const [first] = points;
+  const metrics = getExperimentMetrics(points.map(({ report }) => report));
+  const metric = metrics.find((one) => one.id === id) ?? metrics[0];
+  if (first === undefined || metric === undefined) return null;
+  const selection =
+    getDefaultElectionToMeasure(first.report.scenario) === 'fault' ? 'fault' : 'last';
+  const { coversWholeRun } = metric;
+  const about = coversWholeRun ? '' : t(`many.figure.about.${selection}`);
+  const notes = listNotes(t, state, metric);
+  const faults = describeFaults(t, first.report.scenario);
+  return (
+    <section ref={outcome} className="many__outcome" aria-busy={progress !== null}>
+      <label>
+        {t('many.figure')}{' '}
+        <select className="field" value={metric.id} onChange={({ target }) => setId(target.value)}>
+          {metrics.map((one) => (
+            <option key={one.id} value={one.id}>
+              {getMetricName(one)}
+            </option>
+          ))}
+        </select>
+      </label>
+      <p>
+        <strong>{faults}</strong> {about}
+      </p>
+      <ResultChart state={state} metric={metric} metrics={metrics} />
+      <Notes state={state} notes={notes} />
+      <ViolationsTable points={points} onOpen={(point, row) => void openRun(app, point, row)} />
+      <div className="many__saves">
+        <Button
+          className="button--outlined"
+          label={t('many.save')}
+          icon={Download}
+          iconSize={18}
+          onPress={() =>
+            void tryExport(() =>
+              downloadText('runs.csv', BYTE_ORDER_MARK + buildCsv(state), 'text/csv'),
+            )
+          }
+        >
+          {t('many.save')}
+        </Button>
+        <ChartExportButtons
+          within={outcome}
+          notes={notes}
+          faults={faults}
+          {...getChartTexts(t, state, getMetricName(metric), about)}
+        />
+      </div>
+    </section>
+  );
+}
+
+/** Returns the title and explanation for an exported chart. */
+function getChartTexts(
+  t: TranslateFn,
+  { over, points }: ExperimentState,
+  title: string,
+  about: string,
+) {
+  const [first] = points;
+  const count = first?.report.perRun.length ?? 0;
+  return over === null || first === undefined
+    ? {
+        title: points.length > 1 ? title : `${title}: ${first?.name}`,
+        how: `${t('many.chart.dots', { count })} ${about}`.trim(),
+      }
+    : {
+        title: t('many.bands', {
+          figure: `${first.name}: ${title}`,
+          over: getSweepLabel(t, first.algorithm, over),
+        }),
+        how: null,
+      };
+}
+
+interface ResultChartProps {
+  readonly metrics: readonly ExperimentMetric[];
+  readonly state: ExperimentState;
+  readonly metric: ExperimentMetric;
+}
+
+function ResultChart({ state: { over, points }, metric, metrics }: ResultChartProps): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const getMetricName = useMetricNameFormatter();
+  const [first] = points;
+  if (first === undefined) return null;
+  if (over !== null) {
+    return (
+      <SweepChart
+        points={points}
+        over={over}
+        sweepLabel={getSweepLabel(t, first.algorithm, over)}
+        metric={metric}
+      />
+    );
+  }
+  // Use one scale for all clusters, so that they can be compared at a glance.
+  const values = points.flatMap(({ report }) =>
+    report.perRun.map((row) => metric.getValue(row) ?? 0),
+  );
+  const max = values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
+  return (
+    <>
+      {points.map((point) => (
+        <section key={point.name} className="many__cluster">
+          {points.length > 1 && <h3>{point.name}</h3>}
+          <DotPlot
+            report={point.report}
+            metric={metric}
+            max={max}
+            hasCensored={values.includes(Infinity)}
+            onOpen={(row) => void openRun(app, point, row)}
+          />
+        </section>
+      ))}
+      <Summary
+        lines={
+          points.length > 1
+            ? points.map(({ name, report }) => ({ name, metric: metric, report }))
+            : metrics.map((one) => ({
+                name: getMetricName(one),
+                metric: one,
+                report: first.report,
+              }))
+        }
+      />
+    </>
+  );
+}
+
+interface SummaryRow {
+  readonly name: string;
+  readonly metric: ExperimentMetric;
+  readonly report: ExperimentResultGroup['report'];
+}
+
+/** Shows all metrics for a single cluster, or the selected metric for several clusters. */
+function Summary({ lines }: { readonly lines: readonly SummaryRow[] }): ReactNode {
+  const { t } = useTranslation();
+  const hasCensored = lines.some(({ metric, report }) => metric.measure(report).neverRecovered > 0);
+  return (
+    <table className="many__table">
+      <caption>{t('many.table')}</caption>
+      <thead>
+        <tr>
+          <th scope="col">{t('many.what')}</th>
+          <PercentileHeaders hasCensored={hasCensored} />
+        </tr>
+      </thead>
+      <tbody>
+        {lines.map(({ name, metric, report }) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            <PercentileCells metric={metric} report={report} hasCensored={hasCensored} />
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Explains the runs that have no finite value, on the page and in an exported chart. */
+function listNotes(
+  t: TranslateFn,
+  { points }: ExperimentState,
+  metric: ExperimentMetric,
+): readonly string[] {
+  const values = points.flatMap(({ report }) => report.perRun.map(metric.getValue));
+  const count = values.filter((value) => value === null).length;
+  return [
+    ...(values.includes(Infinity) ? [t('many.never.note')] : []),
+    ...(count > 0 ? [t('many.survived', { count })] : []),
+  ];
+}
+
+function Notes({
+  state,
+  notes,
+}: {
+  readonly state: ExperimentState;
+  readonly notes: readonly string[];
+}) {
+  const { t } = useTranslation();
+  const runCount = state.points.reduce((sum, { report }) => sum + report.perRun.length, 0);
+  const limits = [...new Set(state.limited.map(({ reason }) => RUN_LIMIT_TEXT[reason]))].join(
+    ' or ',
+  );
+  return (
+    <p role="status">
+      {state.isStopped && t('many.stopped', { count: runCount })}{' '}
+      {limits !== '' && t('many.limited', { count: state.limited.length, limits })}{' '}
+      {notes.join(' ')}
+    </p>
+  );
+}
+
+/**
+ * One CSV row per run. With several clusters or sweep values, the first column holds the name or
+ * value.
+ */
+function buildCsv({ over, points }: ExperimentState): string {
+  const rows = formatBatchResultsCsv(points.flatMap(({ report }) => report.perRun));
+  if (points.length === 1 && over === null) return rows.join('\r\n');
+  const names = points.flatMap(({ name, value, report }) =>
+    report.perRun.map(() =>
+      over === null ? name : typeof value === 'number' ? value : JSON.stringify(value),
+    ),
+  );
+  const quoted = [over ?? 'cluster', ...names].map((name) => formatCsvRow([name]));
+  return rows.map((row, at) => `${quoted[at]},${row}`).join('\r\n');
+}

@@ -1,0 +1,48 @@
+/** Tests that manual commands from one run mean the same under another seed. */
+import { beforeEach, expect, it } from 'vitest';
+import { algorithm } from '../../../algorithms/raft/index';
+import { loadProperties } from '../../../properties/registry';
+import { createSession } from '../../../session/createSession';
+import type { Session } from '../../../session/types';
+import { buildSeedIndependentScript } from './seedIndependentScript';
+
+let session: Session;
+let leader: string;
+let others: readonly string[];
+
+beforeEach(async () => {
+  await loadProperties('raft');
+  session = createSession({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' }, algorithm);
+  session.seekUs(1_000_000);
+  leader = session.world.leaderships[0]?.node ?? '';
+  others = session.world.ids.filter((id) => id !== leader);
+});
+
+it('replaces the leader\'s ID with "leader", and with "crashed" when it is restarted', () => {
+  session.act({ do: 'crash', node: leader });
+  session.seekUs(2_000_000);
+  session.act({ do: 'restart', node: leader });
+  expect(buildSeedIndependentScript(session)).toEqual([
+    { atMs: 1000, do: 'crash', node: 'leader' },
+    { atMs: 2000, do: 'restart', node: 'crashed' },
+  ]);
+});
+
+it('keeps other node IDs and the size of a partition', () => {
+  const [one = '', two = '', ...rest] = others;
+  session.act({ do: 'crash', node: two });
+  session.act({ do: 'partition', groups: [[leader, one], rest] });
+  expect(buildSeedIndependentScript(session)).toMatchObject([
+    { do: 'crash', node: two },
+    { do: 'partition', groups: [['leader', 'any'], ['rest']] },
+  ]);
+});
+
+it("preserves the duration of the leader's pause", () => {
+  session.act({ do: 'pause', node: leader });
+  session.seekUs(1_600_000);
+  session.act({ do: 'resume', node: leader });
+  expect(buildSeedIndependentScript(session)).toEqual([
+    { atMs: 1000, do: 'pause', node: 'leader', forMs: 600 },
+  ]);
+});

@@ -1,0 +1,175 @@
+/** The grading results, with one row per answer that opens its run, and CSV export. */
+import { Check, CircleHelp, Copy, Download, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import {
+  formatGradedAnswersCsv,
+  formatGradedAnswersCsvFile,
+  makeAnswerLinksAbsolute,
+} from '../../../lessons/gradedAnswersCsv';
+import type { GradedAnswer } from '../../../lessons/grading';
+import { truncateWithEllipsis } from '../../../scenario/validationProblems';
+import { showNotice } from '../../state/stores/noticeStore';
+import { pageStore } from '../../state/stores/pageStore';
+import type { App } from '../../state/context/appContext';
+import { useApp } from '../../state/context/appContext';
+import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
+import { Button } from '../../components/Button';
+import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { downloadText } from '../../lib/download';
+import { tryExport } from '../../state/actions/tryExport';
+import type { GradingResult } from './gradingStore';
+
+/** Opens an answer's run, with a notice that leads back to the table. */
+async function openAnswer({ runAccess }: App, { link }: GradedAnswer, by: string): Promise<void> {
+  pageStore.setState({ dialog: null });
+  await runAccess.openLink(link, 'push');
+  if (pageStore.getState().loadError !== null) return;
+  const way = { key: 'answers.back', go: () => pageStore.setState({ dialog: 'answers' }) };
+  showNotice({ key: 'notice.answer', values: { by }, tone: 'watch', way });
+}
+
+export function GradedAnswersTable({
+  checked: { answers },
+}: {
+  readonly checked: GradingResult;
+}): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <>
+      <table className="answers__table">
+        <thead>
+          <tr>
+            <th scope="col">{t('answers.who')}</th>
+            <th scope="col">{t('answers.result')}</th>
+            <th scope="col">{t('answers.when')}</th>
+            <th scope="col">{t('answers.acts')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {answers.map((answer, index) => (
+            <Row key={index} answer={answer} />
+          ))}
+        </tbody>
+      </table>
+      <ExportButtons answers={answers} />
+    </>
+  );
+}
+
+function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
+  const app = useApp();
+  const { t, i18n } = useTranslation();
+  const { by, note, task, solved, event, atMs, acts, why, link, columns = {} } = answer;
+  const details = Object.values(columns).filter((cell) => !note.includes(cell));
+  const author = by || note || t('answers.nobody');
+  return (
+    <tr data-solved={solved}>
+      <th scope="row">
+        {link === '' ? (
+          <bdi>{author}</bdi>
+        ) : (
+          <button
+            type="button"
+            className="answers__open"
+            dir="auto"
+            aria-label={t('answers.open', { who: author })}
+            onClick={() => void openAnswer(app, answer, author)}
+          >
+            {author}
+          </button>
+        )}
+        {by !== '' && note !== '' && note !== by && (
+          <span className="answers__more" dir="auto">
+            {note}
+          </span>
+        )}
+        {details.length > 0 && (
+          <span className="answers__more" dir="auto">
+            {truncateWithEllipsis(details.join(' · '), 120)}
+          </span>
+        )}
+        {task !== null && (
+          <span className="answers__more" dir="auto">
+            {task}
+          </span>
+        )}
+        {why !== undefined && <span className="answers__more">{why}</span>}
+      </th>
+      <td>
+        <Result answer={answer} />
+      </td>
+      <td>
+        {atMs !== null && formatTime(Math.round(atMs) * 1000, i18n.language)}
+        {event !== null && (
+          <span className="answers__more">
+            {t('answers.event', { event: formatNumber(event, 0, i18n.language) })}
+          </span>
+        )}
+      </td>
+      <td>{acts}</td>
+    </tr>
+  );
+}
+
+/** Shows an icon and a label, so that the result never depends on color alone. */
+function Result({ answer: { solved, task, link } }: { readonly answer: GradedAnswer }): ReactNode {
+  const { t } = useTranslation();
+  const [Icon, labelKey] = solved
+    ? ([Check, 'answers.yes'] as const)
+    : task === null
+      ? ([CircleHelp, link === '' ? 'answers.noLink' : 'answers.unclear'] as const)
+      : ([X, 'answers.no'] as const);
+  return (
+    <span className="answers__result">
+      <Icon size={18} aria-hidden />
+      {t(labelKey)}
+    </span>
+  );
+}
+
+function ExportButtons({ answers }: { readonly answers: readonly GradedAnswer[] }): ReactNode {
+  const { t } = useTranslation();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [state, setState] = useState<'fresh' | 'copied' | 'refused'>('fresh');
+  const rows = makeAnswerLinksAbsolute(answers, getUrlWithFragment(''));
+  const copy = async (): Promise<void> =>
+    setState((await copyFieldToClipboard(field.current)) ? 'copied' : 'refused');
+  return (
+    <div className="answers__ways">
+      <Button
+        className="button--outlined"
+        label={t('answers.copy')}
+        icon={state === 'copied' ? Check : Copy}
+        iconSize={18}
+        onPress={() => void copy()}
+      >
+        {t(state === 'copied' ? 'answers.copied' : 'answers.copy')}
+      </Button>
+      <Button
+        className="button--outlined"
+        label={t('answers.save')}
+        icon={Download}
+        iconSize={18}
+        onPress={() =>
+          void tryExport(() =>
+            downloadText('answers.csv', formatGradedAnswersCsvFile(rows), 'text/csv'),
+          )
+        }
+      >
+        {t('answers.save')}
+      </Button>
+      <textarea
+        ref={field}
+        className={state === 'refused' ? 'field answers__text' : 'visually-hidden'}
+        aria-label={t('answers.table')}
+        tabIndex={state === 'refused' ? 0 : -1}
+        aria-hidden={state !== 'refused'}
+        readOnly
+        value={formatGradedAnswersCsv(rows)}
+      />
+      {state === 'refused' && <p role="alert">{t('answer.byHand')}</p>}
+    </div>
+  );
+}

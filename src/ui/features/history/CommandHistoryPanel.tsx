@@ -1,0 +1,131 @@
+/**
+ * The History panel lists a run's commands in time order. The user can reschedule or remove their
+ * own commands and add new ones at any time, and the run is recomputed from there.
+ */
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import {
+  getManualCommands,
+  sortCommandsByTime,
+  rescheduleCommand,
+} from '../../../session/editManualCommands';
+import type { Command } from '../../../scenario/types';
+import type { CommandRecord } from '../../../session/types';
+import { ActionButton } from '../actions/ActionButton';
+import { Button } from '../../components/Button';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { AddCommandForm } from './AddCommandForm';
+import { CommandHistoryRow } from './CommandHistoryRow';
+import './history.css';
+
+registerUiTranslations(actionHistoryTexts);
+
+export function CommandHistoryPanelHeader(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  return (
+    <>
+      <h2 className="done__title">{t('done.title')}</h2>
+      <Button label={t('done.details')} onPress={() => stores.view.setState({ panel: 'why' })}>
+        {t('panel.why')}
+      </Button>
+    </>
+  );
+}
+
+/** React keys for commands, which stay the same when a command is rescheduled. */
+const commandIds = new WeakMap<Command, number>();
+let lastId = 0;
+
+function getCommandId(command: Command): number {
+  const id = commandIds.get(command) ?? ++lastId;
+  commandIds.set(command, id);
+  return id;
+}
+
+export function CommandHistoryPanel(): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session, controls } = useApp();
+  const [status, setStatus] = useState('');
+  /** ID of the last rescheduled command, which keeps focus. */
+  const [moved, setMoved] = useState<number | null>(null);
+  useSessionTick();
+  const manual = getManualCommands(session);
+  const commands = manual.map(({ command }) => command);
+  const all = session.commands.toSorted((a, b) => a.us - b.us || a.index - b.index);
+  const time = (us: number): string => formatTime(us, i18n.language);
+  const amend = (next: readonly Command[], what: string): void => {
+    controls.amend(sortCommandsByTime(next));
+    setStatus(what);
+  };
+  const move = ({ command }: CommandRecord, us: number): void => {
+    const next = rescheduleCommand(command, us / 1000);
+    commandIds.set(next, getCommandId(command));
+    setMoved(getCommandId(command));
+    amend(commands.with(commands.indexOf(command), next), t('done.moved', { time: time(us) }));
+  };
+  const remove = ({ command }: CommandRecord): void => {
+    setMoved(null);
+    amend(
+      commands.filter((one) => one !== command),
+      t('done.removed'),
+    );
+  };
+  // Find the current command by time rather than by event, because issuing a command or clicking
+  // its marker also steps past its immediate consequences.
+  const { playhead } = session;
+  const current = all.findLast(
+    ({ outcome }) => outcome?.us === playhead.us && outcome.event < playhead.event,
+  );
+  const skippedCount = manual.filter(({ outcome }) => outcome?.effect === 'missed').length;
+  const hasScript = manual.length < session.commands.length;
+  return (
+    <div className="done">
+      <p className="done__help">{t(manual.length === 0 ? 'done.none' : 'done.help')}</p>
+      {session.dropped.length > 0 && (
+        <div className="done__said">
+          <p>{t('done.dropped', { count: session.dropped.length })}</p>
+          <Button
+            className="button--outlined"
+            label={t('done.again')}
+            onPress={() => amend([...commands, ...session.dropped], t('done.back'))}
+          >
+            {t('done.again')}
+          </Button>
+        </div>
+      )}
+      {all.length > 0 && (
+        <ol className="done__list" aria-label={t('done.list')}>
+          {all.map((record) => (
+            <CommandHistoryRow
+              key={getCommandId(record.command)}
+              record={record}
+              isManual={manual.includes(record)}
+              isCurrent={record === current}
+              isMoved={getCommandId(record.command) === moved}
+              onMove={(us) => move(record, us)}
+              onRemove={() => remove(record)}
+            />
+          ))}
+        </ol>
+      )}
+      <div className="done__said">
+        <p role="status">
+          {status} {status !== '' && skippedCount > 0 && t('done.idle', { count: skippedCount })}
+        </p>
+        <ActionButton action="undo" showLabel className="button--outlined" iconSize={18} />
+      </div>
+      {hasScript && <p className="done__help">{t('done.scenarioHelp')}</p>}
+      <AddCommandForm
+        onAdd={(command, us) => {
+          setMoved(null);
+          amend([...commands, command], t('done.added', { time: time(us) }));
+        }}
+      />
+    </div>
+  );
+}

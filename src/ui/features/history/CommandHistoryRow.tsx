@@ -1,0 +1,140 @@
+/** One command in the History panel: its time, description and outcome. */
+import { Ban, X } from 'lucide-react';
+import type { FormEvent, ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Micros } from '../../../engine/protocol';
+import { describeEvent } from '../../../narration/stepCaptions';
+import { describeCommandSkipReason } from '../../../session/runSummary';
+import type { CommandRecord } from '../../../session/types';
+import { useApp } from '../../state/context/appContext';
+import { Button } from '../../components/Button';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { usePhraseFormatter } from '../../lib/translateCaptions';
+import { formatCommand } from './formatCommand';
+import { CommandTimeField, formatExactTime, useCommandTimeParser } from './CommandTimeField';
+import type { ParsedCommandTime } from './parseCommandTime';
+
+interface Props {
+  readonly record: CommandRecord;
+  /** True if the user issued the command, and false if the scenario did. */
+  readonly isManual: boolean;
+  /** True if the playhead is directly after this command. */
+  readonly isCurrent: boolean;
+  /** True if the command was just rescheduled. */
+  readonly isMoved: boolean;
+  readonly onMove: (us: Micros) => void;
+  readonly onRemove: () => void;
+}
+
+export function CommandHistoryRow(props: Props): ReactNode {
+  const { record, isManual, isCurrent, onRemove } = props;
+  const { t, i18n } = useTranslation();
+  const { controls } = useApp();
+  const { us, outcome } = record;
+  const what = formatCommand(t, record.command);
+  const time = formatTime(us, i18n.language);
+  const place = outcome === null ? null : outcome.event + 1;
+  const go = (): void => (place === null ? controls.seekUs(us) : controls.seekEvent(place));
+  return (
+    <li className="done__line" {...(isCurrent && { 'aria-current': 'step' as const })}>
+      {isManual ? (
+        <TimeEditor {...props} what={what} />
+      ) : (
+        <span className="done__fixed">{time}</span>
+      )}
+      <button
+        type="button"
+        className="done__what"
+        aria-label={t('done.go', { time, what })}
+        onClick={go}
+      >
+        {what}
+      </button>
+      {isManual ? (
+        <Button label={t('done.remove', { what })} icon={X} iconSize={18} onPress={onRemove} />
+      ) : (
+        <span className="done__tag">{t('done.scenario')}</span>
+      )}
+      <CommandOutcomeText record={record} />
+    </li>
+  );
+}
+
+/** The command's time field. A button to reschedule appears once the time is edited. */
+function TimeEditor({
+  record,
+  isMoved,
+  onMove,
+  what,
+}: Props & { readonly what: string }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { us } = record;
+  const parseTime = useCommandTimeParser();
+  const [typed, setTyped] = useState<string | null>(null);
+  const [error, setError] = useState<Extract<ParsedCommandTime, { ok: false }> | null>(null);
+  const field = useRef<HTMLInputElement>(null);
+  // Reordering the list makes the browser drop focus, so restore it.
+  useEffect(() => {
+    if (isMoved) field.current?.focus();
+  }, [isMoved, us]);
+  const formatted = formatExactTime(us, i18n.language);
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    const parsed = parseTime(typed ?? formatted);
+    setError(parsed.ok ? null : parsed);
+    if (!parsed.ok) return;
+    setTyped(null);
+    if (parsed.us !== us) onMove(parsed.us);
+  };
+  return (
+    <form className="done__when" noValidate onSubmit={submit}>
+      <CommandTimeField
+        ref={field}
+        label={t('done.time', { what })}
+        text={typed ?? formatted}
+        error={error}
+        onType={(text) => {
+          setTyped(text);
+          setError(null);
+        }}
+      />
+      {typed !== null && typed !== formatted && (
+        <button
+          type="submit"
+          className="button button--outlined"
+          aria-label={t('done.moveIt', { what })}
+        >
+          {t('done.move')}
+        </button>
+      )}
+    </form>
+  );
+}
+
+/** Shows the command's effect as the caption describes it, or why it had none. */
+function CommandOutcomeText({ record }: Pick<Props, 'record'>): ReactNode {
+  const { outcome } = record;
+  const { t, i18n } = useTranslation();
+  const { session } = useApp();
+  const say = usePhraseFormatter(session.algorithm);
+  const { revision } = session;
+  const event = outcome?.effect === 'done' ? outcome.event : null;
+  const phrase = useMemo(() => {
+    // Depend on `revision`, because after the run is edited the same index may refer to a different
+    // event.
+    void revision;
+    return event === null ? null : describeEvent(session, event);
+  }, [session, revision, event]);
+  if (phrase !== null) return <p className="done__came">{say(phrase)}</p>;
+  if (outcome === null) {
+    const time = formatTime(session.frontier.us, i18n.language);
+    return <p className="done__came">{t('done.notYet', { time })}</p>;
+  }
+  return (
+    <p className="done__came done__came--missed">
+      <Ban size={16} aria-hidden />
+      <span>{t('done.missed', { why: describeCommandSkipReason(outcome) })}</span>
+    </p>
+  );
+}

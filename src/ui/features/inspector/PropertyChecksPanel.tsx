@@ -1,0 +1,184 @@
+/**
+ * The Checks panel: violations first, each with a jump to its event, then the safety, liveness and message
+ * complexity properties with their assumptions. A note on two simultaneous leaders comes before everything else,
+ * because that is what most users open the panel to ask about.
+ */
+import { Check, CircleAlert, CircleDashed, GraduationCap, Hourglass, Info } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { getLoadedProperties } from '../../../properties/registry';
+import type { Violation, PropertyResult } from '../../../properties/types';
+import { describeLeaderConflict } from '../../../narration/leaderConflictCaptions';
+import { Button } from '../../components/Button';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { GlossaryText } from '../glossary/GlossaryText';
+import { usePhraseFormatter } from '../../lib/translateCaptions';
+import type { PropertyResultGroup, PropertyResultSection } from './groupPropertyResults';
+import { buildPropertyResultSections } from './groupPropertyResults';
+import './propertyChecksPanel.css';
+
+const VIOLATION_ICONS = { lesson: GraduationCap, bug: CircleAlert, stalled: Hourglass } as const;
+
+function hasViolations({ verdict }: PropertyResultSection): boolean {
+  return verdict !== 'holds';
+}
+
+function renderSection(section: PropertyResultSection): ReactNode {
+  return <Section key={`${section.category} ${section.verdict}`} section={section} />;
+}
+
+export function PropertyChecksPanel(): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session } = useApp();
+  useSessionTick();
+  const { algorithm } = session;
+  const sections = buildPropertyResultSections(
+    session.findings(),
+    getLoadedProperties(algorithm.id, algorithm.workload?.id),
+  );
+  const time = formatTime(session.frontier.us, i18n.language);
+  return (
+    <div className="checks">
+      <ConflictingLeadersNote />
+      {sections.filter(hasViolations).map(renderSection)}
+      <Deviations />
+      {sections.filter((section) => !hasViolations(section)).map(renderSection)}
+      <p className="checks__aside checks__end">{t('checks.upTo', { time })}</p>
+    </div>
+  );
+}
+
+/** Explains why two nodes can appear as leader while the safety properties still hold. */
+function ConflictingLeadersNote(): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const say = usePhraseFormatter(session.algorithm);
+  const conflict = describeLeaderConflict(session, session.playhead.event);
+  if (conflict === null) return null;
+  return (
+    <p className="checks__rivals">
+      <GlossaryText text={say(conflict)} /> {t('checks.rivals')}
+    </p>
+  );
+}
+
+function Deviations(): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { deviations } = useApp().session;
+  if (deviations.length === 0) return null;
+  return (
+    <section className="checks__section">
+      <h3>
+        <Info size={18} aria-hidden />
+        {t('checks.deviations')}
+      </h3>
+      {deviations.map(({ key, text, us }) => (
+        <p key={key} className="checks__aside">
+          <GlossaryText
+            text={t('checks.deviation', { time: formatTime(us, i18n.language), text })}
+          />
+        </p>
+      ))}
+    </section>
+  );
+}
+
+function Section({ section }: { readonly section: PropertyResultSection }): ReactNode {
+  const { t } = useTranslation();
+  const { category, verdict, count, groups } = section;
+  const Icon = verdict === 'holds' ? null : VIOLATION_ICONS[verdict];
+  const status = verdict === 'lesson' ? 'expected' : 'violated';
+  const meaning = verdict === 'holds' || category === 'simulator' ? category : verdict;
+  return (
+    <section className={`checks__section checks__section--${verdict}`}>
+      <h3>
+        {Icon !== null && <Icon size={18} aria-hidden />}
+        {verdict === 'holds'
+          ? t(`category.${category}`)
+          : t(`checks.${status}`, { category: t(`category.${category}`), count })}
+      </h3>
+      <p className="checks__aside">{t(`checks.means.${meaning}`)}</p>
+      {groups.map((group) => (
+        <Group key={`${group.assumed} ${group.assumes}`} group={group} />
+      ))}
+    </section>
+  );
+}
+
+function Group({ group }: { readonly group: PropertyResultGroup }): ReactNode {
+  const { t } = useTranslation();
+  const { assumes, assumed, findings: results } = group;
+  return (
+    <div className="checks__group">
+      <ul>
+        {results.map((result) => (
+          <CheckLine key={result.id} finding={result} />
+        ))}
+      </ul>
+      {(assumed || assumes !== '') && (
+        <p className="checks__aside">
+          {assumes === '' ? t('checks.noAssumptions') : t('checks.assumes', { what: assumes })}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function CheckLine({ finding: result }: { readonly finding: PropertyResult }): ReactNode {
+  const { t } = useTranslation();
+  const { id, breach: violation, why, assumed } = result;
+  const statement = t(result.claim, { defaultValue: result.claim });
+  const Icon = assumed ? Check : CircleDashed;
+  return (
+    <li className="check">
+      <p>
+        {violation === null && (
+          <Icon
+            className={assumed ? 'check__icon check__icon--holds' : 'check__icon'}
+            size={16}
+            role="img"
+            aria-label={t(assumed ? 'checks.holds' : 'checks.notViolated')}
+          />
+        )}
+        <GlossaryText
+          text={violation === null ? statement : t('checks.happened', { what: violation.why })}
+        />{' '}
+        <span className="check__id">{id}</span>
+      </p>
+      {violation !== null && (
+        <ViolationDetails finding={result} breach={violation} claim={statement} />
+      )}
+      {violation === null && why !== '' && (
+        <p className="check__why">{t(assumed ? 'checks.remark' : 'checks.unmet', { why })}</p>
+      )}
+    </li>
+  );
+}
+
+/** Shows the violated property, any unmet assumption, and a button that jumps to the event. */
+function ViolationDetails(props: {
+  readonly finding: PropertyResult;
+  readonly breach: Violation;
+  readonly claim: string;
+}): ReactNode {
+  const { finding: result, breach: violation, claim: statement } = props;
+  const { t, i18n } = useTranslation();
+  const { controls } = useApp();
+  const jumpLabel = t('checks.go', { time: formatTime(violation.us, i18n.language) });
+  return (
+    <>
+      <p className="check__why checks__aside">
+        {t('checks.rule', { claim: statement })}
+        {result.unmet !== '' && ` ${t('checks.unmet', { why: result.unmet })}`}
+      </p>
+      <Button
+        className="button--outlined"
+        label={jumpLabel}
+        onPress={() => controls.seekEvent(violation.event + 1)}
+      >
+        {jumpLabel}
+      </Button>
+    </>
+  );
+}

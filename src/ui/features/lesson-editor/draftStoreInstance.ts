@@ -1,0 +1,72 @@
+/** The page's draft store instance, backed by browser storage and synchronized with other tabs. */
+import i18next from 'i18next';
+import type { LessonScene } from '../../../lessons';
+import { showNotice } from '../../state/stores/noticeStore';
+import { createDraftStore } from './createDraftStore';
+import { browserDraftStorage, saveOpenDraftId, loadOpenDraftId } from './browserDraftStorage';
+import type { LessonDraft } from './lessonDraft';
+import { generateRandomId } from '../../lib/randomId';
+import { storageKeyToDraftId } from './draftStorage';
+import type { SceneChange } from './draftEdits';
+import { editScene } from './draftEdits';
+
+export const draftStore = createDraftStore({
+  storage: browserDraftStorage,
+  now: () => Date.now(),
+  tab: generateRandomId(),
+  formatCopyTitle: (title) => i18next.t('writing.second', { title: getLessonDisplayTitle(title) }),
+  onUnsavedDraft: (draft) => offerToRestoreDraft('writing.unkept', draft, 'alert'),
+});
+
+export const getLessonDisplayTitle = (title: string): string =>
+  title || i18next.t('writing.noTitle');
+
+/**
+ * Reports that a draft was deleted or lost, with an action to restore it. An `alert` stays until it
+ * is dismissed.
+ */
+export function offerToRestoreDraft(
+  key: string,
+  draft: LessonDraft,
+  tone: 'info' | 'alert' = 'info',
+): void {
+  const way = { key: 'writing.bringBack', go: () => draftStore.begin(draft) };
+  showNotice({ key, values: { title: getLessonDisplayTitle(draft.title) }, tone, way });
+}
+
+draftStore.resume(loadOpenDraftId());
+draftStore.store.subscribe(({ id }) => saveOpenDraftId(id));
+
+// Request persistent storage once, and only after the author has written something, because Firefox
+// shows a permission prompt.
+const stopWaitingForEdit = draftStore.store.subscribe(({ past }) => {
+  if (past.length === 0) return;
+  stopWaitingForEdit();
+  // `navigator.storage` is missing on plain HTTP. A denied request needs no message, because the
+  // editor always suggests saving a file.
+  if ('storage' in navigator) navigator.storage.persist().catch(() => false);
+});
+
+// Other tabs' writes trigger a sync immediately. A suspended tab syncs when it becomes visible
+// again.
+window.addEventListener('storage', ({ key }) => {
+  if (key === null || storageKeyToDraftId(key) !== null) draftStore.look();
+});
+document.addEventListener('visibilitychange', () => {
+  if (document.visibilityState === 'visible') draftStore.look();
+});
+window.addEventListener('beforeunload', (event) => {
+  if (!draftStore.store.getState().isSaved) event.preventDefault();
+});
+
+/** Updates one scene. Pass `field` for typed input, so that keystrokes merge into one undo step. */
+export function updateDraftScene(
+  key: string,
+  change: SceneChange,
+  field?: keyof LessonScene,
+): void {
+  draftStore.change(editScene(key, change), field === undefined ? '' : `${key} ${field}`);
+}
+
+/** The ID under which lesson progress is stored while the draft is previewed. */
+export const getDraftProgressId = (): string => `file ${draftStore.store.getState().id}`;

@@ -1,0 +1,234 @@
+/**
+ * A lesson being edited. Unlike a lesson document, its scenes have keys and its texts may be empty.
+ * `draftToLesson` omits the unfinished parts on export.
+ */
+import { generateRandomId } from '../../lib/randomId';
+import type {
+  Lesson,
+  SceneBoundary,
+  LessonQuestion,
+  LessonScene,
+  LessonTask,
+} from '../../../lessons';
+import { parseLessonSchema, escapeUnknownPlaceholders } from '../../../lessons';
+import {
+  MAX_DESCRIPTION_CODE_POINTS,
+  MAX_LABEL_CODE_POINTS,
+  MAX_NOTES_CODE_POINTS,
+} from '../../../scenario/limits';
+
+export interface DraftScene extends LessonScene {
+  /** Stable identity of the scene across edits. */
+  readonly key: string;
+  /**
+   * The scene's end (`until`) before adding a question or task moved it. Null if the scene had no
+   * explicit end.
+   */
+  readonly previousEnd?: SceneBoundary | null;
+}
+
+export interface LessonDraft extends Omit<Lesson, 'v' | 'scenes'> {
+  readonly scenes: readonly DraftScene[];
+}
+
+export const EMPTY_LESSON_DRAFT: LessonDraft = { title: '', scenes: [] };
+
+/** Converts a lesson to an editable draft. Pass `keys` to reuse the scenes' previous keys. */
+export function lessonToDraft(
+  { v: _v, ...lesson }: Lesson,
+  keys: readonly string[] = [],
+): LessonDraft {
+  const fits = new Set(keys).size === lesson.scenes.length;
+  const scenes = lesson.scenes.map((scene, at) => ({
+    ...scene,
+    key: (fits ? keys[at] : undefined) ?? generateRandomId(),
+  }));
+  return { ...lesson, scenes };
+}
+
+/** Fallback titles for an untitled lesson or scene. */
+export interface DefaultLessonTitles {
+  readonly lesson: string;
+  readonly scene: (number: number) => string;
+}
+
+/** Control characters and lone surrogates, which lesson documents must not contain. */
+const INVALID_CHARACTERS = /[^\P{Cc}\n\t]|\p{Cs}/gu;
+
+/** Removes invalid characters from user input and truncates it to `max` code points. */
+export function sanitizeText(text: string, max: number): string {
+  const sanitized = text.replaceAll('\r\n', '\n').replace(INVALID_CHARACTERS, '');
+  return sanitized.length <= max ? sanitized : [...sanitized].slice(0, max).join('');
+}
+
+/** Like `sanitizeText`, but also replaces line breaks and tabs with spaces. */
+export const sanitizeLine = (text: string, max: number): string =>
+  sanitizeText(text.replaceAll(/[\r\n\t]+/g, ' '), max);
+
+const trimAndSanitize = (text: string, max: number): string => sanitizeText(text.trim(), max);
+
+const sanitizeLabel = (text: string): string =>
+  trimAndSanitize(text.replaceAll(/\s+/g, ' '), MAX_LABEL_CODE_POINTS);
+
+type TextTransform = (text: string) => string;
+
+/** Returns null unless the question has a text and at least two non-empty answers. */
+function finalizeQuestion(
+  { text, options }: LessonQuestion,
+  say: TextTransform,
+): LessonQuestion | null {
+  const nonEmpty = options
+    .map((option) => ({ ...option, text: say(option.text), because: say(option.because) }))
+    .filter((option) => option.text !== '');
+  return say(text) === '' || nonEmpty.length < 2 ? null : { text: say(text), options: nonEmpty };
+}
+
+function finalizeTask(
+  { text, hint, done, ...task }: LessonTask,
+  say: TextTransform,
+): LessonTask | null {
+  if (say(text) === '') return null;
+  return { ...task, text: say(text), ...nonEmpty({ hint, done }, say) };
+}
+
+/** Transforms each text and drops the empty ones. */
+function nonEmpty<K extends string>(
+  texts: { readonly [key in K]?: string | undefined },
+  say: TextTransform,
+): { [key in K]?: string } {
+  const entries = Object.entries(texts as { readonly [key: string]: string | undefined })
+    .map(([key, text = '']) => [key, say(text)] as const)
+    .filter(([, text]) => text !== '');
+  return Object.fromEntries(entries) as { [key in K]?: string };
+}
+
+/** Appends a number to `wanted` if that title is already taken. */
+function makeUniqueTitle(wanted: string, others: readonly string[]): string {
+  let name = wanted;
+  for (let number = 2; others.includes(name); number++) {
+    const end = ` (${number})`;
+    name = [...wanted].slice(0, MAX_LABEL_CODE_POINTS - end.length).join('') + end;
+  }
+  return name;
+}
+
+/** Returns the scene titles for export, with no empty or duplicate titles. */
+function getUniqueSceneTitles(
+  { scenes }: LessonDraft,
+  names: DefaultLessonTitles,
+): readonly string[] {
+  const titles: string[] = [];
+  for (const [at, { title }] of scenes.entries()) {
+    titles.push(makeUniqueTitle(sanitizeLabel(title) || names.scene(at + 1), titles));
+  }
+  return titles;
+}
+
+/**
+ * Builds a valid lesson from any draft. `slots` maps each scene key to the metrics of its run. Any
+ * other name in double braces is treated as plain text.
+ */
+export function draftToLesson(
+  draft: LessonDraft,
+  slots: ReadonlyMap<string, readonly string[]>,
+  names: DefaultLessonTitles,
+): Lesson {
+  const titles = getUniqueSceneTitles(draft, names);
+  const scenes = draft.scenes.map(
+    ({ key, previousEnd: _, say, notes, ask, task, part, ...scene }, at): LessonScene => {
+      const known = slots.get(key) ?? [];
+      const prose: TextTransform = (text) =>
+        escapeUnknownPlaceholders(trimAndSanitize(text, MAX_DESCRIPTION_CODE_POINTS), known);
+      const question = ask && finalizeQuestion(ask, prose);
+      const finalTask = task && finalizeTask(task, prose);
+      const withValidReferences = question && {
+        ...question,
+        options: question.options.map(({ see, ...option }) => ({
+          ...option,
+          ...(see !== undefined && titles.includes(see) && { see }),
+        })),
+      };
+      return {
+        ...scene,
+        title: titles[at] as string,
+        ...nonEmpty({ part }, sanitizeLabel),
+        ...nonEmpty({ say }, prose),
+        ...(withValidReferences && { ask: withValidReferences }),
+        ...(finalTask && { task: finalTask }),
+        ...nonEmpty({ notes }, (text) =>
+          escapeUnknownPlaceholders(trimAndSanitize(text, MAX_NOTES_CODE_POINTS), known),
+        ),
+      };
+    },
+  );
+  const plain: TextTransform = (text) =>
+    escapeUnknownPlaceholders(trimAndSanitize(text, MAX_DESCRIPTION_CODE_POINTS), []);
+  const { about, end } = draft;
+  return {
+    v: 1,
+    title: sanitizeLabel(draft.title) || names.lesson,
+    ...nonEmpty({ about }, plain),
+    scenes,
+    ...nonEmpty({ end }, plain),
+  };
+}
+
+/**
+ * Parses a draft with no scenes, which is not yet a valid lesson. Returns null if it is corrupt.
+ */
+function parseEmptyDraft(lesson: unknown): LessonDraft | null {
+  const { title, about, end } = (lesson ?? {}) as { readonly [key: string]: unknown };
+  if (typeof title !== 'string') return null;
+  return {
+    ...EMPTY_LESSON_DRAFT,
+    title,
+    ...(typeof about === 'string' && { about }),
+    ...(typeof end === 'string' && { end }),
+  };
+}
+
+/** Parses a stored draft. Returns null if the text is not a valid draft. */
+export function parseLessonDraft(text: string): LessonDraft | null {
+  let found: unknown;
+  try {
+    found = JSON.parse(text);
+  } catch {
+    return null;
+  }
+  if (typeof found !== 'object' || found === null) return null;
+  const { keys, lesson, previousEnds } = found as { readonly [name: string]: unknown };
+  if (!Array.isArray(keys) || !keys.every((key) => typeof key === 'string')) return null;
+  if (keys.length === 0) return parseEmptyDraft(lesson);
+  const shape = parseLessonSchema(lesson, 'file');
+  if (!shape.ok) return null;
+  const draft = lessonToDraft(shape.value, keys);
+  const ends = new Map<string, unknown>(Object.entries(previousEnds ?? {}));
+  return {
+    ...draft,
+    scenes: draft.scenes.map((scene) => addPreviousEnd(scene, ends.get(scene.key))),
+  };
+}
+
+/**
+ * Restores a scene's saved previous end, and ignores a stored value that is not a valid scene end.
+ */
+function addPreviousEnd(scene: DraftScene, until: unknown): DraftScene {
+  if (until === undefined) return scene;
+  if (until === null) return { ...scene, previousEnd: null };
+  const scenes = [{ title: '', scenario: scene.scenario, until }];
+  const shape = parseLessonSchema({ v: 1, title: '', scenes }, 'file');
+  const previousEnd = shape.ok ? shape.value.scenes[0]?.until : undefined;
+  return previousEnd === undefined ? scene : { ...scene, previousEnd };
+}
+
+/** Serializes a draft lesson to the text that `parseLessonDraft` reads. */
+export function serializeLessonDraft({ scenes, ...draft }: LessonDraft): string {
+  const keys = scenes.map(({ key }) => key);
+  const lesson = {
+    v: 1,
+    ...draft,
+    scenes: scenes.map(({ key: _, previousEnd: _end, ...scene }) => scene),
+  };
+  const previousEnds = Object.fromEntries(scenes.map(({ key, previousEnd }) => [key, previousEnd]));
+  return JSON.stringify({ keys, lesson, previousEnds });
+}

@@ -1,0 +1,134 @@
+/**
+ * The screen after the last scene: a summary, the questions to review, and buttons for the next
+ * lesson, the catalog or the user's own run.
+ */
+import { ArrowLeft } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { pageStore } from '../../state/stores/pageStore';
+import { useApp } from '../../state/context/appContext';
+import { Button } from '../../components/Button';
+import { leaveLesson, restartLesson, goToScene } from './lessonController';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { LessonText } from './LessonText';
+import { markLessonStarted, openCatalogLesson, useLessonCatalog } from './openLessons';
+
+export function LessonEndScreen({ standing }: { readonly standing: ActiveLesson }): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const { id, at } = standing;
+  const catalog = useLessonCatalog();
+  const all = Array.isArray(catalog) ? catalog : [];
+  const position = all.findIndex((one) => one.id === id);
+  const next = position < 0 ? undefined : all[position + 1];
+  useEffect(() => {
+    // Mark the next lesson as started, so that a returning learner continues the course.
+    if (next?.algorithm === null) void markLessonStarted(next);
+  }, [next]);
+  return (
+    <>
+      <div className="lesson__body" data-scrolls>
+        <Recap standing={standing} />
+        {next !== undefined && (
+          <>
+            <p>
+              {t('lesson.following')}: <strong>{next.title}</strong>
+            </p>
+            <Button
+              className="button--strong"
+              label={t('lesson.following')}
+              onPress={() => void openCatalogLesson(app, next)}
+            >
+              {t('lesson.following')}
+            </Button>
+          </>
+        )}
+        <Button
+          className={next === undefined ? 'button--strong' : 'button--outlined'}
+          label={t('lesson.home')}
+          onPress={() => leaveLesson(app)}
+        >
+          {t('lesson.home')}
+        </Button>
+        <Button
+          className="button--outlined"
+          label={t('lesson.more')}
+          onPress={() => pageStore.setState({ dialog: 'lessons' })}
+        >
+          {t('lesson.more')}
+        </Button>
+        {standing.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
+          <Button
+            className="button--outlined"
+            label={t('key.answers')}
+            onPress={() => pageStore.setState({ dialog: 'answers' })}
+          >
+            {t('key.answers')}
+          </Button>
+        )}
+        <Button
+          className="button--outlined"
+          label={t('lesson.restart')}
+          onPress={() => restartLesson(app)}
+        >
+          {t('lesson.restart')}
+        </Button>
+      </div>
+      <footer className="lesson__ways">
+        <Button
+          label={t('lesson.back')}
+          icon={ArrowLeft}
+          iconSize={18}
+          onPress={() => goToScene(app, at - 1)}
+        >
+          {t('lesson.back')}
+        </Button>
+      </footer>
+    </>
+  );
+}
+
+/** The lesson's closing text and the learner's score. */
+function Recap({ standing: { loaded, tried } }: { readonly standing: ActiveLesson }): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const { title, end, scenes } = loaded.lesson;
+  const paragraphs = (end ?? t('lesson.endSaid', { title }))
+    .split('\n')
+    .filter((one) => one.trim());
+  const asked = scenes.flatMap(({ ask, title: name }, at) => (ask ? [{ name, at }] : []));
+  const missed = asked.filter(({ at }) => tried[at] !== true);
+  return (
+    <>
+      {paragraphs.map((text, index) => (
+        <p dir="auto" key={index}>
+          <LessonText text={text} />
+        </p>
+      ))}
+      {asked.length > 0 && (
+        <p className="lesson__ask">
+          {t('lesson.score', { right: asked.length - missed.length, all: asked.length })}
+        </p>
+      )}
+      {missed.length > 0 && (
+        <div>
+          <p id="lesson-missed">{t('lesson.lookAgain')}</p>
+          <ul aria-labelledby="lesson-missed">
+            {missed.map(({ name, at }) => (
+              <li dir="auto" key={at}>
+                <Button
+                  className="lesson__see"
+                  label={name}
+                  onPress={() => goToScene(app, at, scenes.length)}
+                >
+                  {name}
+                </Button>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+    </>
+  );
+}

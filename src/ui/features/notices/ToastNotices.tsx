@@ -1,0 +1,65 @@
+/** Stacks the app's toast notices. The stylesheet places them where they cover no node. */
+import { X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { Notice } from '../../state/stores/noticeStore';
+import { closeNotice, noticeStore } from '../../state/stores/noticeStore';
+import { getPageWidth } from '../../lib/pageWidth';
+import { useApp } from '../../state/context/appContext';
+import { isLessonPanelOpen } from '../../state/stores/lessonStore';
+import { Button } from '../../components/Button';
+
+/** Wall-clock time after which a notice that needs no response is dismissed automatically. */
+const DONE_MS = 5000;
+const INFO_MS = 12_000;
+/** On narrower pages a notice covers the leader bar, so only alerts persist. */
+const NARROW_PAGE_PX = 1024;
+
+export function ToastNotices(): ReactNode {
+  const { t } = useTranslation();
+  const notices = useStore(noticeStore, (state) => state.notices);
+  return (
+    <div className="notices" role="log" aria-label={t('notice.region')}>
+      {notices.map((notice) => (
+        <NoticeCard key={notice.id} notice={notice} />
+      ))}
+    </div>
+  );
+}
+
+function NoticeCard({ notice }: { readonly notice: Notice }): ReactNode {
+  const { t } = useTranslation();
+  const { id, key, values, tone, way } = notice;
+  useEffect(() => {
+    const isPersistent = tone === 'alert' || (tone === 'watch' && getPageWidth() >= NARROW_PAGE_PX);
+    if (isPersistent) return;
+    const timer = window.setTimeout(closeNotice, tone === 'done' ? DONE_MS : INFO_MS, id);
+    return () => window.clearTimeout(timer);
+  }, [id, tone]);
+  // A lesson has its own instructions, which replace a "what to watch" notice.
+  const { stores } = useApp();
+  const isReplaced = useStore(stores.lesson, isLessonPanelOpen) && tone === 'watch';
+  useEffect(() => {
+    if (isReplaced) closeNotice(id);
+  }, [isReplaced, id]);
+  return (
+    <div className={`notice notice--${tone}`} {...(tone === 'alert' && { role: 'alert' })}>
+      <p dir="auto">{t(key, values)}</p>
+      {way !== null && (
+        <Button
+          className="button--outlined"
+          label={t(way.key)}
+          onPress={() => {
+            closeNotice(id);
+            way.go();
+          }}
+        >
+          {t(way.key)}
+        </Button>
+      )}
+      <Button label={t('notice.close')} icon={X} iconSize={16} onPress={() => closeNotice(id)} />
+    </div>
+  );
+}

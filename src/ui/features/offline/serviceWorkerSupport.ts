@@ -1,0 +1,21 @@
+/** Whether and where the app is cached for offline use. */
+import { isSingleFileBuild, isLocalhost } from '../../lib/detectHosting';
+
+/** The URL of the folder that contains the app, which is the service worker's scope. */
+export const getAppFolderUrl = (): string => new URL('./', window.location.href).href;
+
+/**
+ * Returns the browser's service worker container, or null if this page should not or cannot be
+ * cached for offline use.
+ */
+export function getServiceWorkerContainer(): ServiceWorkerContainer | null {
+  // Only the hosted build has `sw.js`. On localhost a cached copy would hide whatever is served on that port next.
+  if (!import.meta.env.PROD || isSingleFileBuild || isLocalhost()) return null;
+  try {
+    // Undefined outside a secure context.
+    return (navigator as Partial<Navigator>).serviceWorker ?? null;
+  } catch {
+    // Reading the property throws in a sandboxed frame.
+    return null;
+  }
+}

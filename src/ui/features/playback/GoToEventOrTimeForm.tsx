@@ -1,0 +1,109 @@
+/** Fields that jump to an event number or to a virtual time in ms. */
+import type { FormEvent, ReactNode } from 'react';
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { MAX_TIME_MS } from '../../../scenario/limits';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { Button } from '../../components/Button';
+import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { parseTimeInput } from '../../lib/timeInput';
+import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
+import { parseEventNumber, getMaxSeekableEvent } from './parseEventNumber';
+
+export function GoToEventOrTimeForm({ onDone }: { readonly onDone: () => void }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session, controls, stores } = useApp();
+  const id = useId();
+  const [error, setError] = useState<string | null>(null);
+  useSessionTick();
+  const { playhead, frontier } = session;
+  const formatInteger = (value: number): string => formatNumber(value, 0, i18n.language);
+  const goToEvent = (text: string): void => {
+    const event = parseEventNumber(text, frontier.event);
+    if (event === null)
+      return setError(
+        getAmbiguousNumberError(t, text) ??
+          t('go.badEvent', { most: formatInteger(getMaxSeekableEvent(frontier.event)) }),
+      );
+    controls.seekEvent(event);
+    onDone();
+  };
+  const goToTime = (text: string): void => {
+    const us = parseTimeInput(text);
+    if (us === null) {
+      return setError(
+        getAmbiguousNumberError(t, text) ?? t('go.badTime', { most: formatInteger(MAX_TIME_MS) }),
+      );
+    }
+    controls.seekUs(us);
+    onDone();
+  };
+  const time = formatTime(frontier.us, i18n.language);
+  const help = t('go.help', { event: formatInteger(frontier.event), time });
+  return (
+    <>
+      <GoToField
+        label={t('go.event')}
+        buttonLabel={t('go.eventGo')}
+        helpId={id}
+        initialValue={String(playhead.event)}
+        onSubmit={goToEvent}
+      />
+      <GoToField
+        label={t('go.time')}
+        buttonLabel={t('go.timeGo')}
+        helpId={id}
+        initialValue={String(playhead.us / 1000)}
+        onSubmit={goToTime}
+      />
+      <p id={id} className="time-sheet__help" role={error === null ? undefined : 'alert'}>
+        {error ?? help}
+      </p>
+      <div className="time-sheet__ways">
+        <Button label={t('go.stops')} onPress={() => stores.time.setState({ sheet: 'stops' })}>
+          {t('go.stops')}
+        </Button>
+        <Button label={t('go.key')} onPress={() => stores.time.setState({ sheet: 'key' })}>
+          {t('go.key')}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+interface FieldProps {
+  readonly label: string;
+  /** Full accessible name of the submit button. */
+  readonly buttonLabel: string;
+  /** ID of the element that contains the help text. */
+  readonly helpId: string;
+  readonly initialValue: string;
+  readonly onSubmit: (text: string) => void;
+}
+
+function GoToField({ label, buttonLabel, helpId, initialValue, onSubmit }: FieldProps): ReactNode {
+  const { t } = useTranslation();
+  const id = useId();
+  const [text, setText] = useState(initialValue);
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    onSubmit(text);
+  };
+  return (
+    <form className="time-sheet__field" onSubmit={submit} noValidate>
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        className="field"
+        inputMode="decimal"
+        autoComplete="off"
+        value={text}
+        aria-describedby={helpId}
+        onChange={(event) => setText(event.target.value)}
+      />
+      <button type="submit" className="button button--outlined" aria-label={buttonLabel}>
+        {t('go.do')}
+      </button>
+    </form>
+  );
+}

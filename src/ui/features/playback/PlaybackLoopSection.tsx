@@ -1,0 +1,44 @@
+/** Buttons that set the loop's start and end at the playhead, or clear the loop. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { useApp } from '../../state/context/appContext';
+import { ActionButton } from '../actions/ActionButton';
+import { Button } from '../../components/Button';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { clearPlaybackLoop } from '../../state/stores/timeNavigationStore';
+
+export function PlaybackLoopSection(): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { frames, stores } = useApp();
+  const loop = useStore(stores.time, (state) => state.loop);
+  const words = (us: number): string => formatTime(us, i18n.language);
+  const { fromUs, toUs } = loop;
+  const firstMarkerUs = fromUs ?? toUs;
+  const status =
+    fromUs !== null && toUs !== null
+      ? t('loop.whole', { from: words(fromUs), to: words(toUs) })
+      : t('loop.half', { time: words(firstMarkerUs ?? 0) });
+  return (
+    <section className="time-sheet__part" aria-labelledby="loop-title">
+      <h3 id="loop-title">{t('loop.title')}</h3>
+      {firstMarkerUs !== null && <p role="status">{status}</p>}
+      <div className="time-sheet__row">
+        <ActionButton action="loopFrom" showLabel className="button--outlined" />
+        <ActionButton action="loopTo" showLabel className="button--outlined" />
+        {firstMarkerUs !== null && (
+          <Button
+            label={t('loop.clear')}
+            onPress={() => {
+              clearPlaybackLoop(stores.time);
+              frames.invalidate();
+            }}
+          >
+            {t('loop.clear')}
+          </Button>
+        )}
+      </div>
+      <p className="time-sheet__help">{t('loop.help')}</p>
+    </section>
+  );
+}

@@ -1,0 +1,93 @@
+/**
+ * One-click fault actions for presenters: crash the leader, partition the network and heal it.
+ * Playback resumes after each.
+ */
+import type { LucideIcon } from 'lucide-react';
+import { Bandage, PowerOff, Scissors } from 'lucide-react';
+import type { CommandAction } from '../../../scenario/types';
+import type { RunView } from '../../../session/types';
+import { getPageAction } from '../../state/actions/pageActions';
+import type { App } from '../../state/context/appContext';
+import {
+  canHealNetwork,
+  getQuickAction,
+  findCurrentLeader,
+} from '../../state/player/quickNodeActions';
+import { isAwaitingAnswer } from '../../state/stores/lessonStore';
+
+export type PresenterFaultActionId = 'crash' | 'cut' | 'heal';
+
+export interface PresenterFaultAction {
+  readonly id: PresenterFaultActionId;
+  readonly icon: LucideIcon;
+  /** The keyboard shortcut for this action. */
+  readonly key: string;
+  /** Returns null if the action has no target. */
+  readonly getCommand: (run: RunView) => CommandAction | null;
+  /** The i18n key that explains why the action has no target. */
+  readonly unavailableKey: string;
+}
+
+const crash = getQuickAction('crash');
+
+export const PRESENTER_FAULT_ACTIONS: readonly PresenterFaultAction[] = [
+  {
+    id: 'crash',
+    icon: PowerOff,
+    key: 'c',
+    getCommand: (run) => (crash.appliesTo(run, null) ? crash.createCommand(run, null) : null),
+    unavailableKey: 'present.noLeader',
+  },
+  {
+    id: 'cut',
+    icon: Scissors,
+    key: 'x',
+    getCommand: createLeaderMinorityPartition,
+    unavailableKey: 'present.oneNode',
+  },
+  {
+    id: 'heal',
+    icon: Bandage,
+    key: 'h',
+    getCommand: (run) => (canHealNetwork(run) ? { do: 'heal' } : null),
+    unavailableKey: 'notice.nothingCut',
+  },
+];
+
+/**
+ * Partitions the cluster with the leader in the largest possible minority, so that the majority
+ * elects a new leader.
+ */
+export function createLeaderMinorityPartition({ world }: RunView): CommandAction | null {
+  const { candidates } = world;
+  if (candidates.length < 2) return null;
+  const first = Math.max(0, candidates.indexOf(findCurrentLeader(world) ?? ''));
+  const minoritySize = Math.max(1, Math.ceil(candidates.length / 2) - 1);
+  const side = [...candidates.slice(first), ...candidates.slice(0, first)].slice(0, minoritySize);
+  return { do: 'partition', groups: [side, ['rest']] };
+}
+
+/**
+ * Returns the i18n key of the reason that the action is unavailable, or null if it is available.
+ */
+export function getPresenterActionBlockReason(
+  app: App,
+  { getCommand, unavailableKey }: PresenterFaultAction,
+): string | null {
+  const { active } = app.stores.lesson.getState();
+  if (active !== null && isAwaitingAnswer(active)) return 'present.asked';
+  // At the end of a scene playback is blocked, so the effects of a fault could not be shown.
+  return (
+    getPageAction('toggle').blocked?.(app) ??
+    (getCommand(app.session) === null ? unavailableKey : null)
+  );
+}
+
+export function runPresenterFaultAction(app: App, id: PresenterFaultActionId): void {
+  const action = PRESENTER_FAULT_ACTIONS.find((one) => one.id === id);
+  if (action === undefined || getPresenterActionBlockReason(app, action) !== null) return;
+  const deed = action.getCommand(app.session);
+  if (deed === null) return;
+  app.controls.act(deed);
+  app.controls.play();
+}

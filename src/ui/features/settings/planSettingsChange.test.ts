@@ -1,0 +1,197 @@
+/**
+ * Tests what applying Settings does: nothing, a change at the playhead, a restart, or a validation
+ * error.
+ */
+import { describe, expect, it } from 'vitest';
+import { loadAlgorithm } from '../../../algorithms/registry';
+import { loadAlgorithmWithWorkload } from '../../../scenario/loadWorkload';
+import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
+import { loadWorkload } from '../../../workloads/registry';
+import type { Json } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
+import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
+import { getCurrentParams } from '../../../session/currentParams';
+import { createSession } from '../../../session/createSession';
+import type { SettingsChangePlan } from './planSettingsChange';
+import { planSettingsChange } from './planSettingsChange';
+
+const RAFT: Scenario = {
+  v: 2,
+  algorithm: 'raft',
+  nodes: 3,
+  seed: '7',
+  params: { heartbeatMs: 40 },
+  commands: [{ atMs: 100, do: 'set', params: { heartbeatMs: 45 } }],
+};
+
+async function plan(
+  scenario: Scenario,
+  change: { readonly [name: string]: Json },
+  variant?: string,
+): Promise<SettingsChangePlan> {
+  const algorithm = (await loadAlgorithm(scenario.algorithm))!;
+  const session = createSession(scenario, algorithm, undefined, () => []);
+  const before = getCurrentParams(session);
+  const wanted = variant ?? (before['variant'] as string | undefined) ?? null;
+  const { params: specs } = getVariantFormSpec(algorithm, wanted);
+  const defaults = Object.fromEntries(specs.map((spec) => [spec.name, spec.default]));
+  const kept = variant === undefined ? before : defaults;
+  const after = { ...kept, ...change };
+  return planSettingsChange(scenario, algorithm, {
+    before,
+    after,
+    specs,
+    variant: wanted,
+    workload: null,
+    setup: null,
+  });
+}
+
+describe('applying settings', () => {
+  it('does nothing if nothing changed', async () => {
+    expect(await plan(RAFT, {})).toMatchObject({ live: null, anew: null });
+    expect(await plan(RAFT, { electionTimeoutMs: [150, 300] })).toMatchObject({ live: null });
+  });
+
+  it('applies only the changed live parameters at the playhead', async () => {
+    const { live, anew } = await plan(RAFT, { electionTimeoutMs: [400, 500] });
+    expect(live).toEqual({ electionTimeoutMs: [400, 500] });
+    expect(anew?.params).toEqual({ electionTimeoutMs: [400, 500], heartbeatMs: 40 });
+    expect(anew?.commands).toEqual(RAFT.commands);
+  });
+
+  it('restarts for other parameters and omits defaults', async () => {
+    const { live, anew } = await plan(RAFT, { noop: true, heartbeatMs: 50 });
+    expect(live).toBeNull();
+    expect(anew?.params).toEqual({ noop: true });
+    expect(anew?.seed).toBe('7');
+  });
+
+  it('reports scenario validation errors at the affected parameter', async () => {
+    const { live, anew, problems } = await plan(RAFT, { electionTimeoutMs: [300, 'x'] });
+    expect([live, anew]).toEqual([null, null]);
+    expect(problems.get('electionTimeoutMs')).toMatchObject({
+      path: 'params.electionTimeoutMs[1]',
+      problem: 'Expected a number of milliseconds, but found "x".',
+      hint: 'Use a number of milliseconds from 0.001 to 14400000.',
+    });
+    const empty = await plan(RAFT, { electionTimeoutMs: [300, 200] });
+    expect(empty.problems.get('electionTimeoutMs')?.problem).toBe('The range [300, 200] is empty.');
+  });
+
+  it('starts another variant with its own defaults and drops an incompatible script', async () => {
+    const ring: Scenario = {
+      v: 2,
+      algorithm: 'ring',
+      nodes: ['n3', 'n1', 'n2'].map((id) => ({ id })),
+      params: { winner: 'min' },
+      commands: [{ atMs: 5, do: 'block', types: ['ELECTION'] }],
+    };
+    const same = await plan(ring, { winner: 'min' }, 'passive');
+    expect(same.anew?.params).toEqual({ variant: 'passive', winner: 'min' });
+    expect(same.anew?.commands).toHaveLength(1);
+    const other = await plan(ring, {}, 'hirschberg-sinclair');
+    expect(other.live).toBeNull();
+    expect(other.anew).toEqual({
+      v: 2,
+      algorithm: 'ring',
+      nodes: ring.nodes,
+      params: { variant: 'hirschberg-sinclair' },
+    });
+  });
+});
+
+/** Plans applying a workload, or none, to a Raft run. */
+async function planWith(
+  kind: string | null,
+  change: { readonly [name: string]: Json },
+  more: Partial<Scenario> = {},
+): Promise<SettingsChangePlan> {
+  const scenario: Scenario = { ...RAFT, ...more };
+  const algorithm = (await loadAlgorithm('raft'))!;
+  const on = (await loadAlgorithmWithWorkload('raft', scenario.workload?.kind))!;
+  const before = getCurrentParams(createSession(scenario, on, undefined, () => []));
+  const of = kind === null ? null : await loadWorkload(kind);
+  return planSettingsChange(scenario, algorithm, {
+    before,
+    after: before,
+    specs: algorithm.params,
+    variant: null,
+    setup: null,
+    workload: of && { of, values: { ...fillWorkloadDefaults(of, scenario.workload), ...change } },
+  });
+}
+
+describe('a workload', () => {
+  const PAID = { workload: { kind: 'payments', customers: 1 } };
+
+  it('is added without its defaults, keeping the nodes, seed, parameters and script', async () => {
+    const { live, anew, dropsScript } = await planWith('payments', { fence: 'bank', customers: 2 });
+    expect([live, dropsScript]).toEqual([null, false]);
+    expect(anew).toEqual({ ...RAFT, workload: { kind: 'payments', fence: 'bank' } });
+  });
+
+  it('causes no restart while it is unchanged', async () => {
+    expect(await planWith('payments', {}, PAID)).toMatchObject({ live: null, anew: null });
+    const { anew } = await planWith('payments', { customers: 2 }, PAID);
+    expect(anew?.workload).toEqual({ kind: 'payments' });
+  });
+
+  it('is removed along with the clocks, links and commands of its nodes', async () => {
+    const { anew, dropsScript } = await planWith(
+      null,
+      {},
+      {
+        ...PAID,
+        clocks: { b1: { ppm: 10 }, n1: { ppm: 10 } },
+        network: { links: { 'n1>b1': { loss: 1 }, 'n1>n2': { loss: 1 } } },
+        commands: [{ atMs: 100, do: 'crash', node: 'b1' }],
+      },
+    );
+    expect(dropsScript).toBe(true);
+    expect(anew).toEqual({
+      v: 2,
+      algorithm: 'raft',
+      nodes: 3,
+      seed: '7',
+      params: RAFT.params,
+      clocks: { n1: { ppm: 10 } },
+      network: { links: { 'n1>n2': { loss: 1 } } },
+    });
+  });
+
+  it('is rejected for an invalid parameter or too many nodes', async () => {
+    const { anew, problems, above } = await planWith('orchestrator', { apis: 99 });
+    expect([anew, problems.size]).toEqual([null, 0]);
+    expect(above.get('apis')?.path).toBe('workload.apis');
+    const full = await planWith('payments', { customers: 20 }, { nodes: 40 });
+    expect(full.problems.get('')).toMatchObject({
+      path: 'nodes',
+      problem: 'The scenario has 62 nodes, including those added by the algorithm or its workload.',
+      hint: 'Use at most 50 nodes in total.',
+    });
+  });
+});
+
+describe('the parameters at the playhead', () => {
+  it('follow set commands when seeking forward and backward', async () => {
+    const algorithm = (await loadAlgorithm('raft'))!;
+    const session = createSession(RAFT, algorithm, undefined, () => []);
+    expect(getCurrentParams(session)).toMatchObject({
+      heartbeatMs: 40,
+      electionTimeoutMs: [150, 300],
+    });
+    session.seekUs(150_000);
+    expect(getCurrentParams(session)).toMatchObject({ heartbeatMs: 45 });
+    session.act({ do: 'set', params: { electionTimeoutMs: 200 } });
+    expect(getCurrentParams(session)).toMatchObject({
+      electionTimeoutMs: [200, 200],
+      heartbeatMs: 45,
+    });
+    session.seekUs(50_000);
+    expect(getCurrentParams(session)).toMatchObject({
+      heartbeatMs: 40,
+      electionTimeoutMs: [150, 300],
+    });
+  });
+});

@@ -1,0 +1,166 @@
+/**
+ * Works out what applying the Settings form would do (nothing, change parameters at the playhead,
+ * or restart with a new scenario) and validates the result.
+ */
+import type { Algorithm, NodeId, ParamSpec } from '../../../engine/protocol';
+import { getNonCandidateNodeIds } from '../../../scenario/buildRunSpec';
+import { getCandidateIds } from '../../../scenario/expandNodeList';
+import { validateScenario } from '../../../scenario/validateScenario';
+import type { Problem, Scenario, WorkloadConfig } from '../../../scenario/types';
+import { fillWorkloadDefaults, addWorkloadToAlgorithm } from '../../../workloads/withWorkload';
+import type { Workload } from '../../../workloads/types';
+import type { RunSetup } from '../../state/player/editScenario';
+import { editScenario } from '../../state/player/editScenario';
+import type { ParamValues } from './paramFormValues';
+import { getChangedParams, toScenarioParams } from './paramFormValues';
+
+export interface RequestedWorkload {
+  readonly of: Workload;
+  readonly values: ParamValues;
+}
+
+export interface RequestedSettings {
+  /** The parameter values in effect at the playhead. */
+  readonly before: ParamValues;
+  readonly after: ParamValues;
+  /** Parameter specs of the requested variant. */
+  readonly specs: readonly ParamSpec[];
+  readonly variant: string | null;
+  /** Null to run the election without a workload. */
+  readonly workload: RequestedWorkload | null;
+  /** The remaining settings, or null if they are unchanged. */
+  readonly setup: RunSetup | null;
+}
+
+type Problems = ReadonlyMap<string, Problem>;
+
+export interface SettingsChangePlan {
+  /** The changes to apply at the playhead, or null if any change requires a restart. */
+  readonly live: ParamValues | null;
+  /** The updated scenario to restart with. Null if nothing changed or validation failed. */
+  readonly anew: Scenario | null;
+  /**
+   * True if the scenario's scripted commands are dropped because they refer to things that no
+   * longer exist.
+   */
+  readonly dropsScript: boolean;
+  /** Warnings about values that are accepted but questionable. */
+  readonly warnings: readonly Problem[];
+  /** Validation errors by parameter name. The key '' holds errors that belong to no parameter. */
+  readonly problems: Problems;
+  /** Validation errors by workload parameter name. */
+  readonly above: Problems;
+}
+
+/** For example, `params.heartbeatMs[0]` yields `heartbeatMs`. */
+function getParamNameFromPath(path: string, under: 'params' | 'workload'): string {
+  const [, where, name = ''] = /^(\w+)\.([A-Za-z0-9_]+)/.exec(path) ?? [];
+  return where === under ? name : '';
+}
+
+/** Returns the workload's kind and its non-default parameters. */
+function toScenarioWorkload({ of, values }: RequestedWorkload): WorkloadConfig {
+  return {
+    kind: of.id,
+    ...getChangedParams(of.params, fillWorkloadDefaults(of, undefined), values),
+  };
+}
+
+function isWorkloadUnchanged(
+  { workload: before }: Scenario,
+  requested: RequestedWorkload | null,
+): boolean {
+  if (before === undefined || requested === null) return before === undefined && requested === null;
+  const { of, values } = requested;
+  const changes = getChangedParams(of.params, fillWorkloadDefaults(of, before), values);
+  return before.kind === of.id && Object.keys(changes).length === 0;
+}
+
+/** Removes clock and link settings for nodes that no longer exist. */
+function omitUnknownNodes(scenario: Scenario, ids: ReadonlySet<NodeId>): Scenario {
+  const only = <T>(all: { readonly [name: string]: T }): { readonly [name: string]: T } =>
+    Object.fromEntries(
+      Object.entries(all).filter(([name]) => name.split('>').every((id) => ids.has(id))),
+    );
+  const { clocks, network } = scenario;
+  return {
+    ...scenario,
+    ...(clocks && { clocks: only(clocks) }),
+    ...(network?.links && { network: { ...network, links: only(network.links) } }),
+  };
+}
+
+interface UpdatedScenario {
+  readonly next: Scenario;
+  readonly unscripted: boolean;
+}
+
+/** Builds the requested scenario, and drops its script if the script is no longer valid. */
+function buildScenario(
+  scenario: Scenario,
+  baseAlgorithm: Algorithm,
+  fullAlgorithm: Algorithm,
+  requested: RequestedSettings,
+): UpdatedScenario {
+  const { specs, after, variant, setup, workload } = requested;
+  const same = editScenario(scenario, setup === null ? {} : { setup });
+  const { params: _params, workload: _workload, ...rest } = same;
+  const params = toScenarioParams(specs, after, variant, baseAlgorithm.variantNames);
+  const configured: Scenario = {
+    ...rest,
+    ...(Object.keys(params).length > 0 && { params }),
+    ...(workload !== null && { workload: toScenarioWorkload(workload) }),
+  };
+  const ids = new Set([
+    ...getCandidateIds(configured.nodes),
+    ...getNonCandidateNodeIds(configured, fullAlgorithm),
+  ]);
+  const next = omitUnknownNodes(configured, ids);
+  const checked = validateScenario(next, fullAlgorithm, 'link');
+  const isScript = ({ path }: Problem): boolean => /^(commands|initial)\b/.test(path);
+  if (checked.ok || !checked.problems.every(isScript)) return { next, unscripted: false };
+  const { commands: _commands, initial: _initial, ...bare } = next;
+  return { next: bare, unscripted: true };
+}
+
+function groupProblemsByParam(
+  problems: readonly Problem[],
+): Pick<SettingsChangePlan, 'problems' | 'above'> {
+  const [below, above] = [new Map<string, Problem>(), new Map<string, Problem>()];
+  for (const problem of problems) {
+    const ofWorkload = getParamNameFromPath(problem.path, 'workload');
+    const [into, name] =
+      ofWorkload === ''
+        ? [below, getParamNameFromPath(problem.path, 'params')]
+        : [above, ofWorkload];
+    if (!into.has(name)) into.set(name, problem);
+  }
+  return { problems: below, above };
+}
+
+export function planSettingsChange(
+  scenario: Scenario,
+  baseAlgorithm: Algorithm,
+  requested: RequestedSettings,
+): SettingsChangePlan {
+  const { before, after, specs, variant, setup, workload } = requested;
+  const live = new Set(specs.filter((spec) => spec.live === true).map(({ name }) => name));
+  const isSameVariant = variant === (before['variant'] ?? null);
+  const isRestUnchanged =
+    isSameVariant && setup === null && isWorkloadUnchanged(scenario, workload);
+  const changes = isSameVariant ? getChangedParams(specs, before, after) : after;
+  const names = Object.keys(changes);
+  const fullAlgorithm =
+    workload === null ? baseAlgorithm : addWorkloadToAlgorithm(baseAlgorithm, workload.of);
+  const { next, unscripted } = buildScenario(scenario, baseAlgorithm, fullAlgorithm, requested);
+  const checked = validateScenario(next, fullAlgorithm, 'link');
+  const isNoop = isRestUnchanged && names.length === 0;
+  const isLive = isRestUnchanged && names.every((name) => live.has(name));
+  return {
+    live: isLive && !isNoop && checked.ok ? changes : null,
+    anew: checked.ok && !isNoop ? checked.value : null,
+    dropsScript: unscripted,
+    warnings: (checked.ok && checked.notes) || [],
+    ...groupProblemsByParam(checked.ok ? [] : checked.problems),
+  };
+}

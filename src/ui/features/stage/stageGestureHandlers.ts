@@ -1,0 +1,151 @@
+/**
+ * The app's response to each stage gesture: selecting, opening toolbars, cards and menus, moving
+ * nodes and partitioning the network.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import {
+  getPartitionCommandForStroke,
+  previewPartitionStroke,
+} from '../../../scene/partitionToolGeometry';
+import { toRelativeStagePosition } from '../../../scene/nodeLayout';
+import type { Point, StageScene, SceneViewOptions } from '../../../scene/types';
+import { toUnzoomedPoint } from '../../../scene/stageZoom';
+import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
+import { selectMessage, selectNode } from '../../state/stores/selectionStore';
+import { selectPointerTool } from '../../state/stores/pointerToolStore';
+import { setNodePosition } from '../../state/stores/viewStore';
+import type { App } from '../../state/context/appContext';
+import type { StageGestureHandlers, StageHitTarget } from './pointerStateMachine';
+import { PointerStateMachine } from './pointerStateMachine';
+import { NODE_EDGE_MARGIN_PX } from '../../state/actions/keyboardNodeMove';
+import {
+  zoomToTap,
+  shouldZoomOnTap,
+  panStage,
+  handlePinchZoom,
+} from '../../state/actions/zoomGestures';
+
+/** With more nodes than this, an ambiguous tap zooms in instead of selecting. */
+const MAX_NODES_FOR_DIRECT_TAP = 15;
+
+/** The node whose toolbar is open, and whether it was opened by keyboard. */
+export interface OpenNodeToolbarState {
+  readonly node: NodeId;
+  readonly byKey: boolean;
+}
+
+export interface StageGestureContext {
+  readonly size: () => Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight'>;
+  readonly scene: () => StageScene | null;
+  readonly openToolbar: (open: OpenNodeToolbarState | null) => void;
+  readonly stroke: (points: readonly Point[] | null) => void;
+}
+
+/** Cuts the links that the stroke crosses and turns the Partition tool off. */
+function finishStroke(
+  { session, controls, stores }: App,
+  scene: StageScene | null,
+  points: readonly Point[],
+): void {
+  if (scene === null) return;
+  const positions = new Map<NodeId, Point>(scene.nodes.map((node) => [node.id, node]));
+  const command = getPartitionCommandForStroke(
+    session.world,
+    previewPartitionStroke(session.world, positions, points),
+  );
+  if (command === null) return;
+  selectPointerTool(stores.tool, 'hand');
+  controls.act(command);
+}
+
+/**
+ * Returns a handler that opens the target's toolbar or card, or its action menu if `fullMenu` is
+ * set.
+ */
+function createOpenHandler(app: App, { openToolbar }: StageGestureContext) {
+  return (target: StageHitTarget, at: Point, fullMenu: boolean): void => {
+    openToolbar(null);
+    closeActionMenu(app.stores.acts);
+    switch (target.of) {
+      case 'node':
+        selectNode(app.stores.selection, target.node);
+        if (fullMenu) openActionMenu(app.stores.acts, { of: 'node', node: target.node }, false);
+        else openToolbar({ node: target.node, byKey: false });
+        return;
+      case 'message':
+        selectMessage(app.stores.selection, target.sent);
+        return;
+      case 'link': {
+        const ends: readonly NodeId[] = [target.a, target.b];
+        const [from = target.a, to = target.b] = app.session.world.ids.filter((id) =>
+          ends.includes(id),
+        );
+        selectNode(app.stores.selection, null);
+        openActionMenu(app.stores.acts, { of: 'link', from, to }, false, null, at);
+        return;
+      }
+      case 'ground':
+        selectNode(app.stores.selection, null);
+        if (fullMenu) openActionMenu(app.stores.acts, { of: 'network' }, false, null, at);
+    }
+  };
+}
+
+/** Handlers for the gestures that only change the view: moving nodes, panning and pinching. */
+function createViewHandlers(
+  app: App,
+  context: StageGestureContext,
+): Pick<StageGestureHandlers, 'moveNode' | 'dropNode' | 'pans' | 'pan' | 'pinch'> {
+  /** Node positions before the current drag, or null if no drag is in progress. */
+  let before: SceneViewOptions['positions'] | null = null;
+  const closeOverlays = (): void => {
+    context.openToolbar(null);
+    closeActionMenu(app.stores.acts);
+  };
+  return {
+    moveNode: (node, to) => {
+      closeOverlays();
+      const { positions, zoom } = app.stores.view.getState();
+      before ??= positions;
+      setNodePosition(
+        app.stores.view,
+        node,
+        toRelativeStagePosition(toUnzoomedPoint(to, zoom), context.size(), NODE_EDGE_MARGIN_PX),
+      );
+    },
+    dropNode: (stays) => {
+      if (stays) app.controls.nodeMoved();
+      else if (before !== null) app.stores.view.setState({ positions: before });
+      before = null;
+    },
+    pans: () => app.stores.view.getState().zoom !== null,
+    pan: (dx, dy) => {
+      closeOverlays();
+      panStage(app, dx, dy);
+    },
+    pinch: (from, to) => {
+      closeOverlays();
+      handlePinchZoom(app, from, to);
+    },
+  };
+}
+
+export function createStagePointerStateMachine(
+  app: App,
+  context: StageGestureContext,
+): PointerStateMachine {
+  const open = createOpenHandler(app, context);
+  return new PointerStateMachine({
+    scene: context.scene,
+    press: (target, at, touch) => {
+      const scene = context.scene();
+      const isCrowded = touch && scene !== null && scene.nodes.length > MAX_NODES_FOR_DIRECT_TAP;
+      if (isCrowded && shouldZoomOnTap(app, scene, at)) zoomToTap(app, at);
+      else open(target, at, false);
+    },
+    menu: (target, at) => open(target, at, true),
+    ...createViewHandlers(app, context),
+    stroke: context.stroke,
+    cut: (points) => finishStroke(app, context.scene(), points),
+  });
+}

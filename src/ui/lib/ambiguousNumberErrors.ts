@@ -1,0 +1,32 @@
+/** Error messages for ambiguous numbers. For example, `1,5` can mean 1.5 or be a typo for 15. */
+import type { TFunction } from 'i18next';
+import {
+  parseTypedNumber,
+  parseTypedNumberList,
+  getAmbiguousNumberReadings,
+} from '../../scenario/parseTypedNumber';
+import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumbers';
+import { registerUiTranslations } from '../../i18n/initTranslations';
+
+registerUiTranslations(ambiguousNumberTexts);
+
+const UNIT_SUFFIX = /\s*[a-z]+\s*$/i;
+
+/** Returns a message about the first ambiguous text, or null if there is none. */
+export function getAmbiguousNumberError(t: TFunction, ...texts: readonly string[]): string | null {
+  for (const typed of texts) {
+    const [one, other] = getAmbiguousNumberReadings(typed.replace(UNIT_SUFFIX, '')) ?? [];
+    if (one !== undefined) return t('typed.unclear', { typed: typed.trim(), one, other });
+  }
+  return null;
+}
+
+/** Like `getAmbiguousNumberError`, but for a list, where a comma may also separate two numbers. */
+export function getAmbiguousListError(t: TFunction, text: string): string | null {
+  const typed = parseTypedNumberList(text).find(
+    (one) => typeof one === 'string' && parseTypedNumber(one) !== null,
+  );
+  if (typeof typed !== 'string') return null;
+  const other = typed.split(',').join(', ');
+  return t('typed.unclear', { typed, one: String(parseTypedNumber(typed)), other });
+}

@@ -1,0 +1,30 @@
+/**
+ * Handles chunks that are missing because a new version was deployed after the page loaded. The
+ * page reloads once and keeps the run's position. If that does not help, it only shows an error.
+ */
+import { hasTriedReload, setReloadTried } from './browserStorage';
+
+let isPrefetching = false;
+
+/** Loads chunks before they are needed. A failure here does not trigger a reload. */
+export async function prefetchChunks(loaders: readonly (() => Promise<unknown>)[]): Promise<void> {
+  isPrefetching = true;
+  const results = await Promise.allSettled(loaders.map((load) => load()));
+  isPrefetching = false;
+  // All chunks loaded, so allow one more reload for a future deployment.
+  if (results.every(({ status }) => status === 'fulfilled')) setReloadTried(false);
+}
+
+/** Reloads the page at most once. Does nothing offline, where the reload would fail. */
+export function reloadPageOnce(): void {
+  if (!navigator.onLine || hasTriedReload()) return;
+  // Reload only if the attempt could be recorded. Otherwise the page could reload forever.
+  if (setReloadTried(true)) window.location.reload();
+}
+
+/** Reloads the page when a chunk fails to load, unless the chunk was only being prefetched. */
+export function reloadOnStaleChunk(): void {
+  window.addEventListener('vite:preloadError', () => {
+    if (!isPrefetching) reloadPageOnce();
+  });
+}

@@ -1,0 +1,56 @@
+/**
+ * The React context that gives components access to the session, frame loop and controls. Each
+ * cluster view has its own `App`, so clusters shown side by side are independent.
+ */
+import { createContext, use } from 'react';
+import { useStore } from 'zustand';
+import type { Session } from '../../../session/types';
+import type { RunControls } from '../player/runControls';
+import type { FrameLoop } from '../../lib/frameLoop';
+import type { RunOpenSaveApi } from './runIoTypes';
+import type { GestureState } from './gestureState';
+import type { RunStores } from '../stores/createRunStores';
+
+/**
+ * Functions that enter and leave app modes such as lessons and presentations. The entry point
+ * supplies them, so that the shared actions need not import the features that implement the modes.
+ */
+export interface AppModeHandlers {
+  readonly resumeLesson: (app: App) => void;
+  /** `turn` opens or closes the editor; `add` adds the current run to the draft as a scene. */
+  readonly openLessonEditor: (app: App, how: 'turn' | 'add') => void;
+  readonly togglePresentation: (stores: RunStores) => void;
+  readonly openSpeakerNotes: (app: App) => void;
+}
+
+export interface App {
+  readonly session: Session;
+  /** The selection, playback and view state of this run. */
+  readonly stores: RunStores;
+  /** State shared by the zoom and keyboard move gestures. */
+  readonly gestures: GestureState;
+  readonly runAccess: RunOpenSaveApi;
+  readonly modes: AppModeHandlers;
+  /** The available algorithms, in registry order. */
+  readonly algorithms: readonly { readonly id: string; readonly name: string }[];
+  readonly frames: FrameLoop;
+  readonly controls: RunControls;
+}
+
+export const AppContext = createContext<App | null>(null);
+
+/** Throws if called outside `AppContext`. */
+export function useApp(): App {
+  const app = use(AppContext);
+  if (app === null) throw new Error('useApp was called outside the page');
+  return app;
+}
+
+/**
+ * Re-renders the component when the session changes: throttled during playback, and immediately
+ * after a pause, step or action. Returns a counter that changes on each of these updates.
+ */
+export function useSessionTick(): number {
+  const { stores } = useApp();
+  return useStore(stores.player, (state) => state.tick);
+}

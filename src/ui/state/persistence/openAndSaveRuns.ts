@@ -1,0 +1,297 @@
+/**
+ * Opens runs from the default scenario, a URL, a file, the library or browser history, and writes
+ * them to the URL or a file. The current run is never lost when opening another one fails.
+ */
+import type { Algorithm } from '../../../engine/protocol';
+import type { ShareLinkContent, Problem, Result, Scenario } from '../../../scenario/types';
+import type { Session } from '../../../session/types';
+import type { LoadedScenario } from '../../../scenario/loadScenario';
+import { getParamWarnings } from '../../../scenario/paramWarnings';
+import { addVersionsToScenario } from '../../../scenario/simulatorVersions';
+import { closeActionMenu } from '../stores/actionMenuStore';
+import { clearRunNotices, showNotice } from '../stores/noticeStore';
+import type { LoadError } from '../stores/pageStore';
+import { pageStore } from '../stores/pageStore';
+import { clearSelection } from '../stores/selectionStore';
+import { selectPointerTool } from '../stores/pointerToolStore';
+import type { ComparedRun } from '../stores/comparedRun';
+import { comparisonStore } from '../context/comparisonStore';
+import { downloadText } from '../../lib/download';
+import { tryExport } from '../actions/tryExport';
+import { restoreOriginalEndTime } from '../stores/lessonStore';
+import { isSmallPage } from '../../lib/pageWidth';
+import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runIoTypes';
+import { DEFAULT_SCENARIO } from './defaultScenario';
+import type { RunStores } from '../stores/createRunStores';
+import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import {
+  getNonDefaultViewSettings,
+  applyScenarioViewSettings,
+} from '../stores/scenarioViewSettings';
+
+/** The codec loads on first use, because it includes the scenario schema. */
+export const loadLinkCodec = () => import('./shareLinkCodec');
+
+export interface RunOpenSaveDependencies {
+  readonly session: Session;
+  readonly stores: RunStores;
+  /** Loads an algorithm with its workload and properties. */
+  readonly loadAlgorithm: (id: string, workload?: string) => Promise<Algorithm | null>;
+  /** Called after the run has been replaced. `push` means that it needs a new history entry. */
+  readonly onOpened: (historyMode: BrowserHistoryMode) => void;
+  /** True once the user has a run open, so that there is work to preserve. */
+  readonly isOpen: () => boolean;
+  /** Restores the URL of the current run. */
+  readonly restoreAddress: () => void;
+  /**
+   * Shows other runs next to the current one. With `keepPosition`, they start at the current run's
+   * position.
+   */
+  readonly compare?: (runs: readonly ComparedRun[], keepPosition: boolean) => Promise<void>;
+  /** True if playback should start automatically. */
+  readonly mayPlay: () => boolean;
+}
+
+/** Limits on the search for a run's first leader, in simulated time and in events. */
+const FIRST_LEADER_SEARCH_US = 20_000_000;
+const FIRST_LEADER_SEARCH_EVENTS = 40_000;
+/** A run that ends within this time after its first election is shown from the start. */
+const MIN_TIME_AFTER_ELECTION_US = 1_000_000;
+
+export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSaveApi {
+  const { session, stores } = ports;
+  /** Incremented each time a run is requested, so that only the latest request takes effect. */
+  let latestRequestId = 0;
+  /** Null until the link codec has loaded. */
+  let codec: Awaited<ReturnType<typeof loadLinkCodec>> | null = null;
+  const getCodec = async () => (codec = await loadLinkCodec());
+  /** The fragment last written for the current run, or an empty string if there is none. */
+  let currentFragment = '';
+
+  const showRun = (scenario: Scenario, algorithm: Algorithm, at?: number): void => {
+    // Opening a different run ends any comparison.
+    comparisonStore.setState({ now: null });
+    session.open(scenario, algorithm, at);
+    currentFragment = '';
+    clearRunUiState(stores);
+    selectPointerTool(stores.tool, 'hand');
+    pageStore.setState({ loadError: null });
+    stores.view.setState({ positions: {} });
+    for (const doubt of getParamWarnings(scenario, algorithm)) {
+      showNotice({ key: 'notice.doubt', values: { doubt }, tone: 'watch', way: null });
+    }
+    applyScenarioViewSettings(stores, scenario.view);
+  };
+  const openScenario: RunOpenSaveApi['openScenario'] = async (scenario, from) => {
+    const requestId = ++latestRequestId;
+    const algorithm = await load(ports, scenario);
+    if (algorithm === null || requestId !== latestRequestId) return;
+    showRun(scenario, algorithm);
+    if (from === 'firstReign') seekToFirstLeader(session);
+    stores.player.setState({ playing: ports.mayPlay() });
+    ports.onOpened('push');
+    if (from === 'start') showScenarioIntro(scenario);
+  };
+  const openPlace: RunOpenSaveApi['openAtPosition'] = async (
+    scenario,
+    position,
+    historyMode,
+    beside,
+  ) => {
+    const { event, us } = position;
+    const requestId = ++latestRequestId;
+    const algorithm = await load(ports, scenario);
+    if (algorithm === null || requestId !== latestRequestId) return false;
+    if (comparisonStore.getState().now?.restart(scenario, position, beside) === true) return true;
+    showRun(scenario, algorithm, event);
+    // The position is between two events, so advance the time without running the next event.
+    if (session.playhead.us < us) session.advanceTo(us, 0);
+    stores.player.setState({ playing: false });
+    ports.onOpened(historyMode);
+    if (beside?.length) await ports.compare?.(beside, true);
+    return true;
+  };
+  const openLoaded = (
+    loaded: LoadedScenario,
+    historyMode: BrowserHistoryMode,
+    notes?: readonly Problem[],
+  ): void => {
+    const { scenario, algorithm, at, answer, beside } = loaded;
+    pageStore.setState({ dialog: null });
+    const position = at?.event ?? scenario.view?.at;
+    showRun(scenario, algorithm, position);
+    // A link to a specific event opens paused.
+    stores.player.setState({ playing: position === undefined && ports.mayPlay() });
+    ports.onOpened(historyMode);
+    codec?.showRunOpenedNotices(session, loaded, notes);
+    if (answer?.by !== undefined) {
+      showNotice({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
+    }
+    if (historyMode !== 'again') showScenarioIntro(scenario);
+    if (beside !== undefined) void ports.compare?.(beside, false);
+  };
+  const open = async (
+    from: LoadError['from'],
+    historyMode: BrowserHistoryMode,
+    read: () => Promise<Result<LoadedScenario>>,
+    fragment = '',
+  ): Promise<void> => {
+    const requestId = ++latestRequestId;
+    const result = await readAndLoadAlgorithm(ports, read).catch(toFailedResult);
+    if (requestId !== latestRequestId) return;
+    if (result.ok) {
+      openLoaded(result.value, historyMode, result.notes);
+      currentFragment = fragment;
+    } else {
+      stores.player.setState({ playing: false });
+      pageStore.setState({ loadError: { from, problems: result.problems }, dialog: null });
+    }
+  };
+  const runAccess: RunOpenSaveApi = {
+    openStart: () => openScenario(DEFAULT_SCENARIO, 'firstReign'),
+    openScenario,
+    openAtPosition: openPlace,
+    load: (scenario) => load(ports, scenario),
+    openLink: (fragment, historyMode) =>
+      open('link', historyMode, async () => (await getCodec()).loadRunFromLink(fragment), fragment),
+    openFile: (text) => open('file', 'push', async () => (await getCodec()).loadRunFromText(text)),
+    hasWork: () => ports.isOpen() || readLocalStorage('work') !== null,
+    keepWork: () => keepWork(ports, runAccess),
+    content: (withPosition) => getLinkContent(stores, session, withPosition),
+    link: async (withPosition) =>
+      (await getCodec()).encodeShareLink(getLinkContent(stores, session, withPosition)),
+    getUrlFragment: async (withPosition, isNew) => {
+      const { getUrlFragmentForRun } = await getCodec();
+      currentFragment = getUrlFragmentForRun(
+        getLinkContent(stores, session, withPosition),
+        isNew ? '' : currentFragment,
+      );
+      writeLocalStorage('work', currentFragment);
+      return currentFragment;
+    },
+    getUrlFragmentSync: () =>
+      codec && codec.getUrlFragmentForRun(getLinkContent(stores, session), currentFragment),
+    saveFile: () =>
+      void tryExport(() => {
+        const { scenario, made } = getLinkContent(stores, session, false);
+        downloadText(
+          `${getRunFileName(session)}.json`,
+          JSON.stringify(addVersionsToScenario(scenario, made), null, 2),
+        );
+      }),
+  };
+  return runAccess;
+}
+
+/** Clears the selection, menu and notifications that belong to the previous run. */
+function clearRunUiState(stores: RunStores): void {
+  clearSelection(stores.selection);
+  closeActionMenu(stores.acts);
+  clearRunNotices();
+}
+
+/** Returns to the current run, or to the last run saved in this browser. */
+async function keepWork(ports: RunOpenSaveDependencies, runAccess: RunOpenSaveApi): Promise<void> {
+  if (ports.isOpen()) {
+    pageStore.setState({ loadError: null });
+    ports.restoreAddress();
+    return;
+  }
+  const work = readLocalStorage('work');
+  if (work !== null) await runAccess.openLink(work, 'keep');
+}
+
+/** Returns the run in share link format, including its view hints. */
+function getLinkContent(
+  stores: RunStores,
+  session: Session,
+  withPosition = true,
+): ShareLinkContent {
+  const { at, scenario, made } = session.toLink();
+  const view = getNonDefaultViewSettings(stores);
+  const beside = comparisonStore.getState().now?.runs(withPosition);
+  return {
+    scenario: {
+      ...restoreOriginalEndTime(stores.lesson, scenario),
+      ...(view !== null && { view }),
+    },
+    made,
+    ...(withPosition && at !== undefined && { at }),
+    ...(beside && { beside }),
+  };
+}
+
+async function load(
+  ports: RunOpenSaveDependencies,
+  { algorithm: id, workload }: Scenario,
+): Promise<Algorithm | null> {
+  try {
+    const algorithm = await ports.loadAlgorithm(id, workload?.kind);
+    if (algorithm !== null) return algorithm;
+    showNotice({ key: 'notice.runFailed', values: { why: id }, tone: 'alert', way: null });
+  } catch {
+    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+  }
+  return null;
+}
+
+/** Reads a link or file, and then loads the remaining code that its algorithm needs. */
+async function readAndLoadAlgorithm(
+  ports: RunOpenSaveDependencies,
+  read: () => Promise<Result<LoadedScenario>>,
+): Promise<Result<LoadedScenario>> {
+  const result = await read();
+  if (result.ok) {
+    const { id, workload } = result.value.algorithm;
+    await ports.loadAlgorithm(id, workload?.id);
+  }
+  return result;
+}
+
+function toFailedResult(error: unknown): Result<never> {
+  const problem = error instanceof Error ? error.message : String(error);
+  const problems: Problem[] = [{ path: '', problem, hint: '' }];
+  return { ok: false, problems };
+}
+
+/**
+ * The notification shows at most this many characters of the description. The About dialog has the
+ * rest.
+ */
+const MAX_ABOUT_LENGTH = 320;
+const MAX_ABOUT_LENGTH_SMALL = 110;
+
+function showScenarioIntro({ about }: Scenario): void {
+  const [first = ''] = about?.split('\n') ?? [];
+  if (first === '') return;
+  const maxLength = isSmallPage() ? MAX_ABOUT_LENGTH_SMALL : MAX_ABOUT_LENGTH;
+  const isShort = first.length <= maxLength;
+  const watch = isShort ? first : `${first.slice(0, first.lastIndexOf(' ', maxLength))} …`;
+  const way = { key: 'notice.more', go: () => pageStore.setState({ dialog: 'about' }) };
+  showNotice({ key: 'notice.watch', values: { watch }, tone: 'watch', way: isShort ? null : way });
+}
+
+/**
+ * Seeks to just after the first election. Seeks to the start instead if no leader is found or the
+ * run ends soon afterward.
+ */
+export function seekToFirstLeader(session: Session): void {
+  const chunkUs = 10_000;
+  while (session.reigns.length === 0 && session.frontier.us < FIRST_LEADER_SEARCH_US) {
+    if (session.ended !== null || session.frontier.event > FIRST_LEADER_SEARCH_EVENTS) break;
+    session.seekUs(session.frontier.us + chunkUs);
+  }
+  const first = session.reigns[0];
+  session.seekUs((first?.fromUs ?? 0) + MIN_TIME_AFTER_ELECTION_US);
+  const isOver = session.ended !== null && session.ended.reason !== 'until';
+  if (first === undefined || isOver) session.seekEvent(0);
+  else session.seekUs(first.fromUs);
+}
+
+/** Builds a name from the algorithm, node count and seed, such as `conclave-raft-5-7`. */
+export function getRunFileName({ scenario }: Pick<Session, 'scenario'>): string {
+  const { algorithm, nodes, seed } = scenario;
+  const count = typeof nodes === 'number' ? nodes : nodes.length;
+  const safe = (seed ?? '1').replaceAll(/[^\w-]+/g, '_');
+  return `conclave-${algorithm}-${count}-${safe}`;
+}

@@ -1,0 +1,22 @@
+/** Reads files that the user opens, and detects whether they contain a lesson. */
+import { decodeTextFile } from '../../../scenario/decodeTextFile';
+import { parseJsonFile } from '../../../scenario/parseJsonText';
+import { MAX_SCENARIO_FILE_BYTES } from '../../../scenario/limits';
+import { isJsonObject } from '../../../scenario/copyAsPlainJson';
+import type { Result } from '../../../scenario/types';
+
+/** An oversized file is not read. It yields placeholder text that fails the later size check. */
+export async function readUploadedFile(file: Blob): Promise<Result<string>> {
+  if (file.size > MAX_SCENARIO_FILE_BYTES)
+    return { ok: true, value: ' '.repeat(MAX_SCENARIO_FILE_BYTES + 1) };
+  return decodeTextFile(new Uint8Array(await file.arrayBuffer()));
+}
+
+/**
+ * True if the text is meant to be a lesson, even an invalid one, so that its errors are reported as
+ * lesson errors.
+ */
+export function isLessonText(text: string): boolean {
+  const document = parseJsonFile(text);
+  return document.ok && isJsonObject(document.value) && Object.hasOwn(document.value, 'scenes');
+}

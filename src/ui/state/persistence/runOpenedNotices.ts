@@ -1,0 +1,70 @@
+/**
+ * Notifications shown after opening a run: whether it matches the shared run, and any warnings
+ * about its file.
+ */
+import i18next from 'i18next';
+import { hasDifferentVersions } from '../../../scenario/simulatorVersions';
+import { findVersionWarning } from '../../../scenario/versionWarning';
+import type { LoadedScenario } from '../../../scenario/loadScenario';
+import type { Problem } from '../../../scenario/types';
+import type { Session } from '../../../session/types';
+import { VERSION_WARNING_KEY, showNotice } from '../stores/noticeStore';
+import { linkNoticeTexts } from '../../../i18n/en/linkNotices';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+
+registerUiTranslations(linkNoticeTexts);
+
+/** The maximum number of warnings shown. Any more are reported only as a count. */
+const MAX_WARNINGS_SHOWN = 3;
+
+/** Shows the warnings for a document that opened successfully. */
+export function showDocumentWarnings(
+  warnings: readonly Problem[],
+  tone: 'watch' | 'alert' = 'watch',
+): void {
+  if (warnings.length === 0) return;
+  const lines = warnings
+    .slice(0, MAX_WARNINGS_SHOWN)
+    .map(({ path, problem, hint }) => `${path === '' ? '' : `${path}: `}${problem} ${hint}`);
+  const count = warnings.length - lines.length;
+  if (count > 0) lines.push(i18next.t('opened.more', { count }));
+  showNotice({ key: 'notice.doubt', values: { doubt: lines.join(' ') }, tone, way: null });
+}
+
+/**
+ * Reports whether the run matches the trace hash in its link. A different version may explain a
+ * mismatch. With the same version, the link was edited or the browser computes different results.
+ */
+function notifyIfReproduced(session: Session, { at, made }: LoadedScenario): void {
+  if (at === undefined) return;
+  const same = session.playhead.event === at.event && session.hashAt(at.event) === at.hash;
+  const isOtherVersion = made !== null && hasDifferentVersions(made, session.algorithm);
+  const key = same
+    ? isOtherVersion
+      ? 'opened.reproducedElsewhere'
+      : 'opened.reproduced'
+    : isOtherVersion
+      ? 'opened.divergedElsewhere'
+      : 'opened.diverged';
+  showNotice({ key, values: { event: at.event }, tone: same ? 'done' : 'alert', way: null });
+}
+
+/** Warns if the scenario, or one that it is compared with, was saved by another version. */
+function showVersionWarning(loaded: LoadedScenario): void {
+  const [warning] = [loaded, ...(loaded.beside ?? [])].flatMap(
+    (run) => findVersionWarning(run) ?? [],
+  );
+  if (warning === undefined) return;
+  const { problem, hint } = warning;
+  showNotice({ key: VERSION_WARNING_KEY, values: { problem, hint }, tone: 'alert', way: null });
+}
+
+export function showRunOpenedNotices(
+  session: Session,
+  loaded: LoadedScenario,
+  warnings: readonly Problem[] = [],
+): void {
+  notifyIfReproduced(session, loaded);
+  showDocumentWarnings(warnings);
+  showVersionWarning(loaded);
+}

@@ -1,0 +1,146 @@
+/**
+ * One-click actions on a node, such as crash, restart and pause. Each entry defines when it applies
+ * and which command it issues. `CLUSTER_ACTIONS` adds the actions that have choices.
+ */
+import type { LucideIcon } from 'lucide-react';
+import { CirclePause, CirclePlay, Power, PowerOff, Scissors, Send, TimerReset } from 'lucide-react';
+import type { NodeId, WorldView } from '../../../engine/protocol';
+import { getCurrentNetworkRules } from '../../../scene/currentNetworkRules';
+import type { CommandAction } from '../../../scenario/types';
+import type { RunView } from '../../../session/types';
+
+export interface QuickAction {
+  readonly id: 'crash' | 'restart' | 'pause' | 'resume' | 'timeout' | 'cutOff' | 'request';
+  /** The i18n key of the label. */
+  readonly labelKey: string;
+  /** The page actions whose shortcuts, pressed in sequence, perform this action. */
+  readonly byKeys?: readonly ('crash' | 'pause' | 'timeout' | 'knife' | 'cut')[];
+  readonly icon: LucideIcon;
+  /** True if the action currently applies. A null `node` targets the leader. */
+  readonly appliesTo: (run: RunView, node: NodeId | null) => boolean;
+  /** Returns the command for this node, or for the leader if `node` is null. */
+  readonly createCommand: (run: RunView, node: NodeId | null) => CommandAction;
+}
+
+/** True if any link is cut in either direction, or any message type is blocked. */
+export function canHealNetwork(run: RunView): boolean {
+  const { groups, ids, linked } = run.world;
+  return (
+    groups.length > 1 ||
+    getCurrentNetworkRules(run).blocked.length > 0 ||
+    ids.some((from) => ids.some((to) => from !== to && !linked(from, to)))
+  );
+}
+
+/**
+ * Returns the most recently established leader. Falls back to the running node with the highest
+ * term or ballot that believes it is the leader.
+ */
+export function findCurrentLeader(world: WorldView): NodeId | null {
+  const leadership = world.leaderships.reduce<WorldView['leaderships'][number] | null>(
+    (latest, one) => (latest === null || one.sinceUs > latest.sinceUs ? one : latest),
+    null,
+  );
+  if (leadership !== null) return leadership.node;
+  let best: NodeId | null = null;
+  let highestAttempt = -Infinity;
+  for (const id of world.candidates) {
+    const { up, belief } = world.node(id);
+    if (!up || belief.leader !== id || (belief.attempt ?? 0) <= highestAttempt) continue;
+    best = id;
+    highestAttempt = belief.attempt ?? 0;
+  }
+  return best;
+}
+
+/** True if the algorithm's candidate nodes handle client requests. */
+export function acceptsClientRequests(run: RunView): boolean {
+  const kind = run.algorithm.kinds[run.algorithm.candidates];
+  return kind?.order.some((name) => kind.parts[name]?.onRequest !== undefined) ?? false;
+}
+
+const isUp = (run: RunView, node: NodeId | null): boolean =>
+  node === null ? findCurrentLeader(run.world) !== null : run.world.node(node).up;
+const isPaused = (run: RunView, node: NodeId | null): boolean => {
+  const id = node ?? findCurrentLeader(run.world);
+  return id !== null && run.world.node(id).up && run.world.node(id).paused;
+};
+
+export const QUICK_ACTIONS: readonly QuickAction[] = [
+  {
+    id: 'crash',
+    labelKey: 'do.crash',
+    byKeys: ['crash'],
+    icon: PowerOff,
+    appliesTo: isUp,
+    createCommand: (_run, node) => ({ do: 'crash', node: node ?? 'leader' }),
+  },
+  {
+    id: 'restart',
+    labelKey: 'do.restart',
+    byKeys: ['crash'],
+    icon: Power,
+    appliesTo: (run, node) =>
+      node === null
+        ? run.world.candidates.some((id) => !run.world.node(id).up)
+        : !run.world.node(node).up,
+    createCommand: (_run, node) => ({ do: 'restart', node: node ?? 'crashed' }),
+  },
+  {
+    id: 'pause',
+    labelKey: 'do.pause',
+    byKeys: ['pause'],
+    icon: CirclePause,
+    appliesTo: (run, node) => isUp(run, node) && !isPaused(run, node),
+    createCommand: (_run, node) => ({ do: 'pause', node: node ?? 'leader' }),
+  },
+  {
+    id: 'resume',
+    labelKey: 'do.resume',
+    byKeys: ['pause'],
+    icon: CirclePlay,
+    appliesTo: isPaused,
+    createCommand: (_run, node) => ({ do: 'resume', node: node ?? 'leader' }),
+  },
+  {
+    id: 'timeout',
+    labelKey: 'do.timeout',
+    byKeys: ['timeout'],
+    icon: TimerReset,
+    appliesTo: (run, node) => node !== null && isUp(run, node) && !isPaused(run, node),
+    createCommand: (_run, node) => ({ do: 'timeout', node: node ?? 'leader' }),
+  },
+  {
+    id: 'cutOff',
+    labelKey: 'do.cutOff',
+    byKeys: ['knife', 'cut'],
+    icon: Scissors,
+    appliesTo: ({ world }, node) => {
+      const id = node ?? findCurrentLeader(world);
+      return (
+        id !== null &&
+        world.candidates.some(
+          (other) => other !== id && (world.linked(id, other) || world.linked(other, id)),
+        )
+      );
+    },
+    createCommand: (_run, node) => ({ do: 'partition', groups: [[node ?? 'leader'], ['rest']] }),
+  },
+  {
+    id: 'request',
+    labelKey: 'do.request',
+    icon: Send,
+    appliesTo: (run, node) => acceptsClientRequests(run) && node !== null && isUp(run, node),
+    createCommand: (run, node) => ({
+      do: 'request',
+      node: node ?? 'leader',
+      op: { put: ['x', String(run.commands.length + 1)] },
+    }),
+  },
+];
+
+export function getQuickAction(id: QuickAction['id']): QuickAction {
+  const found = QUICK_ACTIONS.find((one) => one.id === id);
+  if (found === undefined) throw new Error(`no intervention ${id}`);
+  return found;
+}

@@ -1,0 +1,171 @@
+/**
+ * The commands behind every shortcut, button, panel and gesture. Each one notifies the page once,
+ * so that panels re-render, a frame is drawn and the URL is updated. Does not use React.
+ */
+import type { NodeId, Micros } from '../../../engine/protocol';
+import type { Command, CommandAction, HeldEventKind } from '../../../scenario/types';
+import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
+import type { UserActionResult, Session } from '../../../session/types';
+import { showNotice } from '../stores/noticeStore';
+import type { PlaybackSpeed } from '../stores/playerStore';
+import type { FrameLoop } from '../../lib/frameLoop';
+import type { QuickAction } from './quickNodeActions';
+import { shouldPlayAfterCommand } from '../stores/lessonStore';
+import type { RunStores } from '../stores/createRunStores';
+import type { UrlSync } from './urlSync';
+import { stepThroughImmediateEffects } from './stepThroughImmediateEffects';
+import type { ScenarioEdit } from './editScenario';
+import type { PlaybackDriver } from './player';
+import { createPlaybackControls } from './playbackControls';
+import { createUndoManager } from './undoManager';
+
+export interface RunControls {
+  play(): void;
+  pause(): void;
+  toggle(): void;
+  eventForward(): void;
+  eventBack(): void;
+  /** Steps to the next event that has a caption, or to the next event if all messages are shown. */
+  storyForward(): void;
+  storyBack(): void;
+  beatForward(): void;
+  beatBack(): void;
+  /** Seeks to just after the key event with this number, starting at 1. Zero seeks to the start. */
+  seekToKeyEvent(number: number): void;
+  /** Seeks to the moment when the next leader is established. */
+  nextReign(): void;
+  toStart(): void;
+  /** Seeks to the last simulated event. From there, seeks to the end of the run, if it has one. */
+  toEnd(): void;
+  /**
+   * Pauses and seeks on the next frame, simulating further if the time has not been reached yet.
+   */
+  seekUs(us: Micros): void;
+  seekEvent(event: number): void;
+  setPace(pace: PlaybackSpeed): void;
+  faster(): void;
+  slower(): void;
+  /**
+   * Runs a command at the playhead and then calls `then`. Without `then`, a paused run advances
+   * past the command's immediate effects, and a lesson task resumes playback.
+   */
+  act(command: CommandAction, then?: () => void): UserActionResult | null;
+  intervene(what: QuickAction, node: NodeId | null): UserActionResult | null;
+  /** Replaces all of the user's commands in this run and keeps the playhead at the same time. */
+  amend(userCommands: readonly Command[]): void;
+  /** Holds all events, or only the given kinds, so that the user can choose what happens next. */
+  hold(kinds?: readonly HeldEventKind[]): void;
+  /** Releases the held events in their original order. */
+  unhold(): void;
+  /** Records the current node positions as an undo step, after a manual move or reset. */
+  nodeMoved(): void;
+  /** Undoes the latest command, scenario edit or node move. */
+  undo(): void;
+  redo(): void;
+  canUndo(): boolean;
+  canRedo(): boolean;
+  /** Plays the run from the start. */
+  replay(): void;
+  /** Reopens the scenario with a new random seed. */
+  newSeed(): void;
+  /** Reopens the scenario with a change applied. The user's commands are discarded. */
+  edit(change: ScenarioEdit): void;
+  /**
+   * Notifies the page that the session changed outside these controls. `opened` is a new run that
+   * needs a history entry, and `entered` is a new run that is already in the URL.
+   */
+  changed(what: 'moved' | 'edited' | 'opened' | 'entered'): void;
+}
+
+export interface RunControlsDependencies {
+  readonly session: Session;
+  readonly stores: RunStores;
+  readonly frames: FrameLoop;
+  readonly player: PlaybackDriver;
+  readonly address: UrlSync;
+  /** Reopens the scenario with a change applied, loading any code that it needs. */
+  readonly edit: (change: ScenarioEdit) => Promise<void>;
+  /** Returns a random seed. */
+  readonly drawSeed: () => string;
+}
+
+export function createRunControls(ports: RunControlsDependencies): RunControls {
+  const time = createPlaybackControls(ports);
+  const { session, stores, drawSeed } = ports;
+  const notifyEdited = (): void => time.changed('edited');
+  const undoManager = createUndoManager({
+    session,
+    stores,
+    player: ports.player,
+    onChange: notifyEdited,
+  });
+
+  const notifyOfSideEffects = (acted: UserActionResult): void => {
+    if (acted.dropped.length > 0) {
+      const way = { key: 'notice.undo', go: () => controls.undo() };
+      showNotice({
+        key: 'notice.forked',
+        values: { count: acted.dropped.length },
+        tone: 'info',
+        way,
+      });
+    }
+    const outcome = session.commands[acted.index]?.outcome;
+    if (outcome?.effect === 'missed') {
+      showNotice({
+        key: `missed.${outcome.why}`,
+        values: { ns: NARRATION_NAMESPACE },
+        tone: 'info',
+        way: null,
+      });
+    }
+  };
+  const runCommand = (command: CommandAction, then?: () => void): UserActionResult | null => {
+    const acted = session.act(command);
+    undoManager.recordRunChange();
+    if (then !== undefined) then();
+    else if (!stores.player.getState().playing) stepThroughImmediateEffects(session, acted.index);
+    ports.player.cancelSeek();
+    notifyOfSideEffects(acted);
+    time.changed('edited');
+    if (then === undefined && shouldPlayAfterCommand(stores.lesson.getState(), command))
+      time.play();
+    return acted;
+  };
+  const edit = (change: ScenarioEdit): void => void ports.edit(change);
+  const controls: RunControls = {
+    ...time,
+    act: runCommand,
+    intervene: (what, node) => runCommand(what.createCommand(session, node)),
+    amend: (userCommands) => {
+      const { us } = session.playhead;
+      if (!session.amend(userCommands)) return;
+      undoManager.recordRunChange();
+      // A long re-simulation is spread over several frames, so the page stays responsive.
+      time.seekUs(us);
+      notifyEdited();
+    },
+    hold: (kinds) => {
+      stores.player.setState({ playing: false });
+      runCommand({ do: 'hold', ...(kinds !== undefined && { kinds }) });
+      stores.view.setState({ panel: 'choosing' });
+    },
+    unhold: () => {
+      runCommand({ do: 'unhold' });
+      const { panel, defaultPanel } = stores.view.getState();
+      if (panel === 'choosing') stores.view.setState({ panel: defaultPanel });
+    },
+    nodeMoved: undoManager.nodeMoved,
+    undo: undoManager.undo,
+    redo: undoManager.redo,
+    canUndo: undoManager.canUndo,
+    canRedo: undoManager.canRedo,
+    changed: (what) => {
+      if (what === 'opened' || what === 'entered') undoManager.recordOpen();
+      time.changed(what);
+    },
+    newSeed: () => edit({ seed: drawSeed() }),
+    edit,
+  };
+  return controls;
+}

@@ -1,0 +1,38 @@
+/**
+ * View hints are the view settings stored in a scenario. They are applied when it is opened and
+ * written when it is shared.
+ */
+import type { SavedViewSettings } from '../../../scenario/types';
+import { selectNode } from './selectionStore';
+import type { RunStores } from './createRunStores';
+import { requestTimelineWindow, getTimelineWindowMs } from './timeNavigationStore';
+
+export function applyScenarioViewSettings(
+  stores: RunStores,
+  view: SavedViewSettings | undefined,
+): void {
+  if (view?.messages !== undefined) stores.view.setState({ messages: view.messages });
+  if (view?.seats !== undefined) stores.view.setState({ positions: view.seats });
+  stores.player.setState({ pace: view?.pace ?? 'auto' });
+  if (view?.select !== undefined) selectNode(stores.selection, view.select);
+  if (view?.windowMs !== undefined) {
+    requestTimelineWindow(stores.time, view.windowMs);
+    stores.view.setState({ timeline: true, timelineByKey: false });
+  }
+}
+
+/** Returns the view settings that differ from the defaults, or null if none do. */
+export function getNonDefaultViewSettings(stores: RunStores): SavedViewSettings | null {
+  const { messages, positions } = stores.view.getState();
+  const { pace } = stores.player.getState();
+  const { node } = stores.selection.getState();
+  const windowMs = getTimelineWindowMs(stores.time);
+  const hints: SavedViewSettings = {
+    ...(pace !== 'auto' && { pace }),
+    ...(messages !== 'focus' && { messages }),
+    ...(node !== null && { select: node }),
+    ...(windowMs !== null && { windowMs }),
+    ...(Object.keys(positions).length > 0 && { seats: positions }),
+  };
+  return Object.keys(hints).length === 0 ? null : hints;
+}

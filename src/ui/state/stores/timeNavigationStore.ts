@@ -1,0 +1,120 @@
+/**
+ * Time navigation state: the playback loop, the timeline's visible range and the last breakpoint
+ * hit. This is view state and is never part of the run or the undo history.
+ */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import type { Micros } from '../../../engine/protocol';
+import type { Session } from '../../../session/types';
+
+/** Playback loops between the two markers once both are set. */
+export interface LoopMarkers {
+  readonly fromUs: Micros | null;
+  readonly toUs: Micros | null;
+}
+
+/** A loop with both markers set. */
+export interface LoopRange {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+}
+
+/** The breakpoint that paused playback, as an i18n key with values. */
+export interface BreakpointHit {
+  readonly key: string;
+  readonly values: { readonly [name: string]: string };
+  /** The event count at which playback paused. Valid only for this `revision` of the run. */
+  readonly event: number;
+  readonly revision: number;
+}
+
+interface TimeWindow {
+  readonly fromUs: Micros;
+  readonly spanUs: Micros;
+}
+
+export type PlaybackDialogId = 'go' | 'stops' | 'key';
+
+export interface TimeNavigationState {
+  readonly loop: LoopMarkers;
+  /**
+   * While breakpoints are set, playback advances through this object instead of the session, so
+   * that it can stop at them.
+   */
+  readonly gate: Pick<Session, 'advanceTo'> | null;
+  readonly stopped: BreakpointHit | null;
+  readonly sheet: PlaybackDialogId | null;
+  /** The timeline's visible range, or null if the timeline is closed or not yet drawn. */
+  readonly timelineWindow: TimeWindow | null;
+  /** A range requested by a share link. The timeline applies it on its next draw. */
+  readonly requestedTimelineWindow: TimeWindow | null;
+}
+
+const NO_LOOP: LoopMarkers = { fromUs: null, toUs: null };
+
+export type TimeNavigationStore = StoreApi<TimeNavigationState>;
+
+export function createTimeNavigationStore(): TimeNavigationStore {
+  return createStore<TimeNavigationState>(() => ({
+    loop: NO_LOOP,
+    gate: null,
+    stopped: null,
+    sheet: null,
+    timelineWindow: null,
+    requestedTimelineWindow: null,
+  }));
+}
+
+export function togglePlaybackDialog(time: TimeNavigationStore, sheet: PlaybackDialogId): void {
+  time.setState((state) => ({ sheet: state.sheet === sheet ? null : sheet }));
+}
+
+/** Returns the playback loop's time range, or null unless both its start and end are set. */
+export function getPlaybackLoopRange(time: TimeNavigationStore): LoopRange | null {
+  const { fromUs, toUs } = time.getState().loop;
+  return fromUs === null || toUs === null ? null : { fromUs, toUs };
+}
+
+/**
+ * Sets the start or end of the playback loop, and clears the other end if the two would be out of
+ * order.
+ */
+export function setLoopMarker(
+  time: TimeNavigationStore,
+  marker: keyof LoopMarkers,
+  us: Micros,
+): void {
+  const at = Math.max(0, Math.round(us));
+  const { loop } = time.getState();
+  const other = marker === 'fromUs' ? loop.toUs : loop.fromUs;
+  const isOrdered = other === null || (marker === 'fromUs' ? at < other : at > other);
+  time.setState({ loop: { ...(isOrdered ? loop : NO_LOOP), [marker]: at } });
+}
+
+/** Returns false if there was no loop to clear. */
+export function clearPlaybackLoop(time: TimeNavigationStore): boolean {
+  if (time.getState().loop === NO_LOOP) return false;
+  time.setState({ loop: NO_LOOP });
+  return true;
+}
+
+export function requestTimelineWindow(
+  time: TimeNavigationStore,
+  [fromMs, toMs]: readonly [number, number],
+): void {
+  const requested = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
+  time.setState({ requestedTimelineWindow: requested });
+}
+
+/** The latest time that a document may specify: four hours. */
+const MAX_TIME_MS = 14_400_000;
+
+/** Returns the visible range as `[from, to]` for a document, or null if the timeline is closed. */
+export function getTimelineWindowMs(time: TimeNavigationStore): readonly [number, number] | null {
+  const { timelineWindow, requestedTimelineWindow } = time.getState();
+  const shown = requestedTimelineWindow ?? timelineWindow;
+  if (shown === null) return null;
+  const { fromUs, spanUs } = shown;
+  const fromMs = Math.min(MAX_TIME_MS - 1, Math.round(fromUs) / 1000);
+  return [fromMs, Math.min(MAX_TIME_MS, Math.round(fromUs + spanUs) / 1000)];
+}

@@ -1,0 +1,172 @@
+/**
+ * A payment server accepts an order if it believes it is the leader, or if elections are off. It
+ * looks up the invoice, processes it, charges it and marks it paid. Leadership is checked only when
+ * the order is accepted, not again before the charge; that gap is the point of the workload
+ * (Kleppmann 2016).
+ */
+import type { LeaderBeliefChange, ProtocolLayer } from '../../../engine/protocol';
+import { recordConditionForRules } from '../../../sdk/ruleConditionHelpers';
+import type { WithWorkloadParams } from '../../types';
+import {
+  MESSAGES_TO_BANK,
+  MESSAGES_TO_CUSTOMERS,
+  MESSAGES_TO_DATABASE,
+  MESSAGES_TO_SERVERS,
+} from './messages';
+import type {
+  ChargeReply,
+  PaymentJob,
+  DatabaseLookupReply,
+  MarkInvoicePaidReply,
+  CustomerOrderMessage,
+  PaymentsParams,
+  ServerHandlerContext,
+  ServerMessageContext,
+  PaymentServerState,
+  ServerTimerName,
+  PaymentJobStage,
+  ServerMessages,
+} from './types';
+
+/**
+ * Returns the invoice's job if it is at this stage, and records that as the first condition of each
+ * of `rules`.
+ */
+function findJob(
+  s: PaymentServerState,
+  invoice: number,
+  stage: PaymentJobStage,
+  rules: readonly string[],
+  ctx: ServerHandlerContext,
+): PaymentJob | undefined {
+  const job = s.jobs.find((one) => one.invoice === invoice);
+  return recordConditionForRules(ctx, rules, job?.stage === stage, { stage: job?.stage ?? null })
+    ? job
+    : undefined;
+}
+
+/** Moves a job to a stage that awaits a reply, and starts the reply timeout. */
+function advanceJob(
+  s: PaymentServerState,
+  job: PaymentJob,
+  stage: PaymentJobStage,
+  ctx: ServerHandlerContext,
+): void {
+  s.jobs = s.jobs.map((one) => (one === job ? { ...job, stage } : one));
+  ctx.setTimer('patience', ctx.params.workload.patienceUs, String(job.invoice));
+}
+
+function removeJob(s: PaymentServerState, invoice: number, ctx: ServerHandlerContext): void {
+  s.jobs = s.jobs.filter((job) => job.invoice !== invoice);
+  ctx.cancelTimer('patience', String(invoice));
+}
+
+function onLeads(s: PaymentServerState, { mine, token }: LeaderBeliefChange): void {
+  s.mine = mine;
+  s.token = mine ? token : null;
+}
+
+function onOrder(
+  s: PaymentServerState,
+  { invoice }: CustomerOrderMessage,
+  ctx: ServerMessageContext,
+): void {
+  const { elect } = ctx.params.workload;
+  if (!ctx.given('PY1', !elect || s.mine, { elect, mine: s.mine, token: s.token })) return;
+  const running = s.jobs.find((job) => job.invoice === invoice);
+  if (!ctx.when('PY1', running === undefined, running && { stage: running.stage })) return;
+  const job: PaymentJob = { invoice, customer: ctx.from, stage: 'lookup', token: s.token };
+  s.jobs = [...s.jobs, job];
+  ctx.setTimer('patience', ctx.params.workload.patienceUs, String(invoice));
+  for (const database of ctx.of('database')) ctx.send(database, { type: 'Lookup', invoice });
+}
+
+function onLookupReply(
+  s: PaymentServerState,
+  m: DatabaseLookupReply,
+  ctx: ServerMessageContext,
+): void {
+  const job = findJob(s, m.invoice, 'lookup', ['PY2'], ctx);
+  if (job === undefined) return;
+  if (ctx.when('PY2', m.paid)) {
+    removeJob(s, m.invoice, ctx);
+    ctx.send(job.customer, { type: 'Paid', invoice: m.invoice });
+    return;
+  }
+  ctx.rule('PY3');
+  s.jobs = s.jobs.map((one) => (one === job ? { ...job, stage: 'work' } : one));
+  ctx.cancelTimer('patience', String(m.invoice));
+  ctx.setTimer('work', ctx.params.workload.workUs, String(m.invoice));
+}
+
+/** Processing is complete, so the server sends the charge without rechecking its leadership. */
+function onWorkDone(s: PaymentServerState, ctx: ServerHandlerContext, key: string): void {
+  const job = findJob(s, Number(key), 'work', ['PY4'], ctx);
+  if (job === undefined) return;
+  ctx.rule('PY4');
+  advanceJob(s, job, 'charge', ctx);
+  const { invoice, token } = job;
+  const { idempotency } = ctx.params.workload;
+  for (const bank of ctx.of('bank')) {
+    ctx.send(bank, { type: 'Charge', invoice, token, key: idempotency ? invoice : null });
+  }
+}
+
+function onChargeReply(s: PaymentServerState, m: ChargeReply, ctx: ServerMessageContext): void {
+  const job = findJob(s, m.invoice, 'charge', ['PY5', 'PY6'], ctx);
+  if (job === undefined) return;
+  if (ctx.when('PY6', !m.done)) removeJob(s, m.invoice, ctx);
+  if (!ctx.when('PY5', m.done)) return;
+  advanceJob(s, job, 'mark', ctx);
+  const { invoice, token } = job;
+  for (const database of ctx.of('database')) ctx.send(database, { type: 'Mark', invoice, token });
+}
+
+function onMarkReply(
+  s: PaymentServerState,
+  m: MarkInvoicePaidReply,
+  ctx: ServerMessageContext,
+): void {
+  const job = findJob(s, m.invoice, 'mark', ['PY6', 'PY7'], ctx);
+  if (job === undefined) return;
+  removeJob(s, m.invoice, ctx);
+  ctx.when('PY6', !m.done);
+  if (!ctx.when('PY7', m.done)) return;
+  ctx.send(job.customer, { type: 'Paid', invoice: m.invoice });
+}
+
+/**
+ * No reply arrived, so the outcome is unknown. The server drops the job, and the customer will
+ * retry.
+ */
+function onReplyTimeout(s: PaymentServerState, ctx: ServerHandlerContext, key: string): void {
+  ctx.rule('PY8');
+  s.jobs = s.jobs.filter((job) => job.invoice !== Number(key));
+}
+
+const noop = (): void => undefined;
+
+export const paymentServerLayer: ProtocolLayer<
+  PaymentServerState,
+  ServerMessages,
+  ServerTimerName,
+  WithWorkloadParams<PaymentsParams>
+> = {
+  plain: true,
+  messages: MESSAGES_TO_SERVERS,
+  sends: { ...MESSAGES_TO_BANK, ...MESSAGES_TO_DATABASE, ...MESSAGES_TO_CUSTOMERS },
+  timers: ['work', 'patience'],
+  suspect: '',
+  init: () => ({ stable: {}, mine: false, token: null, jobs: [] }),
+  copyState: (s) => ({ ...s, stable: { ...s.stable } }),
+  onStart: noop,
+  onRestart: noop,
+  onLeads,
+  on: {
+    Order: onOrder,
+    LookupReply: onLookupReply,
+    ChargeReply: onChargeReply,
+    MarkReply: onMarkReply,
+  },
+  timeouts: { work: onWorkDone, patience: onReplyTimeout },
+};
