@@ -1,3 +1,4 @@
+/** Simulates dropping a file onto the page. */
 import type { Page } from 'playwright/test';
 
 /** Simulates dragging a file onto the page. */

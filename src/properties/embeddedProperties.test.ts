@@ -1,3 +1,4 @@
+/** Tests the properties of a protocol that is embedded in another algorithm. */
 import { expect, it, vi } from 'vitest';
 import { algorithm as etcd } from '../algorithms/etcd/index';
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';

@@ -19,7 +19,7 @@ function put(atMs: number, node: string, value: string): Command {
 
 const encodePut = (value: string): string => JSON.stringify({ put: ['x', value] });
 
-function getFaultStats(run: PaxosTestRun, node: NodeId): readonly (string | null)[] {
+function getLedger(run: PaxosTestRun, node: NodeId): readonly (string | null)[] {
   return listToArray(run.multi(node).stable.ledger).map(({ command }) => command);
 }
 
@@ -82,8 +82,8 @@ describe('O-P2 a stable leader', () => {
     run.to(100 + DELAY_MS);
     expect(accepted()).toBe(5);
     run.before(100 + 2 * DELAY_MS);
-    expect(getFaultStats(run, 'n1')).toEqual([]);
-    expect(getFaultStats(run.to(100 + 2 * DELAY_MS), 'n1')).toEqual([encodePut('a')]);
+    expect(getLedger(run, 'n1')).toEqual([]);
+    expect(getLedger(run.to(100 + 2 * DELAY_MS), 'n1')).toEqual([encodePut('a')]);
   });
 });
 
@@ -120,7 +120,7 @@ describe('O-P7 message overhead', () => {
       { initial: { leader: 'n1' }, commands },
     );
     run.to(100 + 30 * 500);
-    for (const id of run.kernel.view.candidates) expect(getFaultStats(run, id)).toHaveLength(500);
+    for (const id of run.kernel.view.candidates) expect(getLedger(run, id)).toHaveLength(500);
     const delivered = run.steps.filter(
       ({ event, from, node }) => event.kind === 'deliver' && from !== node,
     ).length;
@@ -217,19 +217,19 @@ describe('C-P1 majority and minority', () => {
       },
     );
     run.to(1000);
-    expect(getFaultStats(run, 'n1')).toEqual([encodePut('majority')]);
-    expect(getFaultStats(run, 'n4')).toEqual([]);
+    expect(getLedger(run, 'n1')).toEqual([encodePut('majority')]);
+    expect(getLedger(run, 'n4')).toEqual([]);
     // The request in the minority partition is still not chosen after more than two seconds.
     run.to(3090);
-    expect(getFaultStats(run, 'n1')).toEqual([encodePut('majority')]);
+    expect(getLedger(run, 'n1')).toEqual([encodePut('majority')]);
     run.to(4900);
     for (const id of run.kernel.view.candidates) {
-      expect(getFaultStats(run, id)).toContain(encodePut('healed'));
-      expect(areLogsConsistent(getFaultStats(run, 'n3'), getFaultStats(run, id))).toBe(true);
+      expect(getLedger(run, id)).toContain(encodePut('healed'));
+      expect(areLogsConsistent(getLedger(run, 'n3'), getLedger(run, id))).toBe(true);
     }
-    const before = getFaultStats(run.to(6900), 'n3');
+    const before = getLedger(run.to(6900), 'n3');
     run.to(9000);
-    const read = getFaultStats(run, 'n4');
+    const read = getLedger(run, 'n4');
     expect(read).toContain(JSON.stringify({ get: 'x' }));
     expect(read.slice(0, before.length)).toEqual(before);
   });
@@ -241,7 +241,7 @@ describe('C-P3 single server, message loss and repeated partitions', () => {
     const run = createPaxosTestRun(1, { variant: 'multi' }, { commands: [put(500, 'n1', 'a')] }).to(
       600,
     );
-    expect(getFaultStats(run, 'n1')).toEqual([encodePut('a')]);
+    expect(getLedger(run, 'n1')).toEqual([encodePut('a')]);
   });
 
   it('makes progress with 20 percent message loss and keeps the logs consistent', () => {
@@ -252,7 +252,7 @@ describe('C-P3 single server, message loss and repeated partitions', () => {
         { variant: 'multi' },
         { seed, network: { delayMs: [5, 15], loss: 0.2 }, commands },
       ).to(12_000);
-      const logs = run.kernel.view.candidates.map((id) => getFaultStats(run, id));
+      const logs = run.kernel.view.candidates.map((id) => getLedger(run, id));
       for (const log of logs) expect(areLogsConsistent(logs[0] ?? [], log)).toBe(true);
       expect(Math.max(...logs.map(({ length }) => length))).toBeGreaterThan(20);
     }
@@ -273,7 +273,7 @@ describe('C-P3 single server, message loss and repeated partitions', () => {
       { network: { delayMs: [5, 15] }, commands },
     );
     run.to(700 * 14);
-    const logs = run.kernel.view.candidates.map((id) => getFaultStats(run, id));
+    const logs = run.kernel.view.candidates.map((id) => getLedger(run, id));
     for (const a of logs) for (const b of logs) expect(areLogsConsistent(a, b)).toBe(true);
     const done = logs.flat().filter((command) => command !== null);
     expect(new Set(done).size).toBeGreaterThanOrEqual(10);

@@ -4,7 +4,7 @@ import { listToArray } from '../../../../lib/persistentList';
 import type { PaxosTestRun } from '../runScenario';
 import { runPreset } from '../runScenario';
 
-function getFaultStats(run: PaxosTestRun, node: string): readonly (string | null)[] {
+function getLedger(run: PaxosTestRun, node: string): readonly (string | null)[] {
   return listToArray(run.multi(node).stable.ledger).map(({ command }) => command);
 }
 
@@ -22,7 +22,7 @@ describe('presets of Multi-Paxos', () => {
     const live = run.kernel.view.candidates.filter((id) => run.kernel.view.node(id).up);
     expect(live).toHaveLength(4);
     for (const id of live)
-      expect(getFaultStats(run, id)).toEqual([encodePut('1'), encodePut('2'), encodePut('3')]);
+      expect(getLedger(run, id)).toEqual([encodePut('1'), encodePut('2'), encodePut('3')]);
     expect(new Set(run.beliefs()).size).toBe(1);
   });
 
@@ -40,7 +40,7 @@ describe('presets of Multi-Paxos', () => {
     run.to(500);
     expect(findNodesApplyingRule(run, 'MPM3')).toEqual(['n2']);
     for (const id of ['n2', 'n3', 'n4', 'n5'])
-      expect(getFaultStats(run, id)).toEqual([null, encodePut('kept')]);
+      expect(getLedger(run, id)).toEqual([null, encodePut('kept')]);
   });
 
   it('impatient: replaces the leader repeatedly without any crash', () => {
@@ -64,10 +64,10 @@ describe('presets of Multi-Paxos', () => {
   it('cut-off: loses the partitioned leader’s request, and the logs converge', () => {
     const run = runPreset('multi-cut-off').to(1990);
     expect(run.multi('n1').role).toBe('leader');
-    expect(getFaultStats(run, 'n1')).toEqual([]);
+    expect(getLedger(run, 'n1')).toEqual([]);
     run.to(3000);
     for (const id of run.kernel.view.candidates)
-      expect(getFaultStats(run, id)).toEqual([encodePut('kept')]);
+      expect(getLedger(run, id)).toEqual([encodePut('kept')]);
     expect(findNodesApplyingRule(run, 'MNK2')).toEqual(['n2']);
     expect(run.multi('n1').role).toBe('follower');
   });
