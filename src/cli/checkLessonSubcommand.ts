@@ -45,7 +45,7 @@ function summarizeScene(
 }
 
 /** `lesson`: plays every scene, and fails if any of them has a problem. */
-export async function lesson(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runLessonSubcommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source = ''] = args.given;
   const loaded = await loadLessonInput(source, io);
   const path = args.options['solutions'];

@@ -369,7 +369,7 @@ describe('algorithms and describe', () => {
 describe('options consumed by npm', () => {
   const getSuggestion = async (words: readonly string[], env: object): Promise<string> => {
     const said: string[] = [];
-    const io = { say: (line: string) => said.push(line), out: () => undefined } as unknown as CliIo;
+    const io = { log: (line: string) => said.push(line), out: () => undefined } as unknown as CliIo;
     const code = await runCommandLine(words, io, { npm_lifecycle_event: 'sim', ...env });
     return `${code} ${said.join(' ').replace(/^.* -- /, '')}`;
   };
@@ -389,7 +389,7 @@ describe('options consumed by npm', () => {
 
   it('trigger a hint when only the value of --format remains', async () => {
     const said: string[] = [];
-    const io = { say: (line: string) => said.push(line) } as unknown as CliIo;
+    const io = { log: (line: string) => said.push(line) } as unknown as CliIo;
     expect(
       await runCommandLine(['run', 'x.json', 'text'], io, { npm_lifecycle_event: 'sim' }),
     ).toBe(1);

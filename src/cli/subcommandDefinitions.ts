@@ -8,7 +8,7 @@ import type { ExitCode } from './exitCodes';
 import { runGradeAnswersCommand } from './gradeSubcommand';
 import type { CliIo } from './io';
 import { runBatchStatisticsCommand } from './labSubcommand';
-import { lesson } from './checkLessonSubcommand';
+import { runLessonSubcommand } from './checkLessonSubcommand';
 import { runCreateLinkCommand, runOpenLinkCommand } from './shareLinkSubcommands';
 import { runListBuiltInsCommand } from './listSubcommand';
 import { runMergeReportsCommand } from './mergeReportsSubcommand';
@@ -291,7 +291,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       REPORT_FORMAT_OPTION,
     ],
     examples: ['lesson examples/lesson.json', 'lesson course/1-start-here --format text'],
-    perform: lesson,
+    perform: runLessonSubcommand,
   },
   {
     name: 'grade',

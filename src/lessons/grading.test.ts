@@ -59,7 +59,7 @@ it('grades the submissions of an entire class', async () => {
   const results = answers.map(({ by, task, solved, acts }) => ({ by, task, solved, acts }));
   expect(results).toEqual(expected);
   expect(findLessonTitleInAnswers(text)).toBe(GRADING_TEST_LESSON.title);
-  expect({ found, isTruncated: isTruncated }).toEqual({ found: expected.length, isCut: false });
+  expect({ found, isTruncated }).toEqual({ found: expected.length, isTruncated: false });
   // Seven students submit no link, and eight sign off on the line below theirs.
   expect(skippedLines).toHaveLength(15);
   const damaged = answers.filter(({ why }) => why?.includes('corrupted'));

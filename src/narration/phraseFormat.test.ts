@@ -69,7 +69,7 @@ describe('the narration text catalog', () => {
     const plain = findKeysInSource(/(?<![\w])createNarrationPhrase\(\s*'(\w+)'/g).concat(
       findKeysInSource(/describeLeader\(\s*'(\w+)'/g),
     );
-    const attemptKeys = findKeysInSource(/createAttemptPhrase\(\s*run,\s*'(\w+)'/g).concat(
+    const attemptKeys = findKeysInSource(/createPhraseWithTerm\(\s*run,\s*'(\w+)'/g).concat(
       findKeysInSource(/describeLeader\('(\w+)'/g),
     );
     const lostMajorityKeys = ['crash', 'crashMany', 'wipe', 'wipeMany'];

@@ -23,12 +23,12 @@ describe('an embed URL', () => {
     } as const;
     const written = formatEmbedLink(LINK, look);
     expect(written).toBe(`${LINK}&controls=no&from=1200.5&to=3000&loop=yes&theme=dark`);
-    expect(parseEmbedLink(written)).toEqual({ ok: true, value: { link: LINK, look } });
+    expect(parseEmbedLink(written)).toEqual({ ok: true, value: { link: LINK, options: look } });
   });
 
   it('tolerates escaped separators and unknown parameters', () => {
     const look = { ...DEFAULT_EMBED_OPTIONS, fromMs: 5, loop: true };
-    const expected = { ok: true, value: { link: LINK, look } };
+    const expected = { ok: true, value: { link: LINK, options: look } };
     for (const text of [
       '&amp;from=5&amp;loop=yes',
       '%26from%3D5&loop=yes',

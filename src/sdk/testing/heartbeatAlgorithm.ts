@@ -1,5 +1,5 @@
 /** Heartbeat election: the live node with the highest ID becomes the leader. */
-import { defineAlgorithm } from '../defineAlgorithm';
+import { defineAlgorithm } from '../../sdk/defineAlgorithm';
 
 export const algorithm = defineAlgorithm({
   id: 'heartbeat',
