@@ -34,6 +34,36 @@ test('runs typed commands by keyboard', async ({ page }) => {
   ]);
 });
 
+test('Enter runs the highlighted option, even while the list is being replaced', async ({
+  page,
+}) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
+  const field = getSearchField(conclave);
+  await page.keyboard.press('Control+k');
+  await expect(field).toBeFocused();
+  // Typing and Enter happen in one task, so that the new list has no time to settle.
+  await field.evaluate((input) => {
+    document.execCommand('insertText', false, 'pause n2');
+    input.dispatchEvent(
+      new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }),
+    );
+  });
+  await expect(conclave.node('n2')).toHaveAccessibleName(/, paused$/);
+  await expect(conclave.dialog).toHaveCount(0);
+
+  await page.keyboard.press('Control+k');
+  await field.fill('pause n');
+  const highlighted = conclave.dialog.getByRole('option', { selected: true });
+  await expect(highlighted).toHaveText(/^Pause n\d/);
+  const second = await conclave.dialog.getByRole('option').nth(1).textContent();
+  const [node] = /n\d/.exec(second!)!;
+  await page.keyboard.press('ArrowDown');
+  await expect(highlighted).toHaveText(second!);
+  await page.keyboard.press('Enter');
+  await expect(conclave.node(node)).toHaveAccessibleName(/, paused$/);
+});
+
 test('runs commands by mouse and finds page actions', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);

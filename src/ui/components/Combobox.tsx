@@ -36,12 +36,19 @@ const CARET_KEYS = new Set(['ArrowLeft', 'ArrowRight', 'Home', 'End']);
 
 export function Combobox(props: ComboboxProps): ReactNode {
   const { label, placeholder, listLabel, emptyText, query, onQueryChange, options } = props;
-  // React Aria would clear or move the highlight when the user only moves the caret.
-  const hideCaretKeys = (event: KeyboardEvent): void => {
+  const handleKey = (event: KeyboardEvent): void => {
+    // React Aria would clear or move the highlight when the user only moves the caret.
     if (CARET_KEYS.has(event.key)) event.stopPropagation();
+    if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
+    // React Aria's field learns of the highlight some time after the list is mounted, and drops an
+    // Enter that arrives before then.
+    event.stopPropagation();
+    event.preventDefault();
+    const highlighted = event.currentTarget.querySelector<HTMLElement>('[aria-selected="true"]');
+    (options.find(({ id }) => id === highlighted?.dataset['key']) ?? options[0])?.onAction();
   };
   return (
-    <div className="combobox" onKeyDownCapture={hideCaretKeys}>
+    <div className="combobox" onKeyDownCapture={handleKey}>
       <Autocomplete inputValue={query} onInputChange={onQueryChange}>
         <TextField aria-label={label} autoFocus>
           <Input
