@@ -92,15 +92,13 @@ test('exported images are self-contained and match the page, and text exports li
   await conclave.pause();
   const box = await conclave.stage.boundingBox();
   if (box === null) throw new Error('no stage');
-  // Exclude the empty area on the right that is reserved for the panel.
-  const clip = { ...box, width: box.width - 360 };
-  const screenshot = toDataUrl('image/png', await page.screenshot({ clip }));
+  const screenshot = toDataUrl('image/png', await page.screenshot({ clip: box }));
   await conclave.button('Share').click();
   await conclave.dialog.getByRole('button', { name: 'Export' }).click();
   await conclave.dialog.getByLabel('For slides (16:9, larger text)').uncheck();
   const svg = toDataUrl('image/svg+xml', await downloadVia(page, 'Save as SVG'));
   const comparison = await analyzeImage(page, svg, screenshot);
-  expect(comparison.width).toBe(Math.round(clip.width));
+  expect(comparison.width).toBe(Math.round(box.width));
   expect(comparison.unlike).toBeLessThan(0.002);
   await conclave.dialog.getByLabel('Theme').selectOption('night');
   const night = toDataUrl('image/svg+xml', await downloadVia(page, 'Save as SVG'));
