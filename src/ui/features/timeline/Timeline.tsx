@@ -14,6 +14,7 @@ import { timelineTexts } from '../../../i18n/en/timeline';
 import {
   TimelineResizeHandle,
   clampTimelineHeight,
+  getDefaultTimelineHeight,
   getMaxTimelineHeight,
 } from './TimelineResizeHandle';
 import { TimelineController } from './timelineController';
@@ -72,7 +73,9 @@ function useHeight(region: RefObject<HTMLElement | null>): {
   readonly most: number;
   readonly zoom: number;
 } {
-  const { stores } = useApp();
+  const { session, stores } = useApp();
+  // The number of nodes changes only when another run is opened.
+  const lanes = useStore(stores.player, () => session.world.ids.length);
   const wanted = useStore(stores.timeline, (state) => state.heightPx);
   const [maxHeight, setMaxHeight] = useState(480);
   const [zoom, setZoom] = useState(1);
@@ -88,7 +91,8 @@ function useHeight(region: RefObject<HTMLElement | null>): {
     measure();
     return () => observer.disconnect();
   }, [region]);
-  return { height: clampTimelineHeight(wanted, maxHeight, zoom), most: maxHeight, zoom };
+  const height = wanted ?? getDefaultTimelineHeight(maxHeight, zoom, lanes);
+  return { height: clampTimelineHeight(height, maxHeight), most: maxHeight, zoom };
 }
 
 /** On phones, opening the panel closes the timeline, and vice versa. */

@@ -13,6 +13,11 @@ import { getCssZoom } from '../../lib/cssZoom';
 export const MIN_TIMELINE_HEIGHT_PX = 176;
 const STEP_PX = 24;
 const DEFAULT_HEIGHT_FRACTION = 0.46;
+/** The default height grows up to this fraction if that makes room for every node's name. */
+const MAX_DEFAULT_HEIGHT_FRACTION = 0.58;
+const NAMED_LANE_HEIGHT_PX = 17;
+/** The toolbar, the key event markers and the time axis. */
+const HEIGHT_WITHOUT_LANES_PX = 108;
 
 /**
  * Returns the timeline's maximum height in CSS px before zooming, within the area that it shares
@@ -31,10 +36,15 @@ export function getMaxTimelineHeight(region: HTMLElement | null): number {
   );
 }
 
-/** Clamps the requested height to the available space. Null requests the default height. */
-export function clampTimelineHeight(requested: number | null, maxHeight: number, zoom = 1): number {
+export function getDefaultTimelineHeight(maxHeight: number, zoom: number, lanes: number): number {
   // A zoomed timeline takes a larger share by default, so that as many lanes fit.
-  const height = requested ?? Math.max(220, maxHeight * DEFAULT_HEIGHT_FRACTION * zoom);
+  const usual = Math.max(220, maxHeight * DEFAULT_HEIGHT_FRACTION * zoom);
+  const named = HEIGHT_WITHOUT_LANES_PX + lanes * NAMED_LANE_HEIGHT_PX;
+  return named <= maxHeight * MAX_DEFAULT_HEIGHT_FRACTION ? Math.max(usual, named) : usual;
+}
+
+/** Clamps a height to the available space. */
+export function clampTimelineHeight(height: number, maxHeight: number): number {
   return Math.round(Math.min(maxHeight, Math.max(MIN_TIMELINE_HEIGHT_PX, height)));
 }
 
