@@ -81,7 +81,10 @@ async function openAll(page: Page): Promise<ConclavePage> {
   await recordCanvasCalls(page);
   const conclave = new ConclavePage(page);
   await conclave.open();
-  await new TimelinePage(conclave).open();
+  const timeline = new TimelinePage(conclave);
+  await timeline.open();
+  // Lanes are read at the playhead, which the default Election range may not include.
+  await timeline.button('Detail').click();
   await conclave.openPanel('Node');
   return conclave;
 }
@@ -133,7 +136,7 @@ function told(
 
 for (let share = 0; share < SHARDS; share += 1) {
   const deep = { tag: share === 0 && DEFAULT_SAMPLES < 200 ? ['@long'] : ['@deep'] };
-  const name = `everything on the page says the same, and it is so (${share + 1} of ${SHARDS})`;
+  const name = `the page matches the simulation in random runs (${share + 1} of ${SHARDS})`;
   test(name, deep, async ({ page }) => {
     test.setTimeout(400_000);
     const conclave = await openAll(page);
@@ -155,6 +158,12 @@ for (let share = 0; share < SHARDS; share += 1) {
         const claims = known.claims + readAllUiClaims(snapshot).length;
         told.set(randomRun.form, { pairs: known.pairs + 1, claims });
         wrong.push(...(await findPausedMismatches(page, randomRun, snapshot)));
+        await conclave.openPanel('Overview');
+        await expect(page.locator('.overview__leader')).toBeVisible();
+        wrong.push(
+          ...(await findPausedMismatches(page, randomRun, await capturePageSnapshot(page))),
+        );
+        await conclave.openPanel('Node');
         const isLast = instant === CHECKPOINTS_PER_RANDOM_RUN - 1;
         if (isLast) wrong.push(...(await findPlayingMismatches(page, randomRun)));
         pairs += 1;
@@ -165,7 +174,7 @@ for (let share = 0; share < SHARDS; share += 1) {
       const mismatchCount = wrong.filter((line) => line.startsWith(`${form},`)).length;
       console.log(`${form}: ${seen} pairs, ${claims} claims, ${mismatchCount} of them false`);
     }
-    expect(wrong.slice(0, 60).join('\n'), `${wrong.length} claims are not so`).toBe('');
+    expect(wrong.slice(0, 60).join('\n'), `${wrong.length} claims are false`).toBe('');
   });
 }
 

@@ -20,6 +20,7 @@ import { readLeaderBarClaims, readLeaderBarTextClaims } from './readLeaderBarCla
 import {
   readClockClaims,
   readNodePanelClaims,
+  readOverviewClaims,
   readNodeStateListClaims,
   readRunSummaryClaims,
 } from './readTextClaims';
@@ -32,6 +33,7 @@ const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
   readLeaderBarTextClaims,
   readTimelineClaims,
   readNodePanelClaims,
+  readOverviewClaims,
   readCaptionClaims,
   readNodeStateListClaims,
   readRunSummaryClaims,

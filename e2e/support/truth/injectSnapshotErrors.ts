@@ -123,6 +123,9 @@ export function injectGeneralSnapshotErrors(
     inject('panel', 'queued items in an empty inbox', {
       panel: { ...panel, lines: [...panel.lines, '2 items are queued:'] },
     }),
+    inject('overview', 'a follower named as the leader', {
+      overview: { leader: `Leader: ${other.id}`, notes: [] },
+    }),
     inject('caption', 'names a node that had nothing to do with it', {
       caption: {
         ...caption,

@@ -75,6 +75,8 @@ export interface PageSnapshot {
   };
   /** Null while the timeline is closed. */
   readonly timeline: { readonly drawn: readonly CanvasCall[]; readonly lead: string } | null;
+  /** The Overview's leader line and the notes below it. Null while the Overview is closed. */
+  readonly overview: { readonly leader: string; readonly notes: readonly string[] } | null;
   /** Null while the Node panel is closed. */
   readonly panel: {
     readonly node: string;
@@ -199,6 +201,7 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
   };
   const select = document.querySelector<HTMLSelectElement>('.panel__body select');
   const table = document.querySelector('.panel__body table');
+  const overview = document.querySelector('.overview__leader');
   const caption = document.querySelector('[data-caption]');
   const when = caption?.querySelector('.caption__when') ?? null;
   return {
@@ -233,6 +236,10 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
       lines,
     },
     timeline: canvas === null ? null : { drawn: drawnOn?.(canvas) ?? [], lead },
+    overview: overview && {
+      leader: text(overview.querySelector('h3')),
+      notes: all('p', overview).map(text),
+    },
     panel:
       select === null || table === null
         ? null

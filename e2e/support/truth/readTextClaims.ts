@@ -1,4 +1,4 @@
-/** Extracts claims from the text alternative, the Node panel and the clock. */
+/** Extracts claims from the text alternative, the Node panel, the Overview and the clock. */
 import { findTimeMs } from '../displayedTime';
 import type { UiClaim } from './uiClaimTypes';
 import { parseNodeDescriptionClaims } from './readNodeDescription';
@@ -85,6 +85,19 @@ export function readNodePanelClaims({ panel }: PageSnapshot): readonly UiClaim[]
     .find(Boolean);
   claims.push({ by, on: 'inbox', node, count: Number(inbox ?? 0) });
   return claims;
+}
+
+export function readOverviewClaims({ overview, nodes }: PageSnapshot): readonly UiClaim[] {
+  if (overview === null) return [];
+  const by = 'overview';
+  const { leader, notes } = overview;
+  if (!/^(No leader$|Leader: |Split brain: )/.test(leader))
+    return [{ by, on: 'unreadable', text: leader }];
+  const findNodes = (text: string): readonly string[] =>
+    nodes.map(({ id }) => id).filter((id) => text.split(/\W+/).includes(id));
+  // A stale leader can still meet the leadership rule for its own term.
+  const stale = notes.find((note) => note.startsWith('Stale leader')) ?? '';
+  return [{ by, on: 'leaders', sure: findNodes(leader), maybe: findNodes(stale) }];
 }
 
 export function readClockClaims({ clock, event }: PageSnapshot): readonly UiClaim[] {

@@ -14,6 +14,7 @@ export type UiArea =
   | 'strip in words'
   | 'timeline'
   | 'panel'
+  | 'overview'
   | 'caption'
   | 'why'
   | 'legend'
