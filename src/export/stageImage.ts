@@ -32,7 +32,6 @@ export type StageExportOptions = Pick<
 >;
 
 const NO_INTERACTION = {
-  reserveRight: 0,
   selected: null,
   gathered: [],
   pickedMessage: null,

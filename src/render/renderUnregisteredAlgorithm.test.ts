@@ -89,7 +89,7 @@ describe('toy service algorithm', () => {
   });
 
   it('places the bank at the top on a phone and keeps nodes large enough', () => {
-    const scene = buildSceneAt(10_000, { width: 390, height: 390, reserveRight: 0 });
+    const scene = buildSceneAt(10_000, { width: 390, height: 390 });
     const bank = getNode(scene, TOY_BANK_ID);
     for (const node of scene.nodes)
       if (node.id !== TOY_BANK_ID) expect(node.y).toBeGreaterThan(bank.y);

@@ -86,7 +86,7 @@ function getLayoutKey(topology: ClusterTopology, view: SceneViewOptions): string
   }
   let places = '';
   for (const [id, place] of topology.places) places += `${id}:${place} `;
-  return `${topology.layout};${topology.ids.join(' ')};${topology.main.join(' ')};${places};${groups};${view.width}x${view.height}-${view.reserveRight}${view.present === true ? 'p' : ''}${view.steady === true ? 's' : ''};${positions}`;
+  return `${topology.layout};${topology.ids.join(' ')};${topology.main.join(' ')};${places};${groups};${view.width}x${view.height}${view.present === true ? 'p' : ''}${view.steady === true ? 's' : ''};${positions}`;
 }
 
 function getCachedLayout(run: RunView, view: SceneViewOptions, cache: SceneCache): CachedLayout {

@@ -63,7 +63,7 @@ function getCandidateLayouts(
   stage: StageLayoutOptions,
   label: NodeLabelSize,
 ): readonly NodeLayout[] {
-  const width = stage.width - stage.reserveRight;
+  const { width } = stage;
   const hasFullLabels = getDetailLevelForNodeCount(topology.ids.length) === 'words';
   const plan = (beside: boolean): NodeLayout => computeNodeLayout(topology, stage, label, beside);
   if (topology.layout === 'tiers') return [plan(true)];
@@ -80,7 +80,7 @@ function getCandidateLayouts(
  */
 export function chooseNodeLayout(topology: ClusterTopology, stage: StageLayoutOptions): NodeLayout {
   const detail = getDetailLevelForNodeCount(topology.ids.length);
-  const width = Math.max(1, stage.width - stage.reserveRight);
+  const width = Math.max(1, stage.width);
   const minRadius = MIN_CIRCLE_RADIUS_RATIO * Math.min(width, stage.height);
   // In a large cluster only a few nodes get a full label at a time, so testing a sample is enough.
   const sampledIds =

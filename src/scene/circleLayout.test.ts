@@ -12,10 +12,10 @@ import { findLayoutProblems } from './testing/layoutProblems';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
 const STAGES = [
-  { name: 'desktop', width: 1280, height: 500, reserveRight: 360 },
-  { name: 'laptop', width: 1366, height: 470, reserveRight: 360 },
-  { name: 'projector', width: 1920, height: 720, reserveRight: 360 },
-  { name: 'phone', width: 390, height: 366, reserveRight: 0 },
+  { name: 'desktop', width: 920, height: 500 },
+  { name: 'laptop', width: 1006, height: 470 },
+  { name: 'projector', width: 1560, height: 720 },
+  { name: 'phone', width: 390, height: 366 },
 ] as const;
 const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 15, 16, 25];
 
@@ -24,7 +24,7 @@ describe.each(STAGES)('$name stage', ({ name: _name, ...stage }) => {
     const session = await createTestSession({ nodes });
     session.seekUs(900_000);
     const scene = buildStageScene(session, createTestViewOptions({ ...stage, selected: 'n1' }));
-    expect(findLayoutProblems(scene, stage.width - stage.reserveRight)).toEqual([]);
+    expect(findLayoutProblems(scene, stage.width)).toEqual([]);
   });
 
   it.each([
@@ -43,7 +43,7 @@ describe.each(STAGES)('$name stage', ({ name: _name, ...stage }) => {
     session.seekUs(900_000);
     const scene = buildStageScene(session, createTestViewOptions(stage));
     expect(scene.tear).not.toBeNull();
-    expect(findLayoutProblems(scene, stage.width - stage.reserveRight)).toEqual([]);
+    expect(findLayoutProblems(scene, stage.width)).toEqual([]);
   });
 });
 

@@ -69,7 +69,7 @@ describe('findMessageAtPoint', () => {
 
 describe('toRelativeStagePosition', () => {
   it('keeps a dragged node on the stage', () => {
-    const stage = { width: 1280, height: 500, reserveRight: 360 };
+    const stage = { width: 920, height: 500 };
     expect(toRelativeStagePosition({ x: 460, y: 250 }, stage, 48)).toEqual([0.5, 0.5]);
     expect(toRelativeStagePosition({ x: 5000, y: -20 }, stage, 46)).toEqual([0.95, 0.092]);
   });

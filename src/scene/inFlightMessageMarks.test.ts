@@ -15,8 +15,8 @@ import { sampleTestCases } from '../lib/testing/testDepth';
 /** All tests share one cache, as the scenes of a real stage do. */
 const cache = createSceneCache();
 
-const DESKTOP = { width: 1280, height: 530, reserveRight: 360 } as const;
-const PHONE = { width: 390, height: 390, reserveRight: 0 } as const;
+const DESKTOP = { width: 920, height: 530 } as const;
+const PHONE = { width: 390, height: 390 } as const;
 
 /** Creates view options with the real English texts, so that pills have realistic widths. */
 function createTranslatedView(

@@ -6,7 +6,7 @@ import { chooseNodeLayout } from './chooseNodeLayout';
 import { placeNodeLabels } from './labelPlacement';
 import type { ClusterTopology } from './nodeLayout';
 
-const STAGE = { width: 1280, height: 524, reserveRight: 360, positions: {} };
+const STAGE = { width: 920, height: 524, positions: {} };
 
 function createTopology(count: number, layout: ClusterTopology['layout']): ClusterTopology {
   const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
@@ -23,13 +23,7 @@ function findMisplacedLabels(
 ): readonly NodeId[] {
   const plan = chooseNodeLayout(topology, STAGE);
   const small = topology.ids.filter((id) => !named.includes(id));
-  const places = placeNodeLabels(
-    plan,
-    named,
-    STAGE.width - STAGE.reserveRight,
-    STAGE.height,
-    small,
-  );
+  const places = placeNodeLabels(plan, named, STAGE.width, STAGE.height, small);
   return [...places].flatMap(([id, { dx, dy, w, h }]) => {
     const own = plan.positions.get(id)!;
     const box = { x: own.x + dx, y: own.y + dy, w, h };

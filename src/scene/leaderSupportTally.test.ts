@@ -62,7 +62,7 @@ describe('leader crown', () => {
     session.seekUs(1_200_000);
     const partitioned = buildStageScene(session, createTestViewOptions());
     expect(describeLeaders(partitioned)).toEqual(['claims 2/3']);
-    const narrow = createTestViewOptions({ width: 390, height: 420, reserveRight: 0 });
+    const narrow = createTestViewOptions({ width: 390, height: 420 });
     expect(buildLegend(buildStageScene(session, narrow)).legend).toContain('agreed');
     const seen = new Set(
       [...scenesBetween(session, 1_200_000, 1_600_000)].flatMap(describeLeaders),

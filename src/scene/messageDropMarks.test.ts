@@ -216,7 +216,7 @@ describe('other message drops', () => {
 describe('partition gap', () => {
   it.each([4, 5, 7, 9, 12])('covers no label with %i nodes', async (nodes) => {
     const session = await runUntil({ nodes, commands: [{ ...CUT, atMs: 300 }] }, 400_000);
-    for (const size of [{}, { width: 390, height: 390, reserveRight: 0 }]) {
+    for (const size of [{}, { width: 390, height: 390 }]) {
       const scene = buildStageScene(session, createTestViewOptions(size), cache);
       const tear = scene.tear!;
       expect(tear.width).toBeGreaterThanOrEqual(16);

@@ -38,7 +38,7 @@ describe('waiting messages', () => {
     ['held back in an election of all', { ...HELD, algorithm: 'bully', nodes: 6 }, 900_000],
     ['at a node that is paused', { ...PAUSED, algorithm: 'raft' }, 440_000],
   ] as const)('do not overlap anything when %s', async (_, scenario, us) => {
-    for (const size of [{}, { width: 390, height: 390, reserveRight: 0 }]) {
+    for (const size of [{}, { width: 390, height: 390 }]) {
       const scene = await buildSceneAt(scenario, us, size);
       const marks = scene.messages.filter((mark) => mark.held);
       expect(marks.length).toBeGreaterThan(1);

@@ -75,11 +75,8 @@ const SINGLE_EDGE_ROW_HEIGHT_RATIO = 0.27;
  */
 const MAX_NODES_IN_COMPACT_ROW = 2;
 const COMPACT_ROW_HEIGHT = 58;
-/**
- * Width of the tabs that open the side panel. They sit at the right edge when no space is reserved
- * for the panel.
- */
-const PANEL_TABS_WIDTH_PX = 40;
+/** Space between the resource column and the right edge of a wide stage. */
+const RESOURCE_MARGIN_PX = 40;
 /**
  * Fraction of the stage height taken by each of the two rows: a service's servers and its clients.
  */
@@ -129,7 +126,7 @@ export interface NodeLayout {
 
 export type StageLayoutOptions = Pick<
   SceneViewOptions,
-  'width' | 'height' | 'reserveRight' | 'positions' | 'present'
+  'width' | 'height' | 'positions' | 'present'
 >;
 
 interface Regions {
@@ -152,12 +149,7 @@ function getNodesInRegion(topology: ClusterTopology, place: NodeKindPlacement): 
  * Divides the stage into side regions for callers and resources, and tiers for a service and its
  * clients.
  */
-function computeRegions(
-  topology: ClusterTopology,
-  width: number,
-  height: number,
-  tabs: number,
-): Regions {
+function computeRegions(topology: ClusterTopology, width: number, height: number): Regions {
   let main: Box = { x: 0, y: 0, w: width, h: height };
   let callers: Box | null = null;
   let resource: Box | null = null;
@@ -174,7 +166,7 @@ function computeRegions(
       main = { ...main, x: main.x + w, w: main.w - w };
     }
     if (hasResources) {
-      main = { ...main, w: main.w - w - (isNarrow ? 0 : tabs) };
+      main = { ...main, w: main.w - w - (isNarrow ? 0 : RESOURCE_MARGIN_PX) };
       resource = { ...main, x: main.x + main.w, w };
     }
   } else {
@@ -327,13 +319,8 @@ export function computeNodeLayout(
   beside: boolean,
 ): NodeLayout {
   const detail = getDetailLevelForNodeCount(topology.ids.length);
-  const width = Math.max(1, stage.width - stage.reserveRight);
-  const regions = computeRegions(
-    topology,
-    width,
-    stage.height,
-    stage.reserveRight > 0 ? 0 : PANEL_TABS_WIDTH_PX,
-  );
+  const width = Math.max(1, stage.width);
+  const regions = computeRegions(topology, width, stage.height);
   const round = computeCircularLayout(
     topology,
     regions.main,
@@ -434,10 +421,10 @@ export function interpolateNodePositions(
  */
 export function clampToStage(
   { x, y }: Point,
-  { width, height, reserveRight }: Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight'>,
+  { width, height }: Pick<SceneViewOptions, 'width' | 'height'>,
   margin: number,
 ): Point {
-  const right = Math.max(1, width - reserveRight) - margin;
+  const right = Math.max(1, width) - margin;
   return {
     x: Math.max(margin, Math.min(right, x)),
     y: Math.max(margin, Math.min(height - margin, y)),
@@ -449,11 +436,11 @@ export function clampToStage(
  */
 export function toRelativeStagePosition(
   point: Point,
-  stage: Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight'>,
+  stage: Pick<SceneViewOptions, 'width' | 'height'>,
   margin: number,
 ): readonly [number, number] {
   const { x, y } = clampToStage(point, stage, margin);
-  return [round3(x / Math.max(1, stage.width - stage.reserveRight)), round3(y / stage.height)];
+  return [round3(x / Math.max(1, stage.width)), round3(y / stage.height)];
 }
 
 function round3(value: number): number {

@@ -13,11 +13,11 @@ import { overrideProperties } from './testing/overrideProperties';
 import type { StageScene } from './types';
 
 const STAGES = [
-  ['desktop', 1280, 530, 360],
-  ['laptop', 1366, 520, 360],
-  ['open timeline', 1280, 260, 360],
-  ['phone', 390, 390, 0],
-  ['half a phone', 390, 240, 0],
+  ['desktop', 920, 530],
+  ['laptop', 1006, 520],
+  ['open timeline', 920, 260],
+  ['phone', 390, 390],
+  ['half a phone', 390, 240],
 ] as const;
 const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 13, 15, 16, 19, 25, 33, 50];
 const LAYOUTS = ['circle', 'ring', 'tiers'] as const;
@@ -67,7 +67,7 @@ function findTouchingNodes(scene: StageScene): readonly string[] {
   return found;
 }
 
-describe.each(STAGES)('%s stage', (_, width, height, reserveRight) => {
+describe.each(STAGES)('%s stage', (_, width, height) => {
   describe.each(LAYOUTS)('%s layout', (layout) => {
     it.each(COUNTS)('lays out %i nodes without layout problems', async (nodes) => {
       const session = await createTestSession({ nodes });
@@ -76,15 +76,12 @@ describe.each(STAGES)('%s stage', (_, width, height, reserveRight) => {
       const view = createTestViewOptions({
         width,
         height,
-        reserveRight,
         selected: 'n1',
         named: [`n${nodes}`],
       });
       const scene = buildStageScene(run, view);
       const isCramped = nodes > 15 && (width < 600 || height < 300);
-      expect(
-        ignoreUnavoidable(scene, findLayoutProblems(scene, width - reserveRight), isCramped),
-      ).toEqual([]);
+      expect(ignoreUnavoidable(scene, findLayoutProblems(scene, width), isCramped)).toEqual([]);
       expect(findTouchingNodes(scene)).toEqual([]);
       const named = scene.nodes.filter((node) => node.label !== null);
       if (nodes <= 15) expect(named).toHaveLength(nodes);
@@ -102,7 +99,7 @@ describe.each(STAGES)('%s stage', (_, width, height, reserveRight) => {
   it('labels as many of 25 nodes as the stage allows', async () => {
     const session = await createTestSession({ nodes: 25 });
     session.seekUs(0);
-    const scene = buildStageScene(session, createTestViewOptions({ width, height, reserveRight }));
+    const scene = buildStageScene(session, createTestViewOptions({ width, height }));
     const named = scene.nodes.filter((node) => node.label !== null).length;
     expect(named).toBeGreaterThan(height > 300 ? 24 : 8);
   });
@@ -112,10 +109,7 @@ describe('grid layout', () => {
   it('replaces the circle when the nodes do not fit on it', async () => {
     const session = await createTestSession({ nodes: 50 });
     session.seekUs(0);
-    const phone = buildStageScene(
-      session,
-      createTestViewOptions({ width: 390, height: 390, reserveRight: 0 }),
-    );
+    const phone = buildStageScene(session, createTestViewOptions({ width: 390, height: 390 }));
     expect(phone.table.radius).toBe(0);
     expect(new Set(phone.nodes.map((node) => Math.round(node.y))).size).toBeLessThan(10);
     const desktop = buildStageScene(session, createTestViewOptions());
@@ -128,10 +122,7 @@ describe('grid layout', () => {
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n2', 'n3'], ['rest']] }],
     });
     session.seekUs(20_000);
-    const scene = buildStageScene(
-      session,
-      createTestViewOptions({ width: 390, height: 390, reserveRight: 0 }),
-    );
+    const scene = buildStageScene(session, createTestViewOptions({ width: 390, height: 390 }));
     expect(scene.tear).toBeNull();
     expect(new Set(scene.grounds.map((ground) => ground.group)).size).toBe(2);
   });

@@ -13,7 +13,7 @@ it.each([3, 4, 5, 6, 7, 8, 9])("shows both leaders' terms with %i nodes", async 
     commands: [{ atMs: 1000, do: 'partition', groups }],
   });
   run.seekUs(2.5e6);
-  const view = createTestViewOptions({ width: 390, height: 390, reserveRight: 0 });
+  const view = createTestViewOptions({ width: 390, height: 390 });
   const { nodes: marks } = buildStageScene(run, view);
   const leading = marks.filter(({ id, belief }) => belief === id);
   expect(leading).toHaveLength(2);

@@ -19,10 +19,10 @@ import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { Box, NodeDrawingData, StageScene } from './types';
 
 const STAGES = [
-  { width: 1280, height: 525, reserveRight: 360 },
-  { width: 1366, height: 493, reserveRight: 360 },
-  { width: 1920, height: 790, reserveRight: 360 },
-  { width: 844, height: 250, reserveRight: 0 },
+  { width: 920, height: 525 },
+  { width: 1006, height: 493 },
+  { width: 1560, height: 790 },
+  { width: 844, height: 250 },
 ];
 const MENU = { w: 200, h: 380 };
 
@@ -58,7 +58,7 @@ describe('placePopover', () => {
     for (const nodes of [1, 3, 5, 9, 25]) {
       it(`places a menu next to each of ${nodes} nodes on a ${stage.width}x${stage.height} stage`, async () => {
         const picture = await buildTestScene(nodes, stage);
-        const bounds = { width: stage.width - 44, height: stage.height };
+        const bounds = { width: stage.width, height: stage.height };
         for (const node of picture.nodes) {
           const box = {
             w: MENU.w,
@@ -87,7 +87,7 @@ describe('placePopover', () => {
       const size = { w: 200, h: 350 };
       const box = {
         w: 200,
-        ...placeScrollablePopover(picture, anchor, size, { width: 1236, height: 525 }),
+        ...placeScrollablePopover(picture, anchor, size, { width: 920, height: 525 }),
       };
       const ends = picture.nodes.filter(({ id }) => id === a || id === b);
       for (const end of ends) expect(covers(box, end), `${a} ${b}`).toBe(false);
@@ -110,7 +110,7 @@ describe('placePopover', () => {
     const size = { w: 240, h: 300 };
     for (const mark of picture.messages) {
       const anchor = createMessagePopoverAnchor(picture, mark, mark.from, mark.to);
-      const box = { ...placePopover(picture, anchor, size, { width: 1236, height: 525 }), ...size };
+      const box = { ...placePopover(picture, anchor, size, { width: 920, height: 525 }), ...size };
       const ends = picture.nodes.filter(({ id }) => id === mark.from || id === mark.to);
       for (const end of ends) expect(covers(box, end), mark.name).toBe(false);
       const target = picture.nodes.find(({ id }) => id === mark.to)!;

@@ -10,7 +10,7 @@ import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { StageZoom } from './types';
 import { MAX_STAGE_ZOOM, clampZoom, panStage, zoomAroundPoint, getZoomStep } from './stageZoom';
 
-const STAGE = { width: 1280, height: 520, reserveRight: 360 };
+const STAGE = { width: 920, height: 520 };
 const POINT = { x: 500, y: 300 };
 
 async function buildZoomedScene(nodes: number, zoom: StageZoom | null) {

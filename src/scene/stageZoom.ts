@@ -36,7 +36,7 @@ const ZOOM_STEPS = [
  */
 const READABLE_RADIUS = 28;
 
-type StageSize = Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight'>;
+type StageSize = Pick<SceneViewOptions, 'width' | 'height'>;
 
 /** Converts a stage point to its coordinates in the unzoomed scene. */
 export function toUnzoomedPoint(point: Point, zoom: StageZoom | null): Point {
@@ -68,7 +68,7 @@ function scaleLayout(
   nodeScale = scale,
 ): NodeLayout {
   const nodeRadius = scaleNodeRadius(plan.nodeRadius, nodeScale);
-  const width = Math.max(1, stage.width - stage.reserveRight);
+  const width = Math.max(1, stage.width);
   const count = plan.positions.size;
   // Zooming never raises a large cluster to full detail, because drawing every link would be
   // unreadable at any scale.
@@ -117,7 +117,7 @@ export function getLabelAreaForZoomStep(
   step: number,
 ): { readonly w: number; readonly h: number } {
   const scale = ZOOM_STEPS[step] as number;
-  return { w: (stage.width - stage.reserveRight) * scale, h: stage.height * scale };
+  return { w: stage.width * scale, h: stage.height * scale };
 }
 
 /** Returns the zoomed and panned layout, in stage px. */
@@ -144,7 +144,7 @@ export function applyZoomToLayout(plan: NodeLayout, stage: StageSize, zoom: Stag
 export function clampZoom({ scale, x, y }: StageZoom, stage: StageSize): StageZoom | null {
   if (!(scale > 1.01)) return null;
   const near = Math.min(MAX_STAGE_ZOOM, scale);
-  const width = Math.max(1, stage.width - stage.reserveRight);
+  const width = Math.max(1, stage.width);
   const clamp = (value: number, max: number): number => Math.max(0, Math.min(max, value));
   return {
     scale: near,

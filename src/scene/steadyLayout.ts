@@ -44,8 +44,7 @@ export function chooseSteadyLayout(
  */
 function enlargeNodes(topology: ClusterTopology, stage: StageLayoutOptions): NodeLayout | null {
   const { ids } = topology;
-  const { height } = stage;
-  const width = stage.width - stage.reserveRight;
+  const { width, height } = stage;
   const clearance = getNodeRadiusWithRing(MIN_NODE_RADIUS);
   let best: NodeLayout | null = null;
   let fewestConflicts = Infinity;
@@ -78,8 +77,7 @@ function listCircleSizes(
   const { table, clearance } = plan;
   if (table.radius === 0 || main.length < 2) return [plan];
   const { x, y } = table;
-  const { height } = stage;
-  const width = stage.width - stage.reserveRight;
+  const { width, height } = stage;
   const toOtherNodes = [...plan.positions]
     .filter(([id]) => places.has(id))
     .map(([, at]) => Math.hypot(at.x - x, at.y - y) - clearance);
@@ -106,7 +104,7 @@ function staggerTier(
   const positions = new Map(plan.positions);
   const outward = new Map(plan.outward);
   const inset = plan.clearance + 2 * RADIUS_STEP;
-  const spacing = (stage.width - stage.reserveRight - 2 * inset) / (main.length - 1);
+  const spacing = (stage.width - 2 * inset) / (main.length - 1);
   const bottom = stage.height - inset - plan.label.h;
   main.forEach((id, index) => {
     if (Object.hasOwn(stage.positions, id)) return;

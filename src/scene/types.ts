@@ -41,8 +41,6 @@ export interface SceneViewOptions {
   /** Stage size, in CSS px. */
   readonly width: number;
   readonly height: number;
-  /** Width reserved on the right, so that opening the side panel does not move any node. */
-  readonly reserveRight: number;
   readonly messages: 'focus' | 'all';
   /** Messages are labeled in plain words instead of their real names. */
   readonly plainLabels?: boolean;
@@ -50,7 +48,7 @@ export interface SceneViewOptions {
   readonly present?: boolean;
   /** True in a lesson, where nodes stay large and a partition does not move them. */
   readonly steady?: boolean;
-  /** Manually set node positions, as fractions (0 to 1) of the stage without `reserveRight`. */
+  /** Manually set node positions, as fractions (0 to 1) of the stage. */
   readonly positions: { readonly [node: NodeId]: readonly [number, number] };
   /** Null or absent when the whole scene is shown. */
   readonly zoom?: StageZoom | null;

@@ -22,9 +22,8 @@ export async function createTestSession(scenario: Partial<Scenario> = {}): Promi
 /** Creates view options that default to Focus mode, no selection and a desktop-sized stage. */
 export function createTestViewOptions(overrides: Partial<SceneViewOptions> = {}): SceneViewOptions {
   return {
-    width: 1280,
+    width: 920,
     height: 530,
-    reserveRight: 360,
     messages: 'focus',
     positions: {},
     selected: null,

@@ -44,7 +44,7 @@ function renderSvg(
     subject,
     stage: getStageViewSettings(app, !style.wide),
     ...(size !== undefined && {
-      size: { width: size.width - size.reserveRight, height: size.height },
+      size: { width: size.width, height: size.height },
     }),
     ...(timelineWindow !== null && { window: timelineWindow }),
   });

@@ -11,7 +11,6 @@ export interface ThumbnailScene {
 const VIEW: SceneViewOptions = {
   width: 440,
   height: 290,
-  reserveRight: 0,
   messages: 'focus',
   positions: {},
   selected: null,

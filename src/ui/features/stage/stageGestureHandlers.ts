@@ -35,7 +35,7 @@ export interface OpenNodeToolbarState {
 }
 
 export interface StageGestureContext {
-  readonly size: () => Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight'>;
+  readonly size: () => Pick<SceneViewOptions, 'width' | 'height'>;
   readonly scene: () => StageScene | null;
   readonly openToolbar: (open: OpenNodeToolbarState | null) => void;
   readonly stroke: (points: readonly Point[] | null) => void;

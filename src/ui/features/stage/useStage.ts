@@ -84,7 +84,6 @@ function getCurrentView(
   return {
     width: mutable.width,
     height: mutable.height,
-    reserveRight: 0,
     messages,
     plainLabels,
     positions,
@@ -158,7 +157,7 @@ function getStageSize({
   width,
   height,
 }: MutableStageState): ReturnType<StageGestureContext['size']> {
-  return { width, height, reserveRight: 0 };
+  return { width, height };
 }
 
 /**

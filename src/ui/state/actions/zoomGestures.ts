@@ -81,8 +81,8 @@ export function toggleZoom(app: App): void {
   if (getZoom(app) !== null) return animateZoom(app, port, null);
   const { node } = app.stores.selection.getState();
   const at = scene.nodes.find(({ id }) => id === node) ?? scene.table;
-  const { width, height, reserveRight } = port.size();
-  const middle = { x: (width - reserveRight) / 2, y: height / 2 };
+  const { width, height } = port.size();
+  const middle = { x: width / 2, y: height / 2 };
   animateZoom(
     app,
     port,

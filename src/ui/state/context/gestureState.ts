@@ -12,7 +12,6 @@ export interface StageHandle {
   readonly size: () => {
     readonly width: number;
     readonly height: number;
-    readonly reserveRight: number;
   };
   /** The most recently drawn scene. */
   readonly scene: () => StageScene | null;
