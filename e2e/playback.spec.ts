@@ -123,11 +123,14 @@ test(
     await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     await expect(pace).toContainText(/20× slower$/);
     await conclave.button('Play').click();
-    await expect(pace).toContainText(/slower\s*(quiet|slow)/);
+    await expect(conclave.button('Pause')).toBeVisible();
+    await expect(pace).toContainText(/20× slower$/);
     await conclave.openWithFullLoad(
       (await findMomentInClusterState('election', 'raft', 5)).fragment,
     );
     await expect(pace).toContainText(/130× slower$/);
+    await conclave.button('Play').click();
+    await expect(pace).toContainText(/slower\s*slow/);
   },
 );
 

@@ -7,6 +7,7 @@ import {
   SelfDeclaredLeaderLabels,
   LeaderBarEventMarkers,
   LeaderBarBody,
+  LeaderBarBandLabels,
   TALL_LEADER_BAR_ROWS,
 } from '../render/leader-bar/LeaderBarBody';
 import { getKeyEventMarkers } from '../scene/leader-bar/keyEventMarkers';
@@ -73,7 +74,7 @@ export function drawLeaderBar(
   const x = (us: number): number => (Math.min(us, spanUs) / spanUs) * width;
   const headX = x(run.playhead.us);
   const baseY = TALL_LEADER_BAR_ROWS.band + TALL_LEADER_BAR_ROWS.bandHeight - 0.5;
-  const foot = TALL_LEADER_BAR_ROWS.marks + 8;
+  const foot = baseY + 1.5;
   const drawn = (
     <g className="strip">
       <clipPath id={`${name}-known`}>
@@ -81,10 +82,13 @@ export function drawLeaderBar(
       </clipPath>
       <line className="strip__base" x1={0} x2={width} y1={baseY} y2={baseY} />
       <g clipPath={`url(#${name}-known)`}>
-        <LeaderBarBody {...all} atUs={run.playhead.us} countedUs={getRunMetricsEndUs(run)} />
+        <LeaderBarBody {...all} countedUs={getRunMetricsEndUs(run)} />
       </g>
-      <LeaderBarEventMarkers {...all} />
       <rect className="strip__pale" x={headX} y={0} width={width - headX} height={foot} />
+      <g clipPath={`url(#${name}-known)`}>
+        <LeaderBarBandLabels {...all} atUs={run.playhead.us} />
+      </g>
+      <LeaderBarEventMarkers {...all} atUs={run.playhead.us} />
       <LeaderBarTimeAxis {...all} />
       <SelfDeclaredLeaderLabels {...all} knownX={x(run.frontier.us)} headX={headX} />
       <g className="strip__head" transform={`translate(${headX} 0)`}>

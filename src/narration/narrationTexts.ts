@@ -158,7 +158,6 @@ const highlightTexts = { point: '{{say}}' };
 
 /** Reasons for the current Auto playback speed. */
 const speedReasonTexts = {
-  paceQuiet: 'quiet',
   paceElection: 'slowed for an election',
   paceMessage: 'slowed for a message',
   paceHeld: 'events on hold',

@@ -51,7 +51,7 @@ describe('computeAutoSpeed', () => {
   const [first, second] = run.reigns;
 
   it('plays one routine period per second while the cluster is idle', () => {
-    expect(computeAutoPlaybackSpeed(run, 9.5e5)).toEqual({ msPerSecond: 50, why: 'paceQuiet' });
+    expect(computeAutoPlaybackSpeed(run, 9.5e5)).toEqual({ msPerSecond: 50, why: 'default' });
   });
 
   it('plays the longest detection timeout in 8 s while there is no leader', () => {
@@ -67,7 +67,7 @@ describe('computeAutoSpeed', () => {
     const slow = computeAutoPlaybackSpeed(run, us);
     expect(slow.why).toBe('paceMessage');
     expect(slow.msPerSecond).toBeCloseTo(5 / 0.6, 9);
-    expect(computeAutoPlaybackSpeed(run, (first?.fromUs ?? 0) + 20_000).why).toBe('paceQuiet');
+    expect(computeAutoPlaybackSpeed(run, (first?.fromUs ?? 0) + 20_000).why).toBe('default');
   });
 
   it('gives the same speed live and in reverse order afterward', () => {
@@ -92,7 +92,7 @@ describe('computeAutoSpeed', () => {
       params: { electionTimeoutMs: [9e6, 1.4e7], heartbeatMs: 4e6 },
       untilMs: 1,
     }).runUntil(1e6);
-    expect(computeAutoPlaybackSpeed(long, 0)).toEqual({ msPerSecond: 100_000, why: 'paceQuiet' });
+    expect(computeAutoPlaybackSpeed(long, 0)).toEqual({ msPerSecond: 100_000, why: 'default' });
   });
 
   it('does not stay slow for a follower that is down, cut off or paused', () => {
@@ -104,7 +104,7 @@ describe('computeAutoSpeed', () => {
     for (const fault of faults) {
       const held = createRun(3, { commands: [fault] }).runUntil(1.14e6);
       for (let us = 1_020_000; us <= 1.14e6; us += 500) {
-        expect(computeAutoPlaybackSpeed(held, us)).toEqual({ msPerSecond: 50, why: 'paceQuiet' });
+        expect(computeAutoPlaybackSpeed(held, us)).toEqual({ msPerSecond: 50, why: 'default' });
       }
     }
   });
@@ -121,7 +121,7 @@ describe('computeAutoSpeed during a partition', () => {
     const last = healed < 0 ? attempts.length : healed;
     expect(last).toBeGreaterThan(5);
     expect(why.slice(0, last)).toEqual(
-      why.slice(0, last).map((_, i) => (i < 2 ? 'paceMessage' : 'paceQuiet')),
+      why.slice(0, last).map((_, i) => (i < 2 ? 'paceMessage' : 'default')),
     );
     expect(why.slice(last).every((one) => one === 'paceMessage')).toBe(true);
     expect(last).toBeLessThan(attempts.length);

@@ -42,7 +42,7 @@ const MAX_SPEED = 100_000;
 export interface AutoPlaybackSpeed {
   readonly msPerSecond: number;
   /** Narration text key of the reason that is shown next to the speed. */
-  readonly why: 'paceQuiet' | 'paceElection' | 'paceMessage' | 'paceHeld';
+  readonly why: 'default' | 'paceElection' | 'paceMessage' | 'paceHeld';
 }
 
 /**
@@ -68,7 +68,7 @@ export function computeAutoPlaybackSpeed(run: RunView, us: Micros): AutoPlayback
   ) {
     return { msPerSecond: flight, why: isHeld ? 'paceHeld' : 'paceMessage' };
   }
-  const why = election < quiet ? 'paceElection' : 'paceQuiet';
+  const why = election < quiet ? 'paceElection' : 'default';
   return { msPerSecond: slowest, why: isHeld ? 'paceHeld' : why };
 }
 

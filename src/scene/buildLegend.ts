@@ -19,6 +19,8 @@ export interface LegendContent {
    * translation key of its message name.
    */
   readonly legendLetters: { readonly [K in LegendKey]?: ReadonlyMap<string, string> };
+  /** True if every node that only claims leadership has been replaced by a newer leader. */
+  readonly areClaimsStale?: boolean;
 }
 
 export interface LegendEntry {
@@ -155,11 +157,15 @@ export function buildLegend(scene: StageScene): LegendContent {
   for (const node of scene.nodes) collectNode(collector, node);
   for (const mark of scene.messages) collectMessage(collector, mark);
   const mixed = [...collector.letters].filter(([key]) => collector.words[key] === '');
+  const claimants = scene.nodes.filter(
+    (node) => node.glyph === 'crown' && getCrownLegendKey(node) === 'claims',
+  );
   return {
     legend: LEGEND_ORDER.filter((key) => collector.keys.has(key)),
     legendWords: collector.words,
     legendInitials: collector.initials,
     legendLetters: Object.fromEntries(mixed),
+    areClaimsStale: claimants.length > 0 && claimants.every(({ stale }) => stale),
   };
 }
 

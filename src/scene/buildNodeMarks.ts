@@ -15,6 +15,7 @@ import type {
 } from '../engine/protocol';
 import { getRunHistory } from '../narration/runHistory';
 import { findBlockingLease } from '../narration/leadershipObstacleCaptions';
+import { getTermLabelKey } from '../narration/termLabels';
 import { isSplitBrain } from '../narration/leaderConflictCaptions';
 import { hasBeenLeader } from '../narration/clusterStateCaptions';
 import type { RunView } from '../session/types';
@@ -260,6 +261,13 @@ function isSuperseded({ run, world, seated }: NodeMarkContext, { id, belief }: N
   return world.leaderships.some(({ attempt }) => attempt > (belief.attempt ?? 0));
 }
 
+function isStaleLeader({ run, world }: NodeMarkContext, { id, up, belief }: NodeView): boolean {
+  if (!up || belief.leader !== id || getTermLabelKey(run) === null) return false;
+  return world.leaderships.some(
+    ({ node, attempt }) => node !== id && attempt > (belief.attempt ?? Infinity),
+  );
+}
+
 function formatBadge(context: NodeMarkContext, node: NodeView, view: SceneViewOptions): string {
   if (!node.up) return '';
   const badge = (context.face.kinds?.[node.kind]?.badge ?? context.face.badge)(node.state);
@@ -347,6 +355,7 @@ export function buildNodeMark(
     roleSaid: roleWord === '' ? '' : view.words(roleWord),
     seated: node.up && context.seated.has(node.id),
     superseded: isSuperseded(context, node),
+    stale: isStaleLeader(context, node),
     elected,
     split: isInSplitBrain(context, node),
     up: node.up,

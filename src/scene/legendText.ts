@@ -22,7 +22,7 @@ const DETAILS = /( \(|: ).*/;
 /** `translateUi` looks up the app's texts, and `translateAlgorithm` the algorithm's. */
 export function formatLegendEntry(
   key: LegendKey,
-  { legendWords, legendLetters }: LegendContent,
+  { legendWords, legendLetters, areClaimsStale }: LegendContent,
   { leadershipRule, presentation }: Pick<Algorithm, 'leadershipRule' | 'presentation'>,
   translateUi: SceneViewOptions['words'],
   translateAlgorithm: SceneViewOptions['words'],
@@ -43,5 +43,14 @@ export function formatLegendEntry(
   const meanings = textKeys === '' ? [] : [...new Set(textKeys.split(' ').map(label).map(shorten))];
   if (key === 'tick' && meanings.length > MAX_TICK_TYPES) return translateUi('legend.tick');
   if (meanings.length > 0) return meanings.join(translateUi('legend.or'));
+  if (key === 'claims' && areClaimsStale === true) return shorten(translateUi('legend.stale'));
   return shorten(translateUi(`legend.${key}`, { context: leadershipRule }));
+}
+
+/** A periodic message can be drawn both as a tick and as a pill. The legend lists its name once. */
+export function omitRepeatedMessage<
+  Row extends { readonly icon: { readonly of: LegendKey }; readonly text: string },
+>(rows: readonly Row[]): readonly Row[] {
+  const tickNames = rows.find(({ icon }) => icon.of === 'tick')?.text.split(' ') ?? [];
+  return rows.filter(({ icon, text }) => icon.of !== 'routine' || !tickNames.includes(text));
 }

@@ -305,6 +305,8 @@ export interface NodeDrawingData {
    * as a stale leader.
    */
   readonly superseded: boolean;
+  /** True if the node believes it leads, although a leader is established in a later attempt. */
+  readonly stale: boolean;
   /** True if the node has just won the election and the others have not heard yet. */
   readonly elected: boolean;
   /** True if another node is an established leader at the same time (split brain). */

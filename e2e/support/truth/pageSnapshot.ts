@@ -178,10 +178,10 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     x: getNumericAttribute(element, 'x'),
     width: getNumericAttribute(element, 'width'),
   });
-  const bands = all('.strip__reign', strip ?? document).map((band) => {
+  const bands = all('.strip__reign', strip ?? document).map((band, index) => {
     const group = band.parentElement;
     const filled = group?.querySelector('[fill^="url(#strip-pattern-"]')?.getAttribute('fill');
-    const [label = '', said = ''] = text(group?.querySelector('.strip__name')).split(' ');
+    const [label = '', said = ''] = text(strip?.querySelector(`[data-band="${index}"]`)).split(' ');
     return {
       ...span(band),
       tint: Number(/strip__reign--(\d+)/.exec(band.getAttribute('class') ?? '')?.[1] ?? NaN),

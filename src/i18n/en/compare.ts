@@ -49,7 +49,8 @@ export const compareTexts = {
   'compare.do.crash': 'Crash',
   'compare.do.pause': 'Pause',
   'compare.do.cutOff': 'Isolate',
-  'compare.do.repair': 'Repair',
+  'compare.do.repair': 'Repair all',
+  'compare.repairTip': 'Restart crashed nodes, resume paused nodes and heal the network',
   'compare.whole': 'There is nothing to repair.',
 
   'compare.figures':

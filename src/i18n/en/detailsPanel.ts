@@ -41,7 +41,7 @@ export const detailsPanelTexts = {
   'overview.role': 'Role',
   'overview.follows': 'Known leader',
   'overview.crashed': 'crashed',
-  'overview.staleRole': '{{role}} (stale)',
+  'overview.staleRole': 'stale {{role}}',
   'overview.paused': '{{role}} (paused)',
 
   'why.start': 'Nothing has happened yet. The rules below describe how each node behaves.',

@@ -13,6 +13,7 @@ export const legendTexts = {
   'legend.claims': 'believes it is the leader',
   'legend.claims_majority': 'claims leadership (without a majority)',
   'legend.claims_component': 'claims leadership (not all agree)',
+  'legend.stale': 'stale leader (replaced by a newer leader)',
   'legend.agreed': 'has 2 supporters, needs 3 (including itself)',
   'legend.agreed_component': 'has 2 supporters, needs 3 (every reachable node)',
   'legend.tally': 'has 2 votes, needs 3',

@@ -8,7 +8,7 @@ import type { Micros, TranslatablePhrase } from '../../engine/protocol';
 import { estimateTextWidth } from '../../scene/fontMetrics';
 import { placeSelfDeclaredLeaderLabels } from '../../scene/leader-bar/selfDeclaredLeaders';
 import type { LeaderOverlap } from '../../scene/leader-bar/leaderBarTypes';
-import { MARKER_ICON_WIDTH_PX } from '../../scene/leader-bar/leaderBarLayout';
+import { MARKER_ICON_WIDTH_PX, getMarkerLabelKey } from '../../scene/leader-bar/leaderBarLayout';
 import type { LeaderBarLayout } from '../../scene/leader-bar/leaderBarTypes';
 import { KeyEventIcon } from './KeyEventIcon';
 
@@ -21,6 +21,8 @@ export interface LeaderBarRowLayout {
   readonly bandHeight: number;
   /** Vertical center of the key event markers. */
   readonly marks: number;
+  /** False if text beside the markers would touch the axis labels. */
+  readonly hasMarkerLabels: boolean;
   /** Baseline of the axis labels. */
   readonly axis: number;
   readonly height: number;
@@ -30,6 +32,7 @@ export const COMPACT_LEADER_BAR_ROWS: LeaderBarRowLayout = {
   band: 8,
   bandHeight: 15,
   marks: 30,
+  hasMarkerLabels: false,
   axis: 47,
   height: 48,
 };
@@ -37,6 +40,7 @@ export const TALL_LEADER_BAR_ROWS: LeaderBarRowLayout = {
   band: 9,
   bandHeight: 22,
   marks: 39,
+  hasMarkerLabels: true,
   axis: 59,
   height: 60,
 };
@@ -55,9 +59,12 @@ export interface LeaderBarLayerProps {
   readonly words: LeaderBarFormatters;
 }
 
-interface LeaderBarBodyProps extends LeaderBarLayerProps {
+interface TimedLayerProps extends LeaderBarLayerProps {
   /** The playhead time. Periods that end at or before it are described in the past tense. */
   readonly atUs: Micros;
+}
+
+interface LeaderBarBodyProps extends LeaderBarLayerProps {
   /** The time up to which the duration of an ongoing period is measured. */
   readonly countedUs: Micros;
 }
@@ -66,24 +73,13 @@ interface LeaderBarBodyProps extends LeaderBarLayerProps {
  * Renders periods with and without a leader, rapid leader changes, and lines for nodes that only
  * believe they lead.
  */
-export function LeaderBarBody({
-  picture,
-  rows,
-  words,
-  atUs,
-  countedUs,
-}: LeaderBarBodyProps): ReactNode {
+export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBodyProps): ReactNode {
   const { t } = words;
   const formatDuration = ({
     fromUs,
     toUs,
   }: Pick<LeaderBarLayout['gaps'][number], 'fromUs' | 'toUs'>) =>
     words.instant((toUs ?? countedUs) - fromUs);
-  // Returns the text key suffix that selects the past tense once a period has ended. Overlapping
-  // leadership periods are drawn in pieces, and all pieces keep the present tense until the whole
-  // period ends.
-  const getTenseSuffix = (toUs: number | null): string =>
-    toUs !== null && toUs <= atUs ? 'Then' : '';
   const { band, bandHeight } = rows;
   const formatLeadershipTooltip = ({
     node,
@@ -95,24 +91,9 @@ export function LeaderBarBody({
       ? t('strip.reignOn', { node, from })
       : t('strip.reign', { node, from, to: words.instant(toUs) });
   };
-  const formatOverlapLabel = ({
-    nodes,
-    outdated,
-    said,
-    toUs,
-  }: Omit<LeaderOverlap, 'x'>): string => {
-    const [node = '', ...old] = nodes.toReversed();
-    if (outdated)
-      return said
-        ? t(`strip.leadsOver${getTenseSuffix(toUs)}`, { node, old: old.join(', ') })
-        : node;
-    return said
-      ? t(`strip.lead${getTenseSuffix(toUs)}`, { nodes: nodes.join(', ') })
-      : nodes.join(', ');
-  };
   return (
     <>
-      {picture.gaps.map(({ x, width, said, ...gap }) => (
+      {picture.gaps.map(({ x, width, ...gap }) => (
         <g key={`gap ${gap.fromUs}`} data-tip={t('strip.gap', { span: formatDuration(gap) })}>
           <rect
             className="strip__gap"
@@ -122,26 +103,10 @@ export function LeaderBarBody({
             height={bandHeight}
             fill="url(#strip-hatch)"
           />
-          {said && (
-            <text className="strip__nobody" x={x + 6} y={band + bandHeight / 2 + 4.5}>
-              {t(`strip.nobody${getTenseSuffix(gap.toUs)}`)}
-            </text>
-          )}
         </g>
       ))}
       {picture.bands.map((leaderBand) => {
-        const {
-          node,
-          attempt,
-          x,
-          width,
-          row,
-          rows: shared,
-          tint,
-          pattern,
-          label,
-          said,
-        } = leaderBand;
+        const { node, attempt, x, width, row, rows: shared, tint, pattern } = leaderBand;
         const height = bandHeight / shared;
         const box = { x, y: band + row * height, width, height };
         return (
@@ -149,24 +114,9 @@ export function LeaderBarBody({
             <rect {...box} className={`strip__reign strip__reign--${tint}`} />
             {pattern > 0 && <rect {...box} fill={`url(#strip-pattern-${pattern})`} />}
             <rect {...box} className="strip__rim" />
-            {label !== null && shared === 1 && (
-              <text className="strip__name" x={x + 6} y={box.y + height / 2 + 4.5}>
-                {said ? t(`strip.leads${getTenseSuffix(leaderBand.toUs)}`, { node: label }) : label}
-              </text>
-            )}
           </g>
         );
       })}
-      {picture.shared.map(({ x, ...shared }) => (
-        <text
-          key={`shared ${x}`}
-          className="strip__nobody strip__shared"
-          x={x + 8}
-          y={band + bandHeight / 2 + 4.5}
-        >
-          {formatOverlapLabel(shared)}
-        </text>
-      ))}
       {picture.crowds.map(({ x, width, count }) => (
         <g key={`crowd ${x}`} data-tip={t('strip.crowd', { count })}>
           <rect className="strip__crowd" x={x} y={band} width={width} height={bandHeight} />
@@ -188,10 +138,65 @@ export function LeaderBarBody({
   );
 }
 
+/** Renders the text inside the bands. It is drawn above the dimmed future, which would split it. */
+export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerProps): ReactNode {
+  const { t } = words;
+  // Returns the text key suffix that selects the past tense once a period has ended. Overlapping
+  // leadership periods are drawn in pieces, and all pieces keep the present tense until the whole
+  // period ends.
+  const getTenseSuffix = (toUs: number | null): string =>
+    toUs !== null && toUs <= atUs ? 'Then' : '';
+  const formatOverlapLabel = ({
+    nodes,
+    outdated,
+    said,
+    toUs,
+  }: Omit<LeaderOverlap, 'x'>): string => {
+    const [node = '', ...old] = nodes.toReversed();
+    if (outdated)
+      return said
+        ? t(`strip.leadsOver${getTenseSuffix(toUs)}`, { node, old: old.join(', ') })
+        : node;
+    return said
+      ? t(`strip.lead${getTenseSuffix(toUs)}`, { nodes: nodes.join(', ') })
+      : nodes.join(', ');
+  };
+  const y = rows.band + rows.bandHeight / 2 + 4.5;
+  return (
+    <g pointerEvents="none">
+      {picture.gaps.map(
+        ({ x, said, fromUs, toUs }) =>
+          said && (
+            <text key={`gap ${fromUs}`} className="strip__nobody" x={x + 6} y={y}>
+              {t(`strip.nobody${getTenseSuffix(toUs)}`)}
+            </text>
+          ),
+      )}
+      {picture.bands.map(
+        ({ x, label, said, toUs, rows: shared }, index) =>
+          label !== null &&
+          shared === 1 && (
+            <text key={index} className="strip__name" data-band={index} x={x + 6} y={y}>
+              {said ? t(`strip.leads${getTenseSuffix(toUs)}`, { node: label }) : label}
+            </text>
+          ),
+      )}
+      {picture.shared.map(({ x, ...shared }) => (
+        <text key={`shared ${x}`} className="strip__nobody strip__shared" x={x + 8} y={y}>
+          {formatOverlapLabel(shared)}
+        </text>
+      ))}
+    </g>
+  );
+}
+
 const MARKER_LABEL_FONT_PX = 13;
 
-/** Renders the key event markers, each with a label if there is space before the next one. */
-export function LeaderBarEventMarkers({ picture, rows, words }: LeaderBarLayerProps): ReactNode {
+/**
+ * Renders the key event markers. Future events are dimmed. Past events get a label if all of it fits
+ * before the next marker.
+ */
+export function LeaderBarEventMarkers({ picture, rows, words, atUs }: TimedLayerProps): ReactNode {
   const { t, say } = words;
   return (
     <>
@@ -201,13 +206,21 @@ export function LeaderBarEventMarkers({ picture, rows, words }: LeaderBarLayerPr
           t('strip.mark', { count, kind: t(`strip.${kind}`) }),
         );
         const tip = members.length === 1 ? say(first.phrase) : kinds.join(', ');
-        const label = signs.map(({ kind }) => t(`strip.label.${kind}`)).join(', ');
+        const past = members.filter(({ us }) => us <= atUs);
+        const label = signs
+          .flatMap(({ kind }) => getMarkerLabelKey(kind, past) ?? [])
+          .map((key) => t(`strip.label.${key}`))
+          .join(', ');
+        const hasLabel =
+          rows.hasMarkerLabels &&
+          label !== '' &&
+          estimateTextWidth(label, MARKER_LABEL_FONT_PX) <= labelSpace.width;
         const width = 18 + (signs.at(-1)?.dx ?? 0);
         return (
           <g key={`${x} ${first.event}`} transform={`translate(${x} ${rows.marks})`} data-tip={tip}>
             <rect x={-9} y={-7} width={width} height={15} fill="transparent" />
             {signs.map(({ kind, look, count, dx, counted }) => (
-              <g key={kind}>
+              <g key={kind} opacity={past.some((marker) => marker.kind === kind) ? 1 : 0.45}>
                 <KeyEventIcon look={look} x={dx} />
                 {counted && (
                   <text className="strip__count" x={dx + MARKER_ICON_WIDTH_PX - 3} y={4.5}>
@@ -216,7 +229,7 @@ export function LeaderBarEventMarkers({ picture, rows, words }: LeaderBarLayerPr
                 )}
               </g>
             ))}
-            {estimateTextWidth(label, MARKER_LABEL_FONT_PX) <= labelSpace.width && (
+            {hasLabel && (
               <text className="strip__marker-label" x={labelSpace.dx} y={4.5}>
                 {label}
               </text>

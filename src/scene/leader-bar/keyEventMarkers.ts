@@ -25,7 +25,14 @@ function toMarker(keyEvent: KeyEvent): KeyEventMarker {
   if (marker === undefined) {
     const { us, until, phrase } = keyEvent;
     const { symbol } = KEY_EVENT_KINDS[keyEvent.kind];
-    marker = { kind: symbol, us, event: until, always: isEventSymbolAlwaysShown(keyEvent), phrase };
+    marker = {
+      kind: symbol,
+      eventKind: keyEvent.kind,
+      us,
+      event: until,
+      always: isEventSymbolAlwaysShown(keyEvent),
+      phrase,
+    };
     markerByEvent.set(keyEvent, marker);
   }
   return marker;

@@ -17,6 +17,7 @@ import {
   MARKER_ICON_WIDTH_PX,
   getLeaderBarSpanUs,
   buildLeaderBarLayout,
+  getMarkerLabelKey,
 } from './leaderBarLayout';
 import type { KeyEventMarkerGroup, KeyEventMarker, LeaderBarInput } from './leaderBarTypes';
 
@@ -273,9 +274,17 @@ describe('key event markers', () => {
         labelSpace.width,
       ]),
     ).toEqual([
-      ['crash', 129],
-      ['leader', 141],
+      ['crash', 127],
+      ['leader', 139],
     ]);
+  });
+
+  it('labels a symbol with the most specific word that is true of all its events', () => {
+    const conflict = { ...createMarker('violation', 0), eventKind: 'twoLeaders' } as const;
+    const violation = { ...conflict, eventKind: 'broken' } as const;
+    expect(getMarkerLabelKey('violation', [conflict])).toBe('twoLeaders');
+    expect(getMarkerLabelKey('violation', [conflict, violation])).toBe('violation');
+    expect(getMarkerLabelKey('crash', [conflict])).toBeNull();
   });
 
   const getIconCounts = (

@@ -5,7 +5,7 @@
 import { ticks } from 'd3';
 import type { Micros } from '../../engine/protocol';
 import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../narration/keyEvent';
-import type { EventSymbol } from '../../narration/keyEvent';
+import type { EventSymbol, KeyEventKind } from '../../narration/keyEvent';
 import {
   buildLeadershipBands,
   findLeaderChurnRegions,
@@ -41,7 +41,7 @@ const MINUTE_US = 60_000_000;
 
 /** Markers closer than this are grouped. Extra icons and counts widen a group. */
 export const MARKER_MERGE_DISTANCE_PX = 12;
-export const MARKER_ICON_WIDTH_PX = 10;
+export const MARKER_ICON_WIDTH_PX = 12;
 const COUNT_PX = 20;
 
 /** Returns the smallest doubling of the initial span that extends past the simulated time. */
@@ -166,11 +166,34 @@ export function groupNearbyMarkers(
     return { x: Math.min(getGroupX(members), end), signs, moments: members };
   });
   return placed.map((group, at) => {
-    const dx = getGroupWidth(group.signs) - 3;
+    const dx = getGroupWidth(group.signs) - 1;
     const nextX =
       (placed[at + 1]?.x ?? widthPx + MARKER_MERGE_DISTANCE_PX) - MARKER_MERGE_DISTANCE_PX;
     return { ...group, labelSpace: { dx, width: nextX - group.x - dx } };
   });
+}
+
+/** Key events whose label is more specific than the label of their symbol. */
+const LABELED_EVENT_KINDS: readonly KeyEventKind[] = [
+  'twoLeaders',
+  'pause',
+  'resume',
+  'restart',
+  'cut',
+  'heal',
+];
+
+/** Returns the most specific label that is true of all markers with this symbol, or null if none has it. */
+export function getMarkerLabelKey(
+  symbol: EventSymbol,
+  markers: readonly KeyEventMarker[],
+): EventSymbol | KeyEventKind | null {
+  const matching = markers.filter(({ kind }) => kind === symbol);
+  if (matching.length === 0) return null;
+  return (
+    LABELED_EVENT_KINDS.find((kind) => matching.every(({ eventKind }) => eventKind === kind)) ??
+    symbol
+  );
 }
 
 /**

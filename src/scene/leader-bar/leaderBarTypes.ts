@@ -1,11 +1,13 @@
 /** Types for the leader bar's input and its computed layout. Positions are in px. */
 import type { NodeId, TranslatablePhrase, Micros } from '../../engine/protocol';
-import type { EventSymbol, EventSymbolStyle } from '../../narration/keyEvent';
+import type { EventSymbol, EventSymbolStyle, KeyEventKind } from '../../narration/keyEvent';
 import type { LeadershipPeriod, LeadershipClaim } from '../../session/types';
 
 /** A key event to mark on the leader bar. */
 export interface KeyEventMarker {
   readonly kind: EventSymbol;
+  /** Several kinds of key event share one symbol. */
+  readonly eventKind?: KeyEventKind;
   readonly us: Micros;
   /** The seek target: the number of events handled once the key event has happened. */
   readonly event: number;

@@ -28,6 +28,9 @@ export function Tooltips(): ReactNode {
   useEffect(() => {
     let timer = 0;
     let hovered: Element | null = null;
+    // A press can move another control under a resting pointer, which must not count as hovering.
+    let press: { readonly trigger: Element | null } | null = null;
+    let isTouchInput = false;
     const hide = (): void => {
       window.clearTimeout(timer);
       hovered = null;
@@ -39,22 +42,35 @@ export function Tooltips(): ReactNode {
     };
     const onPointerOver = (event: PointerEvent): void => {
       const trigger = findTrigger(event);
-      if (trigger === hovered || event.pointerType === 'touch') return;
+      if (press !== null || trigger === hovered || event.pointerType === 'touch') return;
       hide();
       hovered = trigger;
       if (trigger !== null) timer = window.setTimeout(show, HOVER_DELAY_MS, trigger);
     };
+    const onPointerDown = (event: PointerEvent): void => {
+      hide();
+      press = { trigger: findTrigger(event) };
+      isTouchInput = event.pointerType === 'touch';
+    };
+    const onPointerMove = (event: PointerEvent): void => {
+      if (press === null || event.pointerType === 'touch') return;
+      if (findTrigger(event) === press.trigger) return;
+      press = null;
+      onPointerOver(event);
+    };
     const onFocus = (event: FocusEvent): void => {
       const trigger = findTrigger(event);
-      if (trigger?.matches(':focus-visible')) show(trigger);
+      if (!isTouchInput && trigger?.matches(':focus-visible')) show(trigger);
     };
     const onKeyDown = (event: KeyboardEvent): void => {
+      isTouchInput = false;
       if (event.key === 'Escape') hide();
     };
     const listeners = new AbortController();
     const options = { capture: true, signal: listeners.signal };
     document.addEventListener('pointerover', onPointerOver, options);
-    document.addEventListener('pointerdown', hide, options);
+    document.addEventListener('pointerdown', onPointerDown, options);
+    document.addEventListener('pointermove', onPointerMove, options);
     document.addEventListener('focusin', onFocus, options);
     document.addEventListener('focusout', hide, options);
     document.addEventListener('keydown', onKeyDown, options);

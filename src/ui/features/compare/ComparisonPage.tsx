@@ -2,7 +2,7 @@
  * The side-by-side comparison page: one stage per cluster, a table of all runs on a shared time
  * scale with their costs, and a single playback bar.
  */
-import { Bandage, CirclePause, PowerOff, Scissors, X } from 'lucide-react';
+import { CirclePause, PowerOff, Scissors, Wrench, X } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Suspense, useEffect } from 'react';
@@ -298,7 +298,8 @@ function FaultButtons(): ReactNode {
       <Button
         className="button--outlined"
         label={t('compare.do.repair')}
-        icon={Bandage}
+        tip={t('compare.repairTip')}
+        icon={Wrench}
         iconSize={18}
         disabledReason={isHealthy(session) ? t('compare.whole') : null}
         onPress={() => repair(session, controls)}

@@ -49,7 +49,7 @@ export function getSharedAutoPlaybackSpeed(
   us: Micros,
 ): AutoPlaybackSpeed {
   const paces = runs.map((run) => computeAutoPlaybackSpeed(run, us));
-  const busy = paces.filter(({ why }) => why !== 'paceQuiet');
+  const busy = paces.filter(({ why }) => why !== 'default');
   return (busy.length > 0 ? busy : paces).reduce((slowest, one) =>
     one.msPerSecond < slowest.msPerSecond ? one : slowest,
   );

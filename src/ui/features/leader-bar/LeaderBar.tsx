@@ -15,6 +15,7 @@ import {
   COMPACT_LEADER_BAR_ROWS,
   LeaderBarEventMarkers,
   LeaderBarBody,
+  LeaderBarBandLabels,
   TALL_LEADER_BAR_ROWS,
 } from '../../../render/leader-bar/LeaderBarBody';
 import { getRunMetricsEndUs } from '../../../session/runEnd';
@@ -67,6 +68,7 @@ export function LeaderBar(): ReactNode {
 
   const atUs = session.playhead.us;
   const x = (us: number): number => (Math.min(us, spanUs) / spanUs) * widthPx;
+  const bandBottom = rows.band + rows.bandHeight + 1;
   const leaderDescription = useLeaderDescription();
   const drawn = { picture, rows, words: useLeaderBarFormatters() };
   useEffect(() => frames.invalidate(), [frames, picture]);
@@ -110,10 +112,13 @@ export function LeaderBar(): ReactNode {
           y2={rows.band + rows.bandHeight - 0.5}
         />
         <g clipPath={`url(#${knownId})`}>
-          <LeaderBarBody {...drawn} atUs={atUs} countedUs={getRunMetricsEndUs(session)} />
+          <LeaderBarBody {...drawn} countedUs={getRunMetricsEndUs(session)} />
         </g>
-        <LeaderBarEventMarkers {...drawn} />
-        <rect ref={pale} className="strip__pale" y={0} height={rows.marks + 8} width={0} />
+        <rect ref={pale} className="strip__pale" y={0} height={bandBottom} width={0} />
+        <g clipPath={`url(#${knownId})`}>
+          <LeaderBarBandLabels {...drawn} atUs={atUs} />
+        </g>
+        <LeaderBarEventMarkers {...drawn} atUs={atUs} />
         <LeaderBarTimeAxis {...drawn} />
         <SelfDeclaredLeaderLabels {...drawn} knownX={x(session.frontier.us)} headX={x(atUs)} />
         <LoopMarkers
@@ -123,7 +128,7 @@ export function LeaderBar(): ReactNode {
           labelY={rows.axis - 4}
         />
         <g ref={head} className="strip__head">
-          <line x1={0} x2={0} y1={3} y2={rows.marks + 8} />
+          <line x1={0} x2={0} y1={3} y2={bandBottom} />
           <circle cx={0} cy={4} r={4} />
         </g>
       </svg>

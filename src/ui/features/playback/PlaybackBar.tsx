@@ -139,7 +139,9 @@ export function SpeedControl(): ReactNode {
     if (computing !== null) return [t('pace.computing', { percent: computing })];
     if (!playing) return isAuto ? [speed] : [];
     if (behind) return [t('pace.behind')];
-    return isAuto ? [speed, t(auto.why, { ns: NARRATION_NAMESPACE })] : [];
+    if (!isAuto) return [];
+    // The default speed needs no explanation.
+    return auto.why === 'default' ? [speed] : [speed, t(auto.why, { ns: NARRATION_NAMESPACE })];
   };
   return (
     <div className="transport__group transport__pace" role="group" aria-label={t('pace.group')}>

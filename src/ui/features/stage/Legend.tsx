@@ -14,7 +14,7 @@ import type { LegendEntry } from '../../../scene/buildLegend';
 import { buildLegend, getLegendEntries } from '../../../scene/buildLegend';
 import type { LegendSpace } from '../../../scene/legendLayout';
 import { layoutLegendEntries } from '../../../scene/legendLayout';
-import { formatLegendEntry } from '../../../scene/legendText';
+import { formatLegendEntry, omitRepeatedMessage } from '../../../scene/legendText';
 import type { StageScene, SceneViewOptions } from '../../../scene/types';
 import { Button } from '../../components/Button';
 import { getTextScale } from '../../lib/pageWidth';
@@ -72,7 +72,7 @@ export function Legend({ scene, words }: LegendProps): ReactNode {
     icon: { of: key, initial: of.legendInitials[key], dots },
     text: formatLegendEntry(key, of, algorithm, (id, values = {}) => t(id, values), words, length),
   });
-  const rows = useLegendEntries(content).map((entry) => toRow(entry, 'short'));
+  const rows = omitRepeatedMessage(useLegendEntries(content).map((entry) => toRow(entry, 'short')));
   const metrics = useWorkloadMetrics(words);
   const list = useRef<HTMLUListElement>(null);
   const space = useLegendSpace(list);

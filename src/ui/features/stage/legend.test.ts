@@ -8,7 +8,7 @@ import { getNodeLabelBoxes } from '../../../scene/boundingBoxes';
 import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
 import type { Algorithm } from '../../../engine/protocol';
 import type { LegendKey } from '../../../scene/legendKey';
-import { formatLegendEntry } from '../../../scene/legendText';
+import { formatLegendEntry, omitRepeatedMessage } from '../../../scene/legendText';
 import { fillTemplate } from '../../../narration/testing/testTranslator';
 import type { StageScene, SceneViewOptions } from '../../../scene/types';
 import type { Command } from '../../../scenario/types';
@@ -91,4 +91,31 @@ describe.each(['raft', 'bully', 'ring'])('the legend of %s', (algorithm) => {
         expect(getEntryLabel(key, scene, session.algorithm), key).not.toBe('');
     }
   });
+});
+
+it('calls a partitioned leader stale only once it has been replaced', async () => {
+  const session = await createTestSession({
+    algorithm: 'raft',
+    nodes: 5,
+    seed: '3',
+    commands: [PARTITION],
+  });
+  const getLabelAt = (us: number): string => {
+    session.seekUs(us);
+    return getEntryLabel(
+      'claims',
+      buildStageScene(session, createTestViewOptions()),
+      session.algorithm,
+    );
+  };
+  expect(getLabelAt(2_010_000)).toMatch(/^claims leadership/);
+  expect(getLabelAt(4_000_000)).toMatch(/^stale leader/);
+});
+
+it('lists a message once if it is drawn both as a tick and as a pill', () => {
+  const tick = { icon: { of: 'tick' }, text: 'AppendEntries or Order' } as const;
+  const repeated = { icon: { of: 'routine' }, text: 'AppendEntries' } as const;
+  const other = { ...repeated, text: 'PING' } as const;
+  expect(omitRepeatedMessage([tick, repeated])).toEqual([tick]);
+  expect(omitRepeatedMessage([tick, other])).toEqual([tick, other]);
 });

@@ -34,7 +34,7 @@ export function createPlayerStore(): PlayerStore {
   return createStore<PlayerState>(() => ({
     playing: false,
     pace: 'auto',
-    auto: { msPerSecond: 50, why: 'quiet' },
+    auto: { msPerSecond: 50, why: 'default' },
     readingPause: null,
     behind: false,
     computing: null,
