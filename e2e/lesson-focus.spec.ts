@@ -109,3 +109,28 @@ test('playback says so when it pauses at a highlight', async ({ page }) => {
   await conclave.expectPlaying(true);
   await expect(conclave.notices).not.toContainText('highlight');
 });
+
+test(
+  'answering on a phone keeps the header in place and says that the answer follows',
+  SLOW,
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    await conclave.button('Learn').click();
+    await conclave.dialog
+      .getByRole('button', { name: /^The Bully algorithm/ })
+      .first()
+      .click();
+    const lesson = page.getByRole('complementary', { name: 'Lesson' });
+    const option = lesson.getByRole('button', { name: /^n4, because/ });
+    await expect(option).toBeVisible();
+    await expect(conclave.button('Retry')).toHaveCount(0);
+    const close = lesson.getByRole('button', { name: 'Exit the lesson' });
+    const before = await close.boundingBox();
+    await option.click();
+    await expect(lesson.getByText('The answer follows.')).toBeInViewport();
+    await expect(conclave.button('Retry')).toBeVisible();
+    expect(await close.boundingBox()).toEqual(before);
+  },
+);

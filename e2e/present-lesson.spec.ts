@@ -50,7 +50,7 @@ test(
     await expect(page.getByRole('status', { name: /^The screen is blacked out/ })).toHaveCount(0);
     await page.keyboard.press('Escape');
     await expect(
-      lesson.getByRole('button', { name: 'Retry' }),
+      lesson.getByRole('button', { name: 'Exit the lesson' }),
       'the lesson, where it stood',
     ).toBeVisible();
     await expect(lesson).toContainText('2 of 4');

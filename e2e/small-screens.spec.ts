@@ -65,7 +65,8 @@ test.describe('a phone', () => {
       expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
       await conclave.notices.getByRole('button', { name: 'Close' }).tap();
       expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
-      await expect(conclave.button('Next key event').getByText('Next')).toBeVisible();
+      await expect(conclave.button('Next key event').getByText('Key event')).toBeVisible();
+      await expect(conclave.button('Next event').getByText('One event')).toBeVisible();
 
       // A tap just outside the disc, where messages pass, must still select the node.
       const { x, y } = await conclave.getNodeCenter('n1');

@@ -17,11 +17,12 @@ export const dialogTexts = {
   'share.copyByHand': 'Could not copy automatically. Press Ctrl+C or ⌘C to copy the selected link.',
   'share.length': '{{count}} characters',
   'share.making': 'Creating link',
-  'share.file': 'File',
+  'share.images': 'Images, animations and diagrams',
+  'share.file': 'Scenario file',
   'share.save': 'Save as a file',
   'share.open': 'Open a file',
   'share.fileIntro':
-    'The file contains the scenario and all of your actions, no matter how long the run is.',
+    'A JSON file that you can open again in Conclave. It contains the scenario and all of your actions.',
 
   'keys.title': 'Shortcuts',
   'keys.time': 'Playback',

@@ -10,6 +10,7 @@ export const lessonPlayerTexts = {
   'lesson.loadFailed': 'The lessons could not be loaded. Check your connection and try again.',
 
   'lesson.choose': 'Choose an answer, then see what happens.',
+  'lesson.answerFollows': 'Watch the run play. The answer follows.',
   'lesson.play': 'Play',
   'lesson.pause': 'Pause',
   'lesson.goOn': 'Continue playing',

@@ -28,6 +28,9 @@ export function DetailsPanelTab(): ReactNode {
     >
       <ChevronLeft size={16} aria-hidden />
       <span>{t('app.panels')}</span>
+      <span className="button__word" aria-hidden>
+        {t('word.stats')}
+      </span>
     </button>
   );
 }

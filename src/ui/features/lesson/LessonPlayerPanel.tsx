@@ -113,7 +113,7 @@ function useFocusOnNext({ at, phase }: ActiveLesson) {
   const root = useRef<HTMLDivElement>(null);
   const layout = useLessonLayout();
   useEffect(() => {
-    if (phase === 'seen') scrollToFeedback(root.current);
+    if (phase === 'plays' || phase === 'seen') scrollToFeedback(root.current);
     const { activeElement } = document;
     const canTakeFocus =
       activeElement === null ||
@@ -231,7 +231,7 @@ function WatchPrompt({ standing: { phase } }: { readonly standing: ActiveLesson 
   return <PlaySceneButton label={t(phase === 'stands' ? 'lesson.play' : 'lesson.goOn')} />;
 }
 
-/** The Back, Replay and Next buttons, which are always visible. */
+/** The Back, Retry and Next buttons, which stay visible while the text scrolls. */
 function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
@@ -239,6 +239,7 @@ function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): Re
   const isLast = at === loaded.scenes.length - 1;
   const { ask, task } = loaded.lesson.scenes[at] ?? {};
   const isWatched = phase === 'plays' && ask === undefined && task === undefined;
+  const isUnanswered = ask !== undefined && (phase === 'opens' || phase === 'stands');
   const isFinished = phase === 'seen' || isWatched;
   const nextLabelKey = isFinished ? (isLast ? 'lesson.finish' : 'lesson.next') : 'lesson.skip';
   // The Back button's label depends on whether the learner came from a question or from the recap
@@ -257,14 +258,16 @@ function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): Re
           {t('lesson.back')}
         </Button>
       )}
-      <Button
-        label={t('lesson.again')}
-        icon={RotateCcw}
-        iconSize={18}
-        onPress={() => goToScene(app, at, questionIndex)}
-      >
-        {t('lesson.againShort')}
-      </Button>
+      {!isUnanswered && (
+        <Button
+          label={t('lesson.again')}
+          icon={RotateCcw}
+          iconSize={18}
+          onPress={() => goToScene(app, at, questionIndex)}
+        >
+          {t('lesson.againShort')}
+        </Button>
+      )}
       <span className="lesson__on">
         {questionIndex === null ? (
           <Button

@@ -31,17 +31,16 @@ export function SceneQuestion({ standing, run, ask }: Props): ReactNode {
         <LessonText text={run.fill(ask.text)} />
       </p>
       {phase === 'stands' && <Options run={run} options={ask.options} />}
-      {phase === 'plays' && (
-        <>
-          {chosen !== null && (
-            <p dir="auto" className="lesson__chosen">
-              {t('lesson.yourAnswer')}{' '}
-              <LessonText text={run.fill(ask.options[chosen]?.text ?? '')} />
-            </p>
-          )}
-          <PlaySceneButton label={t('lesson.goOn')} />
-        </>
+      {phase === 'plays' && chosen !== null && (
+        <p dir="auto" className="lesson__chosen">
+          {t('lesson.yourAnswer')} <LessonText text={run.fill(ask.options[chosen]?.text ?? '')} />
+        </p>
       )}
+      <div role="status">
+        {phase === 'plays' && <p>{t('lesson.answerFollows')}</p>}
+        {phase === 'seen' && revealed && <Feedback standing={standing} run={run} ask={ask} />}
+      </div>
+      {phase === 'plays' && <PlaySceneButton label={t('lesson.goOn')} />}
       {phase === 'seen' && !revealed && (
         <Button
           className="button--strong"
@@ -51,9 +50,6 @@ export function SceneQuestion({ standing, run, ask }: Props): ReactNode {
           {t('lesson.reveal')}
         </Button>
       )}
-      <div role="status">
-        {phase === 'seen' && revealed && <Feedback standing={standing} run={run} ask={ask} />}
-      </div>
     </>
   );
 }

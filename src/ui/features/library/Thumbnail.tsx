@@ -70,6 +70,7 @@ export function Thumbnail({ item }: { readonly item: RunnableItem }): ReactNode 
   const state = picture === null ? 'pending' : picture === 'failed' ? 'failed' : 'drawn';
   return (
     <span className="thumbnail" data-state={state} aria-hidden>
+      {picture === null && <span className="thumbnail__placeholder" />}
       {picture === 'failed' ? <ImageOff /> : <svg ref={svg} className="thumbnail__picture" />}
     </span>
   );

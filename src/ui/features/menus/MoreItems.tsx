@@ -38,7 +38,6 @@ export function MoreItems(): ReactNode {
       {isCollapsed && (
         <MenuSection label={t('menus.explore')}>
           <ActionItem action="scenarios" />
-          <ActionItem action="share" />
           {!isCompared && (
             <Item
               label={t('timeline.tab')}
@@ -52,6 +51,7 @@ export function MoreItems(): ReactNode {
         </MenuSection>
       )}
       <MenuSection label={t('menus.run')}>
+        {isCollapsed && <ActionItem action="share" />}
         <ActionItem action="undo" />
         <ActionItem action="redo" />
         {isCollapsed && <ActionItem action="setup" />}

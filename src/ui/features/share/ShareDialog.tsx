@@ -64,9 +64,12 @@ export function ShareDialog(): ReactNode {
         ))}
       {link?.ok === true && <EmbedSection link={link.value} />}
       <FileSection />
-      <div className="share__buttons">
-        <ActionButton action="export" showLabel className="button--outlined" />
-      </div>
+      <section className="share__files">
+        <h3>{t('share.images')}</h3>
+        <div className="share__buttons">
+          <ActionButton action="export" showLabel className="button--outlined" />
+        </div>
+      </section>
     </div>
   );
 }
