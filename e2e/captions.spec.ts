@@ -189,6 +189,7 @@ test.describe('a stuck run is explained and offers a remedy', () => {
 
 for (const [width, height, lines] of [
   [1280, 800, 2],
+  [1024, 768, 3],
   [390, 844, 3],
   [320, 640, 4],
 ] as const) {

@@ -15,6 +15,8 @@ import './caption.css';
 
 /** Longer sentences use a slightly smaller font on narrow screens. */
 const LONG_TEXT_LENGTH = 80;
+/** Longer sentences may not fit two lines at full size, even on a laptop. */
+const VERY_LONG_TEXT_LENGTH = 130;
 
 export interface CaptionProps {
   readonly content: CaptionContent;
@@ -36,6 +38,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
         className="caption__text"
         data-caption
         data-long={text.length > LONG_TEXT_LENGTH}
+        data-very-long={text.length > VERY_LONG_TEXT_LENGTH}
       >
         {when !== '' && (
           <span className="caption__when mono">
