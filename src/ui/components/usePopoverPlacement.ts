@@ -17,6 +17,9 @@ import type { Point, StageScene } from '../../scene/types';
  */
 export const BOTTOM_SHEET_BREAKPOINT_PX = 640;
 
+/** A shorter bottom sheet would show too few items to be usable. */
+const MIN_SHEET_HEIGHT_PX = 176;
+
 export interface PopoverPlacementOptions {
   readonly scene: () => StageScene | null;
   /** The width of the cluster view. */
@@ -28,6 +31,21 @@ export interface PopoverPlacementOptions {
   readonly getAnchor: (scene: StageScene) => PopoverAnchor;
   /** Whether the popover may shrink and scroll in order to fit next to its anchor. */
   readonly canScroll: boolean;
+}
+
+/** Shortens a bottom sheet that would cover its anchor. */
+function fitSheetBelowAnchor(sheet: HTMLElement, { clear }: PopoverAnchor): void {
+  // With enlarged text the overlays are scaled, so scene coordinates are not CSS pixels.
+  const stage = sheet.closest(".stage-overlays:not([data-large='true'])")?.parentElement;
+  if (!stage) return;
+  const anchorBottom = Math.max(
+    0,
+    ...clear.discs.map(({ y, r }) => y + r),
+    ...clear.boxes.map(({ y, h }) => y + h),
+  );
+  const { bottom, height } = sheet.getBoundingClientRect();
+  const available = bottom - stage.getBoundingClientRect().top - anchorBottom;
+  if (available < height) sheet.style.maxHeight = `${Math.max(available, MIN_SHEET_HEIGHT_PX)}px`;
 }
 
 export function usePopoverPlacement(
@@ -44,10 +62,13 @@ export function usePopoverPlacement(
     element.style.left = '';
     element.style.top = '';
     element.style.maxHeight = '';
-    if (isBottomSheet) return;
+    const anchor = getAnchor(currentScene);
+    if (isBottomSheet) {
+      if (canScroll) fitSheetBelowAnchor(element, anchor);
+      return;
+    }
     const size = { w: element.offsetWidth, h: element.offsetHeight };
     const bounds = { width, height: currentScene.height };
-    const anchor = getAnchor(currentScene);
     const last = placed.current?.subject === anchorKey ? placed.current.at : null;
     const canStay = last !== null && isPopoverPositionValid(anchor, { ...last, ...size }, bounds);
     const findPosition = canScroll ? placeScrollablePopover : placePopover;
