@@ -101,7 +101,7 @@ test('scenes can be copied, reordered, trimmed, previewed and deleted', SLOW, as
   await expect(end).not.toHaveAttribute('aria-disabled');
   const ms = await conclave.ms();
   await end.click();
-  await expect(panel).toContainText(`Ends at ${ms} ms`);
+  await expect(panel).toContainText(`Ends at ${ms.toLocaleString('en-US')} ms`);
 
   await panel.getByRole('button', { name: 'Preview' }).click();
   await expect(lesson).toContainText('2 of 2');
