@@ -107,7 +107,7 @@ test('a link created during a hold opens with events still on hold', SLOW, async
   const { hash } = new URL(page.url());
   await conclave.openWithFullLoad(hash);
   await expect(page.getByText('Events on hold', { exact: true })).toBeVisible();
-  await conclave.button('Show pending events').first().click();
+  await conclave.button('Choose').click();
   await expect(getPendingItems(page)).toHaveText(names);
   await page.keyboard.press('u');
   await expect.poll(() => conclave.getUserCommands()).toMatchObject([]);

@@ -121,7 +121,8 @@ test(
     expect(stage.height).toBeGreaterThanOrEqual(380);
     expect((await box(page.locator('[data-caption]').locator('xpath=..'))).height).toBe(72);
     expect((await box(conclave.leaderBar)).height).toBe(48);
-    const time = await box(page.getByRole('group', { name: 'Playback', exact: true }));
+    const buttons = page.getByRole('group', { name: 'Playback', exact: true });
+    const time = await box(buttons.locator('xpath=..'));
     expect(time.height).toBeGreaterThanOrEqual(48);
     expect(time.y + time.height, 'at the bottom').toBeGreaterThan(840);
   },

@@ -33,9 +33,7 @@ test(
     const position = await conclave.waitForUrlPosition();
     await page.keyboard.press(']');
     for (let step = 0; step < 12; step++) await page.keyboard.press(',');
-    await expect(
-      page.getByRole('button', { name: new RegExp(`event ${position.event - 12}$`) }),
-    ).toBeVisible();
+    await expect.poll(() => conclave.event()).toBe(position.event - 12);
     const fromMs = await conclave.ms();
     await page.keyboard.press('[');
     await expect(page.locator('[data-loop]')).toHaveCount(2);
