@@ -54,7 +54,7 @@ test('shows the leader, each election and the nodes at the playhead', async ({ p
   await expect(rows.nth(3)).toHaveAttribute('aria-selected', 'true');
 
   await conclave.leaderBar.press('Home');
-  await expect(panel).toContainText('No leader');
+  await expect(panel).toContainText('No established leader');
   await expect(panel).toContainText('Winnerundecided');
   expect(await readMessageCounts(page)).toEqual({});
 });

@@ -91,7 +91,7 @@ export function readOverviewClaims({ overview, nodes }: PageSnapshot): readonly 
   if (overview === null) return [];
   const by = 'overview';
   const { leader, notes } = overview;
-  if (!/^(No leader$|Leader: |Split brain: )/.test(leader))
+  if (!/^(No established leader$|Leader: |Split brain: )/.test(leader))
     return [{ by, on: 'unreadable', text: leader }];
   const findNodes = (text: string): readonly string[] =>
     nodes.map(({ id }) => id).filter((id) => text.split(/\W+/).includes(id));

@@ -6,7 +6,7 @@ export const detailsPanelTexts = {
   'panel.broken': 'This panel stopped working. Your run is not affected.',
   'panel.again': 'Reload panel',
 
-  'overview.leader.none': 'No leader',
+  'overview.leader.none': 'No established leader',
   'overview.leader.one': 'Leader: {{nodes}}',
   'overview.leader.split': 'Split brain: {{nodes}} are leaders at the same time',
   'overview.claim': '{{node}} ({{word}} {{attempt}})',
