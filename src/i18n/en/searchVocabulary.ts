@@ -1,7 +1,7 @@
 /** The English words that library search ignores or treats as equivalent. */
 
 export const searchStopWords: readonly string[] =
-  'a about after algorithm an and are as at be by can do does during example explain for from happen happens how i if in is it its me of on or s show that the to vs what when which who why with'.split(
+  'a about after algorithm an and are as at be by can do does during example explain for from happen happens how i if in is it its me of on or s show that the to vs what when which who with'.split(
     ' ',
   );
 
