@@ -132,5 +132,7 @@ test(
     await expect(lesson.getByText('The answer follows.')).toBeInViewport();
     await expect(conclave.button('Retry')).toBeVisible();
     expect(await close.boundingBox()).toEqual(before);
+    await conclave.button('Jump to the result').click();
+    await expect(lesson.getByRole('status').first()).toContainText(/correct/i);
   },
 );

@@ -14,6 +14,7 @@ export const lessonPlayerTexts = {
   'lesson.play': 'Play',
   'lesson.pause': 'Pause',
   'lesson.goOn': 'Continue playing',
+  'lesson.jumpToResult': 'Jump to the result',
   'lesson.reveal': 'Show the answer',
   'lesson.right': 'Correct.',
   'lesson.wrong': 'Incorrect.',

@@ -25,6 +25,7 @@ export function SceneQuestion({ standing, run, ask }: Props): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { phase, chosen, revealed } = standing;
+  const { until } = run;
   return (
     <>
       <p dir="auto" className="lesson__ask" id="lesson-ask">
@@ -41,6 +42,11 @@ export function SceneQuestion({ standing, run, ask }: Props): ReactNode {
         {phase === 'seen' && revealed && <Feedback standing={standing} run={run} ask={ask} />}
       </div>
       {phase === 'plays' && <PlaySceneButton label={t('lesson.goOn')} />}
+      {phase === 'plays' && until !== null && (
+        <Button label={t('lesson.jumpToResult')} onPress={() => app.controls.seekUs(until.us)}>
+          {t('lesson.jumpToResult')}
+        </Button>
+      )}
       {phase === 'seen' && !revealed && (
         <Button
           className="button--strong"

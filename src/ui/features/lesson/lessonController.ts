@@ -46,7 +46,10 @@ export function openLesson(
       algorithm: other.algorithm,
     }));
     const whole = runAccess.content().scenario;
-    stores.lesson.setState({ before: { scenario, withCommands: whole, place, beside: others } });
+    const { pace } = stores.player.getState();
+    stores.lesson.setState({
+      before: { scenario, withCommands: whole, place, pace, beside: others },
+    });
   }
   stores.lesson.setState({ isExploring: false });
   stores.view.setState({ panel: null, timeline: false });
@@ -326,8 +329,9 @@ export function leaveLesson(app: App): void {
   const { before } = stores.lesson.getState();
   stores.lesson.setState({ active: null, before: null });
   if (before === null) return;
-  const { scenario, withCommands, place, beside } = before;
+  const { scenario, withCommands, place, pace, beside } = before;
   while (session.scenario !== scenario && controls.canUndo()) controls.undo();
+  controls.setPace(pace);
   // The undo history no longer reaches back to the run from before the lesson, so reopen that run
   // from its saved copy.
   if (session.scenario !== scenario)

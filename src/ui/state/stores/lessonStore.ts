@@ -9,6 +9,7 @@ import type { CommandAction, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { ComparedRun } from './comparedRun';
 import type { FirstTryResults } from './lessonProgress';
+import type { PlaybackSpeed } from './playerStore';
 
 /**
  * `opens`: the scene is loading. `stands`: it is waiting for the user. `plays`: it is playing to
@@ -60,6 +61,7 @@ export interface RunBeforeLesson {
   /** The scenario including all of the user's commands. */
   readonly withCommands: Scenario;
   readonly place: Playhead;
+  readonly pace: PlaybackSpeed;
   /** The runs that it was being compared with. */
   readonly beside: readonly ComparedRun[];
 }
